@@ -297,6 +297,7 @@ fn copy_reads_the_latest_revision_of_the_destination() {
     };
     let options = CopyOptions {
         if_absent: false,
+        confirmed_at: None,
         is_dry_run: false,
         stop: &watch::channel(false).1,
         progress: &hidden_progress(),
@@ -460,4 +461,23 @@ fn copy_and_rename_prompt_on_a_terminal() {
     let terminal = Terminal::start(tool(server, words("rename asked/ unasked/ --yes")));
     assert_eq!(terminal.end().1, 0);
     assert_eq!(below(server, "unasked/").len(), 3);
+}
+
+#[test]
+fn copy_keeps_keys_that_were_written_while_it_asked() {
+    let server = SERVERS.newest();
+    for key in ["a", "b", "c", "d"] {
+        run(server, &format!("put early/{key} copied")).expect(0);
+    }
+    run(server, "put late/a old").expect(0);
+    run(server, "put late/b old").expect(0);
+    let mut terminal = Terminal::start(tool(server, words("copy early/ late/")));
+    terminal.wait_for("Overwrite 2 keys? [y/N] ");
+    run(server, "put late/b changed").expect(0);
+    run(server, "put late/c created").expect(0);
+    terminal.type_line("y");
+    terminal.wait_for("kept 2 keys that another client wrote");
+    assert_eq!(terminal.end().1, 5);
+    let values = run(server, "get late/ --prefix --print-value-only").expect(0);
+    assert_eq!(values.stdout_text(), "copied\nchanged\ncreated\ncopied\n");
 }

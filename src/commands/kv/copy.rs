@@ -7,8 +7,10 @@ use tokio::sync::watch;
 
 use super::kubernetes;
 use crate::base::Outcome;
-use crate::base::error::{Error, Result};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::{Unit, counted};
+use crate::client::request::KeyRange;
+use crate::client::watcher;
 use crate::commands::mirror::{connect, is_same_cluster};
 use crate::commands::stoppable::{report_interruption, run_until_signal};
 use crate::keys::PrefixRewrite;
@@ -28,7 +30,8 @@ Examples:
 All keys are as of one revision. Keys that have the same value and lease at the destination
 already are skipped, so an interrupted copy is completed by running it again. Other keys at the
 destination stay. In another cluster the keys have no leases. After exit code 8 the last writes
-are unknown: --dry-run counts the keys that are left.";
+are unknown: --dry-run counts the keys that are left. Keys that other clients write during the
+confirmation prompt are kept: exit code 5.";
 
 /// Copy keys to another prefix or cluster
 #[derive(Args, Clone, Debug)]
@@ -101,14 +104,23 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
         cx.reporter().status(NO_KEYS);
     }
     let (stopper, stop) = watch::channel(false);
+    let mut confirmed_at = None;
     if !is_dry {
         request.destination.confirm("copying").await?;
         if !args.if_absent && cx.must_ask(args.guard) {
-            ask(&request, total, &stop, cx).await?;
+            confirmed_at = ask(&request, total, &stop, cx).await?;
         }
     }
     let work = async {
-        let copied = copy_or_count(&request, args.if_absent, is_dry, total, &stop, cx);
+        let copied = copy_or_count(
+            &request,
+            args.if_absent,
+            confirmed_at,
+            is_dry,
+            total,
+            &stop,
+            cx,
+        );
         let (revision, counts) = copied.await?;
         kubernetes::warn(&counts.broken_objects, cx);
         if counts.leases_dropped > 0 {
@@ -128,7 +140,11 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
         if !is_complete {
             report_interruption(answer.counts.done(), Some(total), "copied", cx);
         }
-        check_refused(&answer.counts)
+        check_refused(&answer.counts)?;
+        if confirmed_at.is_some() && answer.counts.unmet > 0 {
+            return Err(written_meanwhile(answer.counts.unmet));
+        }
+        Ok(())
     };
     if is_dry {
         return work.await.map(|()| Outcome::DONE);
@@ -136,19 +152,31 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
     run_until_signal(Box::pin(work), stopper, cx).await
 }
 
-/// Asks before it overwrites more than one key, or a Kubernetes object with other data.
-async fn ask(request: &CopyRequest, total: u64, stop: &Stop, cx: &Context) -> Result<()> {
-    let (_, counts) = copy_or_count(request, false, true, total, stop, cx).await?;
+/// Asks before it overwrites more than one key, or a Kubernetes object with other data. If it has asked, it returns the
+/// revision of the destination before the keys were counted.
+async fn ask(request: &CopyRequest, total: u64, stop: &Stop, cx: &Context) -> Result<Option<i64>> {
+    let range = KeyRange::prefix(request.rewrite.to());
+    let before = watcher::now(&request.destination.bounded(), &range).await?;
+    let (_, counts) = copy_or_count(request, false, None, true, total, stop, cx).await?;
     kubernetes::warn(&counts.broken_objects, cx);
-    match counts.changed {
-        0 | 1 if counts.broken_objects.count() == 0 => Ok(()),
-        changed => cx.agree(&format!("Overwrite {}?", counted(changed, "key", "keys"))),
+    if counts.changed <= 1 && counts.broken_objects.count() == 0 {
+        return Ok(None);
     }
+    let keys = counted(counts.changed, "key", "keys");
+    cx.agree(&format!("Overwrite {keys}?"))?;
+    Ok(Some(before.revision))
+}
+
+fn written_meanwhile(keys: u64) -> Error {
+    let keys = counted(keys, "key", "keys");
+    let message = format!("kept {keys} that another client wrote after the comparison began");
+    Error::new(Kind::ConditionNotMet, message).hint("run the command again to overwrite all keys")
 }
 
 async fn copy_or_count(
     request: &CopyRequest,
     if_absent: bool,
+    confirmed_at: Option<i64>,
     is_dry_run: bool,
     total: u64,
     stop: &Stop,
@@ -158,6 +186,7 @@ async fn copy_or_count(
     let progress = cx.reporter().progress(action, Some(total), Unit::Items);
     let options = CopyOptions {
         if_absent,
+        confirmed_at,
         is_dry_run,
         stop,
         progress: &progress,

@@ -130,6 +130,7 @@ async fn one_by_one(
     let progress = cx.reporter().progress("renaming", Some(total), Unit::Items);
     let options = CopyOptions {
         if_absent: !args.overwrite,
+        confirmed_at: None,
         is_dry_run: false,
         stop,
         progress: &progress,

@@ -42,6 +42,8 @@ impl CopyRequest {
 pub struct CopyOptions<'a> {
     /// Whether keys are kept that exist at the destination.
     pub if_absent: bool,
+    /// The revision of the destination for which the user has agreed. Keys that were written later are kept.
+    pub confirmed_at: Option<i64>,
     pub is_dry_run: bool,
     pub stop: &'a Stop,
     /// Receives the number of keys.
@@ -119,6 +121,8 @@ pub struct KeyCopy {
     new_key: Vec<u8>,
     new_lease: i64,
     state: TargetState,
+    /// The last change of the key at the destination; 0 if it is absent.
+    target_revision: i64,
 }
 
 impl KeyCopy {
@@ -184,7 +188,9 @@ impl KeyCopies {
         } else {
             0
         };
-        let state = match self.destination.find(&new_key).await? {
+        let current = self.destination.find(&new_key).await?;
+        let target_revision = current.as_ref().map_or(0, |current| current.mod_revision);
+        let state = match current {
             None => TargetState::Absent,
             Some(current) if current.value == kv.value && current.lease == new_lease => {
                 TargetState::Equal
@@ -200,6 +206,7 @@ impl KeyCopies {
             new_key,
             new_lease,
             state,
+            target_revision,
         }))
     }
 }
@@ -246,6 +253,12 @@ async fn write_all(
             match copy.state {
                 TargetState::Equal if !is_rename => stats.equal += 1,
                 TargetState::Different if !is_rename && if_absent => stats.unmet += 1,
+                _ if options
+                    .confirmed_at
+                    .is_some_and(|it| copy.target_revision > it) =>
+                {
+                    stats.unmet += 1
+                }
                 _ if is_dry_run => stats.add_written(copy.result()),
                 _ => {
                     let unchanged = is_rename.then(|| copy.is_unchanged());

@@ -90,6 +90,20 @@ fn auth_enable_requires_root_user_and_role() {
 }
 
 #[test]
+fn dry_run_refuses_to_delete_root_while_authentication_is_on() {
+    let cluster = Cluster::start(&newest(), 1, &["--auth"]);
+    let delete = |code| {
+        for line in ["user delete root", "role delete root"] {
+            run(&cluster, &format!("{line} --dry-run")).expect(code);
+            run(&cluster, line).expect(code);
+        }
+    };
+    delete(1);
+    run(&cluster, "auth disable").expect(0);
+    delete(0);
+}
+
+#[test]
 fn auth_status_works_since_etcd_3_5() {
     for version in versions() {
         let cluster = Cluster::start(&version, 1, &["--auth"]);

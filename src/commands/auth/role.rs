@@ -103,6 +103,7 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
     if args.guard.dry_run {
         printer.check::<UserListOutput>()?;
         let response = holders(role, &mut connect(cx).await?).await?;
+        super::switch::check_deletion(role, cx).await?;
         cx.reporter().status(if response.users.is_empty() {
             "this role would be deleted; no user has it"
         } else {

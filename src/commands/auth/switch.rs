@@ -120,3 +120,13 @@ pub(super) async fn disable(
 pub(super) async fn status(cx: &Context) -> Result<AuthStatusOutput> {
     Ok(client::auth_status(&cx.connection()).await?.into())
 }
+
+/// For dry runs: fails as etcd does if the user or role root is deleted while authentication is on.
+pub(super) async fn check_deletion(name: &str, cx: &Context) -> Result<()> {
+    // etcd 3.4 has no status.
+    if name == ROOT && status(cx).await.is_ok_and(|status| status.enabled) {
+        let error = Error::failed("root cannot be deleted while authentication is on");
+        return Err(error.hint("`etcdtool auth disable` turns it off"));
+    }
+    Ok(())
+}

@@ -220,6 +220,7 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
     if args.guard.dry_run {
         printer.check::<UserGetOutput>()?;
         let user = read(name, &mut connect(cx).await?).await?;
+        super::switch::check_deletion(name, cx).await?;
         cx.reporter().status("this user would be deleted");
         printer.print(&user)?;
         return Ok(Outcome::DONE);

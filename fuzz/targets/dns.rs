@@ -1,6 +1,5 @@
 //! A name server's answer, and the endpoints in its records.
 
-use domain::base::Message as DnsMessage;
 use etcdtool::base::error::{Error, Stage};
 use etcdtool::client;
 use etcdtool::client::Endpoint;
@@ -8,10 +7,7 @@ use etcdtool::client::Endpoint;
 use super::support::is_reported;
 
 pub(super) fn run(bytes: &[u8]) {
-    let Ok(message) = DnsMessage::from_octets(bytes) else {
-        return;
-    };
-    match client::records(&message) {
+    match client::records(bytes) {
         Ok(records) => records
             .iter()
             .filter_map(|(host, port)| {

@@ -8,6 +8,7 @@ pub mod files;
 pub mod golang;
 pub mod mode;
 mod nearest;
+mod order;
 mod outcome;
 mod printable;
 pub mod process;
@@ -18,6 +19,7 @@ pub mod runtime;
 pub mod time;
 
 pub use nearest::nearest;
+pub use order::{Order, sorted_set};
 pub use outcome::Outcome;
 pub use printable::{
     counted, no_response_within, printable, printable_lines, rounded, shell_word, unix_word,

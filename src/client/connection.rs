@@ -1,7 +1,7 @@
 //! The connection that commands use. It dials on the first call and then goes through any endpoint that is
 //! alive.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 use std::sync::{Arc, Mutex as Lock, PoisonError};
 use std::time::Duration;
 
@@ -39,10 +39,10 @@ pub(super) struct Shared {
     pub(super) reporter: Reporter,
     pub(super) sessions: Lock<Vec<Live>>,
     /// Held for an endpoint while a call connects to it.
-    pub(super) turns: BTreeMap<String, Mutex<()>>,
+    pub(super) turns: HashMap<String, Mutex<()>>,
     /// Whether all members check permissions in nested transactions, once that is known.
     pub(super) checks_nested: OnceCell<bool>,
-    messages: Arc<Lock<BTreeMap<String, Instant>>>,
+    messages: Arc<Lock<HashMap<String, Instant>>>,
 }
 
 impl Connection {
@@ -300,7 +300,7 @@ impl Connection {
     }
 }
 
-fn turns(endpoints: &[Endpoint]) -> BTreeMap<String, Mutex<()>> {
+fn turns(endpoints: &[Endpoint]) -> HashMap<String, Mutex<()>> {
     let names = endpoints.iter().map(|one| one.as_str().to_owned());
     names.map(|name| (name, Mutex::default())).collect()
 }

@@ -49,7 +49,7 @@ impl Dialer {
         trace.end();
         match opened {
             Err(error) if error.is_scheme_suspect => {
-                let mismatch = self.scheme_mismatch(endpoint, limit).await;
+                let mismatch = Box::pin(self.scheme_mismatch(endpoint, limit)).await;
                 Err(mismatch.unwrap_or(error).at(endpoint))
             }
             Err(error) if self.settings.is_destination => Err(error.of_destination().at(endpoint)),
@@ -98,7 +98,7 @@ impl Dialer {
         let origin = origin.map_err(|error| DialError::new(Stage::Settings, error.to_string()))?;
         let socket = self.secure_socket(endpoint, tls, limit, trace).await?;
         trace.begin(Step::Http2);
-        let http2 = self.http2(endpoint, origin, socket, tls.is_some());
+        let http2 = Box::pin(self.http2(endpoint, origin, socket, tls.is_some()));
         let mut session = socket::wait(limit, Stage::Connect, http2).await?;
         session.certificate = trace.tls.as_ref().and_then(|tls| tls.certificate.clone());
         Ok(session)
@@ -116,7 +116,8 @@ impl Dialer {
             return Ok(socket);
         };
         trace.begin(Step::Tls);
-        let handshake = self.tls_handshake(endpoint, socket, config, trace);
+        // The steps are boxed: they are large, and each caller would copy them.
+        let handshake = Box::pin(self.tls_handshake(endpoint, socket, config, trace));
         socket::wait(limit, Stage::Tls, handshake).await
     }
 

@@ -1,18 +1,11 @@
 //! Endpoints from the SRV records of a domain, as etcd defines them.
 
-use std::cmp::Reverse;
 use std::net::SocketAddr;
-use std::str::FromStr;
 use std::time::Duration;
 
-use domain::base::Message;
-use domain::base::iana::Rtype;
-use domain::base::name::Name;
-use domain::dep::octseq::Octets;
-use domain::rdata::Srv;
-use domain::resolv::StubResolver;
-use domain::resolv::stub::conf::{ResolvConf, ServerConf, Transport};
+use simple_dns::Name;
 
+use super::dns::{self, Resolver};
 use super::endpoint::Endpoint;
 use crate::base::Reporter;
 use crate::base::error::{Error, Kind, Result, Stage};
@@ -29,8 +22,6 @@ pub struct Discovery {
     pub is_lenient: bool,
 }
 
-type Question = Name<Vec<u8>>;
-
 const SERVICES: [(&str, &str); 2] = [("_etcd-client-ssl", "https"), ("_etcd-client", "http")];
 
 impl Discovery {
@@ -40,12 +31,17 @@ impl Discovery {
             let error = Error::usage("the DNS server of Windows can't be determined");
             return Err(error.hint("name one with --dns-server"));
         }
-        let resolver = StubResolver::from_conf(self.configuration());
+        let resolver = self
+            .dns_server
+            .map_or_else(Resolver::of_system, Resolver::of_server);
         let names = SERVICES.map(|(service, _)| self.name(service));
         let [with_tls, without] = &names;
         let (with_tls, without) = (self.question(with_tls)?, self.question(without)?);
         let answers = tokio::time::timeout(allowed, async {
-            tokio::join!(ask(&resolver, with_tls), ask(&resolver, without))
+            tokio::join!(
+                resolver.srv_records(&with_tls),
+                resolver.srv_records(&without)
+            )
         });
         let silence = || Err(no_response_within(allowed));
         let (with_tls, without) = answers.await.unwrap_or_else(|_| (silence(), silence()));
@@ -86,20 +82,8 @@ impl Discovery {
         Ok(endpoints)
     }
 
-    fn configuration(&self) -> ResolvConf {
-        let Some(server) = self.dns_server else {
-            return ResolvConf::default();
-        };
-        let mut configuration = ResolvConf::new();
-        configuration
-            .servers
-            .push(ServerConf::new(server, Transport::UdpTcp));
-        configuration.finalize();
-        configuration
-    }
-
-    fn question(&self, name: &str) -> Result<Question> {
-        Question::from_str(name).map_err(|error| {
+    fn question<'a>(&self, name: &'a str) -> Result<Name<'a>> {
+        dns::parse_name(name).map_err(|error| {
             let domain = &self.domain;
             Error::usage(format!("'{domain}' is not a valid domain"))
                 .etcdctl_code(exit::etcdctl::ERROR)
@@ -114,38 +98,6 @@ impl Discovery {
             None => format!("{service}._tcp.{domain}"),
         }
     }
-}
-
-/// Host and port of each record, by preference.
-async fn ask(
-    resolver: &StubResolver,
-    question: Question,
-) -> std::result::Result<Vec<(String, u16)>, String> {
-    let answer = resolver.query((question, Rtype::SRV)).await;
-    records(&*answer.map_err(|error| error.to_string())?)
-}
-
-pub fn records<O: Octets>(answer: &Message<O>) -> std::result::Result<Vec<(String, u16)>, String> {
-    let records = answer.answer().map_err(|error| error.to_string())?;
-    let mut records: Vec<_> = records
-        .limit_to_in::<Srv<_>>()
-        .flatten()
-        .map(|record| {
-            let data = record.data();
-            let preference = (data.priority(), Reverse(data.weight()));
-            (preference, data.target().to_string(), data.port())
-        })
-        .collect();
-    if records.is_empty() {
-        return Err(if answer.no_error() {
-            "there is no SRV record".to_owned()
-        } else {
-            format!("the name server returned {}", answer.header().rcode())
-        });
-    }
-    records.sort();
-    let place = |(_, host, port): (_, String, u16)| (host, port);
-    Ok(records.into_iter().map(place).collect())
 }
 
 fn undiscovered<'a>(failures: impl Iterator<Item = (&'a String, &'a String)>) -> Error {

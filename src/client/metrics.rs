@@ -7,12 +7,11 @@ use bytes::Bytes;
 use http::header::{DATE, HOST};
 use http::{Method, Request, StatusCode, Uri};
 use http_body_util::{BodyExt, Empty, LengthLimitError, Limited};
-use hyper::client::conn::http1;
-use hyper_util::rt::TokioIo;
 
 use super::connection::Connection;
 use super::dial_error::root_cause;
 use super::endpoint::Endpoint;
+use super::http1;
 use crate::base::error::{Error, Kind, Result, Stage};
 
 /// Maximum size of the metrics in bytes. Those of a large cluster have less than one MiB.
@@ -70,10 +69,9 @@ impl Connection {
         }
         let socket = dialer.connect(endpoint).await;
         let socket = socket.map_err(|failure| unread(failure.stage, failure.message))?;
-        let (mut sender, connection) = http1::handshake(TokioIo::new(socket))
+        let mut sender = http1::connect(socket)
             .await
             .map_err(|error| unread(Stage::Connect, root_cause(&error)))?;
-        tokio::spawn(connection);
         let request = request(endpoint)?;
         let read = async {
             let sent = SystemTime::now();

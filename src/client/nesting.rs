@@ -1,12 +1,12 @@
 //! Checks that all members check permissions inside nested transactions.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use etcd_client::proto::PbStatusResponse;
-use futures_util::future::join_all;
 
 use super::{Connection, has_fix, raw, version_numbers};
 use crate::base::error::{Kind, Result};
+use crate::base::runtime::join_all;
 
 /// Patches with the fix of CVE-2026-33343. Before them, every user can read and write all keys in nested
 /// transactions. Older minor versions have no fix.
@@ -39,7 +39,7 @@ impl Connection {
             return Ok(true);
         }
         let members = raw::list_members(&self.bounded(), true).await?.members;
-        let mut unknown: BTreeSet<_> = members.iter().map(|member| member.id).collect();
+        let mut unknown: HashSet<_> = members.iter().map(|member| member.id).collect();
         let settings = &self.shared.settings;
         let places = settings
             .endpoint_map

@@ -1,6 +1,6 @@
 //! `ping`: connects to one member step by step, without retries, and reports each step.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 use std::io;
 use std::net::{IpAddr, SocketAddr};
 use std::path::PathBuf;
@@ -125,7 +125,7 @@ pub async fn ping(connection: &Connection) -> Result<PingReport> {
         connection,
         trace: Trace::default(),
         recorder,
-        steps: BTreeMap::new(),
+        steps: HashMap::new(),
         status: None,
     };
     if let Some(session) = ping.dial(&dialer).await {
@@ -140,7 +140,7 @@ struct Ping<'a> {
     connection: Connection,
     trace: Trace,
     recorder: Recorder,
-    steps: BTreeMap<Step, StepReport>,
+    steps: HashMap<Step, StepReport>,
     status: Option<PbStatusResponse>,
 }
 

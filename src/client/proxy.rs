@@ -8,13 +8,13 @@ use bytes::Bytes;
 use http::header::{HOST, HeaderValue, PROXY_AUTHORIZATION};
 use http::{Request, Uri};
 use http_body_util::Empty;
-use hyper::client::conn::http1;
 use hyper_util::client::proxy::matcher::{Intercept, Matcher};
 use hyper_util::rt::TokioIo;
 use tokio::net::TcpStream;
 
 use super::dial_error::DialError;
 use super::dial_error::root_cause;
+use super::http1;
 use super::stream::Stream;
 use crate::base::error::Stage;
 
@@ -131,10 +131,7 @@ impl Route {
                 "the host name is invalid in a request to a proxy",
             )
         })?;
-        let (mut sender, connection) = http1::handshake(TokioIo::new(stream))
-            .await
-            .map_err(broken)?;
-        tokio::spawn(connection.with_upgrades());
+        let mut sender = http1::connect(Box::new(stream)).await.map_err(broken)?;
         let answer = sender.send_request(request).await.map_err(broken)?;
         match answer.status() {
             status if status.is_success() => {

@@ -2,6 +2,7 @@
 
 use std::time::Instant;
 
+use crate::base::Order;
 use crate::base::error::Result;
 use crate::client::Connection;
 
@@ -139,7 +140,7 @@ impl Sample {
                 None => buckets.push((limit, count)),
             }
         }
-        buckets.sort_by(|one, other| one.0.total_cmp(&other.0));
+        buckets.order_by(|one, other| one.0.total_cmp(&other.0));
         buckets
     }
 }

@@ -1,11 +1,11 @@
 //! The maximum size of a member's database. A member that reaches it raises the NOSPACE alarm.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use etcd_client::proto::PbStatusResponse;
-use futures_util::future::join_all;
 
 use super::metrics::Sample;
+use crate::base::runtime::join_all;
 use crate::client::Endpoint;
 use crate::settings::context::Context;
 
@@ -31,7 +31,7 @@ impl Quota {
 
 /// The quotas that only the members' metrics have, as before etcd 3.6: by member ID in hex.
 #[derive(Debug)]
-pub struct Quotas(BTreeMap<String, f64>);
+pub struct Quotas(HashMap<String, f64>);
 
 impl Quotas {
     /// Reads the metrics of these members if they are needed: at `addresses` or, without any, at the members' endpoints.

@@ -1,11 +1,11 @@
 //! `--at`: the state of keys at a time. etcd has no times, but the backups in a directory have revisions and times.
 
-use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 
 use crate::base::error::{Error, Kind, Result};
+use crate::base::sorted_set;
 use crate::base::time;
 use crate::client::list_members;
 use crate::cluster::backups::{self, BackupName, SNAPSHOT};
@@ -71,7 +71,7 @@ impl KnownTimes {
                 })
             })
             .collect();
-        let clusters: BTreeSet<_> = times.iter().map(|time| time.name.cluster).collect();
+        let clusters = sorted_set(times.iter().map(|time| time.name.cluster));
         if clusters.len() > 1 {
             let cluster = current_cluster(cx).await?;
             times.retain(|time| time.name.cluster == cluster);

@@ -1,6 +1,6 @@
 //! Finds keys whose earlier state differs from the current one.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
 use super::diff::KeyDifference;
@@ -96,8 +96,8 @@ pub async fn last_deletion(cluster: Connection, range: &KeyRange) -> Result<Dele
     };
     missing.retain(|_, deletion| *deletion < revision);
     let earlier = missing.len() as u64;
-    let revisions: BTreeSet<_> = missing.into_values().collect();
-    let previous = revisions.last().map(|&revision| {
+    let revisions: HashSet<_> = missing.into_values().collect();
+    let previous = revisions.iter().max().map(|&revision| {
         let mut before = revision - 1;
         while revisions.contains(&before) {
             before -= 1;

@@ -35,7 +35,23 @@ pub async fn read_keys<T>(
     key: impl Fn(&T) -> &[u8],
     mut each: impl FnMut(&T, Result<Option<Pair<'_>>>) -> Result<()>,
 ) -> Result<()> {
-    let mut wanted: Vec<_> = items.iter().map(|item| (key(item), item)).collect();
+    let wanted = items.iter().map(key).zip(0..).collect();
+    let mut each = |index: usize, current: Result<Option<Pair<'_>>>| {
+        items.get(index).map_or(Ok(()), |item| each(item, current))
+    };
+    read_numbered(connection, options, wanted, &mut each).await
+}
+
+/// Receives the index of an item, and the state of its key.
+type Receiver<'a> = dyn FnMut(usize, Result<Option<Pair<'_>>>) -> Result<()> + 'a;
+
+/// Not generic, so that the program has this code only once.
+async fn read_numbered(
+    connection: &Connection,
+    options: ScanOptions,
+    mut wanted: Vec<(&[u8], usize)>,
+    each: &mut Receiver<'_>,
+) -> Result<()> {
     // The ranges of unsorted parts of a file overlap, and the server would count the same keys for each of them.
     let is_sorted = wanted.is_sorted_by_key(|(key, _)| *key)
         || wanted.is_sorted_by(|(previous, _), (next, _)| previous >= next);
@@ -75,10 +91,10 @@ pub async fn read_keys<T>(
 }
 
 /// The range from the first to the last key, if most of its keys are wanted and the user may read it.
-async fn dense_range<T>(
+async fn dense_range(
     connection: &Connection,
     options: ScanOptions,
-    wanted: &[(&[u8], &T)],
+    wanted: &[(&[u8], usize)],
 ) -> Result<Option<KeyRange>> {
     let [(first, _), .., (last, _)] = wanted else {
         return Ok(None);
@@ -127,15 +143,15 @@ impl GroupSize {
     }
 }
 
-type Found<'a, T> = (&'a T, Result<Option<PbKeyValue>>);
+type Found = (usize, Result<Option<PbKeyValue>>);
 
 /// Reads the keys with one transaction, or with several if the servers refuse it.
-async fn read_group<'a, T>(
+async fn read_group(
     connection: &Connection,
     options: ScanOptions,
-    group: &[(&[u8], &'a T)],
+    group: &[(&[u8], usize)],
     size: &GroupSize,
-) -> Result<Vec<Found<'a, T>>> {
+) -> Result<Vec<Found>> {
     let mut failing_since = None;
     let mut found = Vec::with_capacity(group.len());
     let mut rest = vec![group];

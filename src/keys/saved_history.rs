@@ -3,7 +3,7 @@
 //! A snapshot has the changes since its last compaction, so several of them have more than the cluster. A deletion that was
 //! compacted before the next snapshot is found because the key is missing there; it gets the revision of that snapshot.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::path::Path;
 
 use crate::base::Reporter;
@@ -113,7 +113,7 @@ impl SavedHistory {
 
     /// Adds the deletions of keys that were written last, and do not exist at this revision.
     fn add_deletions(&mut self, present: &BTreeSet<Vec<u8>>, revision: i64) {
-        let mut written = BTreeMap::new();
+        let mut written = HashMap::new();
         for ((changed, key), event) in &self.changes {
             if *changed <= revision {
                 written.insert(key.clone(), event.r#type == PUT);
@@ -136,7 +136,7 @@ impl SavedHistory {
 
     /// The changes from a revision on, each with the previous value.
     pub fn since(self, first: i64) -> impl Iterator<Item = Event> {
-        let mut previous: BTreeMap<Vec<u8>, KeyValue> = BTreeMap::new();
+        let mut previous: HashMap<Vec<u8>, KeyValue> = HashMap::new();
         let changes = self.changes.into_iter().map(move |((_, key), mut event)| {
             event.prev_kv = previous.remove(&key);
             if event.r#type == PUT {

@@ -161,7 +161,8 @@ impl Output for WatchOutput {
             let revision = self.revision();
             return out.line(&Line::Progress { revision });
         }
-        out.all(self.event_views())
+        self.event_views()
+            .try_for_each(|event| out.list_item(&event))
     }
 
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {

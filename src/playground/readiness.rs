@@ -7,9 +7,6 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use bytes::Bytes;
 use http_body_util::{BodyExt, Empty};
-use hyper::client::conn::http1;
-use hyper::rt::{Read, Write};
-use hyper_util::rt::TokioIo;
 use tokio::net::TcpStream;
 use tokio::time;
 use tokio_rustls::TlsConnector;
@@ -18,6 +15,7 @@ use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName}
 use tokio_rustls::rustls::{ClientConfig, RootCertStore, crypto::ring};
 
 use super::certificates::TlsFiles;
+use crate::client::{Stream, http1};
 
 const INTERVAL: Duration = Duration::from_millis(25);
 /// etcd delays an answer while it has no leader; a new request is faster.
@@ -45,20 +43,19 @@ impl Probe {
     }
 
     async fn get(&self, port: u16, path: &str) -> Result<()> {
-        let stream = TcpStream::connect((ADDRESS, port)).await?;
+        let stream: Box<dyn Stream> = Box::new(TcpStream::connect((ADDRESS, port)).await?);
         match &self.0 {
-            None => request(TokioIo::new(stream), path).await,
+            None => request(stream, path).await,
             Some(tls) => {
                 let stream = tls.connect(ServerName::from(ADDRESS), stream).await?;
-                request(TokioIo::new(stream), path).await
+                request(Box::new(stream), path).await
             }
         }
     }
 }
 
-async fn request(stream: impl Read + Write + Unpin + Send + 'static, path: &str) -> Result<()> {
-    let (mut sender, connection) = http1::handshake(stream).await?;
-    tokio::spawn(connection);
+async fn request(stream: Box<dyn Stream>, path: &str) -> Result<()> {
+    let mut sender = http1::connect(stream).await?;
     let request = http::Request::get(path).header(http::header::HOST, ADDRESS.to_string());
     let answer = sender
         .send_request(request.body(Empty::<Bytes>::new())?)

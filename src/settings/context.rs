@@ -4,7 +4,6 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
-use futures_util::future::join_all;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::mpsc;
 
@@ -13,6 +12,7 @@ use crate::base::env::Environment;
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files;
 use crate::base::prompt;
+use crate::base::runtime::join_all;
 use crate::client::{self, Connection, Deadline, Endpoint, ExpectedCluster, Login};
 use crate::client::{ConnectionSettings, Identity, Password};
 use crate::settings::Settings;
@@ -289,12 +289,10 @@ impl Context {
         endpoints: &[Endpoint],
         ask: impl Fn(Connection) -> F,
     ) -> Vec<(String, T)> {
-        let questions = endpoints.iter().map(|endpoint| {
-            // Boxed, since large futures would be copied several times.
-            let answer = Box::pin(ask(self.connect_to(vec![endpoint.clone()], deadline)));
-            async { (endpoint.as_str().to_owned(), answer.await) }
-        });
-        join_all(questions).await
+        let connect = |endpoint: &Endpoint| self.connect_to(vec![endpoint.clone()], deadline);
+        let answers = join_all(endpoints.iter().map(connect).map(ask)).await;
+        let names = endpoints.iter().map(|it| it.as_str().to_owned());
+        names.zip(answers).collect()
     }
 
     /// Tells a person at the terminal that the program waits for input.

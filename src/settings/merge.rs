@@ -1,6 +1,6 @@
 //! Merges flags, variables and the context: one value for each setting, with its origin.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -19,9 +19,9 @@ use crate::base::mode::Mode;
 pub(super) struct Values<'a> {
     pub(super) mode: Mode,
     pub(super) context: Option<&'a Chosen>,
-    found: BTreeMap<&'static str, (String, Origin)>,
+    found: HashMap<&'static str, (String, Origin)>,
     /// Why a value cannot be used.
-    problems: BTreeMap<&'static str, String>,
+    problems: HashMap<&'static str, String>,
 }
 
 impl<'a> Values<'a> {
@@ -35,8 +35,8 @@ impl<'a> Values<'a> {
         let mut values = Self {
             mode,
             context,
-            found: BTreeMap::new(),
-            problems: BTreeMap::new(),
+            found: HashMap::new(),
+            problems: HashMap::new(),
         };
         for setting in table::settings() {
             let given = given(setting, options, environment);

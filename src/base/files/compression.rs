@@ -36,6 +36,8 @@ impl Compression {
         self,
         input: impl BufRead + Send + 'r,
     ) -> io::Result<Box<dyn Read + Send + 'r>> {
+        // With one type of input, the program has each decoder only once.
+        let input: Box<dyn BufRead + Send + 'r> = Box::new(input);
         Ok(match self {
             Self::Gzip => Box::new(MultiGzDecoder::new(input)),
             Self::Zstd => Box::new(zstd::Decoder::with_buffer(input)?),

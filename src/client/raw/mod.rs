@@ -5,6 +5,7 @@ mod calls;
 mod key_value;
 mod range;
 mod txn;
+mod unary;
 mod watch;
 
 use std::marker::PhantomData;
@@ -114,8 +115,7 @@ where
     let path = PathAndQuery::from_static(rpc.path);
     let mut request = tonic::Request::new(request);
     request.extensions_mut().insert(rpc);
-    let answer = grpc.unary(request, path, ProstBytes::<Q, A>::default());
-    let answer = answer.await;
+    let answer = unary::call(&mut grpc, request, path).await;
     let answer = answer.map_err(|status| Box::new(CallError::from_status(rpc, status)))?;
     Ok(answer.into_inner())
 }

@@ -12,6 +12,7 @@ use x509_cert::ext::pkix::{ExtendedKeyUsage, SubjectAltName};
 use x509_cert::name::Name;
 use x509_cert::time::Time;
 
+use super::name::{hex, name_text};
 use crate::base::{counted, time};
 
 const DAY: i64 = 24 * 60 * 60;
@@ -119,9 +120,9 @@ fn read(der: &[u8]) -> Result<CertificateFields, x509_cert::der::Error> {
     // Some old string types cannot be decoded.
     let common_name = certificate.subject().common_name().ok().flatten();
     Ok(CertificateFields {
-        subject: certificate.subject().to_string(),
+        subject: name_text(certificate.subject()),
         common_name: common_name.map(String::from),
-        issuer: certificate.issuer().to_string(),
+        issuer: name_text(certificate.issuer()),
         names: names.iter().filter_map(name).collect(),
         serial: hex(certificate.serial_number().as_bytes()),
         not_before: validity.not_before.into(),
@@ -148,11 +149,7 @@ fn name(name: &GeneralName) -> Option<String> {
 }
 
 pub(super) fn distinguished_name(der: &[u8]) -> Option<String> {
-    Some(Name::from_der(der).ok()?.to_string())
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+    Some(name_text(&Name::from_der(der).ok()?))
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@ mod certificate;
 mod explain;
 mod files;
 mod handshake;
+mod name;
 mod p521;
 mod verify;
 

@@ -4,7 +4,6 @@ mod name;
 mod record;
 mod retention;
 
-use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read, Seek, SeekFrom};
 use std::path::Path;
@@ -15,6 +14,7 @@ use etcd_files::{Backend, MappedFile};
 use self::record::hex;
 use crate::base::error::{Error, Result, Stage, system_reason};
 use crate::base::files::Draft;
+use crate::base::sorted_set;
 
 pub use name::BackupName;
 pub use record::BackupRecord;
@@ -46,10 +46,7 @@ pub struct Backup {
 
 /// Lists the backups in a directory, the oldest first. Files with other names are ignored.
 pub fn list(directory: &Path) -> Result<Vec<Backup>> {
-    let names: BTreeSet<_> = file_names(directory)?
-        .iter()
-        .filter_map(|it| name_of(it))
-        .collect();
+    let names = sorted_set(file_names(directory)?.iter().filter_map(|it| name_of(it)));
     Ok(names
         .into_iter()
         .map(|name| Backup::read(directory, name))

@@ -1,11 +1,12 @@
 //! Which backups to keep, by the rules of restic.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 use std::time::Duration;
 
 use time::UtcDateTime;
 
 use super::Backup;
+use crate::base::Order;
 use crate::base::golang::duration;
 
 /// The number of backups to keep for each period, and the time within which all are kept.
@@ -60,7 +61,7 @@ impl RetentionPolicy {
     /// A cluster that was restored or has started empty can have the ID of the old one. Its revisions begin again, and its
     /// backups must not replace the old ones.
     pub fn apply(&self, backups: Vec<Backup>) -> Vec<Kept> {
-        let mut newest = BTreeMap::new();
+        let mut newest = HashMap::new();
         let mut all: Vec<_> = backups
             .into_iter()
             .map(|backup| {
@@ -76,13 +77,13 @@ impl RetentionPolicy {
                 ((storage, *history), Kept { backup, reasons })
             })
             .collect();
-        all.sort_by_key(|(series, _)| *series);
+        all.order_by_key(|(series, _)| *series);
         for series in all.chunk_by_mut(|(a, _), (b, _)| a == b) {
             let series = series.iter_mut().rev().map(|(_, it)| it);
             self.explain(series.filter(|it| it.backup.problem.is_none()).collect());
         }
         let mut all: Vec<_> = all.into_iter().map(|(_, it)| it).collect();
-        all.sort_by_key(|it| it.backup.name);
+        all.order_by_key(|it| it.backup.name);
         all
     }
 

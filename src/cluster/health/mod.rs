@@ -3,6 +3,8 @@
 //! [`collect`] makes an [`Observation`], the only step that needs the cluster. [`judge`] turns it into findings: each check
 //! is a function of the observation alone, so that a saved one can be judged on another machine.
 
+use crate::base::Order;
+
 mod availability;
 mod backups;
 mod bundle;
@@ -41,6 +43,6 @@ pub fn judge(seen: &Observation) -> Vec<Finding> {
         backups::check,
     ];
     let mut findings: Vec<_> = checks.iter().flat_map(|check| check(seen)).collect();
-    findings.sort_by_key(|finding| std::cmp::Reverse(finding.level));
+    findings.order_by_key(|finding| std::cmp::Reverse(finding.level));
     findings
 }

@@ -19,7 +19,7 @@ use std::pin::pin;
 use std::time::Duration;
 
 use etcd_client::{GetOptions, KvClient};
-use futures_util::future::join_all;
+use futures_util::future::{LocalBoxFuture, join_all};
 use tokio::time::{self, Instant};
 
 use crate::base::error::{Error, Kind, Result, Stage};
@@ -149,6 +149,14 @@ impl<'a> Load<'a> {
         plan: Plan,
         request: impl AsyncFn(Client<'_>) -> Result<()>,
     ) -> Result<(Measured, Option<Signal>)> {
+        self.run_clients(plan, &request).await
+    }
+
+    async fn run_clients(
+        &mut self,
+        plan: Plan,
+        request: &dyn Request,
+    ) -> Result<(Measured, Option<Signal>)> {
         let progress = self
             .cx
             .reporter()
@@ -160,13 +168,14 @@ impl<'a> Load<'a> {
         let client = async |(number, (connection, kv)): (usize, &(Connection, KvClient))| {
             while let Some(due) = schedule.next().await {
                 in_flight.set(in_flight.get() + 1);
-                let answer = request(Client {
-                    number,
-                    connection,
-                    kv: kv.clone(),
-                    schedule: &schedule,
-                })
-                .await;
+                let answer = request
+                    .send(Client {
+                        number,
+                        connection,
+                        kv: kv.clone(),
+                        schedule: &schedule,
+                    })
+                    .await;
                 in_flight.set(in_flight.get() - 1);
                 if !is_unanswered(&answer) {
                     last_answer.set(Instant::now());
@@ -202,6 +211,17 @@ impl<'a> Load<'a> {
         }
         measured.took = start.elapsed();
         Ok((measured, signal))
+    }
+}
+
+/// The request of any load, so that all loads share the code of their clients.
+trait Request {
+    fn send<'a>(&'a self, client: Client<'a>) -> LocalBoxFuture<'a, Result<()>>;
+}
+
+impl<F: AsyncFn(Client<'_>) -> Result<()>> Request for F {
+    fn send<'a>(&'a self, client: Client<'a>) -> LocalBoxFuture<'a, Result<()>> {
+        Box::pin(self(client))
     }
 }
 

@@ -34,12 +34,12 @@ pub enum MemberCommand {
 impl MemberCommand {
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
         match self {
-            Self::Add(args) => add::run(args, cx, printer).await,
-            Self::Remove(args) => remove::run(args, cx, printer).await,
+            Self::Add(args) => Box::pin(add::run(args, cx, printer)).await,
+            Self::Remove(args) => Box::pin(remove::run(args, cx, printer)).await,
             Self::Replace(args) => Box::pin(replace::run(args, cx, printer)).await,
-            Self::Update(args) => update::run(args, cx, printer).await,
+            Self::Update(args) => Box::pin(update::run(args, cx, printer)).await,
             Self::List(args) => list::run(args, cx, printer).await,
-            Self::Promote(args) => promote::run(args, cx, printer).await,
+            Self::Promote(args) => Box::pin(promote::run(args, cx, printer)).await,
         }
     }
 }

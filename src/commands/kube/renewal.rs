@@ -1,6 +1,6 @@
 //! `kube check --wait`: waits until the control plane works again after a restore.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
 
 use crate::base::error::{Error, Kind, Result};
@@ -25,7 +25,7 @@ const RETRY_POLICY: RetryPolicy = RetryPolicy::Native {
 };
 
 /// The holder of a lease.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Holder {
     Program(String),
     Node(String),
@@ -76,7 +76,8 @@ pub(super) async fn wait(
     let limit = timeout.map_or_else(Deadline::never, Deadline::after);
     let prefix = reader.full_key(PREFIX);
     let (mut revision, leases) = read(&prefix, None, cx).await?;
-    let holders: BTreeSet<_> = leases.into_keys().collect();
+    let mut holders = BTreeSet::new();
+    holders.extend(leases.into_keys());
     if holders.is_empty() {
         let message = format!(
             "there is no lease of a control plane below {}",
@@ -112,7 +113,7 @@ async fn read(
     prefix: &str,
     retry_policy: Option<RetryPolicy>,
     cx: &Context,
-) -> Result<(i64, BTreeMap<Holder, i64>)> {
+) -> Result<(i64, HashMap<Holder, i64>)> {
     let request = GetRequest {
         keys_only: true,
         ..GetRequest::of(KeyRange::prefix(prefix))
@@ -122,7 +123,7 @@ async fn read(
         ..ScanOptions::new(cx.command_timeout())
     };
     let mut scan = Scan::start(cx.endless_connection(), request, options).await?;
-    let mut leases = BTreeMap::new();
+    let mut leases = HashMap::new();
     while let Some(piece) = scan.next().await? {
         for pair in piece.pairs() {
             let pair = pair?;

@@ -5,6 +5,7 @@ use std::pin::pin;
 use clap::Args;
 use futures_util::{StreamExt, stream};
 
+use crate::base::Order;
 use crate::base::Outcome;
 use crate::base::Unit;
 use crate::base::error::Result;
@@ -34,7 +35,7 @@ pub async fn run(_: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Ou
     let listed = client::list_leases(&connection.bounded()).await;
     let mut response = listed.map_err(|error| error.etcdctl_code(exit::etcdctl::BAD_CONNECTION))?;
     if !only_ids {
-        response.leases.sort_unstable_by_key(|lease| lease.id);
+        response.leases.order_by_key(|lease| lease.id);
     }
     let leases = LeaseListOutput::from(response);
     show.begin(&leases)?;

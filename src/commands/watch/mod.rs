@@ -16,6 +16,7 @@ use std::time::Duration;
 
 use clap::Args;
 
+use crate::base::Order;
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
 use crate::base::golang::{duration, integer};
@@ -156,7 +157,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     watches.filter = args.filter.clone();
     if args.cursor.is_some() || args.resync {
         // The order of the words does not matter for the files.
-        requests.sort_by(|one, other| one.range.key().cmp(other.range.key()));
+        requests.order_by(|one, other| one.range.key().cmp(other.range.key()));
         let file = args.cursor.as_deref();
         let files = (1..).map(|number| file.map(|file| cursor_path(file, number)));
         let cursors = files.zip(&requests).map(|(path, request)| {

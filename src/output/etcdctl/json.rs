@@ -218,6 +218,13 @@ impl Formatter for GoFormatter {
         out: &mut W,
         fragment: &str,
     ) -> io::Result<()> {
+        // Most strings are names of fields, which need no look at their characters.
+        if !fragment
+            .bytes()
+            .any(|it| matches!(it, b'<' | b'>' | b'&' | 0x80..))
+        {
+            return out.write_all(fragment.as_bytes());
+        }
         let is_special = |c| matches!(c, '<' | '>' | '&' | '\u{2028}' | '\u{2029}');
         for part in fragment.split_inclusive(is_special) {
             let plain = part.trim_end_matches(is_special);

@@ -144,7 +144,7 @@ impl<L: List> ShowList<'_, L> {
             }
             Format::Ours(OutputChoice::Json) => json::list_item(out, &list.view(item), is_first),
             Format::Ours(OutputChoice::Yaml) => yaml::list_item(out, &list.view(item), is_first),
-            Format::Ours(OutputChoice::Jsonl) => Lines(out).line(&list.view(item)),
+            Format::Ours(OutputChoice::Jsonl) => Lines(out).list_item(&list.view(item)),
             Format::Ours(_) => {
                 let heading = list.heading().filter(|_| is_first && is_terminal);
                 let heading = heading.map_or(Ok(()), |heading| writeln!(out, "{heading}"));

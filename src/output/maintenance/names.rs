@@ -1,6 +1,6 @@
 //! Member names by endpoint.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashSet};
 
 /// Member names by endpoint, without unknown names.
 pub type Names = BTreeMap<String, String>;
@@ -10,7 +10,7 @@ pub(super) fn expendable<'a>(
     columns: &[&'static str],
     names: impl IntoIterator<Item = Option<&'a str>>,
 ) -> Vec<&'static str> {
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::new();
     let mut names = names.into_iter();
     let are_distinct = names.all(|name| name.is_some_and(|name| seen.insert(name)));
     let columns = columns.iter().copied();

@@ -1,8 +1,9 @@
 //! Checks of several files that are parts of one export.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use crate::base::error::{Error, Result};
+use crate::base::sorted_set;
 use crate::keys::import::Inspected;
 use crate::keys::records::{FilePart, Header};
 use crate::settings::context::Context;
@@ -23,11 +24,11 @@ fn parts(headers: &[Header]) -> impl Iterator<Item = (&Header, FilePart)> {
 pub(super) fn check(headers: &[Header]) -> Result<()> {
     let exports =
         parts(headers).map(|(header, part)| (header.cluster_id, header.revision, part.of));
-    if exports.collect::<BTreeSet<_>>().len() > 1 {
+    if sorted_set(exports).len() > 1 {
         return Err(Error::usage("these files are parts of different exports")
             .hint("import the files of each export separately"));
     }
-    let mut numbers = BTreeSet::new();
+    let mut numbers = HashSet::new();
     match parts(headers).find(|(_, part)| !numbers.insert(part.number)) {
         Some((_, FilePart { number, .. })) => {
             let message = format!("part {number} of the export is given twice");
@@ -42,7 +43,7 @@ pub(super) fn warn_missing(headers: &[Header], cx: &Context) -> bool {
     let Some((_, FilePart { of, .. })) = parts(headers).next() else {
         return false;
     };
-    let present: BTreeSet<_> = parts(headers).map(|(_, part)| part.number).collect();
+    let present: HashSet<_> = parts(headers).map(|(_, part)| part.number).collect();
     let missing: Vec<_> = (1..=of)
         .filter(|number| !present.contains(number))
         .map(|number| number.to_string())

@@ -4,13 +4,12 @@ pub mod hashkv;
 pub mod health;
 mod status;
 
-use std::collections::BTreeSet;
-
 use clap::{Args, Subcommand};
 use etcd_client::proto::PbMember;
 
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
+use crate::base::sorted_set;
 use crate::client::{self, Endpoint};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -35,8 +34,8 @@ pub enum EndpointCommand {
 pub async fn run(args: &EndpointArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     match &args.command {
         EndpointCommand::Health(_) => health::run(args, cx, printer).await,
-        EndpointCommand::Status(_) => status::run(args, cx, printer).await,
-        EndpointCommand::Hashkv(own) => hashkv::run(own, args, cx, printer).await,
+        EndpointCommand::Status(_) => Box::pin(status::run(args, cx, printer)).await,
+        EndpointCommand::Hashkv(own) => Box::pin(hashkv::run(own, args, cx, printer)).await,
     }
 }
 
@@ -84,7 +83,7 @@ pub(super) fn verdict<'a>(kind: Kind, errors: impl Iterator<Item = Option<&'a Er
 
 /// Prints each warning once.
 pub(super) fn warn(warnings: impl Iterator<Item = String>, cx: &Context) {
-    for warning in warnings.collect::<BTreeSet<_>>() {
+    for warning in sorted_set(warnings) {
         cx.reporter().status(&format!("warning: {warning}"));
     }
 }

@@ -4,7 +4,6 @@ mod backup;
 mod bump;
 mod write;
 
-use std::collections::BTreeSet;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf, absolute};
 
@@ -12,8 +11,10 @@ use clap::Args;
 use etcd_files::{Member, NewCluster, RestoreError};
 
 use super::snapshot_file::FileArg;
+use crate::base::Order;
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
+use crate::base::sorted_set;
 use crate::base::time;
 use crate::cluster::new_members;
 use crate::keys::snapshot_file::{database_path, inspect_with};
@@ -159,7 +160,7 @@ pub(super) async fn run(
             wal_dir,
         });
     }
-    restored.sort_by(|a, b| a.member.name.cmp(&b.member.name));
+    restored.order_by(|a, b| a.member.name.cmp(&b.member.name));
     let restored = SnapshotRestoreOutput {
         notes: notes(&backup, bump, &cluster, &restored),
         revision,
@@ -216,11 +217,10 @@ impl RestoreArgs {
             let message = format!("--initial-cluster does not contain --name '{}'", self.name);
             return Err(Error::usage(message));
         };
-        let sorted = |urls: &[String]| urls.iter().cloned().collect::<BTreeSet<_>>();
         if own
             .iter()
             .flatten()
-            .all(|(_, own)| sorted(own) == sorted(urls))
+            .all(|(_, own)| sorted_set(own) == sorted_set(urls))
         {
             Ok(members)
         } else {

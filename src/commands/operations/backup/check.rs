@@ -1,6 +1,6 @@
 //! `backup check`: reads backups completely.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use clap::Args;
 
@@ -43,7 +43,7 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
     backups.retain(|it| !it.is_piped);
     if !args.all {
         // Up to the newest good one, since others can have a wrong time.
-        let mut clusters = BTreeSet::new();
+        let mut clusters = HashSet::new();
         backups.reverse();
         backups.retain(|it| {
             let is_newer = !clusters.contains(&it.name.cluster);

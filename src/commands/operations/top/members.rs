@@ -1,12 +1,13 @@
 //! Measures all members: status, list of members, a read, and metrics of each.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 use std::time::Duration;
 
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbStatusResponse};
-use futures_util::future::{join, join_all};
+use futures_util::future::join;
 
 use crate::base::error::{Kind, Result};
+use crate::base::runtime::join_all;
 use crate::base::time;
 use crate::client::{self, Connection, Deadline, Endpoint};
 use crate::cluster::health::{
@@ -19,10 +20,10 @@ use crate::settings::context::Context;
 pub(super) struct Members<'c> {
     cx: &'c Context,
     /// By endpoint. They stay open between two intervals.
-    connections: BTreeMap<String, Connection>,
+    connections: HashMap<String, Connection>,
     survey: Survey,
     /// By member ID, without members that did not respond in the last interval.
-    samples: BTreeMap<u64, Latest>,
+    samples: HashMap<u64, Latest>,
 }
 
 /// The latest metrics of a member.
@@ -52,9 +53,9 @@ impl<'c> Members<'c> {
         };
         Ok(Self {
             cx,
-            connections: BTreeMap::new(),
+            connections: HashMap::new(),
             survey: Survey::new(listed, &[], cx),
-            samples: BTreeMap::new(),
+            samples: HashMap::new(),
         })
     }
 

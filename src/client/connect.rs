@@ -21,6 +21,7 @@ use super::refusals;
 use super::retry::{self, Retry};
 use super::rpc::{self, Access, Rpc};
 use super::session::Session;
+use super::socket;
 use super::trace::Trace;
 use crate::base::error::{Result, Stage};
 use crate::base::no_response_within;
@@ -35,6 +36,16 @@ impl Connection {
     pub async fn connect(&self) -> Result<()> {
         let live = self.live(rpc::of_path(""), &self.endpoints()).await;
         Ok(live.map(|_| ())?)
+    }
+
+    /// Whether anything accepts connections at the first endpoint. Nothing is sent to it.
+    pub async fn is_listening(&self) -> bool {
+        let Ok(endpoint) = self.first_endpoint() else {
+            return false;
+        };
+        let (proxy, trace) = (self.shared.settings.proxy.as_ref(), &mut Trace::default());
+        let socket = socket::connect(endpoint, proxy, self.deadline, trace).await;
+        socket.is_ok()
     }
 
     /// The open session at one of these endpoints, or a new one at the first that responds.
@@ -178,7 +189,7 @@ impl Connection {
     ) -> std::result::Result<Token, CallError> {
         let login = &self.shared.login;
         let deadline = self.deadline_of_step();
-        let token = login.newer_than(old, session, deadline);
+        let token = Box::pin(login.newer_than(old, session, deadline));
         let none = Token::default();
         let token = self.diagnose(rpc::AUTHENTICATE, session, &none, deadline, token);
         let token = token.await?;

@@ -87,6 +87,10 @@ pub enum Refusal {
     OtherLearner,
     /// etcd would list the learner as a voter that never votes.
     ListedAsVoter,
+    /// The quorum would need this other voter, whose peer URLs seem to be wrong.
+    ClosedToPeers(u64),
+    /// The learner has never started.
+    NotStarted,
 }
 
 /// A risk of a change.

@@ -1,11 +1,14 @@
 //! The members of the cluster, each with its own status.
 
+use std::time::Duration;
+
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbResponseHeader, PbStatusResponse};
 
 use super::alarms::{Alarm, alarms};
 use super::naming;
 use super::quorum::Peer;
 use crate::base::error::{Error, Result};
+use crate::base::runtime::join_all;
 use crate::client::{self, Connection, Deadline, Endpoint};
 use crate::settings::context::Context;
 
@@ -13,6 +16,7 @@ use crate::settings::context::Context;
 const KEEPS_LEARNERS_SINCE: [[u32; 3]; 2] = [[3, 5, 31], [3, 6, 12]];
 /// Older versions add a member only while all voters are connected.
 const ADDS_WITH_QUORUM_SINCE: [[u32; 3]; 2] = [[3, 5, 30], [3, 6, 11]];
+const MAX_PEER_DIAL: Duration = Duration::from_secs(2);
 
 #[derive(Clone, Debug)]
 pub struct Survey {
@@ -95,6 +99,25 @@ impl Survey {
             header,
             other_clusters: Vec::new(),
         }
+    }
+
+    /// The healthy voters that can't be reached from here at any of their peer URLs. One such member continues to work, since
+    /// it connects to the others itself.
+    pub async fn closed_to_peers(&self, cx: &Context) -> Vec<u64> {
+        // Leaves time for the change itself if a firewall drops the packets.
+        let time = cx.deadline().left().unwrap_or(cx.command_timeout()) / 4;
+        let deadline = Deadline::after(time.min(MAX_PEER_DIAL));
+        let voters = self.members.iter();
+        let voters = voters.filter(|it| it.is_healthy() && !it.member.is_learner);
+        let closed = join_all(voters.map(async |voter| {
+            let urls = voter.member.peer_ur_ls.iter();
+            let urls: Vec<_> = urls.flat_map(|url| Endpoint::parse(url, false)).collect();
+            let dial = async |connection: Connection| connection.is_listening().await;
+            let answers = cx.ask_each_within(deadline, &urls, dial).await;
+            let is_open = answers.iter().any(|(_, is_open)| *is_open);
+            (!is_open).then_some(voter.member.id)
+        }));
+        closed.await.into_iter().flatten().collect()
     }
 
     /// Finds a member by ID or name.

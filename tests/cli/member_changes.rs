@@ -53,7 +53,11 @@ fn add_promote_and_remove(version: &Version) {
     assert!(members(&cluster).contains(&(String::new(), true)));
     let number = id(&cluster, "");
 
-    let early = run(&cluster, &format!("member promote {number}")).expect(5);
+    let dry = run(&cluster, &format!("member promote {number} --dry-run")).expect(5);
+    let reason = "refused without --force: it has not started yet";
+    assert!(dry.stdout_text().contains(reason), "{dry}");
+    run(&cluster, &format!("member promote {number}")).expect(5);
+    let early = run(&cluster, &format!("member promote {number} --force")).expect(5);
     assert!(
         early.stderr_text().contains("in sync with leader"),
         "{early}"
@@ -288,6 +292,30 @@ fn member_mistakes_are_usage_errors() {
         unknown.stderr_text().contains("hint: the members are m1 ("),
         "{unknown}"
     );
+}
+
+#[test]
+fn member_update_is_refused_while_another_member_has_wrong_peer_urls() {
+    let cluster = Cluster::start(&newest(), 3, &[]);
+    let update =
+        |name: &str, url: &str| run(&cluster, &format!("member update {name} --peer-urls {url}"));
+    let plan = update("m2 --dry-run -o json", &free_url()).expect(0).json();
+    update("m2", &free_url()).expect(0);
+
+    let url = free_url();
+    let refused = update("m3", &url).expect(5);
+    let reason = "the quorum would need m2 (";
+    assert!(refused.stderr_text().contains(reason), "{refused}");
+    let listed = run(&cluster, "member list").expect(0);
+    assert!(!listed.stdout_text().contains(&url), "{listed}");
+    let forced = update("m3 --force --dry-run -o json", &url)
+        .expect(0)
+        .json();
+    let present = forced["peer_urls"][0].as_str().unwrap();
+    update("m3 --dry-run", &format!("{present},{url}")).expect(0);
+
+    update("m2", plan["peer_urls"][0].as_str().unwrap()).expect(0);
+    update("m3", &url).expect(0);
 }
 
 #[test]

@@ -56,7 +56,7 @@ impl ChangeOptions {
     pub(super) async fn confirm_member(
         self,
         name: &str,
-        plan: impl FnOnce(Survey, PbMember) -> Plan,
+        plan: impl AsyncFnOnce(Survey, PbMember) -> Plan,
         cx: &Context,
         printer: &mut Printer,
     ) -> Result<Option<Confirmed>> {
@@ -65,7 +65,7 @@ impl ChangeOptions {
         let member = survey.find(name)?.member.clone();
         let id = member.id;
         let others = endpoints_without(id, &survey, cx);
-        let plan = plan(survey, member);
+        let plan = plan(survey, member).await;
         let deadline = self.confirm(&plan, cx, printer)?;
         Ok(deadline.map(|deadline| Confirmed {
             id,

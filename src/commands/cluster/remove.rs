@@ -34,9 +34,8 @@ pub struct RemoveArgs {
 }
 
 pub(super) async fn run(args: &RemoveArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    let confirmed = args
-        .change
-        .confirm_member(&args.member, Plan::remove, cx, printer);
+    let plan = async |survey, member| Plan::remove(survey, member);
+    let confirmed = args.change.confirm_member(&args.member, plan, cx, printer);
     let Some(confirmed) = confirmed.await? else {
         return Ok(Outcome::DONE);
     };

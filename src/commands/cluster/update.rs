@@ -6,7 +6,7 @@ use etcd_client::proto::{PbMember, PbMemberListResponse};
 use super::change::{ChangeOptions, Confirmed, finish};
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
-use crate::cluster::peer_urls;
+use crate::cluster::{Survey, peer_urls};
 use crate::commands::lost_response;
 use crate::output::Printer;
 use crate::output::cluster::{MemberChange, Plan};
@@ -20,7 +20,7 @@ Examples:
 
 The member counts as down until its peers reach it at the new URLs: exit code 5 if the others
 would have no quorum, or if the member is a learner of etcd before 3.5.31 or 3.6.12, which would
-list it as a voter.";
+list it as a voter. Other members count as down if they do not listen at their peer URLs.";
 
 /// Change the peer URLs of a member
 #[derive(Args, Clone, Debug)]
@@ -43,7 +43,10 @@ pub struct UpdateArgs {
 
 pub(super) async fn run(args: &UpdateArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let urls = peer_urls::parse(&args.peer_urls)?;
-    let plan = |survey, member| Plan::update(survey, member, &urls);
+    let plan = async |survey: Survey, member| {
+        let closed = survey.closed_to_peers(cx).await;
+        Plan::update(survey, member, &urls, &closed)
+    };
     let confirmed = args.change.confirm_member(&args.member, plan, cx, printer);
     let Some(Confirmed { id, connection, .. }) = confirmed.await? else {
         return Ok(Outcome::DONE);

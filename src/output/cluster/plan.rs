@@ -56,18 +56,34 @@ impl Plan {
         plan
     }
 
-    pub fn update(survey: Survey, member: PbMember, peer_urls: &[String]) -> Self {
+    /// `closed` are the healthy voters that can't be reached at their peer URLs.
+    pub fn update(survey: Survey, member: PbMember, peer_urls: &[String], closed: &[u64]) -> Self {
+        // Otherwise the update corrects the URLs, or this machine has no access to the network of the peers.
+        let is_open = !closed.contains(&member.id);
+        let loses_url = member.peer_ur_ls.iter().any(|url| !peer_urls.contains(url));
         let urls = Some(peer_urls.to_vec());
         let is_forgotten = member.is_learner && survey.forgets_learners().is_some();
         let mut plan = Self::new(survey, Change::Update(member.id), member, urls);
         if is_forgotten {
             plan.assessment.refusal = Some(Refusal::ListedAsVoter);
         }
+        let Assessment { before, after, .. } = plan.assessment;
+        let loses_voter = is_open && loses_url && after.healthy < before.healthy;
+        if loses_voter && after.healthy < after.needed() + closed.len() {
+            let refusal = closed.first().copied().map(Refusal::ClosedToPeers);
+            plan.assessment.refusal = plan.assessment.refusal.or(refusal);
+        }
         plan
     }
 
     pub fn promote(survey: Survey, member: PbMember) -> Self {
-        Self::new(survey, Change::Promote(member.id), member, None)
+        let mut plan = Self::new(survey, Change::Promote(member.id), member, None);
+        let is_down = plan.assessment.warnings.contains(&Warning::LearnerDown);
+        // A member gets its name at its first start.
+        if is_down && plan.member.name.is_empty() {
+            plan.assessment.refusal.get_or_insert(Refusal::NotStarted);
+        }
+        plan
     }
 
     fn new(
@@ -119,6 +135,15 @@ impl Plan {
                 "etcd {} would list the learner as a voter from then on, though it would never vote and could not be promoted",
                 self.survey.forgets_learners().unwrap_or_default()
             ),
+            Refusal::ClosedToPeers(id) => {
+                let mut members = self.survey.members.iter().map(|it| &it.member);
+                let name = members.find(|it| it.id == id).map(naming::name);
+                format!(
+                    "the quorum would need {}, which cannot be reached at its peer URLs",
+                    name.unwrap_or_default()
+                )
+            }
+            Refusal::NotStarted => "it has not started yet".to_owned(),
             Refusal::QuorumLost => format!(
                 "the cluster would lose its quorum: {} would be healthy, and {} are needed",
                 of_voters(after),
@@ -148,6 +173,12 @@ impl Plan {
             }
             (Change::Replace(_), Some(Refusal::LastVoter)) => {
                 "the other members have no data: restore a backup with `etcdtool snapshot restore`"
+            }
+            (_, Some(Refusal::ClosedToPeers(_))) => {
+                "first restart the unreachable member with its new --listen-peer-urls, or correct its URLs with 'member update'; --force skips this check"
+            }
+            (_, Some(Refusal::NotStarted)) => {
+                "start the learner, then run this command with --wait"
             }
             (_, Some(Refusal::Responds)) => {
                 "stop it first; 'member update' changes only its peer URLs; --force replaces it anyway"

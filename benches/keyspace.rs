@@ -49,7 +49,7 @@ pub(crate) fn main() {
     let rows = read(&cluster);
     let get = rows[0].wall();
     println!("{keys} keys of 200 bytes");
-    table::print(&cluster.version.to_string(), &rows);
+    table::print(&format!("etcdctl {}", cluster.version), &rows);
     measure_overhead(&cluster, get);
     round_trip(&cluster, keys);
 }

@@ -15,6 +15,7 @@ mod keyspace;
 mod leases;
 mod mirror;
 mod mirror_kills;
+mod restore;
 mod side_by_side;
 mod snapshot;
 mod startup;
@@ -41,13 +42,14 @@ mod faults {
 #[path = "../tests/cli/support/mod.rs"]
 mod support;
 
-const BENCHMARKS: [(&str, fn()); 10] = [
+const BENCHMARKS: [(&str, fn()); 11] = [
     ("diff", diff::main),
     ("failing", failing::main),
     ("keyspace", keyspace::main),
     ("leases", leases::main),
     ("mirror", mirror::main),
     ("mirror_kills", mirror_kills::main),
+    ("restore", restore::main),
     ("side_by_side", side_by_side::main),
     ("snapshot", snapshot::main),
     ("startup", startup::main),

@@ -35,7 +35,7 @@ pub(crate) fn main() {
         row(line, 40, &words, ours, real)
     });
     rows.extend(lines);
-    table::print(&cluster.version.to_string(), &rows);
+    table::print(&format!("etcdctl {}", cluster.version), &rows);
 }
 
 /// The other commands that only read.

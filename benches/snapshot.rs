@@ -44,7 +44,7 @@ pub(crate) fn main() {
         ),
     ];
     println!("{megabytes} MB of values");
-    table::print(&cluster.version.to_string(), &rows);
+    table::print(&format!("etcdctl {}", cluster.version), &rows);
 }
 
 fn row(

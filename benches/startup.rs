@@ -46,7 +46,7 @@ pub(crate) fn main() {
     let empty = || Program::new("true", [""; 0]);
     let runs = side_by_side(REPETITIONS, empty, || real("version"));
     rows.push(Row::new("an empty process", Targets::NONE, runs));
-    table::print(&cluster.version.to_string(), &rows);
+    table::print(&format!("etcdctl {}", cluster.version), &rows);
     let program = offline([""; 0]).command();
     let size = std::fs::metadata(program.get_program()).unwrap().len() as f64 / 1e6;
     let verdict = if size > MAX_BINARY_MB { "  MISSED" } else { "" };

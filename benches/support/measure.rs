@@ -61,6 +61,7 @@ impl Runs {
     fn measure_time(&mut self, program: Program) {
         let mut command = program.command();
         command.stdin(Stdio::null()).stdout(Stdio::null());
+        command.stderr(Stdio::null());
         let start = Instant::now();
         let ended = command.spawn().unwrap().wait4().unwrap();
         self.wall.push(start.elapsed());

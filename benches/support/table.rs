@@ -52,10 +52,10 @@ impl Targets {
     };
 }
 
-pub(crate) fn print(version: &str, rows: &[Row]) {
+pub(crate) fn print(original: &str, rows: &[Row]) {
     println!(
         "{:<30}{:>10}{:>10}{:>10} |{:>10}{:>10}{:>10}",
-        format!("etcdctl {version} / etcdtool"),
+        format!("{original} / etcdtool"),
         "wall",
         "CPU",
         "memory",

@@ -153,15 +153,16 @@ pub fn summarize(
 pub fn summarize_with(
     backend: &Backend<'_>,
     reporter: &Reporter,
-    on_record: impl FnMut(&Record<'_>),
+    mut on_record: impl FnMut(&Record<'_>),
 ) -> std::result::Result<Summary, etcd_files::Error> {
     let progress = reporter.progress("checking", Some(backend.database().size()), Unit::Bytes);
-    Summary::read_with(backend, |bytes| progress.advance(bytes), on_record)
+    Summary::read_with(backend, &|bytes| progress.advance(bytes), &mut on_record)
 }
 
 /// Whether the value is an object of Kubernetes. Their keys can have any prefix.
 pub fn is_kubernetes(value: &[u8]) -> bool {
-    KUBERNETES.iter().any(|start| value.starts_with(start))
+    // The first condition is faster, for backups with millions of other values.
+    matches!(value, [b'k', ..]) && KUBERNETES.iter().any(|start| value.starts_with(start))
 }
 
 impl Contents {

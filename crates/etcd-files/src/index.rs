@@ -45,6 +45,15 @@ impl Index {
         revision: i64,
         is_wanted: impl Fn(&[u8]) -> bool,
     ) -> Result<Self, Error> {
+        Self::read_wanted(backend, revision, &is_wanted)
+    }
+
+    /// Not generic, so that it is compiled with the optimisation of this crate.
+    fn read_wanted(
+        backend: &Backend<'_>,
+        revision: i64,
+        is_wanted: &dyn Fn(&[u8]) -> bool,
+    ) -> Result<Self, Error> {
         let database = backend.database();
         let mut builder = Builder::new(database.bytes());
         let Some(bucket) = database.bucket("key")? else {
@@ -224,7 +233,7 @@ impl<'a> Builder<'a> {
                 is_deletion: record.is_deletion,
             },
         });
-        self.is_sorted &= self.last < record.key;
+        self.is_sorted = self.is_sorted && self.last < record.key;
         self.last = record.key;
         if self.places.len() == self.limit {
             self.shrink();
@@ -395,8 +404,11 @@ fn common_length(places: &[SortedPlace], file: &[u8], known: usize) -> usize {
 /// The next bytes of a key, and after them their number, which is larger if more follow.
 fn head(key: &[u8], known: usize) -> u128 {
     let rest = key.get(known..).unwrap_or_default();
-    let mut head = [0; HEAD + 1];
-    head.iter_mut().zip(rest).for_each(|(to, from)| *to = *from);
+    let head = rest.first_chunk().copied().unwrap_or_else(|| {
+        let mut head = [0; HEAD + 1];
+        head.iter_mut().zip(rest).for_each(|(to, from)| *to = *from);
+        head
+    });
     u128::from_be_bytes(head) & !0xFF | rest.len().min(HEAD + 1) as u128
 }
 

@@ -1,7 +1,9 @@
 use std::collections::HashSet;
-use std::hash::{BuildHasher, BuildHasherDefault, Hasher, RandomState};
+use std::hash::{BuildHasher, BuildHasherDefault, Hasher};
 use std::io;
 use std::ops::Range;
+
+use foldhash::quality::RandomState;
 
 use crate::scratch::{Entry, Scratch, entries};
 
@@ -67,7 +69,7 @@ impl Finder {
 
     fn with_limit(limit: usize) -> Self {
         Self {
-            hasher: RandomState::new(),
+            hasher: RandomState::default(),
             parts: vec![Part::default(); PARTS],
             records: 0,
             len: 0,
@@ -143,7 +145,8 @@ fn hash(entry: &Entry) -> u64 {
 /// A set of the hashes in one part.
 type Hashes = HashSet<u64, BuildHasherDefault<Rotated>>;
 
-/// The set needs no other hashes, but it starts with the highest bits, which are equal in a part.
+/// The set needs no other hashes, but it uses their highest and their lowest bits. The byte that is equal in a part moves
+/// between them.
 #[derive(Default)]
 struct Rotated(u64);
 
@@ -151,7 +154,7 @@ impl Hasher for Rotated {
     fn write(&mut self, _: &[u8]) {}
 
     fn write_u64(&mut self, hash: u64) {
-        self.0 = hash.rotate_left(8);
+        self.0 = hash.rotate_right(8);
     }
 
     fn finish(&self) -> u64 {

@@ -32,6 +32,30 @@ pub(crate) fn take_field<'a>(message: &mut &'a [u8]) -> Option<(u64, Value<'a>)>
     (tag >> 3 > 0).then_some((tag >> 3, value))
 }
 
+/// Removes the first field if it has this number, below 16, and is a number itself. Returns none if it is damaged.
+#[inline(always)]
+pub(crate) fn take_number_or(message: &mut &[u8], field: u8, default: i64) -> Option<i64> {
+    if take_tag(message, field << 3) {
+        varint(message).map(u64::cast_signed)
+    } else {
+        Some(default)
+    }
+}
+
+/// The same for bytes, which are empty by default.
+#[inline(always)]
+pub(crate) fn take_bytes<'a>(message: &mut &'a [u8], field: u8) -> Option<&'a [u8]> {
+    if !take_tag(message, field << 3 | 2) {
+        return Some(&[]);
+    }
+    let size = usize::try_from(varint(message)?).ok()?;
+    take(message, size)
+}
+
+fn take_tag(message: &mut &[u8], tag: u8) -> bool {
+    message.first() == Some(&tag) && message.split_off_first().is_some()
+}
+
 fn take<'a>(message: &mut &'a [u8], size: usize) -> Option<&'a [u8]> {
     message.split_off(..size)
 }
@@ -48,12 +72,13 @@ fn varint(message: &mut &[u8]) -> Option<u64> {
     }
 }
 
+#[inline(always)]
 fn long_varint(message: &mut &[u8]) -> Option<u64> {
     let mut number = 0;
-    for shift in (0..64).step_by(7) {
-        let byte = *message.split_off_first()?;
-        number |= u64::from(byte & 0x7F) << shift;
-        if byte < 0x80 {
+    for (index, byte) in message.iter().take(10).enumerate() {
+        number |= u64::from(byte & 0x7F) << (7 * index);
+        if *byte < 0x80 {
+            *message = message.get(index + 1..)?;
             return Some(number);
         }
     }

@@ -1,6 +1,6 @@
 use std::fmt;
 
-use crate::protobuf::{self, Value};
+use crate::protobuf::{self, Value, take_bytes, take_number_or};
 
 /// The length of a revision in the database.
 pub(crate) const REVISION: usize = 17;
@@ -79,18 +79,21 @@ impl<'a> Record<'a> {
         }
     }
 
-    pub(crate) fn decode(key: &[u8], value: &'a [u8]) -> Option<Self> {
+    pub(crate) fn decode(key: &[u8], mut value: &'a [u8]) -> Option<Self> {
         let (revision, is_deletion) = Revision::decode(key)?;
+        // etcd writes the fields in this order. That is faster to read than any order, which the rest may have.
+        let key = take_bytes(&mut value, 1)?;
+        let create_revision = take_number_or(&mut value, 2, 0)?;
+        let mut mod_revision = take_number_or(&mut value, 3, revision.main)?;
         let mut record = Self {
             revision,
             is_deletion,
-            key: &[],
-            value: &[],
-            create_revision: 0,
-            version: 0,
-            lease: 0,
+            key,
+            create_revision,
+            version: take_number_or(&mut value, 4, 0)?,
+            value: take_bytes(&mut value, 5)?,
+            lease: take_number_or(&mut value, 6, 0)?,
         };
-        let mut mod_revision = revision.main;
         protobuf::fields(value, |number, value| match (number, value) {
             (1, Value::Bytes(key)) => record.key = key,
             (2, Value::Number(number)) => record.create_revision = number.cast_signed(),
@@ -109,4 +112,39 @@ fn split(entry: &[u8]) -> Option<(&[u8], &[u8])> {
     // No value begins with the mark of a deletion.
     let has_mark = entry.get(REVISION) == Some(&DELETION);
     entry.split_at_checked(REVISION + usize::from(has_mark))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protobuf::Message;
+
+    #[test]
+    fn fields_may_have_any_order() {
+        let expected = Record {
+            revision: Revision { main: 300, sub: 1 },
+            is_deletion: false,
+            key: b"key",
+            value: b"value",
+            create_revision: 200,
+            version: 7,
+            lease: -1,
+        };
+        let mut fields = [
+            Message::default().bytes(1, b"key").0,
+            Message::default().number(2, 200).0,
+            Message::default().number(3, 300).0,
+            Message::default().number(4, 7).0,
+            Message::default().bytes(5, b"value").0,
+            Message::default().number(6, u64::MAX).0,
+            Message::default().bytes(9, b"unknown").0,
+        ];
+        let (key, mut random) = (expected.revision.encode(), fastrand::Rng::with_seed(1));
+        for _ in 0..100 {
+            let message = fields.concat();
+            assert_eq!(Record::decode(&key, &message), Some(expected));
+            assert_eq!(Record::decode(&key, &message[..message.len() - 1]), None);
+            random.shuffle(&mut fields);
+        }
+    }
 }

@@ -62,7 +62,7 @@ const LOG_SIZE: u64 = 64_000_000;
 /// How much is copied between two calls of `proceed`.
 const CHUNK: u64 = 16 << 20;
 /// Between two requests to write the copy to the disk.
-const SYNC_PAUSE: Duration = Duration::from_millis(10);
+const SYNC_PAUSE: Duration = Duration::from_millis(2);
 
 /// The first part of a copy of the database, in a file without a name, which vanishes with the process.
 ///
@@ -82,6 +82,10 @@ impl EarlyCopy {
         let folder = path.ancestors().find(|it| it.is_dir());
         let file = create_nameless(folder.ok_or(io::ErrorKind::NotFound)?)?;
         let size = copy(snapshot, &file, 0, |_| !is_enough.load(Ordering::Relaxed))?;
+        if !is_enough.load(Ordering::Relaxed) {
+            // The disk would be idle for the rest of the check.
+            file.sync_data()?;
+        }
         Ok(Self { file, size })
     }
 }
@@ -176,9 +180,8 @@ impl Restore<'_> {
         let mut edit = Edit::new(backend.database())?;
         edit.update("members", |members| {
             let new = self.cluster.members().iter();
-            *members = new
-                .map(|it| (hex_id(it).into_bytes(), member_json(it).into_bytes()))
-                .collect();
+            members.clear();
+            members.extend(new.map(|it| (hex_id(it).into_bytes(), member_json(it).into_bytes())));
         })?;
         edit.update("members_removed", |members| members.clear())?;
         let bumped = match self.bump_revision {
@@ -228,12 +231,13 @@ fn copy(
         let synced = scope.spawn(|| -> io::Result<()> {
             while !is_done.load(Ordering::Relaxed) {
                 copy.sync_data()?;
-                thread::sleep(SYNC_PAUSE);
+                thread::park_timeout(SYNC_PAUSE);
             }
             Ok(())
         });
         let copied = copy_chunks(snapshot, copy, start, proceed);
         is_done.store(true, Ordering::Relaxed);
+        synced.thread().unpark();
         // A later call does not repeat the error.
         synced.join().unwrap_or(Ok(()))?;
         copied

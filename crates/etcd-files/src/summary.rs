@@ -25,14 +25,15 @@ impl Summary {
     ///
     /// Damage inside of a value is detected only by [`Checksum::verify`](crate::Checksum::verify).
     pub fn read(backend: &Backend<'_>) -> Result<Self, Error> {
-        Self::read_with(backend, |_| (), |_| ())
+        Self::read_with(backend, &|_| (), &mut |_| ())
     }
 
     /// Like [`read`](Self::read), and calls `on_page` with the size of each page, and `on_record` with each change of a key.
+    // Not generic, so that it is compiled with the optimisation of this crate.
     pub fn read_with(
         backend: &Backend<'_>,
-        on_page: impl Fn(u64),
-        mut on_record: impl FnMut(&Record<'_>),
+        on_page: &dyn Fn(u64),
+        on_record: &mut dyn FnMut(&Record<'_>),
     ) -> Result<Self, Error> {
         let database = backend.database();
         let (buckets, mut used) = database.buckets_and_pages()?;
@@ -48,7 +49,7 @@ impl Summary {
             let mut leaves = bucket.leaves(used);
             for leaf in &mut leaves {
                 let leaf = leaf?;
-                reader.read(&bucket, &leaf, &mut on_record)?;
+                reader.read(&bucket, &leaf, on_record)?;
                 on_page(leaf.size());
             }
             used = leaves.into_used();
@@ -80,7 +81,7 @@ impl Reader {
         &mut self,
         bucket: &Bucket<'_>,
         leaf: &Leaf<'_>,
-        on_record: &mut impl FnMut(&Record<'_>),
+        on_record: &mut dyn FnMut(&Record<'_>),
     ) -> Result<(), Damage> {
         // One call for all entries is faster than two for each.
         match leaf.content() {

@@ -158,8 +158,17 @@ impl<'a> Order<'a> {
     fn follows(&mut self, key: &'a [u8], is_entry: bool) -> bool {
         match self.last.replace((key, is_entry)) {
             None => true,
-            Some((last, true)) => last < key,
+            Some((last, true)) => is_lower(last, key),
             Some((last, false)) => last <= key,
         }
+    }
+}
+
+/// Most keys are revisions that differ in their first 8 bytes. The `memcmp` of a static program compares single bytes.
+fn is_lower(one: &[u8], other: &[u8]) -> bool {
+    let number = |key: &[u8]| key.first_chunk().copied().map(u64::from_be_bytes);
+    match (number(one), number(other)) {
+        (Some(one), Some(other)) if one != other => one < other,
+        _ => one < other,
     }
 }

@@ -15,7 +15,7 @@ use crate::keys::snapshot_file::{Inspected, is_kubernetes, summarize_with};
 use crate::output::maintenance::RestoredMember;
 
 /// The default prefix of Kubernetes' keys.
-const KUBERNETES: &[u8] = b"/registry/";
+const KUBERNETES: &[u8; 10] = b"/registry/";
 
 pub(super) struct Backup {
     pub(super) summary: Summary,
@@ -42,7 +42,7 @@ impl Backup {
             let mut is_kubernetes = false;
             let summary = summarize_with(backend, reporter, |record| {
                 is_kubernetes = is_kubernetes
-                    || record.key.starts_with(KUBERNETES)
+                    || record.key.first_chunk() == Some(KUBERNETES)
                     || self::is_kubernetes(record.value);
             });
             is_checked.store(true, Ordering::Relaxed);

@@ -19,6 +19,7 @@ pub fn block_on<T, E: From<Error>>(
     outcome.unwrap_or_else(|| Err(Error::failed("the work has no result").into()))
 }
 
+/// Not generic, so that the program has this code only once.
 fn run(work: Pin<&mut (dyn Future<Output = ()> + '_)>) -> Result<(), Error> {
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()

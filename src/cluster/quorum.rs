@@ -88,7 +88,7 @@ pub enum Refusal {
     /// etcd would list the learner as a voter that never votes.
     ListedAsVoter,
     /// The quorum would need this other voter, whose peer URLs seem to be wrong.
-    ClosedToPeers(u64),
+    PeerUnreachable(u64),
     /// The learner has never started.
     NotStarted,
 }

@@ -103,13 +103,13 @@ impl Survey {
 
     /// The healthy voters that can't be reached from here at any of their peer URLs. One such member continues to work, since
     /// it connects to the others itself.
-    pub async fn closed_to_peers(&self, cx: &Context) -> Vec<u64> {
+    pub async fn unreachable_peers(&self, cx: &Context) -> Vec<u64> {
         // Leaves time for the change itself if a firewall drops the packets.
         let time = cx.deadline().left().unwrap_or(cx.command_timeout()) / 4;
         let deadline = Deadline::after(time.min(MAX_PEER_DIAL));
         let voters = self.members.iter();
         let voters = voters.filter(|it| it.is_healthy() && !it.member.is_learner);
-        let closed = join_all(voters.map(async |voter| {
+        let unreachable = join_all(voters.map(async |voter| {
             let urls = voter.member.peer_ur_ls.iter();
             let urls: Vec<_> = urls.flat_map(|url| Endpoint::parse(url, false)).collect();
             let dial = async |connection: Connection| connection.is_listening().await;
@@ -117,7 +117,7 @@ impl Survey {
             let is_open = answers.iter().any(|(_, is_open)| *is_open);
             (!is_open).then_some(voter.member.id)
         }));
-        closed.await.into_iter().flatten().collect()
+        unreachable.await.into_iter().flatten().collect()
     }
 
     /// Finds a member by ID or name.

@@ -464,7 +464,7 @@ fn copy_and_rename_prompt_on_a_terminal() {
 }
 
 #[test]
-fn copy_keeps_keys_that_were_written_while_it_asked() {
+fn copy_keeps_keys_that_were_written_during_the_prompt() {
     let server = SERVERS.newest();
     for key in ["a", "b", "c", "d"] {
         run(server, &format!("put early/{key} copied")).expect(0);

@@ -13,8 +13,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use etcd_files::{
-    Backend, Checksum, EarlyCopy, Index, MappedFile, NewCluster, Record, Restore, Summary,
-    defragment,
+    Backend, Checksum, Index, MappedFile, NewCluster, Record, Restore, Summary, defragment,
 };
 
 type Result<T> = std::result::Result<T, Box<dyn Error + Send + Sync>>;
@@ -64,12 +63,6 @@ fn main() -> Result<()> {
         Step {
             name: "restore",
             ours: &|| restore(snapshot, &restored),
-            theirs: &restore_command,
-            changes_copy: false,
-        },
-        Step {
-            name: "check and restore",
-            ours: &|| check_and_restore(snapshot, &restored),
             theirs: &restore_command,
             changes_copy: false,
         },
@@ -257,28 +250,6 @@ fn check(path: &Path) -> Result<()> {
 
 /// As `etcdutl` does it, with the checksum.
 fn restore(path: &Path, data_dir: &Path) -> Result<()> {
-    write_member(&MappedFile::open(path)?, None, data_dir, false)
-}
-
-/// As `etcdtool` does it: the copy begins during the check.
-fn check_and_restore(path: &Path, data_dir: &Path) -> Result<()> {
-    let file = MappedFile::open(path)?;
-    let is_checked = AtomicBool::new(false);
-    let early_copy = thread::scope(|scope| {
-        let copy = scope.spawn(|| EarlyCopy::new(&file, data_dir, &is_checked));
-        let checked = check(path);
-        is_checked.store(true, Ordering::Relaxed);
-        checked.map(|()| copy.join().ok().and_then(std::result::Result::ok))
-    })?;
-    write_member(&file, early_copy, data_dir, true)
-}
-
-fn write_member(
-    file: &MappedFile,
-    early_copy: Option<EarlyCopy>,
-    data_dir: &Path,
-    skip_hash_check: bool,
-) -> Result<()> {
     let member = ("m1".to_owned(), vec!["http://localhost:2380".to_owned()]);
     let cluster = NewCluster::new([member], "token").ok_or("the cluster has no member")?;
     let restore = Restore {
@@ -286,11 +257,11 @@ fn write_member(
         name: "m1",
         data_dir,
         wal_dir: None,
-        skip_hash_check,
+        skip_hash_check: false,
         bump_revision: 0,
         disable_auth: false,
     };
-    Ok(restore.run_with(file, early_copy, |_| true)?)
+    Ok(restore.run(&MappedFile::open(path)?, &AtomicBool::new(false))?)
 }
 
 fn hash(path: &Path) -> Result<()> {

@@ -145,8 +145,7 @@ fn hash(entry: &Entry) -> u64 {
 /// A set of the hashes in one part.
 type Hashes = HashSet<u64, BuildHasherDefault<Rotated>>;
 
-/// The set needs no other hashes, but it uses their highest and their lowest bits. The byte that is equal in a part moves
-/// between them.
+/// Moves the byte that all hashes of a part share away from the highest and the lowest bits, which the set uses.
 #[derive(Default)]
 struct Rotated(u64);
 

@@ -32,7 +32,7 @@ pub(crate) fn take_field<'a>(message: &mut &'a [u8]) -> Option<(u64, Value<'a>)>
     (tag >> 3 > 0).then_some((tag >> 3, value))
 }
 
-/// Removes the first field if it has this number, below 16, and is a number itself. Returns none if it is damaged.
+/// Removes and returns the integer `field` (below 16) if the message begins with it. Returns none if it is damaged.
 #[inline(always)]
 pub(crate) fn take_number_or(message: &mut &[u8], field: u8, default: i64) -> Option<i64> {
     if take_tag(message, field << 3) {

@@ -81,7 +81,7 @@ impl<'a> Record<'a> {
 
     pub(crate) fn decode(key: &[u8], mut value: &'a [u8]) -> Option<Self> {
         let (revision, is_deletion) = Revision::decode(key)?;
-        // etcd writes the fields in this order. That is faster to read than any order, which the rest may have.
+        // etcd writes the fields in this order. The slower loop below reads fields in any other order.
         let key = take_bytes(&mut value, 1)?;
         let create_revision = take_number_or(&mut value, 2, 0)?;
         let mut mod_revision = take_number_or(&mut value, 3, revision.main)?;

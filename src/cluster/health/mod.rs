@@ -3,8 +3,6 @@
 //! [`collect`] makes an [`Observation`], the only step that needs the cluster. [`judge`] turns it into findings: each check
 //! is a function of the observation alone, so that a saved one can be judged on another machine.
 
-use crate::base::Order;
-
 mod availability;
 mod backups;
 mod bundle;
@@ -19,6 +17,7 @@ mod replication;
 mod space;
 mod versions;
 
+use crate::base::Order;
 pub(in crate::cluster) use backups::BACKUPS;
 pub use bundle::{load, save};
 pub use collect::{Scope, Target, collect, stray_alarms, time_of_read};

@@ -125,8 +125,8 @@ pub(super) async fn status(cx: &Context) -> Result<AuthStatusOutput> {
 pub(super) async fn check_deletion(name: &str, cx: &Context) -> Result<()> {
     // etcd 3.4 has no status.
     if name == ROOT && status(cx).await.is_ok_and(|status| status.enabled) {
-        let error = Error::failed("root cannot be deleted while authentication is on");
-        return Err(error.hint("`etcdtool auth disable` turns it off"));
+        let reason = "invalid auth management";
+        return Err(client::refusal("deleting root would fail", None, reason));
     }
     Ok(())
 }

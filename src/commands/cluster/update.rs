@@ -44,8 +44,8 @@ pub struct UpdateArgs {
 pub(super) async fn run(args: &UpdateArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let urls = peer_urls::parse(&args.peer_urls)?;
     let plan = async |survey: Survey, member| {
-        let closed = survey.closed_to_peers(cx).await;
-        Plan::update(survey, member, &urls, &closed)
+        let unreachable = survey.unreachable_peers(cx).await;
+        Plan::update(survey, member, &urls, &unreachable)
     };
     let confirmed = args.change.confirm_member(&args.member, plan, cx, printer);
     let Some(Confirmed { id, connection, .. }) = confirmed.await? else {

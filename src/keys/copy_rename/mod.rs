@@ -231,6 +231,7 @@ async fn write_all(
     options: CopyOptions<'_>,
 ) -> Result<(i64, CopyStats)> {
     let (if_absent, is_dry_run) = (options.if_absent, options.is_dry_run);
+    let confirmed_at = options.confirmed_at.unwrap_or(i64::MAX);
     let mut copies = KeyCopies::start(request).await?;
     let bulk_options = BulkOptions {
         stop: Some(options.stop.clone()),
@@ -253,12 +254,7 @@ async fn write_all(
             match copy.state {
                 TargetState::Equal if !is_rename => stats.equal += 1,
                 TargetState::Different if !is_rename && if_absent => stats.unmet += 1,
-                _ if options
-                    .confirmed_at
-                    .is_some_and(|it| copy.target_revision > it) =>
-                {
-                    stats.unmet += 1
-                }
+                _ if copy.target_revision > confirmed_at => stats.unmet += 1,
                 _ if is_dry_run => stats.add_written(copy.result()),
                 _ => {
                     let unchanged = is_rename.then(|| copy.is_unchanged());

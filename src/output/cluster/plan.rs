@@ -56,24 +56,38 @@ impl Plan {
         plan
     }
 
-    /// `closed` are the healthy voters that can't be reached at their peer URLs.
-    pub fn update(survey: Survey, member: PbMember, peer_urls: &[String], closed: &[u64]) -> Self {
-        // Otherwise the update corrects the URLs, or this machine has no access to the network of the peers.
-        let is_open = !closed.contains(&member.id);
-        let loses_url = member.peer_ur_ls.iter().any(|url| !peer_urls.contains(url));
+    /// `unreachable` are the healthy voters that can't be reached at their peer URLs.
+    pub fn update(
+        survey: Survey,
+        member: PbMember,
+        peer_urls: &[String],
+        unreachable: &[u64],
+    ) -> Self {
         let urls = Some(peer_urls.to_vec());
         let is_forgotten = member.is_learner && survey.forgets_learners().is_some();
         let mut plan = Self::new(survey, Change::Update(member.id), member, urls);
         if is_forgotten {
             plan.assessment.refusal = Some(Refusal::ListedAsVoter);
         }
-        let Assessment { before, after, .. } = plan.assessment;
-        let loses_voter = is_open && loses_url && after.healthy < before.healthy;
-        if loses_voter && after.healthy < after.needed() + closed.len() {
-            let refusal = closed.first().copied().map(Refusal::ClosedToPeers);
-            plan.assessment.refusal = plan.assessment.refusal.or(refusal);
+        if plan.assessment.refusal.is_none() && plan.needs_unreachable(peer_urls, unreachable) {
+            plan.assessment.refusal = unreachable.first().copied().map(Refusal::PeerUnreachable);
         }
         plan
+    }
+
+    /// Whether the quorum after an update depends on one of the unreachable voters.
+    fn needs_unreachable(&self, new_urls: &[String], unreachable: &[u64]) -> bool {
+        let Assessment { before, after, .. } = self.assessment;
+        let keeps_urls = self
+            .member
+            .peer_ur_ls
+            .iter()
+            .all(|url| new_urls.contains(url));
+        // If the member itself is unreachable, the update corrects its URLs, or this machine has no access to the peers.
+        if keeps_urls || unreachable.contains(&self.member.id) {
+            return false;
+        }
+        after.healthy < before.healthy && after.healthy < after.needed() + unreachable.len()
     }
 
     pub fn promote(survey: Survey, member: PbMember) -> Self {
@@ -135,7 +149,7 @@ impl Plan {
                 "etcd {} would list the learner as a voter from then on, though it would never vote and could not be promoted",
                 self.survey.forgets_learners().unwrap_or_default()
             ),
-            Refusal::ClosedToPeers(id) => {
+            Refusal::PeerUnreachable(id) => {
                 let mut members = self.survey.members.iter().map(|it| &it.member);
                 let name = members.find(|it| it.id == id).map(naming::name);
                 format!(
@@ -174,7 +188,7 @@ impl Plan {
             (Change::Replace(_), Some(Refusal::LastVoter)) => {
                 "the other members have no data: restore a backup with `etcdtool snapshot restore`"
             }
-            (_, Some(Refusal::ClosedToPeers(_))) => {
+            (_, Some(Refusal::PeerUnreachable(_))) => {
                 "first restart the unreachable member with its new --listen-peer-urls, or correct its URLs with 'member update'; --force skips this check"
             }
             (_, Some(Refusal::NotStarted)) => {

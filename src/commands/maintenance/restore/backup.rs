@@ -11,7 +11,7 @@ use super::bump::{Bump, Source};
 use crate::base::Reporter;
 use crate::base::error::{Error, Result};
 use crate::keys::snapshot_error::{damaged, in_use};
-use crate::keys::snapshot_file::{Inspected, is_kubernetes, summarize_with};
+use crate::keys::snapshot_file::{Inspected, inspect_with, is_kubernetes, summarize_with};
 use crate::output::maintenance::RestoredMember;
 
 /// The default prefix of Kubernetes' keys.
@@ -24,12 +24,40 @@ pub(super) struct Backup {
     pub(super) members: Vec<Member>,
     /// Begun during the check.
     pub(super) early_copy: Option<EarlyCopy>,
+    checksum: Checksum,
     has_alarms: bool,
 }
 
 impl Backup {
-    /// Checks a backup. Meanwhile, copies it to the file system of `directory`, if there is one.
+    /// Checks a backup, and refuses one that would lead to a cluster with damaged data. Meanwhile, copies it to the file system
+    /// of `directory`, if there is one.
     pub(super) fn read(
+        path: &Path,
+        directory: Option<&Path>,
+        skip_hash_check: bool,
+        reporter: &Reporter,
+    ) -> Result<(Self, Arc<MappedFile>)> {
+        let check =
+            |file: &_, backend: &Backend<'_>| Self::check(file, backend, directory, reporter);
+        let Inspected { file, content, .. } = inspect_with(path, reporter, false, check)?;
+        if file.is_in_use() {
+            return Err(in_use(path));
+        }
+        let backup = content.map_err(|damage| damaged(path, &damage.to_string()))?;
+        match backup.checksum {
+            Checksum::Wrong if !skip_hash_check => Err(damaged(path, "the checksum is wrong")
+                .hint("restore another backup; --skip-hash-check restores this one with its damage")),
+            Checksum::Missing if !skip_hash_check => {
+                Err(Error::usage(format!("{} has no checksum", path.display())).hint(
+                    "it is incomplete, or the database of a stopped member: --skip-hash-check restores it",
+                ))
+            }
+            _ => Ok((backup, file)),
+        }
+    }
+
+    /// The copy continues until the pages and the checksum are checked: with large values, the checksum takes much longer.
+    fn check(
         file: &MappedFile,
         backend: &Backend<'_>,
         directory: Option<&Path>,
@@ -39,11 +67,14 @@ impl Backup {
         let is_checked = AtomicBool::new(false);
         thread::scope(|scope| {
             let early_copy = scope.spawn(|| EarlyCopy::new(file, directory?, &is_checked).ok());
-            let mut is_kubernetes = false;
-            let summary = summarize_with(backend, reporter, |record| {
-                is_kubernetes = is_kubernetes
-                    || record.key.first_chunk() == Some(KUBERNETES)
-                    || self::is_kubernetes(record.value);
+            let (mut checksum, mut is_kubernetes) = (Checksum::Missing, false);
+            let summary = thread::scope(|scope| {
+                scope.spawn(|| checksum = Checksum::verify(file));
+                summarize_with(backend, reporter, |record| {
+                    is_kubernetes = is_kubernetes
+                        || record.key.first_chunk() == Some(KUBERNETES)
+                        || self::is_kubernetes(record.value);
+                })
             });
             is_checked.store(true, Ordering::Relaxed);
             Ok(Self {
@@ -51,35 +82,10 @@ impl Backup {
                 is_kubernetes,
                 members: backend.members()?,
                 early_copy: early_copy.join().ok().flatten(),
+                checksum,
                 has_alarms: !backend.alarms()?.is_empty(),
             })
         })
-    }
-}
-
-/// Refuses a backup that would lead to a cluster with damaged data.
-pub(super) fn accept(
-    file: &Path,
-    inspected: Inspected<Backup>,
-    skip_hash_check: bool,
-) -> Result<(Backup, Arc<MappedFile>)> {
-    if inspected.file.is_in_use() {
-        return Err(in_use(file));
-    }
-    let backup = inspected
-        .content
-        .map_err(|damage| damaged(file, &damage.to_string()))?;
-    match inspected.checksum {
-        Checksum::Wrong if !skip_hash_check => Err(damaged(file, "the checksum is wrong")
-            .hint("restore another backup; --skip-hash-check restores this one with its damage")),
-        Checksum::Missing if !skip_hash_check => Err(Error::usage(format!(
-            "{} has no checksum",
-            file.display()
-        ))
-        .hint(
-            "it is incomplete, or the database of a stopped member: --skip-hash-check restores it",
-        )),
-        _ => Ok((backup, inspected.file)),
     }
 }
 

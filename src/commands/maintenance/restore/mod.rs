@@ -17,11 +17,11 @@ use crate::base::error::{Error, Result};
 use crate::base::sorted_set;
 use crate::base::time;
 use crate::cluster::new_members;
-use crate::keys::snapshot_file::{database_path, inspect_with};
+use crate::keys::snapshot_file::database_path;
 use crate::output::Printer;
 use crate::output::maintenance::{RestoredMember, SnapshotRestoreOutput};
 use crate::settings::context::Context;
-use backup::{Backup, accept, notes};
+use backup::{Backup, notes};
 use bump::Bump;
 use write::{Job, check_empty, unwritten};
 
@@ -108,10 +108,8 @@ pub(super) async fn run(
     };
     let reporter = cx.reporter();
     let file = database_path(&args.file.file);
-    let inspected = inspect_with(&file, reporter, true, |file, backend| {
-        Backup::read(file, backend, directory.as_deref(), reporter)
-    })?;
-    let (mut backup, snapshot) = accept(&file, inspected, args.skip_hash_check)?;
+    let (mut backup, snapshot) =
+        Backup::read(&file, directory.as_deref(), args.skip_hash_check, reporter)?;
     let token = match &args.initial_cluster_token {
         Some(token) => token.clone(),
         // With another ID after each restore, no forgotten member of an earlier one can join.

@@ -13,7 +13,7 @@ use super::attempts::Endpoints;
 use super::call_error::{CallError, Failure};
 use super::connection::Connection;
 use super::dial_error::DialError;
-use super::dialer::Dialer;
+use super::dialer::{Dialer, uses_tls};
 use super::endpoint::Endpoint;
 use super::live::Live;
 use super::login::Token;
@@ -38,14 +38,20 @@ impl Connection {
         Ok(live.map(|_| ())?)
     }
 
-    /// Whether anything accepts connections at the first endpoint. Nothing is sent to it.
+    /// Whether anything accepts connections at the first endpoint, with its scheme. Only a TLS handshake is sent to it.
     pub async fn is_listening(&self) -> bool {
         let Ok(endpoint) = self.first_endpoint() else {
             return false;
         };
         let (proxy, trace) = (self.shared.settings.proxy.as_ref(), &mut Trace::default());
-        let socket = socket::connect(endpoint, proxy, self.deadline, trace).await;
-        socket.is_ok()
+        let Ok(socket) = socket::connect(endpoint, proxy, self.deadline, trace).await else {
+            return false;
+        };
+        let Ok(name) = endpoint.server_name().to_owned().try_into() else {
+            return true;
+        };
+        let uses_tls = uses_tls(socket, name, self.deadline).await;
+        uses_tls.is_none_or(|uses_tls| uses_tls == endpoint.is_tls())
     }
 
     /// The open session at one of these endpoints, or a new one at the first that responds.

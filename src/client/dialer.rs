@@ -74,17 +74,12 @@ impl Dialer {
             let error = DialError::new(Stage::Tls, "the server does not use TLS on this port");
             return Some(error.hint("write http:// before the endpoint, or remove the TLS flags"));
         }
-        let config = tls::for_diagnosis().ok()?;
         let name = self.server_name(endpoint).ok()?;
         let socket = self.socket(endpoint, limit, trace).await.ok()?;
-        let handshake = TlsConnector::from(config).connect(name, socket);
-        match limit.limit(handshake).await? {
-            Err(error) if tls::is_no_tls(&error) => None,
-            _ => {
-                let error = DialError::new(Stage::Tls, "the server requires TLS");
-                Some(error.hint("write https:// before the endpoint, and add --cacert FILE if the system does not trust its authority"))
-            }
-        }
+        uses_tls(socket, name, limit).await?.then(|| {
+            let error = DialError::new(Stage::Tls, "the server requires TLS");
+            error.hint("write https:// before the endpoint, and add --cacert FILE if the system does not trust its authority")
+        })
     }
 
     async fn open(
@@ -233,6 +228,17 @@ impl Dialer {
             ..error
         })
     }
+}
+
+/// Whether the server answers a TLS handshake, with any certificate. None if it does not respond in time.
+pub(super) async fn uses_tls(
+    socket: Box<dyn Stream>,
+    name: ServerName<'static>,
+    limit: Deadline,
+) -> Option<bool> {
+    let handshake = TlsConnector::from(tls::for_diagnosis().ok()?).connect(name, socket);
+    let result = limit.limit(Box::pin(handshake)).await?;
+    Some(!result.is_err_and(|error| tls::is_no_tls(&error)))
 }
 
 /// The error for an address without TLS that only the member has chosen. Nothing is sent to it.

@@ -319,6 +319,30 @@ fn member_update_is_refused_while_another_member_has_wrong_peer_urls() {
 }
 
 #[test]
+fn member_update_is_refused_while_another_member_listens_with_another_scheme() {
+    for version in versions() {
+        let cluster = Cluster::start(&version, 3, &[]);
+        let to_https = |name: &str, flags: &str| {
+            let members = run(&cluster, "member list -o json").expect(0).json();
+            let mut members = members["members"].as_array().unwrap().iter();
+            let member = members.find(|it| it["name"] == name).unwrap();
+            let url = member["peer_urls"][0].as_str().unwrap();
+            let url = url.replace("http:", "https:");
+            run(
+                &cluster,
+                &format!("member update {name} --peer-urls {url}{flags}"),
+            )
+        };
+        to_https("m2", "").expect(0);
+
+        let plan = to_https("m3", " --dry-run").expect(5);
+        let mut lines = plan.stdout_text().lines();
+        let line = lines.find(|line| line.starts_with("  m2 ")).unwrap();
+        assert!(line.ends_with("unreachable at its peer URLs"), "{plan}");
+    }
+}
+
+#[test]
 fn member_update_shows_its_effect_and_asks() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let url = free_url();

@@ -189,7 +189,7 @@ impl Plan {
                 "the other members have no data: restore a backup with `etcdtool snapshot restore`"
             }
             (_, Some(Refusal::PeerUnreachable(_))) => {
-                "first restart the unreachable member with its new --listen-peer-urls, or correct its URLs with 'member update'; --force skips this check"
+                "first restart the unreachable member with the address and scheme of its peer URLs in --listen-peer-urls, or correct its URLs with 'member update'; --force skips this check"
             }
             (_, Some(Refusal::NotStarted)) => {
                 "start the learner, then run this command with --wait"
@@ -244,7 +244,11 @@ impl Plan {
         let mut lines = vec![self.headline()];
         for member in &self.survey.members {
             let (name, role) = (naming::name(&member.member), self.role(member.member.id));
+            let unreachable = Some(Refusal::PeerUnreachable(member.member.id));
             lines.push(match member.problem() {
+                None if self.assessment.refusal == unreachable => {
+                    format!("  {name}: {role}, unreachable at its peer URLs")
+                }
                 None => format!("  {name}: {role}"),
                 Some(problem) => format!("  {name}: {role}, down: {problem}"),
             });

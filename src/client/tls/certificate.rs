@@ -12,8 +12,8 @@ use x509_cert::ext::pkix::{ExtendedKeyUsage, SubjectAltName};
 use x509_cert::name::Name;
 use x509_cert::time::Time;
 
-use super::name::{hex, name_text};
-use crate::base::{counted, time};
+use super::name::name_text;
+use crate::base::{counted, time, to_hex};
 
 const DAY: i64 = 24 * 60 * 60;
 
@@ -104,7 +104,7 @@ impl From<Time> for Timestamp {
 impl From<&CertificateDer<'_>> for Certificate {
     fn from(der: &CertificateDer<'_>) -> Self {
         Self {
-            fingerprint: hex(&Sha256::digest(der)),
+            fingerprint: to_hex(&Sha256::digest(der)),
             contents: read(der).map_err(|error| error.to_string()),
         }
     }
@@ -124,7 +124,7 @@ fn read(der: &[u8]) -> Result<CertificateFields, x509_cert::der::Error> {
         common_name: common_name.map(String::from),
         issuer: name_text(certificate.issuer()),
         names: names.iter().filter_map(name).collect(),
-        serial: hex(certificate.serial_number().as_bytes()),
+        serial: to_hex(certificate.serial_number().as_bytes()),
         not_before: validity.not_before.into(),
         not_after: validity.not_after.into(),
         is_for_clients: purposes.is_none_or(|(_, purposes)| {

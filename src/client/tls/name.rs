@@ -4,6 +4,8 @@ use x509_cert::attr::AttributeTypeAndValue;
 use x509_cert::der::{Encode, Tag, Tagged};
 use x509_cert::name::Name;
 
+use crate::base::to_hex;
+
 /// The attributes that occur in names. Others are shown by their OID.
 const ATTRIBUTES: &[(&str, &str)] = &[
     ("0.9.2342.19200300.100.1.1", "UID"),
@@ -65,7 +67,7 @@ fn attribute(AttributeTypeAndValue { oid, value }: &AttributeTypeAndValue) -> St
     {
         return format!("{name}={}", escaped(text));
     }
-    format!("{oid}=#{}", hex(&value.to_der().unwrap_or_default()))
+    format!("{oid}=#{}", to_hex(&value.to_der().unwrap_or_default()))
 }
 
 fn escaped(text: &str) -> String {
@@ -82,10 +84,6 @@ fn escaped(text: &str) -> String {
         }
     };
     text.char_indices().map(escape).collect()
-}
-
-pub(super) fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 #[cfg(test)]

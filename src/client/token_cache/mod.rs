@@ -12,6 +12,8 @@ use std::time::{Duration, SystemTime};
 use secrecy::SecretString;
 use sha2::{Digest, Sha256};
 
+use crate::base::to_hex;
+
 /// How long a token is used. etcd's simple tokens end earlier unless they are used.
 const LONGEST: Duration = Duration::from_secs(60 * 60);
 const EXTENSION: &str = "token";
@@ -179,10 +181,7 @@ impl Purpose<'_> {
         part(&endpoints.len().to_string());
         endpoints.into_iter().for_each(&mut part);
         self.tls.iter().for_each(|text| part(text));
-        hash.finalize()
-            .iter()
-            .map(|byte| format!("{byte:02x}"))
-            .collect()
+        to_hex(&hash.finalize())
     }
 }
 

@@ -11,10 +11,9 @@ use std::time::Duration;
 
 use etcd_files::{Backend, MappedFile};
 
-use self::record::hex;
 use crate::base::error::{Error, Result, Stage, system_reason};
 use crate::base::files::Draft;
-use crate::base::sorted_set;
+use crate::base::{sorted_set, to_hex};
 
 pub use name::BackupName;
 pub use record::BackupRecord;
@@ -198,7 +197,7 @@ fn read_end(path: &Path) -> io::Result<Option<(u64, String)>> {
     file.seek(SeekFrom::Start(size.saturating_sub(32)))?;
     match file.read_exact(&mut checksum) {
         Err(error) if error.kind() == ErrorKind::UnexpectedEof => Ok(Some((size, String::new()))),
-        read => read.map(|()| Some((size, hex(&checksum)))),
+        read => read.map(|()| Some((size, to_hex(&checksum)))),
     }
 }
 

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::BackupName;
 use crate::base::error::system_reason;
 use crate::base::files::{SMALL, read_at_most};
+use crate::base::to_hex;
 use crate::cluster::snapshot::Fetched;
 
 const FORMAT: &str = "etcdtool-backup";
@@ -76,7 +77,7 @@ impl BackupRecord {
             revision,
             keys,
             size: fetched.size,
-            sha256: hex(&fetched.sha256),
+            sha256: to_hex(&fetched.sha256),
             piped: keys.is_none(),
             history: 0,
             damage: None,
@@ -113,8 +114,4 @@ impl BackupRecord {
         text.push(b'\n');
         Ok(text)
     }
-}
-
-pub(super) fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }

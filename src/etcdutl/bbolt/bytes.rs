@@ -7,6 +7,7 @@ use sha2::{Digest, Sha256};
 
 use crate::base::error::{Error, Result};
 use crate::base::golang::{is_printable, quote::quote};
+use crate::base::to_hex;
 use crate::settings::options::bytes_of;
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
@@ -28,26 +29,22 @@ impl ByteFormat {
         match self {
             Self::Auto => match str::from_utf8(bytes) {
                 Ok(text) if text.chars().all(is_printable) => bytes.to_vec(),
-                _ => hex(bytes),
+                _ => to_hex(bytes).into(),
             },
             Self::AsciiEncoded => quote(bytes).into_bytes(),
-            Self::Hex => hex(bytes),
+            Self::Hex => to_hex(bytes).into(),
             Self::Bytes => bytes.to_vec(),
             Self::Redacted => {
                 let start = format!("<redacted len:{} sha256:", bytes.len());
-                [start.as_bytes(), &hex(&Sha256::digest(bytes)), b">"].concat()
+                [
+                    start.as_bytes(),
+                    to_hex(&Sha256::digest(bytes)).as_bytes(),
+                    b">",
+                ]
+                .concat()
             }
         }
     }
-}
-
-fn hex(bytes: &[u8]) -> Vec<u8> {
-    let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 0xF]);
-    let digits = digits.map(|digit| match digit {
-        0..10 => b'0' + digit,
-        _ => b'a' + digit - 10,
-    });
-    digits.collect()
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]

@@ -6,6 +6,8 @@ use std::thread::{self, JoinHandle};
 
 use ring::digest::{Context, SHA256};
 
+use crate::base::to_hex;
+
 /// The number of bytes that are passed to the thread at once.
 const BLOCK: usize = 256 << 10;
 /// The number of blocks that may wait.
@@ -44,8 +46,7 @@ impl Digest {
             None => Context::new(&SHA256),
         };
         context.update(&self.block);
-        let digest = context.finish();
-        Ok(digest.as_ref().iter().map(|b| format!("{b:02x}")).collect())
+        Ok(to_hex(context.finish().as_ref()))
     }
 }
 

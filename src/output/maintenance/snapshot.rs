@@ -9,6 +9,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::health::seconds;
+use crate::base::to_hex;
 use crate::client::Endpoint;
 use crate::cluster::snapshot::Fetched;
 use crate::output::etcdctl;
@@ -50,14 +51,13 @@ impl SnapshotSaveOutput {
     ) -> Self {
         let (endpoint, status) = source.unzip();
         let header = status.as_ref().and_then(|status| status.header);
-        let sha256 = fetched.sha256.iter();
         Self {
             file: FilePath(file.to_owned()),
             endpoint: endpoint.map(|endpoint| endpoint.to_string()),
             member_id: header.map(|header| Id(header.member_id)),
             revision: header.map(|header| header.revision),
             size: fetched.size,
-            sha256: sha256.map(|byte| format!("{byte:02x}")).collect(),
+            sha256: to_hex(&fetched.sha256),
             version: status.map(|status| status.version),
             storage_version: fetched.version,
             took,

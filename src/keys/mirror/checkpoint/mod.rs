@@ -14,7 +14,7 @@ use self::data::{CheckpointData, DestinationState};
 pub use self::file::CheckpointFile;
 use super::{CHECKPOINT_PREFIX, RETRY_DELAY, SharedStats, retry_unreachable, write_error};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::printable;
+use crate::base::{printable, to_hex};
 use crate::client::request::{Compare, GetRequest, KeyRange};
 use crate::client::watcher::RetryPolicy;
 use crate::client::{Batch, Connection, NESTED_OPERATIONS, OPERATIONS, Write};
@@ -153,9 +153,7 @@ const MAX_CLAIMS: usize = 100;
 fn default_key(source_cluster: u64, rewrite: &PrefixRewrite) -> Vec<u8> {
     let prefixes = [rewrite.from(), b"\0", rewrite.to()].concat();
     let digest = digest(&SHA256, &prefixes);
-    let bytes = digest.as_ref().iter().take(8);
-    let name: String = bytes.map(|byte| format!("{byte:02x}")).collect();
-    let key = format!("{source_cluster:x}/{name}");
+    let key = format!("{source_cluster:x}/{:.16}", to_hex(digest.as_ref()));
     [CHECKPOINT_PREFIX, key.as_bytes()].concat()
 }
 

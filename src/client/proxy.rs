@@ -172,7 +172,8 @@ mod tests {
 
     proptest::proptest! {
         #[test]
-        fn arbitrary_text_does_not_panic(proxy in ".*", except in ".*", host in ".*") {
+        fn arbitrary_text_does_not_panic(texts: [Vec<char>; 3]) {
+            let [proxy, except, host] = texts.map(String::from_iter);
             let proxy = Proxy::new(&proxy, &except);
             let _ = proxy.address();
             if let Ok(Some(route)) = proxy.route(&host, 2379) {

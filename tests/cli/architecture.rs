@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use crate::support::{Program, words};
+
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
@@ -299,4 +301,18 @@ fn only_one_package_has_programs() {
     assert!(found.len() > 1);
     found.retain(has_program);
     assert_eq!(found, [root().join("Cargo.toml")]);
+}
+
+/// Otherwise the tests run another program than users, and it is compiled twice.
+#[test]
+fn tests_add_no_features_to_the_program() {
+    let crates = |edges: &str| {
+        let line = "tree --locked --prefix none --no-dedupe --format {p}:{f} --edges";
+        let tree = Program::new(env!("CARGO"), words(line).chain([edges]));
+        let tree = tree.in_folder(root()).run().expect(0);
+        BTreeSet::from_iter(tree.stdout_text().lines().map(str::to_owned))
+    };
+    let (of_program, of_tests) = (crates("normal,build"), crates("normal,build,dev"));
+    let changed = Vec::from_iter(of_program.difference(&of_tests));
+    assert!(changed.is_empty(), "with more features: {changed:#?}");
 }

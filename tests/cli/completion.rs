@@ -4,20 +4,15 @@ use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
-use rexpect::session::{PtySession, spawn_command};
-
 use crate::support::{
-    Cluster, Program, Servers, file, folder, free_url, newest, offline, run, successful_calls,
-    tool, tool_as, words, write_keys,
+    Cluster, Program, Servers, Terminal, file, folder, free_url, newest, offline, run,
+    successful_calls, tool, tool_as, words, write_keys,
 };
 
 static SERVERS: Servers = Servers::new();
 
-/// How long to wait for the output of a shell, in milliseconds.
-const TIMEOUT: u64 = 60_000;
-
 /// An interactive shell that has loaded the completion script.
-struct Shell(PtySession);
+struct Shell(Terminal);
 
 impl Shell {
     fn start(server: &Cluster, home: &Path, command: &str, load: &str) -> Self {
@@ -32,8 +27,8 @@ impl Shell {
             .env("XDG_RUNTIME_DIR", home)
             .env("TERM", "xterm")
             .with_columns(200);
-        let mut shell = Self(spawn_command(program.command(), Some(TIMEOUT)).unwrap());
-        shell.0.send_line(load).unwrap();
+        let mut shell = Self(Terminal::start(program));
+        shell.0.type_line(load);
         shell.expect("printf '<%s>' loaded\n", "<loaded>");
         shell
     }
@@ -46,9 +41,8 @@ impl Shell {
     }
 
     fn expect(&mut self, keys: &str, output: &str) {
-        self.0.send(keys).unwrap();
-        self.0.flush().unwrap();
-        self.0.exp_string(output).unwrap();
+        self.0.type_text(keys);
+        self.0.wait_for(output);
     }
 }
 
@@ -104,8 +98,8 @@ fn tab_completes_names(command: &str, load: &str) {
         &["etcdtool", "--cacert", &path],
     );
     // An interactive shell ignores the signal that would end it otherwise.
-    terminal.0.send_line("exit").unwrap();
-    terminal.0.exp_eof().unwrap();
+    terminal.0.type_line("exit");
+    terminal.0.end();
 }
 
 #[test]

@@ -33,8 +33,6 @@ pub(crate) fn run_examples(cluster: &Cluster, page: &str) -> usize {
         let script: String = session.iter().map(|step| marked(&step.command)).collect();
         let program = shell(cluster, folder.path(), &script).with_columns(200);
         let (printed, _) = Terminal::start(program.env("NO_COLOR", "1")).end();
-        // The library for terminals makes a character of each byte.
-        let printed = String::from_utf8(printed.chars().map(|it| it as u8).collect()).unwrap();
         let outputs: Vec<_> = printed.split(MARK).skip(1).collect();
         assert_eq!(outputs.len(), session.len(), "an example ended its shell");
         for (step, output) in session.iter().zip(outputs) {

@@ -8,9 +8,6 @@ use crate::support::{Cluster, Program, Terminal, newest, offline, run, tool, wor
 fn run_on_terminal(program: Program, columns: usize) -> String {
     let program = program.env("NO_COLOR", "1").with_columns(columns);
     let (shown, code) = Terminal::start(program).end();
-    // rexpect returns each byte as a character.
-    let shown = shown.chars().map(|byte| byte as u8).collect();
-    let shown = String::from_utf8(shown).unwrap();
     assert_eq!(code, 0, "{shown}");
     let widest = shown.lines().map(UnicodeWidthStr::width).max();
     assert!(widest <= Some(columns), "{columns} columns:\n{shown}");

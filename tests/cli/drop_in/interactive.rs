@@ -138,7 +138,7 @@ pub(super) fn cases() -> Vec<Dialogue> {
             .on("get, put, del):\r\n", ""),
         typed("txn -i").press("compares:\r\n", INTERRUPT),
         typed("txn -i").press("compares:\r\n", END_OF_INPUT),
-        typed("watch w/1 --rev=25").press("PUT", INTERRUPT),
+        typed("watch w/1 --rev=25").press("eins\r\n", INTERRUPT),
         typed("watch -i")
             .on("", "watch w/1 --rev=25")
             .press("eins\r\n", INTERRUPT),

@@ -216,7 +216,7 @@ impl Program {
 }
 
 /// The exit code as a shell reports it: 128 plus the signal's number after a signal.
-fn code(status: ExitStatus) -> i32 {
+pub(super) fn code(status: ExitStatus) -> i32 {
     use std::os::unix::process::ExitStatusExt;
     status
         .code()

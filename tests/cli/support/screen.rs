@@ -29,8 +29,7 @@ impl Screen {
     }
 
     fn update(&mut self) {
-        let output = std::iter::from_fn(|| self.terminal.read_byte());
-        self.content.process(&output.collect::<Vec<_>>());
+        self.content.process(&self.terminal.take_output());
     }
 
     /// Waits until the screen has this text; returns all of it.
@@ -92,8 +91,7 @@ impl Screen {
     /// Waits for the program's end; returns its exit code as a shell reports it.
     pub(crate) fn end(mut self) -> i32 {
         let (rest, code) = self.terminal.end();
-        let rest: Vec<_> = rest.chars().map(|byte| byte as u8).collect();
-        self.content.process(&rest);
+        self.content.process(rest.as_bytes());
         let screen = self.content.screen();
         assert!(!screen.alternate_screen() && !screen.hide_cursor());
         code

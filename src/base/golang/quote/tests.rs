@@ -76,7 +76,8 @@ fn mistakes_are_reported_with_their_offset() {
 
 proptest! {
     #[test]
-    fn quoted_bytes_parse_back(bytes: Vec<u8>, rest: String) {
+    fn quoted_bytes_parse_back(bytes: Vec<u8>, rest: Vec<char>) {
+        let rest = String::from_iter(rest);
         let input = quote(&bytes) + &rest;
         prop_assert_eq!(unquote(&input), Ok((bytes, rest.as_str())));
     }

@@ -133,17 +133,21 @@ fn unknown_top_level_settings_are_reported() {
 
 proptest! {
     #[test]
-    fn nothing_makes_it_panic(text in ".*") {
-        let _ = parse(&text);
+    fn nothing_makes_it_panic(text: Vec<char>) {
+        let _ = parse(&String::from_iter(text));
     }
 
     #[test]
-    fn no_setting_of_a_context_leads_to_a_panic(key in "[a-z-]{1,20}", value in ".*") {
-        let _ = parse(&format!("[contexts.a]\n{key} = {value}\n"));
+    fn no_setting_of_a_context_leads_to_a_panic(value: Vec<char>) {
+        let value = toml_edit::value(String::from_iter(value));
+        for setting in crate::settings::table::settings() {
+            let _ = parse(&format!("[contexts.a]\n{} = {value}\n", setting.name));
+        }
     }
 
     #[test]
-    fn a_password_is_in_no_message(value in "[a-z]{12}") {
+    fn a_password_is_in_no_message(value in prop::collection::vec(prop::char::range('a', 'z'), 12)) {
+        let value = String::from_iter(value);
         for line in [format!("password = '{value}'"), format!("user = 'root:{value}'"), format!("password = '{value}")] {
             let mistake = parse(&format!("[contexts.a]\n{line}\n")).unwrap_err();
             let expected = format!("{mistake:?}");

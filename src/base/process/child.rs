@@ -6,15 +6,17 @@ use std::process::ExitStatus;
 use std::time::Duration;
 
 #[cfg(unix)]
-use rustix::process::{Pid, kill_process, kill_process_group};
+use rustix::process::{Pid, kill_process_group};
 use tokio::process::{Child, Command};
 use tokio::time;
 
+use super::family::{self, Family};
 use super::program::executable;
 use super::signals::{Signal, Signals};
 use crate::base::exit;
 
 const END_TIMEOUT: Duration = Duration::from_secs(10);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// The process is killed when its handle is dropped. It stays in this process group, so that Ctrl-C in
 /// a terminal reaches it too.
@@ -37,45 +39,44 @@ pub async fn wait(child: &mut Child, signals: &mut Signals) -> io::Result<u8> {
         match signal {
             Signal::Interrupt if io::stdin().is_terminal() => {}
             Signal::Interrupt => send(child, signal),
-            Signal::Terminate | Signal::Hangup => {
-                send(child, signal);
-                return await_end(child, END_TIMEOUT).await;
-            }
+            Signal::Terminate | Signal::Hangup => return end_by(child, signal, END_TIMEOUT).await,
         }
     }
 }
 
 /// Terminates the child, and kills it after `timeout`. Returns its exit code as a shell would.
 pub async fn end(child: &mut Child, timeout: Duration) -> io::Result<u8> {
-    send(child, Signal::Terminate);
     // Windows can't ask a single process to end.
     let timeout = if cfg!(unix) { timeout } else { Duration::ZERO };
-    await_end(child, timeout).await
+    end_by(child, Signal::Terminate, timeout).await
 }
 
-async fn await_end(child: &mut Child, timeout: Duration) -> io::Result<u8> {
-    if let Ok(status) = time::timeout(timeout, child.wait()).await {
-        return Ok(exit_code(status?));
+/// The child gets the signal first, since it may end its own children in some order. Then those that it has left get it.
+async fn end_by(child: &mut Child, signal: Signal, timeout: Duration) -> io::Result<u8> {
+    let mut family = Family::of(child);
+    send(child, signal);
+    let all_ended = async {
+        // A failure is returned below.
+        let _ = child.wait().await;
+        family.send(Some(signal));
+        while family.is_running() {
+            time::sleep(POLL_INTERVAL).await;
+        }
+    };
+    if time::timeout(timeout, all_ended).await.is_err() {
+        family.send(None);
+        if child.id().is_some() {
+            child.start_kill()?;
+        }
     }
-    child.kill().await?;
     Ok(exit_code(child.wait().await?))
 }
 
 /// Does nothing once the child has been waited for, since its process ID may have been reused.
-#[cfg(unix)]
 pub fn send(child: &Child, signal: Signal) {
-    let signal = match signal {
-        Signal::Interrupt => rustix::process::Signal::INT,
-        Signal::Terminate => rustix::process::Signal::TERM,
-        Signal::Hangup => rustix::process::Signal::HUP,
-    };
-    // Fails only if the process has just ended.
-    let _ = pid_of(child).map(|pid| kill_process(pid, signal));
-}
-
-#[cfg(unix)]
-fn pid_of(child: &Child) -> Option<Pid> {
-    Pid::from_raw(i32::try_from(child.id()?).ok()?)
+    if let Some(id) = child.id() {
+        family::send(id, Some(signal));
+    }
 }
 
 /// Gives the process a group, which its own children join.
@@ -90,15 +91,12 @@ pub fn separate_group(_: &mut Command) {}
 /// Kills the processes in the group of the child. Does nothing if the child has no group of its own, or has ended.
 #[cfg(unix)]
 pub fn kill_group(child: &Child) {
-    let _ = pid_of(child).map(|pid| kill_process_group(pid, rustix::process::Signal::KILL));
+    let pid = child.id().and_then(|id| Pid::from_raw(id.try_into().ok()?));
+    let _ = pid.map(|pid| kill_process_group(pid, rustix::process::Signal::KILL));
 }
 
 #[cfg(not(unix))]
 pub fn kill_group(_: &Child) {}
-
-/// Windows has no signals; the events of a console reach all its processes.
-#[cfg(not(unix))]
-pub fn send(_: &Child, _: Signal) {}
 
 /// The child's exit code, or 128 plus the signal that ended it.
 pub fn exit_code(status: ExitStatus) -> u8 {

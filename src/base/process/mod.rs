@@ -1,6 +1,7 @@
 //! Other processes: programs, children, and signals.
 
 mod child;
+mod family;
 mod job_control;
 mod program;
 mod signals;

@@ -57,6 +57,32 @@ fn command_that_ignores_sigterm_is_killed() {
     wait_for("the command's end", || test_kill_process(pid).is_err());
 }
 
+/// The shell dies of SIGTERM at once, and leaves its step behind.
+#[test]
+fn running_step_of_a_script_ends_before_the_lock() {
+    let server = SERVERS.newest();
+    let (stops, ignores) = (("echo stopped; exit", "stopped\n"), ("", ""));
+    for ((trap, last_words), is_lost) in [(stops, true), (stops, false), (ignores, true)] {
+        let step = format!(
+            "trap \"{trap}\" TERM; echo $ETCD_LOCK_KEY; for i in $(seq 600); do sleep 0.1; done; echo done"
+        );
+        let script = format!("sh -c '{step}' 2>&-; echo not reached");
+        let mut running = Running::start(locked(server, "lock lost/step", &script));
+        let key = running.line();
+        if is_lost {
+            revoke(server, &key);
+        } else {
+            running.send(Signal::TERM);
+        }
+        // The pipe ends with the last process that has it.
+        let (code, rest, _) = running.end();
+        assert_eq!(
+            (code, rest.as_str()),
+            (if is_lost { 8 } else { 143 }, last_words)
+        );
+    }
+}
+
 #[test]
 fn cluster_without_answers_for_the_ttl_ends_the_command() {
     let server = Cluster::start(&newest(), 1, &[]);

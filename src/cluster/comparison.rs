@@ -12,7 +12,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::error::Error;
-use crate::client::Connection;
+use crate::client::{Connection, Endpoint, HEALTH_KEY};
+use crate::settings::context::Context;
 
 const MAX_ATTEMPTS: usize = 6;
 /// Longer than a heartbeat, after which a follower usually applies a compaction.
@@ -74,7 +75,7 @@ pub fn compacted_at(hash: &PbHashKvResponse) -> Option<i64> {
 pub enum Verdict {
     /// All members have the same hash.
     Equal,
-    /// Two members have different hashes of the same revisions.
+    /// Two members have different hashes of the same revisions, or one lacks revisions although it does not lag.
     Differ,
     /// A member returned no hash; the others agree.
     NoAnswer,
@@ -93,17 +94,24 @@ impl Verdict {
     }
 }
 
-/// Calls `hash_all` with a revision, 0 for the current one, until the hashes can be compared. With `pinned`, always uses
-/// that revision.
+/// Calls `hash_all` with a revision, 0 for the current one, until the hashes of the endpoints can be compared. With `pinned`,
+/// always uses that revision.
 pub async fn compare(
     pinned: Option<i64>,
     hash_all: impl AsyncFn(i64) -> Hashes,
+    endpoints: &[Endpoint],
+    cx: &Context,
 ) -> (Hashes, Verdict) {
     let mut rev = pinned.unwrap_or(0);
     let mut attempt = 1;
     loop {
         let hashes = hash_all(rev).await;
         match judge(&hashes) {
+            Some(Verdict::Equal)
+                if pinned.is_none() && lacks_revisions(&hashes, endpoints, cx).await =>
+            {
+                return (hash_all(0).await, Verdict::Differ);
+            }
             Some(verdict) => return (hashes, verdict),
             None if attempt == MAX_ATTEMPTS => return (hashes, Verdict::NotComparable),
             None => {}
@@ -148,12 +156,34 @@ fn judge(hashes: &Hashes) -> Option<Verdict> {
     (is_equal && errors.count() == 0).then_some(Verdict::Equal)
 }
 
+/// The current revision of each member.
+fn revisions(hashes: &Hashes) -> impl Iterator<Item = i64> {
+    let headers = hashes.answered().filter_map(|(_, hash)| hash.header);
+    headers.map(|header| header.revision)
+}
+
 /// The highest revision that all members have.
 fn last_common(hashes: &Hashes) -> i64 {
-    let headers = hashes
-        .answered()
-        .filter_map(|(_, hash)| hash.header.as_ref());
-    headers.map(|header| header.revision).min().unwrap_or(0)
+    revisions(hashes).min().unwrap_or(0)
+}
+
+/// Whether a member has applied the whole log, and is still below a revision of another one, as after its restore from an
+/// older backup. The hashes of the last common revision are then equal.
+async fn lacks_revisions(hashes: &Hashes, endpoints: &[Endpoint], cx: &Context) -> bool {
+    let highest = revisions(hashes).max().unwrap_or(0);
+    if highest == last_common(hashes) {
+        return false;
+    }
+    // A linearizable read waits for all earlier writes.
+    let read = async |connection: Connection| {
+        let response = connection.kv().await?.get(HEALTH_KEY, None).await?;
+        Ok::<_, Error>(response.0.header)
+    };
+    let headers = cx
+        .ask_each_within(cx.fresh_deadline(), endpoints, read)
+        .await;
+    let mut headers = headers.into_iter().filter_map(|(_, header)| header.ok()?);
+    headers.any(|header| header.revision < highest)
 }
 
 #[cfg(test)]

@@ -269,7 +269,7 @@ async fn data(targets: &[Target<'_>], cx: &Context) -> Data {
             names: BTreeMap::new(),
         }
     };
-    match comparison::compare(None, hash_all).await {
+    match comparison::compare(None, hash_all, &endpoints, cx).await {
         (_, Verdict::Equal) => Data::Equal,
         (_, Verdict::Differ) => Data::Differs,
         (_, open) => Data::Unknown(open.words().to_owned()),

@@ -430,3 +430,65 @@ fn interrupted_check_leaves_nothing() {
     assert_eq!(checking.signal(Signal::TERM).0, 143);
     assert!(names().is_empty(), "{:?}", names());
 }
+
+/// An older and a newer backup of one cluster.
+fn two_backups(folder: &Folder) -> [PathBuf; 2] {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    ["monday", "tuesday"].map(|day| {
+        let file = folder.path(day);
+        run(&cluster, &format!("put day {day}")).expect(0);
+        save(&cluster, &file, "").run().expect(0);
+        file
+    })
+}
+
+#[test]
+fn command_of_a_plan_makes_another_cluster_from_another_backup() {
+    let folder = Folder::new();
+    let [monday, tuesday] = two_backups(&folder);
+    let members = "m1=http://127.0.0.1:1,m2=http://127.0.0.1:2";
+    let plan = restore(&tuesday, &format!("--members {members} -o json"));
+    let plan = plan.run().expect(0).json();
+    let token = plan["token"].as_str().unwrap();
+    let member = |file: &Path, name: &str, data_dir: &str| {
+        let data_dir = folder.path(data_dir);
+        let flags = format!(
+            "--name {name} --data-dir {} --initial-cluster {members} --initial-cluster-token {token} -o json",
+            data_dir.display()
+        );
+        restore(file, &flags).run().expect(0)
+    };
+
+    let right = member(&tuesday, "m1", "right");
+    assert_eq!(right.json()["cluster_id"], plan["cluster_id"]);
+    assert_eq!(right.stderr_text(), "");
+    let wrong = member(&monday, "m2", "wrong");
+    assert_ne!(wrong.json()["cluster_id"], plan["cluster_id"]);
+    assert!(wrong.stderr_text().contains("another backup"), "{wrong}");
+    // The commands of a runbook work with a later backup, if all members get it.
+    let other = member(&monday, "m1", "other");
+    assert_eq!(other.json()["cluster_id"], wrong.json()["cluster_id"]);
+}
+
+#[test]
+fn member_from_an_older_backup_has_different_data() {
+    let folder = Folder::new();
+    let files = two_backups(&folder);
+    let cluster = format!("m1={},m2={}", free_url(), free_url());
+    let members = [("m1", &files[0]), ("m2", &files[1])].map(|(name, file)| {
+        let flags = format!(
+            "--name {name} --data-dir {} --initial-cluster {cluster} --initial-cluster-token own -o json",
+            folder.path(name).display()
+        );
+        let restored = restore(file, &flags).run().expect(0).json();
+        Member::start(&newest(), &restored["members"][0])
+    });
+    let endpoints = format!("--endpoints={},{}", members[0].url, members[1].url);
+    let at = |line: &str| offline(words(line).chain([endpoints.as_str()])).run();
+    wait_for("the cluster", || at("endpoint health").code == 0);
+
+    let compared = at("endpoint hashkv --compare -o json").expect(6).json();
+    assert_eq!(compared["verdict"], "differ", "{compared}");
+    let health = at("health --deep --sample 0").expect(6);
+    assert!(health.stdout_text().contains("different data"), "{health}");
+}

@@ -99,7 +99,7 @@ async fn compare(
     }
     let pinned = (args.rev > 0).then_some(args.rev);
     let hash_all = |rev| hash_each(&endpoints, rev, cx);
-    let (hashes, verdict) = comparison::compare(pinned, hash_all).await;
+    let (hashes, verdict) = comparison::compare(pinned, hash_all, &endpoints, cx).await;
     let headers = hashes
         .answered()
         .map(|(endpoint, hash)| (endpoint, hash.header));

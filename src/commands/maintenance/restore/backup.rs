@@ -119,6 +119,11 @@ pub(super) fn notes(
             ));
         }
     }
+    if restored.len() > 1 && restored.iter().any(|it| it.restore.is_some()) {
+        notes.push(
+            "copy this file to each machine, and use these commands on all: each run of --members makes another cluster".to_owned(),
+        );
+    }
     if restored.len() < members.len() {
         notes.push(format!(
             "this is one of {} members of a new cluster: restore the others from the same snapshot. If that was restored before, use another --initial-cluster-token for all members, so that no old one can join",

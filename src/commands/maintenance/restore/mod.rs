@@ -11,11 +11,8 @@ use clap::Args;
 use etcd_files::{Member, NewCluster, RestoreError};
 
 use super::snapshot_file::FileArg;
-use crate::base::Order;
-use crate::base::Outcome;
 use crate::base::error::{Error, Result};
-use crate::base::sorted_set;
-use crate::base::time;
+use crate::base::{Order, Outcome, Reporter, sorted_set, time};
 use crate::cluster::new_members;
 use crate::keys::snapshot_file::database_path;
 use crate::output::Printer;
@@ -92,6 +89,7 @@ pub struct RestoreArgs {
 }
 
 const DEFAULT_URL: &str = "http://localhost:2380";
+const TOKEN_START: &str = "restored-";
 
 pub(super) async fn run(
     args: &RestoreArgs,
@@ -110,15 +108,7 @@ pub(super) async fn run(
     let file = database_path(&args.file.file);
     let (mut backup, snapshot) =
         Backup::read(&file, directory.as_deref(), args.skip_hash_check, reporter)?;
-    let token = match &args.initial_cluster_token {
-        Some(token) => token.clone(),
-        // With another ID after each restore, no forgotten member of an earlier one can join.
-        None if args.members.is_some() => {
-            format!("restored-{:08x}-{:x}", backup.summary.hash, time::now())
-        }
-        // The same on each machine, and another one than that of the old cluster.
-        None => format!("restored-{:08x}", backup.summary.hash),
-    };
+    let token = args.token(backup.summary.hash, reporter);
     let cluster = NewCluster::new(members, &token);
     let cluster = cluster.ok_or_else(|| Error::usage("a peer URL is listed twice"))?;
     let bump = match args.bump_revision {
@@ -188,6 +178,27 @@ pub(super) async fn run(
 }
 
 impl RestoreArgs {
+    /// The text on which the ID of the new cluster depends. `hash` is that of the backup.
+    fn token(&self, hash: u32, reporter: &Reporter) -> String {
+        // The same on each machine, and another one than that of the old cluster.
+        let own = format!("{TOKEN_START}{hash:08x}");
+        let Some(token) = &self.initial_cluster_token else {
+            // With another ID after each restore, no forgotten member of an earlier one can join.
+            return match self.members {
+                Some(_) => format!("{own}-{:x}", time::now()),
+                None => own,
+            };
+        };
+        match time_of_plan(token) {
+            // Members from different backups would form one cluster with different data.
+            Some(time) if !token.starts_with(&own) => {
+                reporter.line("warning: this command was written for another backup: the member can join only members that are restored from this one");
+                format!("{own}-{time}")
+            }
+            _ => token.clone(),
+        }
+    }
+
     /// Names and peer URLs of all members of the new cluster.
     fn members(&self) -> Result<Vec<(String, Vec<String>)>> {
         if let Some(list) = &self.members {
@@ -292,4 +303,11 @@ impl RestoreArgs {
         command.extend(self.skip_hash_check.then(|| "--skip-hash-check".to_owned()));
         command
     }
+}
+
+/// The last part of a token that `--members` has made.
+fn time_of_plan(token: &str) -> Option<&str> {
+    let (hash, time) = token.strip_prefix(TOKEN_START)?.split_once('-')?;
+    let is_hex = |text: &str| text.len() == 8 && text.bytes().all(|it| it.is_ascii_hexdigit());
+    (is_hex(hash) && is_hex(time)).then_some(time)
 }

@@ -235,6 +235,11 @@ fn different_versions_are_a_warning() {
     wait_for("the new member", || {
         findings(&mixed(), "members").is_empty()
     });
+    let reads = findings(&mixed(), "reads");
+    assert!(
+        reads.iter().all(|(_, text)| !text.contains("m2")),
+        "{reads:?}"
+    );
     let found = findings(&mixed(), "versions");
     let expected = format!("{older} (m1), {newer} (m2)");
     assert!(found[0].1.ends_with(&expected), "{found:?}");

@@ -6,8 +6,8 @@ use serde_json::Value;
 use crate::readme::run_examples;
 use crate::schema::check;
 use crate::support::{
-    Cluster, Finished, Members, Program, Servers, Terminal, Version, free_url, installed, newest,
-    offline, run, signal, tool, versions, wait_for, words,
+    Cluster, Finished, Members, NewMember, Program, Servers, Terminal, Version, free_url,
+    installed, newest, offline, run, signal, tool, versions, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -259,4 +259,34 @@ fn runbook_frees_a_full_cluster() {
     let cluster = start_with_quota(&newest(), 3);
     fill(&cluster, std::iter::repeat_with(|| "jobs/state".to_owned()));
     run_examples(&cluster, include_str!("../../docs/space.md"));
+}
+
+#[test]
+fn learner_that_has_not_started_does_not_keep_the_alarm() {
+    let cluster = start_with_quota(&newest(), 1);
+    let line = format!("member add m2 --learner --peer-urls {}", free_url());
+    run(&cluster, &line).expect(0);
+    fill(&cluster, std::iter::repeat_with(|| "jobs/state".to_owned()));
+    reclaim(&cluster, "--yes").expect(0);
+    run(&cluster, "put accepted x").expect(0);
+}
+
+#[test]
+fn hint_for_a_full_learner_is_to_promote_it() {
+    let (cluster, url) = (Cluster::start(&newest(), 1, &[]), free_url());
+    let line = format!("member add m2 --learner --peer-urls {url}");
+    let added = run(&cluster, &line).expect(0);
+    // With a quota of its own, it is certainly the learner that raises the alarm.
+    let variables = format!("{}ETCD_QUOTA_BACKEND_BYTES={QUOTA}", added.stdout_text());
+    let _learner = NewMember::start(&newest(), &variables, &url);
+    wait_for("the learner", || {
+        run(&cluster, "member promote m2 --dry-run").code == 0
+    });
+    fill(&cluster, std::iter::repeat_with(|| "jobs/state".to_owned()));
+    let full = reclaim(&cluster, "--yes").expect(6);
+    assert!(full.stderr_text().contains("'member promote'"), "{full}");
+
+    run(&cluster, "member promote m2 --wait=2m").expect(0);
+    reclaim(&cluster, "--yes").expect(0);
+    run(&cluster, "put accepted x").expect(0);
 }

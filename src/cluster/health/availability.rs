@@ -102,7 +102,8 @@ fn read(member: &Member) -> Option<(f64, Finding)> {
             let message = format!("needs {} for a read", readable(*seconds));
             (*seconds, READ.severity(*seconds).into(), message)
         }
-        Err(problem) if is_refusal(problem) || !member.is_up() => return None,
+        // Learners never serve linearizable reads.
+        Err(problem) if is_refusal(problem) || !member.is_up() || member.is_learner => return None,
         Err(problem) => {
             let message = format!("does not serve reads: {}", problem.reason);
             (f64::INFINITY, Level::Warn, message)

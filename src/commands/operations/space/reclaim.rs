@@ -89,7 +89,11 @@ pub(super) async fn run(
     if let ControlFlow::Break(outcome) = done {
         return Ok(outcome);
     }
-    let Databases { full, unknown } = compare_with_quotas(&metrics, cx).await?;
+    let Databases {
+        full,
+        has_full_voter,
+        unknown,
+    } = compare_with_quotas(&metrics, cx).await?;
     if full.is_empty() {
         reclaim.disarmed = disarm(&cx.connection_after_question()).await?;
     }
@@ -103,7 +107,7 @@ pub(super) async fn run(
     if full.is_empty() {
         Ok(Outcome::DONE)
     } else {
-        Err(still_full(&full))
+        Err(still_full(&full, has_full_voter))
     }
 }
 
@@ -216,6 +220,7 @@ async fn wait_for_compaction(target: &Target, cx: &Context) -> Result<()> {
 struct Databases {
     /// The members that still use most of their quota, with the used part.
     full: Vec<String>,
+    has_full_voter: bool,
     /// The names of the members whose quota is unknown.
     unknown: Vec<String>,
 }
@@ -225,6 +230,10 @@ async fn compare_with_quotas(metrics: &[Endpoint], cx: &Context) -> Result<Datab
     let quotas = Quotas::read(survey.answers(), metrics, cx).await;
     let mut databases = Databases::default();
     for it in survey.members {
+        // A learner gets the data of the others when it starts.
+        if it.member.is_learner && it.answer.is_err() {
+            continue;
+        }
         let (_, status) = it.answer.map_err(|error| {
             let message = "the sizes cannot be verified, so that alarms stay raised";
             Error::new(Kind::Unhealthy, message).because(&error)
@@ -235,6 +244,7 @@ async fn compare_with_quotas(metrics: &[Endpoint], cx: &Context) -> Result<Datab
             Some(used) if used >= MAX_USED => {
                 let full = format!("{name} uses {:.0}% of its quota", used * 100.0);
                 databases.full.push(full);
+                databases.has_full_voter |= !it.member.is_learner;
             }
             None if quota == Quota::Unknown => databases.unknown.push(name),
             _ => {}
@@ -256,9 +266,11 @@ async fn disarm(connection: &Connection) -> Result<Vec<String>> {
     Ok(names)
 }
 
-fn still_full(members: &[String]) -> Error {
+fn still_full(members: &[String], has_voter: bool) -> Error {
     let message = format!("the databases are still full: {}", members.join(", "));
-    Error::new(Kind::Unhealthy, message).hint(
-        "delete keys and run the command again, or raise --quota-backend-bytes; `etcdtool space --keys` shows the largest prefixes",
-    )
+    Error::new(Kind::Unhealthy, message).hint(if has_voter {
+        "delete keys and run the command again, or raise --quota-backend-bytes; `etcdtool space --keys` shows the largest prefixes"
+    } else {
+        "a learner can't be defragmented: run the command again after 'member promote' or 'member remove'"
+    })
 }

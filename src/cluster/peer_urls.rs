@@ -1,5 +1,8 @@
 //! Validates peer URLs as etcdctl does.
 
+use etcd_client::proto::PbMember;
+
+use super::naming;
 use crate::base::error::{Error, Result};
 use crate::base::exit;
 use crate::base::golang::quote::quote;
@@ -19,6 +22,20 @@ pub fn parse(list: &str) -> Result<Vec<String>> {
             .etcdctl_code(exit::etcdctl::ERROR)),
     });
     urls.collect()
+}
+
+/// Fails if one of the members has one of the URLs.
+pub fn check_unused<'a>(
+    urls: &[String],
+    mut members: impl Iterator<Item = &'a PbMember>,
+) -> Result<()> {
+    let Some(member) = members.find(|it| it.peer_ur_ls.iter().any(|url| urls.contains(url))) else {
+        return Ok(());
+    };
+    let name = naming::name(member);
+    Err(Error::usage(format!(
+        "--peer-urls: member {name} has the same URL"
+    )))
 }
 
 /// The error message of etcdctl, if the URL is invalid.

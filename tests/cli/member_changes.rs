@@ -571,3 +571,24 @@ fn member_dry_run_in_every_format() {
         --- stderr
         "#);
 }
+
+#[test]
+fn names_and_peer_urls_of_other_members_are_refused() {
+    let cluster = Cluster::start(&newest(), 2, &[]);
+    let line = format!("member add m2 --learner --peer-urls {}", free_url());
+    let refused = run(&cluster, &line).expect(5);
+    assert!(refused.stderr_text().contains("has this name"), "{refused}");
+    assert_eq!(members(&cluster).len(), 2);
+
+    let line = format!(
+        "member update m2 --force --dry-run -o json --peer-urls {}",
+        free_url()
+    );
+    let plan = run(&cluster, &line).expect(0).json();
+    let url = plan["peer_urls"][0].as_str().unwrap();
+    for change in ["add m3 --learner", "update m1 --force"] {
+        let line = format!("member {change} --peer-urls {url} --dry-run");
+        let refused = run(&cluster, &line).expect(2);
+        assert!(refused.stderr_text().contains("the same URL"), "{refused}");
+    }
+}

@@ -84,6 +84,7 @@ impl ChangeOptions {
     ) -> Result<Option<Deadline>> {
         let refusal = plan.refusal();
         if self.guard.dry_run {
+            plan.check_peer_urls()?;
             printer.print(plan)?;
             return match refusal {
                 Some(_) if !self.force => Err(Error::already_reported(Kind::ConditionNotMet)),

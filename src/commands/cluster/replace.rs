@@ -205,13 +205,7 @@ impl Progress {
             Err(error) => return Err(error),
         };
         others.retain(|it| Some(it.id) != old.as_ref().map(|old| old.id));
-        let has_url = |it: &&PbMember| it.peer_ur_ls.iter().any(|url| urls.contains(url));
-        if let Some(other) = others.iter().find(has_url) {
-            let name = naming::name(other);
-            return Err(Error::usage(format!(
-                "--peer-urls: member {name} has the same URL"
-            )));
-        }
+        peer_urls::check_unused(urls, others.iter())?;
         if let (Some(old), Some(new)) = (&old, &new) {
             let (old, new) = (naming::name(old), naming::name(new));
             let message = format!("the new member {new} was added before {old} was removed");

@@ -10,7 +10,7 @@ use crate::base::error::Error;
 use crate::base::{counted, printable};
 use crate::client::MAJORITY;
 use crate::cluster::quorum::{self, Assessment, Change, Quorum, Refusal, Warning};
-use crate::cluster::{Survey, naming};
+use crate::cluster::{MemberStatus, Survey, naming, peer_urls};
 use crate::output::Id;
 use crate::output::{Cell, Output, Table, Text, table};
 
@@ -38,7 +38,24 @@ impl Plan {
             is_learner,
             ..PbMember::default()
         };
-        Self::new(survey, change, member, None)
+        let mut plan = Self::new(survey, change, member, None);
+        let has_name = |it: &MemberStatus| !name.is_empty() && it.member.name == name;
+        // With the same URL, too, the command is only repeated, which etcd refuses.
+        if plan.survey.members.iter().any(has_name) && plan.check_peer_urls().is_ok() {
+            plan.assessment.refusal.get_or_insert(Refusal::NameInUse);
+        }
+        plan
+    }
+
+    /// Fails if another member has one of the new peer URLs, which etcd refuses.
+    pub fn check_peer_urls(&self) -> Result<(), Error> {
+        // A replacement that is continued finds its own new member.
+        if matches!(self.change, Change::Replace(_)) {
+            return Ok(());
+        }
+        let urls = self.new_urls.as_ref().unwrap_or(&self.member.peer_ur_ls);
+        let members = self.survey.members.iter().map(|it| &it.member);
+        peer_urls::check_unused(urls, members.filter(|it| it.id != self.member.id))
     }
 
     pub fn remove(survey: Survey, member: PbMember) -> Self {
@@ -157,6 +174,10 @@ impl Plan {
                     name.unwrap_or_default()
                 )
             }
+            Refusal::NameInUse => {
+                "another member has this name, and etcd would not start with the printed variables"
+                    .to_owned()
+            }
             Refusal::NotStarted => "it has not started yet".to_owned(),
             Refusal::QuorumLost => format!(
                 "the cluster would lose its quorum: {} would be healthy, and {} are needed",
@@ -190,6 +211,9 @@ impl Plan {
             }
             (_, Some(Refusal::PeerUnreachable(_))) => {
                 "first restart the unreachable member with the address and scheme of its peer URLs in --listen-peer-urls, or correct its URLs with 'member update'; --force skips this check"
+            }
+            (_, Some(Refusal::NameInUse)) => {
+                "choose another name; 'member replace' replaces a dead member; --force adds it anyway"
             }
             (_, Some(Refusal::NotStarted)) => {
                 "start the learner, then run this command with --wait"

@@ -40,6 +40,8 @@ fn del_of_every_key_needs_the_all_flag() {
         "del '' --prefix",
         "del '' --from-key",
         "del '' --prefix --yes",
+        "del '' --prefix --grep ''",
+        "del '' --prefix --match **",
     ] {
         let refused = run(&server, line).expect(2);
         assert!(refused.stderr_text().contains("needs --all"), "{refused}");

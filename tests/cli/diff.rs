@@ -207,6 +207,7 @@ fn wrong_arguments_are_refused_before_anything_is_read() {
         ("diff rev=5 -o table", "a stream has no table"),
         ("diff rev=5 -w json", "not supported"),
         ("diff rev=5 --limit 0", "--limit"),
+        ("diff rev=5 --exclude=", "excludes all keys"),
         (
             "diff . . --endpoints 127.0.0.1:1",
             "--endpoints has no effect",

@@ -121,3 +121,19 @@ fn pattern_for_a_single_key_is_a_mistake() {
     }
     run(server, "get one/a --match one/*").expect(0);
 }
+
+#[test]
+fn patterns_may_begin_with_a_dash() {
+    let server = SERVERS.newest();
+    put(server, "-----key", "-----BEGIN");
+    for filter in ["--grep -----BEGIN", "--match -----*"] {
+        let line = format!("get -----key --keys-only {filter}");
+        assert_eq!(stdout_of(server, &line).trim(), "-----key", "{line}");
+    }
+}
+
+#[test]
+fn pattern_with_an_open_bracket_is_refused() {
+    let refused = run(SERVERS.newest(), "get f/ --prefix --match f/[a").expect(2);
+    assert!(refused.stderr_text().contains("a [ has no ]"), "{refused}");
+}

@@ -105,6 +105,10 @@ impl DiffArgs {
 }
 
 pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    // With a variable that is not set, any two sources would be equal.
+    if args.exclude.iter().any(|prefix| prefix.is_empty()) {
+        return Err(Error::usage("--exclude: an empty prefix excludes all keys"));
+    }
     // Refuses a wrong format before anything is sent.
     printer.check::<DiffSummaryOutput>()?;
     let mut show = if args.summary {

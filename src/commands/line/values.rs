@@ -9,10 +9,11 @@ use std::path::PathBuf;
 
 use clap::Arg;
 use clap::builder::{OsStringValueParser, StringValueParser, TypedValueParser};
+use regex::bytes::Regex;
 use secrecy::SecretString;
 
 use crate::base::mode::Mode;
-use crate::settings::options::{bytes_of, os_string};
+use crate::settings::options::{Glob, bytes_of, os_string, pattern};
 
 /// The prefix of a marked value. Words of a transaction that begin with it are marked, too.
 const MARK: &str = "\0";
@@ -50,7 +51,8 @@ fn begins_as_flag(word: &str) -> bool {
     })
 }
 
-/// Replaces the parser of an argument that is an `OsString`, a `PathBuf`, a `String` or a secret by one that removes the mark.
+/// Replaces the parser of an argument that is a text, a path, a secret or a pattern by one that removes the mark. So an
+/// argument whose parser checks something needs a type of its own.
 pub(super) fn unmarking(argument: Arg) -> Arg {
     let kind = argument.get_value_parser().type_id();
     let words = OsStringValueParser::new();
@@ -65,6 +67,10 @@ pub(super) fn unmarking(argument: Arg) -> Arg {
         argument.value_parser(words.map(|path| PathBuf::from(unmarked(path))))
     } else if kind == TypeId::of::<String>() {
         argument.value_parser(texts.map(|text| unmarked_text(&text).to_owned()))
+    } else if kind == TypeId::of::<Glob>() {
+        argument.value_parser(words.map(unmarked).try_map(Glob::parse))
+    } else if kind == TypeId::of::<Regex>() {
+        argument.value_parser(texts.try_map(|text| pattern(unmarked_text(&text))))
     } else if kind == TypeId::of::<SecretString>() {
         argument.value_parser(texts.map(|text| SecretString::from(unmarked_text(&text))))
     } else {

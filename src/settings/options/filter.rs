@@ -17,8 +17,8 @@ use crate::client::request::KeyRange;
 #[derive(Args, Clone, Debug, Default)]
 pub struct FilterOptions {
     /// Only keys that match GLOB, such as 'jobs/*/state'
-    #[arg(long = "match", value_name = "GLOB", value_parser = OsStringValueParser::new().try_map(closed))]
-    glob: Option<OsString>,
+    #[arg(long = "match", value_name = "GLOB", value_parser = OsStringValueParser::new().try_map(Glob::parse))]
+    glob: Option<Glob>,
     /// Only keys with a value that matches REGEX
     #[arg(long, value_name = "REGEX", value_parser = pattern)]
     grep: Option<Regex>,
@@ -29,6 +29,12 @@ impl FilterOptions {
         self.glob.is_none() && self.grep.is_none()
     }
 
+    /// Whether it accepts every key, as with a variable that is not set: `--grep "$PATTERN"`, `--match "$START**"`.
+    pub fn accepts_all(&self) -> bool {
+        self.glob.as_ref().is_none_or(|glob| glob.0 == "**")
+            && self.grep.as_ref().is_none_or(|it| it.as_str().is_empty())
+    }
+
     pub fn needs_values(&self) -> bool {
         self.grep.is_some()
     }
@@ -36,9 +42,7 @@ impl FilterOptions {
     /// Refuses a pattern that cannot match the only key of the range.
     pub fn check_range(&self, range: &KeyRange) -> Result<()> {
         match &self.glob {
-            Some(glob)
-                if range.is_single() && !glob_match(glob.as_encoded_bytes(), range.key()) =>
-            {
+            Some(glob) if range.is_single() && !glob.matches(range.key()) => {
                 let key = printable(range.key());
                 let message = format!("--match selects none of the keys: '{key}' is a single key");
                 Err(Error::usage(message).hint("add --prefix to search the keys below it"))
@@ -48,8 +52,7 @@ impl FilterOptions {
     }
 
     pub fn accepts(&self, pair: &Pair<'_>) -> bool {
-        let matches = |glob: &OsString| glob_match(glob.as_encoded_bytes(), pair.key);
-        self.glob.as_ref().is_none_or(matches)
+        self.glob.as_ref().is_none_or(|glob| glob.matches(pair.key))
             && self
                 .grep
                 .as_ref()
@@ -57,25 +60,35 @@ impl FilterOptions {
     }
 }
 
-/// A pattern whose brackets are closed. Otherwise it would match nothing.
-fn closed(glob: OsString) -> std::result::Result<OsString, &'static str> {
-    let (mut braces, mut is_class, mut is_escaped) = (0, false, false);
-    for byte in glob.as_encoded_bytes() {
-        match byte {
-            _ if std::mem::take(&mut is_escaped) => {}
-            b'\\' => is_escaped = true,
-            b']' => is_class = false,
-            _ if is_class => {}
-            b'[' => is_class = true,
-            b'{' => braces += 1,
-            b'}' if braces > 0 => braces -= 1,
-            _ => {}
-        }
+/// A pattern for keys.
+#[derive(Clone, Debug)]
+pub struct Glob(OsString);
+
+impl Glob {
+    fn matches(&self, key: &[u8]) -> bool {
+        glob_match(self.0.as_encoded_bytes(), key)
     }
-    match (is_class, braces) {
-        (false, 0) => Ok(glob),
-        (true, _) => Err("a [ has no ]"),
-        _ => Err("a { has no }"),
+
+    /// Refuses open brackets, with which it would match nothing.
+    pub fn parse(glob: OsString) -> std::result::Result<Self, &'static str> {
+        let (mut braces, mut is_class, mut is_escaped) = (0, false, false);
+        for byte in glob.as_encoded_bytes() {
+            match byte {
+                _ if std::mem::take(&mut is_escaped) => {}
+                b'\\' => is_escaped = true,
+                b']' => is_class = false,
+                _ if is_class => {}
+                b'[' => is_class = true,
+                b'{' => braces += 1,
+                b'}' if braces > 0 => braces -= 1,
+                _ => {}
+            }
+        }
+        match (is_class, braces) {
+            (false, 0) => Ok(Self(glob)),
+            (true, _) => Err("a [ has no ]"),
+            _ => Err("a { has no }"),
+        }
     }
 }
 
@@ -94,10 +107,10 @@ mod tests {
             r"\{",
             "a}",
         ] {
-            assert!(closed(right.into()).is_ok(), "{right}");
+            assert!(Glob::parse(right.into()).is_ok(), "{right}");
         }
         for wrong in ["app/[", "{a", "[a", r"[a\]"] {
-            assert!(closed(wrong.into()).is_err(), "{wrong}");
+            assert!(Glob::parse(wrong.into()).is_err(), "{wrong}");
         }
     }
 }

@@ -21,7 +21,7 @@ mod ttl;
 pub use candidates::Candidates;
 pub use destination::{DestinationOptions, secret};
 pub use exported_range::ExportedRangeOptions;
-pub use filter::FilterOptions;
+pub use filter::{FilterOptions, Glob};
 pub use global::{GivenSettings, GlobalOptions};
 pub use guard::GuardOptions;
 pub use ids::{etcdctls_lease_id, lease_id, member_id};

@@ -108,7 +108,7 @@ impl DelArgs {
         if self.guard.dry_run {
             return Ok(());
         }
-        if request.range.is_whole_keyspace() && !self.all && !is_filtered {
+        if request.range.is_whole_keyspace() && !self.all && self.filter.accepts_all() {
             return Err(Error::usage(
                 "this is every key in the store, which needs --all",
             ));

@@ -216,3 +216,24 @@ fn undelete_names_the_revision_before_all_deletions() {
     run(server, &format!("undelete many/ --prefix --rev {revision}")).expect(0);
     assert_eq!(count_keys(server, "many/"), 300);
 }
+
+/// A lock that came back without its lease would be held for ever.
+#[test]
+fn undelete_of_a_prefix_leaves_out_keys_with_a_lease() {
+    let server = SERVERS.newest();
+    put(server, "mixed/config", "1");
+    run(server, "put mixed/lock 1 --ttl 600").expect(0);
+    run(server, "del mixed/ --prefix").expect(0);
+    let restored = run(server, "undelete mixed/ --prefix").expect(0);
+    let message = "leaving out 1 key with a lease";
+    assert!(restored.stderr_text().contains(message), "{restored}");
+    assert_eq!(content(server, "mixed/"), "mixed/config 1 ");
+}
+
+#[test]
+fn revision_0_is_refused() {
+    for line in ["revert zero --rev 0", "undelete zero --rev 0"] {
+        let refused = run(SERVERS.newest(), line).expect(2);
+        assert!(refused.stderr_text().contains("count from 1"), "{refused}");
+    }
+}

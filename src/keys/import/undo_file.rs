@@ -11,10 +11,9 @@ use crate::base::error::{Error, Result, Stage};
 use crate::base::files::{behind_links, open_private, sync_folder_of};
 use crate::client::Pair;
 use crate::client::lease::hex_id;
-use crate::keys::records::{bytes_of_fields, hex, serialize_bytes};
+use crate::keys::records::{UNDO_FORMAT, bytes_of_fields, hex, serialize_bytes};
 use crate::settings::options::lease_id;
 
-const FORMAT: &str = "etcdtool-undo";
 /// Increased when an older version would misread a file.
 const FORMAT_VERSION: u64 = 1;
 /// How every undo file begins.
@@ -157,7 +156,7 @@ impl UndoLog {
         };
         if is_new {
             log.write_line(&Header {
-                format: FORMAT.to_owned(),
+                format: UNDO_FORMAT.to_owned(),
                 format_version: FORMAT_VERSION,
                 cluster_id,
             })?;
@@ -228,7 +227,7 @@ impl UndoFile {
         let mut line = Vec::new();
         reader.read_until(b'\n', &mut line).map_err(failed)?;
         let header = serde_json::from_slice(&line).ok();
-        let header = header.filter(|header: &Header| header.format == FORMAT);
+        let header = header.filter(|header: &Header| header.format == UNDO_FORMAT);
         let header =
             header.ok_or_else(|| cannot_read(path, "it exists, but is not an undo file"))?;
         if header.format_version != FORMAT_VERSION {

@@ -8,6 +8,8 @@ use super::error::json_reason;
 use crate::client::request::KeyRange;
 
 const FORMAT: &str = "etcdtool-records";
+/// The format in the header of an undo file.
+pub const UNDO_FORMAT: &str = "etcdtool-undo";
 /// How every export begins.
 pub const START: &[u8] = br#"{"format":"etcdtool-records","#;
 /// Increased when an older version would misread a file.
@@ -120,6 +122,11 @@ impl Header {
         else {
             return Ok(None);
         };
+        if format == UNDO_FORMAT {
+            return Err(
+                "this undoes an import: it must be an uncompressed file, not a pipe".to_owned(),
+            );
+        }
         if format != FORMAT || version != Some(FORMAT_VERSION) {
             let version = version.map_or_else(|| "none".to_owned(), |version| version.to_string());
             return Err(format!(

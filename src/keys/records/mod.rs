@@ -30,7 +30,7 @@ pub use self::error::{Problem, RecordError, STDIN};
 use self::etcd_v2::V2Keys;
 use self::etcdctl::{Fields, Pairs};
 pub use self::format::{RecordFormat, unsupported_export_name};
-pub use self::header::{FilePart, Header, Range, START as EXPORT};
+pub use self::header::{FilePart, Header, Range, START as EXPORT, UNDO_FORMAT};
 pub use self::input::{NamedEncoding, open_text};
 use self::jsonl::Jsonl;
 use self::key_list::KeyList;

@@ -75,7 +75,9 @@ fn write_metadata(old: &PbKeyValue, new: &PbKeyValue, out: &mut Text<'_>) -> io:
             ("lease", hex_id(kv.lease)),
         ]
     };
-    let fields = fields(old).into_iter().zip(fields(new));
+    // A key that is not written yet has only a lease.
+    let unknown = if new.mod_revision == 0 { 3 } else { 0 };
+    let fields = fields(old).into_iter().zip(fields(new)).skip(unknown);
     for ((name, old), (_, new)) in fields.filter(|(old, new)| old != new) {
         out.write_all(INDENT)?;
         writeln!(out, "{name}: {old} -> {new}")?;

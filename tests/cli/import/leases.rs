@@ -45,3 +45,15 @@ fn leases_new_grants_one_lease_per_lease_in_the_file() {
     let done = import_text(server, &text, flags).expect(0);
     assert_eq!((count(&done, "written"), count(&done, "unchanged")), (3, 1));
 }
+
+#[test]
+fn dry_run_shows_only_the_lease_of_an_equal_value() {
+    let server = SERVERS.newest();
+    run(server, "put only-lease 1 --ttl 600").expect(0);
+    let shown = import_text(server, r#"{"key":"only-lease","value":"1"}"#, "--dry-run").expect(0);
+    let shown = shown.stdout_text();
+    assert!(
+        shown.contains("lease: ") && !shown.contains("revision:"),
+        "{shown}"
+    );
+}

@@ -1,7 +1,7 @@
 //! Undo files of imports.
 
 use super::{SERVERS, UNDOING, count, import, import_text, lines, state};
-use crate::support::run;
+use crate::support::{run, tool, words};
 
 #[test]
 fn undo_keeps_keys_that_changed_after_the_import() {
@@ -137,4 +137,22 @@ fn undo_deletes_a_key_whose_lease_has_expired() {
         );
     }
     assert!(state(server, "over/").is_empty());
+}
+
+#[test]
+fn dash_is_standard_input_and_no_undo_file() {
+    let server = SERVERS.newest();
+    let folder = tempfile::tempdir().unwrap();
+    let import = |flags: &str, input: &[u8]| {
+        let import = tool(server, words(&format!("import - {flags}")));
+        import.in_folder(folder.path()).stdin(input).run()
+    };
+    let record = |key| format!(r#"{{"key":"dash/{key}","value":"1"}}"#).into_bytes();
+    import("--undo -", &record("a")).expect(2);
+    import("--undo ./-", &record("a")).expect(0);
+    import("", &record("b")).expect(0);
+    assert_eq!(state(server, "dash/").len(), 2);
+
+    let piped = import("", &std::fs::read(folder.path().join("-")).unwrap()).expect(1);
+    assert!(piped.stderr_text().contains("not a pipe"), "{piped}");
 }

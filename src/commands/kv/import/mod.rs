@@ -132,7 +132,7 @@ pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Resu
     let sources = Source::all(args, cx)?;
     let undoing = sources
         .iter()
-        .find(|source| UndoFile::is_undo_file(source.path()));
+        .find(|source| !source.is_stdin() && UndoFile::is_undo_file(source.path()));
     if let Some(source) = undoing {
         let name = source.name();
         if let Some(flag) = args.flag_without_effect_on_undo() {

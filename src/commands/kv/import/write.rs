@@ -9,7 +9,7 @@ use super::confirm::confirm;
 use super::report::{check_end, check_tally, report_formats, report_problems};
 use super::source::{Source, progress, total_keys};
 use super::{ImportArgs, parts};
-use crate::base::error::{Kind, Result};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, counted};
 use crate::commands::stoppable::{report_interruption, run_until_signal};
 use crate::keys::bulk::Stop;
@@ -129,6 +129,9 @@ pub(in crate::commands::kv) async fn start_undo_log(
     let Some(path) = path else {
         return Ok(None);
     };
+    if path == Path::new("-") {
+        return Err(Error::usage("--undo needs a file, not standard output"));
+    }
     let cluster_id = cluster_id(&cx.connection()).await?;
     let log = UndoLog::open(path, cluster_id)?;
     if log.earlier > 0 {

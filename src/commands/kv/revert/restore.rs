@@ -8,7 +8,7 @@ use clap::builder::{OsStringValueParser, TypedValueParser};
 use etcd_client::proto::PbKeyValue;
 use tokio::sync::watch;
 
-use crate::base::error::Result;
+use crate::base::error::{Error, Result};
 use crate::base::{Outcome, Unit, counted};
 use crate::client::request::KeyRange;
 use crate::commands::kv::import::{report_restored, start_undo_log};
@@ -59,6 +59,11 @@ impl RestoreOptions {
         revision: i64,
         cx: &Context,
     ) -> Result<Vec<KeyDifference>> {
+        if revision == 0 && self.from.is_none() {
+            return Err(Error::usage(
+                "--rev 0 is the current state: revisions count from 1",
+            ));
+        }
         let cluster = cx.endless_connection();
         let source = KeySource::verified(self.from.as_deref(), cluster.clone());
         let (range, timeout) = (self.range(), cx.command_timeout());

@@ -5,6 +5,7 @@ use clap::Args;
 use super::restore::{RestoreOptions, restore};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, counted, printable};
+use crate::keys::diff::KeyDifference;
 use crate::keys::earlier::{Deletions, PreviousDeletion, last_deletion};
 use crate::output::Printer;
 use crate::output::import::ImportOutput;
@@ -45,10 +46,25 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
     };
     let mut differences = options.differences(revision, cx).await?;
     differences.retain(|difference| difference.new.is_none());
+    if args.rev.is_none() && options.from.is_none() && !options.range().is_single() {
+        leave_out_leases(&mut differences, revision, cx);
+    }
     if differences.is_empty() {
         cx.reporter().status("no key of that state is missing");
     }
     restore(options, differences, cx, printer).await
+}
+
+/// These keys would never expire again, and a lock would stay held.
+fn leave_out_leases(differences: &mut Vec<KeyDifference>, revision: i64, cx: &Context) {
+    let all = differences.len();
+    differences.retain(|it| it.old.as_ref().is_none_or(|old| old.lease == 0));
+    if differences.len() < all {
+        let keys = counted(all - differences.len(), "key", "keys");
+        cx.reporter().status(&format!(
+            "leaving out {keys} with a lease: --rev {revision} restores all keys, without leases"
+        ));
+    }
 }
 
 async fn before_last_deletion(options: &RestoreOptions, cx: &Context) -> Result<i64> {

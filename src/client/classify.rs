@@ -167,6 +167,7 @@ pub fn denied_keys(
         status: Status::permission_denied(""),
         needs: permission::to_read(keys),
         user: DeniedUser::of(settings),
+        is_destination: settings.is_destination,
     };
     Error::new(Kind::Refused, failed)
         .cause(Stage::Authentication, endpoint, denied.reason())

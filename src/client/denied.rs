@@ -73,6 +73,8 @@ pub struct Denied {
     /// The missing permission, as in `write 'k'`.
     pub needs: String,
     pub user: Option<DeniedUser>,
+    /// Whether the cluster is the destination of a copy. Commands in a hint would go to its source.
+    pub is_destination: bool,
 }
 
 impl Denied {
@@ -88,6 +90,9 @@ impl Denied {
     }
 
     pub(super) fn hint(&self) -> String {
+        if self.is_destination {
+            return "use another --dest-user, or allow more at the destination with 'role grant-permission' and 'user grant-role'".to_owned();
+        }
         let user = self.user.as_ref();
         let name = user.map(|user| printable(user.name.as_bytes()));
         let name = name.as_deref().map(shell_word).unwrap_or_default();

@@ -37,6 +37,7 @@ impl Connection {
             status: status.clone(),
             needs: needs(error.rpc, body.get(FRAME_HEAD..).unwrap_or_default()),
             user,
+            is_destination: self.shared.settings.is_destination,
         };
         CallError {
             failure: Failure::Denied(Box::new(denied)),

@@ -57,7 +57,7 @@ const REFUSALS: &[Refusal] = {
         ("role is not granted to the user", NotFound, ServerRefusal, "`etcdtool user get` shows the roles of a user"),
         ("permission is not granted to the role", NotFound, ServerRefusal, "a permission is revoked with the same key or range as it was granted: `etcdtool role get` shows them"),
         ("lease not found", NotFound, ServerRefusal, "it has expired or was revoked: `etcdtool lease list` shows the leases"),
-        ("invalid auth management", Failed, ServerRefusal, "while authentication is on, the user root has to keep the role root"),
+        ("invalid auth management", Failed, ServerRefusal, "the end of a range must be after its key; while authentication is on, the user root has to keep the role root"),
         ("member not found", NotFound, ServerRefusal, ""),
         ("key not found", NotFound, ServerRefusal, ""),
         ("election: no leader", NotFound, ServerRefusal, ""),

@@ -481,3 +481,18 @@ fn copy_keeps_keys_that_were_written_during_the_prompt() {
     let values = run(server, "get late/ --prefix --print-value-only").expect(0);
     assert_eq!(values.stdout_text(), "copied\nchanged\ncreated\ncopied\n");
 }
+
+#[test]
+fn hint_for_a_denied_write_is_about_the_destination() {
+    let (source, destination) = (SERVERS.newest(), Cluster::start(&newest(), 1, &["--auth"]));
+    run(source, "put denied/a 1").expect(0);
+    run(&destination, "user add guest:secret").expect(0);
+    let to = &destination.endpoints[0];
+    let line = format!("copy denied/ copied/ --to {to} --dest-user guest:secret");
+    let denied = run(source, &line).expect(7);
+    let error = denied.stderr_text();
+    assert!(
+        error.contains("--dest-user") && !error.contains("`etcdtool"),
+        "{error}"
+    );
+}

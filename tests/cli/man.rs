@@ -38,6 +38,9 @@ fn each_command_has_a_page_with_the_options_and_examples_of_its_help() {
         for part in flags.chain(examples.map(str::trim)) {
             assert!(page.contains(part), "{file} lacks {part}:\n{page}");
         }
+        let modes = page.lines().filter(|line| [".fi", ".nf"].contains(line));
+        let breaks = modes.collect::<String>().matches(".fi.fi.fi").count();
+        assert_eq!(breaks, 0, "{file} breaks the lines of a paragraph:\n{page}");
         // The page of the program explains the options of all commands.
         assert_eq!(
             page.contains("\n--endpoints <LIST>"),

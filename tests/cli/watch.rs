@@ -296,3 +296,16 @@ fn watch_shows_only_keys_and_values_that_match() {
     assert_eq!(shown, expected);
     run(server, "watch match/ --prefix --resync --match x").expect(2);
 }
+
+#[test]
+fn value_that_is_too_large_for_a_variable_has_a_hint() {
+    let server = SERVERS.newest();
+    let put = tool(server, words("put too-large -o json")).stdin(vec![b'v'; 200_000]);
+    let revision = &put.run().expect(0).json()["header"]["revision"];
+    let failed = run(server, &format!("watch too-large --rev {revision} -- true")).expect(1);
+    assert!(
+        failed.stderr_text().contains("-o jsonl"),
+        "{}",
+        failed.stderr_text()
+    );
+}

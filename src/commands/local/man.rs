@@ -99,11 +99,17 @@ fn page(command: &Command, examples: &str) -> io::Result<Vec<u8>> {
 fn example_section(examples: &str) -> Roff {
     let mut section = Roff::new();
     section.control("SH", ["EXAMPLES"]);
+    let mut is_filled = true;
     for line in examples.lines().skip(1) {
-        match line.strip_prefix("  ") {
-            Some(command) => section.control("nf", []).text([roman(command)]),
-            None if line.is_empty() => section.control("PP", []),
-            None => section.control("fi", []).text([roman(line)]),
+        let command = line.strip_prefix("  ");
+        // Each change of the mode breaks the line.
+        if is_filled != command.is_none() {
+            is_filled = command.is_none();
+            section.control(if is_filled { "fi" } else { "nf" }, []);
+        }
+        match command.unwrap_or(line) {
+            "" => section.control("PP", []),
+            text => section.text([roman(text)]),
         };
     }
     section.control("fi", []);

@@ -14,6 +14,8 @@ use crate::client::Event;
 use crate::output::watch::{WatchOutput, event_type};
 use crate::settings::context::Context;
 
+const TOO_LARGE: &str = "the value is too large for ETCD_WATCH_VALUE: run the watch without a command, and read its output with -o jsonl";
+
 /// The first run of a command that failed.
 #[derive(Debug)]
 pub(crate) struct FailedCommand {
@@ -50,7 +52,11 @@ pub(super) async fn run_for_each(
         let failed = |error: io::Error| {
             let program = program.to_string_lossy();
             let message = format!("cannot run {program}");
-            Error::failed(message).cause(Stage::Local, None, error.to_string())
+            let failed = Error::failed(message).cause(Stage::Local, None, error.to_string());
+            match error.kind() {
+                io::ErrorKind::ArgumentListTooLong => failed.hint(TOO_LARGE),
+                _ => failed,
+            }
         };
         let mut child = process::command(program, arguments)
             .envs(variables(revision, event))

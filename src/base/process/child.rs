@@ -51,23 +51,27 @@ pub async fn end(child: &mut Child, timeout: Duration) -> io::Result<u8> {
     end_by(child, Signal::Terminate, timeout).await
 }
 
-/// The child gets the signal first, since it may end its own children in some order. Then those that it has left get it.
+/// The child gets the signal first, since it may end its own children in some order. Those that are left get it when the child
+/// has ended, or after half of the time: a shell runs its trap only after the running step.
 async fn end_by(child: &mut Child, signal: Signal, timeout: Duration) -> io::Result<u8> {
     let mut family = Family::of(child);
     send(child, signal);
     let all_ended = async {
         // A failure is returned below.
+        let _ = time::timeout(timeout / 2, child.wait()).await;
+        family.signal_descendants(Some(signal));
         let _ = child.wait().await;
-        family.send(Some(signal));
         while family.is_running() {
             time::sleep(POLL_INTERVAL).await;
         }
     };
     if time::timeout(timeout, all_ended).await.is_err() {
-        family.send(None);
+        // The child comes first, so that it starts no further step.
+        family.update();
         if child.id().is_some() {
             child.start_kill()?;
         }
+        family.signal_descendants(None);
     }
     Ok(exit_code(child.wait().await?))
 }

@@ -9,7 +9,10 @@ use tokio::process::Child;
 
 use super::signals::Signal;
 
-pub(super) struct Family(Vec<Process>);
+pub(super) struct Family {
+    child: Option<u32>,
+    processes: Vec<Process>,
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Process {
@@ -24,31 +27,34 @@ impl Family {
     pub(super) fn of(child: &Child) -> Self {
         // The parent differs if `/proc` is that of another namespace.
         let is_child = |it: &Process| Some(it.id) == child.id() && it.parent == std::process::id();
-        let mut family = Self(running().into_iter().filter(is_child).collect());
+        let mut family = Self {
+            child: child.id(),
+            processes: running().into_iter().filter(is_child).collect(),
+        };
         family.update();
         family
     }
 
     pub(super) fn is_running(&mut self) -> bool {
         self.update();
-        !self.0.is_empty()
+        !self.processes.is_empty()
     }
 
-    /// Sends the signal to each process, or SIGKILL for `None`.
-    pub(super) fn send(&mut self, signal: Option<Signal>) {
+    /// Sends the signal, or SIGKILL for `None`, to each process but the child.
+    pub(super) fn signal_descendants(&mut self, signal: Option<Signal>) {
         self.update();
-        for process in &self.0 {
+        for process in self.processes.iter().filter(|it| Some(it.id) != self.child) {
             send(process.id, signal);
         }
     }
 
     /// Removes the processes that have ended, and adds the new ones.
-    fn update(&mut self) {
-        if self.0.is_empty() {
+    pub(super) fn update(&mut self) {
+        if self.processes.is_empty() {
             return;
         }
         let is_known = |it: &Process| {
-            self.0
+            self.processes
                 .iter()
                 .any(|old| (old.id, old.start) == (it.id, it.start))
         };
@@ -59,7 +65,7 @@ impl Family {
         {
             known.push(others.swap_remove(found));
         }
-        self.0 = known;
+        self.processes = known;
     }
 }
 

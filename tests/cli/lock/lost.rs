@@ -57,16 +57,21 @@ fn command_that_ignores_sigterm_is_killed() {
     wait_for("the command's end", || test_kill_process(pid).is_err());
 }
 
-/// The shell dies of SIGTERM at once, and leaves its step behind.
+/// A shell without a trap dies of SIGTERM at once, and leaves its step behind. One with a trap waits for the step.
 #[test]
 fn running_step_of_a_script_ends_before_the_lock() {
     let server = SERVERS.newest();
-    let (stops, ignores) = (("echo stopped; exit", "stopped\n"), ("", ""));
-    for ((trap, last_words), is_lost) in [(stops, true), (stops, false), (ignores, true)] {
+    let stops = "echo stopped; exit";
+    for (script_trap, trap, is_lost, expected) in [
+        ("-", stops, true, (8, "stopped\n")),
+        ("-", stops, false, (143, "stopped\n")),
+        ("-", "", true, (8, "")),
+        ("'exit 9'", stops, false, (9, "stopped\n")),
+    ] {
         let step = format!(
             "trap \"{trap}\" TERM; echo $ETCD_LOCK_KEY; for i in $(seq 600); do sleep 0.1; done; echo done"
         );
-        let script = format!("sh -c '{step}' 2>&-; echo not reached");
+        let script = format!("trap {script_trap} TERM; sh -c '{step}' 2>&-; echo not reached");
         let mut running = Running::start(locked(server, "lock lost/step", &script));
         let key = running.line();
         if is_lost {
@@ -76,10 +81,7 @@ fn running_step_of_a_script_ends_before_the_lock() {
         }
         // The pipe ends with the last process that has it.
         let (code, rest, _) = running.end();
-        assert_eq!(
-            (code, rest.as_str()),
-            (if is_lost { 8 } else { 143 }, last_words)
-        );
+        assert_eq!((code, rest.as_str()), expected, "{script}");
     }
 }
 

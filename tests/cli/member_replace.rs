@@ -93,6 +93,8 @@ fn replace_dead_member(version: &Version, arguments: &[&str]) {
     let mut replacing = Running::start(replace(&cluster, &folder, &limited));
     replacing.wait_for_stderr("etcd --data-dir /var/lib/etcd\n");
     assert_eq!(folder.names(), ["m3.env"]);
+    let continued = replace(&cluster, &folder, &format!("{flags} --dry-run"));
+    continued.run().expect(0);
     // The time limit is for each request, not for the new member.
     wait_for("the time limit to pass", || start.elapsed() > timeout);
     let _newcomer = NewMember::start(version, &folder);

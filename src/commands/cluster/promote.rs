@@ -60,7 +60,8 @@ pub(super) async fn run(
     if !member.is_learner {
         return already_voter(survey, &member, cx, printer);
     }
-    let plan = Plan::promote(survey, member);
+    let is_awaited = args.is_added && args.change.is_dry_run();
+    let plan = Plan::promote(survey, member, is_awaited);
     if args.change.confirm(&plan, cx, printer)?.is_none() {
         return Ok(Outcome::DONE);
     }

@@ -107,11 +107,12 @@ impl Plan {
         after.healthy < before.healthy && after.healthy < after.needed() + unreachable.len()
     }
 
-    pub fn promote(survey: Survey, member: PbMember) -> Self {
+    /// `is_awaited`: the command would wait for a learner that has not started.
+    pub fn promote(survey: Survey, member: PbMember, is_awaited: bool) -> Self {
         let mut plan = Self::new(survey, Change::Promote(member.id), member, None);
         let is_down = plan.assessment.warnings.contains(&Warning::LearnerDown);
         // A member gets its name at its first start.
-        if is_down && plan.member.name.is_empty() {
+        if is_down && plan.member.name.is_empty() && !is_awaited {
             plan.assessment.refusal.get_or_insert(Refusal::NotStarted);
         }
         plan

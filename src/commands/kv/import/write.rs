@@ -135,8 +135,11 @@ pub(in crate::commands::kv) async fn start_undo_log(
     let cluster_id = cluster_id(&cx.connection()).await?;
     let log = UndoLog::open(path, cluster_id)?;
     if log.earlier > 0 {
-        let (path, writes) = (path.display(), counted(log.earlier, "write", "writes"));
-        let message = format!("continuing {path}: undoing it reverts {writes} of before, too");
+        let (path, writes) = (
+            path.display(),
+            counted(log.earlier, "earlier write", "earlier writes"),
+        );
+        let message = format!("appending to {path}: importing it also undoes {writes}");
         cx.reporter().status(&message);
     }
     Ok(Some(log))

@@ -46,11 +46,11 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
     };
     let mut differences = options.differences(revision, cx).await?;
     differences.retain(|difference| difference.new.is_none());
-    if args.rev.is_none() && options.from.is_none() && !options.range().is_single() {
-        leave_out_leases(&mut differences, revision, cx);
-    }
     if differences.is_empty() {
         cx.reporter().status("no key of that state is missing");
+    }
+    if args.rev.is_none() && options.from.is_none() && !options.range().is_single() {
+        leave_out_leases(&mut differences, revision, cx);
     }
     restore(options, differences, cx, printer).await
 }

@@ -20,7 +20,7 @@ pub(crate) struct Program {
     stdin: Vec<u8>,
 }
 
-/// The program under test. Benchmarks can name another build of it in `BENCH_PROGRAM`.
+/// The program under test. `BENCH_PROGRAM` can name another build of it.
 fn binary() -> &'static Path {
     static BINARY: OnceLock<PathBuf> = OnceLock::new();
     BINARY.get_or_init(|| {

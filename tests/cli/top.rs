@@ -171,7 +171,7 @@ fn keys_change_the_view() {
     screen.press("?");
     screen.wait_for("longer or shorter interval");
     screen.press("?");
-    screen.wait_for("NAME");
+    screen.wait_for_loss("longer or shorter interval");
     screen.resize(12, 50);
     let small = screen.wait_for("q quit");
     assert!(

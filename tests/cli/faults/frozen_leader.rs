@@ -67,9 +67,11 @@ fn read_fails_without_a_majority_and_succeeds_with_it() {
     let (got, _) = run_within(limit, || members.tool(&["get", "k"]));
     let got = got.expect(3);
     assert!(got.stderr_text().contains("no leader"), "{got}");
-    let get = ["get", "k", "--command-timeout=60s"];
+    let get = ["get", "k", "--command-timeout=10m"];
     let mut waiting = Running::start(members.tool(&get));
     waiting.wait_for_stderr("no leader");
     drop((frozen, other));
+    // The time of the election depends on etcd and the machine, not on the command.
+    members.wait_until_healthy();
     assert_eq!(waiting.line(), "k");
 }

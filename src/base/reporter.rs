@@ -61,7 +61,7 @@ impl Reporter {
         self.terminal
     }
 
-    /// With structured output stderr has only the error's JSON object and requested details.
+    /// With structured output stderr has only the JSON objects of warnings and of the error, and requested details.
     #[must_use]
     pub fn structured(mut self, structured: bool) -> Self {
         self.structured = structured;
@@ -85,7 +85,7 @@ impl Reporter {
         progress
     }
 
-    /// Prints status and warnings, unless `--quiet` or structured output forbids it.
+    /// Prints a status, unless `--quiet` or structured output forbids it.
     pub fn status(&self, message: &str) {
         if self.shows_status() {
             self.line(message);
@@ -94,6 +94,22 @@ impl Reporter {
 
     pub fn shows_status(&self) -> bool {
         !self.quiet && !self.structured
+    }
+
+    /// Prints a warning in every format, unless `--quiet` forbids it.
+    pub fn warn(&self, message: &str) {
+        if !self.quiet {
+            self.warn_always(message);
+        }
+    }
+
+    /// Prints a warning of lost data or lost access, even with `--quiet`.
+    pub fn warn_always(&self, message: &str) {
+        if self.structured {
+            self.line(&serde_json::json!({ "warning": message }).to_string());
+        } else {
+            self.line(&format!("warning: {message}"));
+        }
     }
 
     /// Prints a partial failure, even with `--quiet`. With structured output the answer contains it.

@@ -213,7 +213,7 @@ fn print_warnings(settings: &Settings, reporter: &Reporter) {
         reporter.line(&line);
     }
     for warning in &settings.warnings {
-        reporter.status(&format!("warning: {warning}"));
+        reporter.warn(warning);
     }
 }
 

@@ -200,8 +200,8 @@ impl Connection {
         let token = self.diagnose(rpc::AUTHENTICATE, session, &none, deadline, token);
         let token = token.await?;
         if self.diagnoses() && login.warns_about(&token) {
-            let warning = "warning: authentication is off in this cluster: --user has no effect";
-            self.shared.reporter.status(warning);
+            let warning = "authentication is off in this cluster: --user has no effect";
+            self.shared.reporter.warn(warning);
         }
         Ok(token)
     }
@@ -301,8 +301,8 @@ impl Connection {
             && self.shared.cluster.warns_first_time()
         {
             let endpoint = error.endpoint().unwrap_or("an endpoint");
-            let warning = format!("warning: {endpoint} is not used: {wrong}");
-            self.shared.reporter.status(&warning);
+            let warning = format!("{endpoint} is not used: {wrong}");
+            self.shared.reporter.warn(&warning);
         }
     }
 

@@ -191,7 +191,7 @@ impl Login {
 impl Latest {
     fn disable_cache(&mut self, unusable: &Unusable) {
         if let Some((_, reporter)) = self.cache.take() {
-            reporter.status(&format!("warning: the token cache is not used: {unusable}"));
+            reporter.warn(&format!("the token cache is not used: {unusable}"));
         }
     }
 }

@@ -74,9 +74,8 @@ impl Survey {
             if let Some((_, Ok(status))) = answer
                 && is_of_other_cluster(status, header)
             {
-                let warning =
-                    format!("warning: {given} is not used: it belongs to another cluster");
-                cx.reporter().status(&warning);
+                let warning = format!("{given} is not used: it belongs to another cluster");
+                cx.reporter().warn(&warning);
                 survey.other_clusters.push(given.clone());
             }
         }

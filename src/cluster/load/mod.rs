@@ -82,8 +82,8 @@ impl<'a> Load<'a> {
             match answer {
                 Ok(_) => alive.push(endpoint.clone()),
                 Err(error) => {
-                    let warning = format!("warning: {name} is not used: {}", error.reason());
-                    cx.reporter().status(&warning);
+                    let warning = format!("{name} is not used: {}", error.reason());
+                    cx.reporter().warn(&warning);
                     failure = error;
                 }
             }
@@ -271,8 +271,8 @@ pub async fn count_all_keys(cx: &Context) -> Result<Option<i64>> {
         Err(error) if error.kind() == Kind::Refused => (None, "may hold keys".to_owned()),
         Err(error) => return Err(error),
     };
-    cx.reporter().status(&format!(
-        "warning: the cluster {found}; the load will slow down its other clients"
+    cx.reporter().warn(&format!(
+        "the cluster {found}; the load will slow down its other clients"
     ));
     Ok(count)
 }

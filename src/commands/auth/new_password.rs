@@ -36,7 +36,7 @@ impl NewPasswordOptions {
     pub(super) fn password(&self, name: &str, cx: &Context) -> Result<SecretString> {
         let password = if let Some(path) = &self.new_password_file {
             if let Some(warning) = prompt::exposure(path) {
-                cx.reporter().status(&format!("warning: {warning}"));
+                cx.reporter().warn(&warning);
             }
             prompt::first_line_of(path)?
         } else if self.new_password_stdin {

@@ -158,8 +158,8 @@ async fn run_add(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Result<
     let (name, password) = args.name_and_password(cx)?;
     cx.identify()?;
     if name == "root" && password.is_none() {
-        cx.reporter().problem(
-            "warning: this user can log in only with a client certificate for the name root: without one, 'auth enable' locks everybody out",
+        cx.reporter().warn_always(
+            "this user can log in only with a client certificate for the name root: without one, 'auth enable' locks everybody out",
         );
     }
     printer.run(add(name, password, cx)).await
@@ -189,8 +189,8 @@ impl AddArgs {
     fn name_and_password(&self, cx: &Context) -> Result<(&str, Option<SecretString>)> {
         let name = self.name.expose_secret();
         let warn = |source| {
-            cx.reporter().status(&format!(
-                "warning: a password given as {source} is visible in the process list"
+            cx.reporter().warn(&format!(
+                "a password given as {source} is visible in the process list"
             ));
         };
         if self.no_password {

@@ -21,7 +21,7 @@ pub fn run(_: &ExplainArgs, cx: &Context, printer: &mut Printer) -> Result<Outco
     printer.check::<ConfigExplainOutput>()?;
     let settings = cx.settings();
     for warning in &settings.warnings {
-        cx.reporter().status(&format!("warning: {warning}"));
+        cx.reporter().warn(warning);
     }
     printer.print(&ConfigExplainOutput::new(
         &settings.contexts,

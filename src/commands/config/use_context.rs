@@ -45,8 +45,8 @@ pub fn run(args: &UseArgs, cx: &Context, printer: &mut Printer) -> Result<Outcom
     let mut variables = settings.filter_map(|name| Some(setting_named(name)?.variable()));
     let environment = cx.environment();
     if let Some(variable) = variables.find_map(|it| environment.for_other_commands(it)) {
-        cx.reporter().status(&format!(
-            "warning: {variable} has priority over the current context: unset it, or name the context with --context"
+        cx.reporter().warn(&format!(
+            "{variable} has priority over the current context: unset it, or name the context with --context"
         ));
     }
     printer.print(&ConfigChangeOutput {

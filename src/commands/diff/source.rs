@@ -107,7 +107,7 @@ fn of_endpoints(list: &str, cx: &Context) -> Result<ConnectionSettings> {
     let settings = cx.settings().with_endpoints(list, cx.environment())?;
     for warning in &settings.warnings {
         if !cx.settings().warnings.contains(warning) {
-            cx.reporter().status(&format!("warning: {warning}"));
+            cx.reporter().warn(warning);
         }
     }
     let mut connection = settings.connection;

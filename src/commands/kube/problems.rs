@@ -51,8 +51,8 @@ impl<'a> Problems<'a> {
             self.incomplete += 1;
             if self.incomplete <= MAX_REPORTED {
                 let fields = counted(object.unknown_fields as u64, "field is", "fields are");
-                self.reporter.problem(&format!(
-                    "warning: {name}: {fields} missing, because a newer Kubernetes has written the object"
+                self.reporter.warn_always(&format!(
+                    "{name}: {fields} missing, because a newer Kubernetes has written the object"
                 ));
             }
         }

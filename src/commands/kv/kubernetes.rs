@@ -18,8 +18,8 @@ pub(super) fn warn(broken: &BrokenObjects, cx: &Context) {
         "Kubernetes objects are",
     );
     let first = printable(broken.first_key());
-    cx.reporter().problem(&format!(
-        "warning: {objects} replaced by other data, first '{first}': `kubectl get` fails for all objects of the same kind"
+    cx.reporter().warn_always(&format!(
+        "{objects} replaced by other data, first '{first}': `kubectl get` fails for all objects of the same kind"
     ));
 }
 

@@ -112,8 +112,8 @@ async fn warn_of_full_members(cx: &Context) {
             .ok()
             .and_then(|it| (it.db_size * 100).checked_div(it.db_size_quota));
         if let Some(used @ NEARLY_FULL..) = used {
-            cx.reporter().status(&format!(
-                "warning: {endpoint} still uses {used}% of its quota, and soon raises the alarm again: `etcdtool space reclaim` frees space"
+            cx.reporter().warn(&format!(
+                "{endpoint} still uses {used}% of its quota, and soon raises the alarm again: `etcdtool space reclaim` frees space"
             ));
         }
     }

@@ -180,9 +180,8 @@ pub(in crate::commands) async fn choose(cx: &Context) -> Result<(Endpoint, PbSta
         statuses.filter_map(|((_, answer), endpoint)| Some((endpoint, answer.as_ref().ok()?)));
     if let Some((endpoint, status)) = snapshot::choose(statuses.map(|it| (it, it.1))) {
         if status.leader == 0 {
-            cx.reporter().status(&format!(
-                "warning: {endpoint} has no leader: its data may be old"
-            ));
+            cx.reporter()
+                .warn(&format!("{endpoint} has no leader: its data may be old"));
         }
         return Ok((endpoint.clone(), status.clone()));
     }

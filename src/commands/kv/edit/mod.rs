@@ -94,7 +94,7 @@ fn confirm(
         printer.print(&edit.difference(value))?;
     }
     if let Some(mistake) = edit.mistake(value) {
-        cx.reporter().problem(&format!("warning: {mistake}"));
+        cx.reporter().warn_always(&mistake);
     }
     if asks {
         cx.agree(QUESTION)?;

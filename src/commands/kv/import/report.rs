@@ -59,8 +59,8 @@ pub(super) fn report_repeated(file: &str, repeated: &RepeatedKeys, cx: &Context)
             counted(others, "more repeated key", "more repeated keys")
         ),
     };
-    cx.reporter().problem(&format!(
-        "warning: {file} has '{key}' {place}{others}: one value of each key remains"
+    cx.reporter().warn_always(&format!(
+        "{file} has '{key}' {place}{others}: one value of each key remains"
     ));
 }
 

@@ -29,8 +29,8 @@ pub(super) async fn run(
     file.check_cluster(cluster_id(&cx.connection()).await?)?;
     if file.is_cut() {
         let path = path.display();
-        cx.reporter().problem(&format!(
-            "warning: the last line of {path} is incomplete and was skipped: if the file was cut, some writes are not undone"
+        cx.reporter().warn_always(&format!(
+            "the last line of {path} is incomplete and was skipped: if the file was cut, some writes are not undone"
         ));
     }
     if !args.guard.dry_run {

@@ -85,8 +85,8 @@ pub(super) async fn restore(
     let lost = lost.count();
     if lost > 0 {
         let keys = counted(lost, "key", "keys");
-        cx.reporter().status(&format!(
-            "warning: {keys} had a lease; restored keys have none, and do not expire"
+        cx.reporter().warn(&format!(
+            "{keys} had a lease; restored keys have none, and do not expire"
         ));
     }
     if options.guard.dry_run {

@@ -84,7 +84,7 @@ pub(super) fn verdict<'a>(kind: Kind, errors: impl Iterator<Item = Option<&'a Er
 /// Prints each warning once.
 pub(super) fn warn(warnings: impl Iterator<Item = String>, cx: &Context) {
     for warning in sorted_set(warnings) {
-        cx.reporter().status(&format!("warning: {warning}"));
+        cx.reporter().warn(&warning);
     }
 }
 

@@ -192,7 +192,7 @@ impl RestoreArgs {
         match time_of_plan(token) {
             // Members from different backups would form one cluster with different data.
             Some(time) if !token.starts_with(&own) => {
-                reporter.line("warning: this command was written for another backup: the member can join only members that are restored from this one");
+                reporter.warn_always("this command was written for another backup: the member can join only members that are restored from this one");
                 format!("{own}-{time}")
             }
             _ => token.clone(),

@@ -125,8 +125,8 @@ async fn create(args: &CreateArgs, cx: &Context) -> Result<BackupCreateOutput> {
         record.history = previous.as_ref().map_or(0, |it| it.history);
         if let Some(previous) = previous.filter(|it| it.revision > Some(record.revision)) {
             record.history += 1;
-            cx.reporter().problem(&format!(
-                "warning: the revision is {}, lower than in {}: was the cluster restored or started empty, or has another one the same ID? Earlier backups are kept as those of another cluster",
+            cx.reporter().warn_always(&format!(
+                "the revision is {}, lower than in {}: was the cluster restored or started empty, or has another one the same ID? Earlier backups are kept as those of another cluster",
                 record.revision, previous.name
             ));
         }

@@ -160,9 +160,8 @@ async fn plan(
         match read_keys(cx).await {
             Ok(keys) => Some(keys),
             Err(error) => {
-                cx.reporter().status(&format!(
-                    "warning: the largest prefixes are not known: {error}"
-                ));
+                cx.reporter()
+                    .warn(&format!("the largest prefixes are not known: {error}"));
                 None
             }
         }

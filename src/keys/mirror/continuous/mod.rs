@@ -160,8 +160,8 @@ impl ContinuousMirror {
         let reverse = source.reverse_mirror(destination, &self.options.rewrite);
         if let Some(OtherMirror { key, description }) = reverse.await? {
             let key = shell_word(&printable(&key)).into_owned();
-            self.reporter.status(&format!(
-                "warning: the source has been the destination of a mirror, {description}: is this the right direction? If that one is still running, both repeat each change without end. If it is not, remove its checkpoint at the source: `etcdtool del {key}`"
+            self.reporter.warn(&format!(
+                "the source has been the destination of a mirror, {description}: is this the right direction? If that one is still running, both repeat each change without end. If it is not, remove its checkpoint at the source: `etcdtool del {key}`"
             ));
         }
         Ok(())

@@ -92,6 +92,20 @@ pub(crate) fn write_keys(server: &Cluster, keys: impl Iterator<Item = Vec<u8>>, 
     });
 }
 
+/// Writes the key in this number of revisions.
+pub(crate) fn write_revisions(server: &Cluster, key: &str, revisions: usize) {
+    block_on(async {
+        let kv = connection(server, Duration::from_secs(300)).kv().await;
+        let kv = kv.unwrap();
+        for done in (0..revisions).step_by(100) {
+            let puts = (done..revisions.min(done + 100)).map(async |_| {
+                kv.clone().put(key, "v", None).await.unwrap();
+            });
+            futures_util::future::join_all(puts).await;
+        }
+    });
+}
+
 /// The keys of a range of several pages. The first page is larger than what a scan reads ahead: while the program's output
 /// is not read, it requests no further page.
 pub(crate) const LARGE: Range<usize> = 10..70;

@@ -9,9 +9,9 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
-use super::ports::free_ports;
-use super::spawn;
-use super::versions::{Version, every_version, newest, versions};
+use super::ports::{free_ports, free_url};
+use super::versions::{Deployment, Version, deployments, every_version, newest, versions};
+use super::{spawn, tool};
 
 /// Makes members start an election only after 5 s without a leader.
 pub(crate) const SLOW_ELECTIONS: &str = "--etcd-arg=--election-timeout=5000";
@@ -28,7 +28,8 @@ pub(crate) struct Cluster {
     pub(crate) pids: Vec<i32>,
     /// The variables that select the cluster for etcdctl and etcdtool.
     pub(crate) environment: BTreeMap<String, String>,
-    playground: Mutex<Child>,
+    /// The playground, and the proxy if there is one.
+    processes: Mutex<Vec<Child>>,
 }
 
 impl Cluster {
@@ -79,8 +80,38 @@ impl Cluster {
                 .iter()
                 .map(|(name, value)| (name.clone(), text(value)))
                 .collect(),
-            playground: Mutex::new(playground),
+            processes: Mutex::new(vec![playground]),
         }
+    }
+
+    /// Starts one member. With a proxy, that is the only endpoint.
+    pub(crate) fn deploy(deployment: &Deployment, arguments: &[&str]) -> Self {
+        let mut cluster = Self::start(&deployment.version, 1, arguments);
+        if !deployment.has_proxy {
+            return cluster;
+        }
+        let (member, url) = (cluster.endpoint_list(), free_url());
+        let proxy = spawn(|command| {
+            command
+                .arg(deployment.version.program("etcd"))
+                .args(["grpc-proxy", "start", "--endpoints", &member])
+                .args(["--listen-addr", url.trim_start_matches("http://")])
+                .args(["--advertise-client-url", &url])
+                .env_clear()
+                .stdin(Stdio::null())
+                .stderr(Stdio::null());
+        });
+        cluster.processes.get_mut().unwrap().push(proxy);
+        for value in cluster
+            .environment
+            .values_mut()
+            .chain(&mut cluster.endpoints)
+        {
+            *value = value.replace(&member, &url);
+        }
+        let ready = ["get", "ready", "--wait-for-server", "60s"];
+        tool(&cluster, ready).run().expect(0);
+        cluster
     }
 
     /// All endpoints in the form of `--endpoints`.
@@ -90,10 +121,11 @@ impl Cluster {
 
     /// Stops the members and removes their data.
     fn stop(&self) {
-        let mut playground = self.playground.lock().unwrap();
-        let pid = rustix::process::Pid::from_child(&playground);
-        let _ = rustix::process::kill_process(pid, rustix::process::Signal::TERM);
-        let _ = playground.wait();
+        for mut process in self.processes.lock().unwrap().drain(..).rev() {
+            let pid = rustix::process::Pid::from_child(&process);
+            let _ = rustix::process::kill_process(pid, rustix::process::Signal::TERM);
+            let _ = process.wait();
+        }
     }
 }
 
@@ -111,8 +143,8 @@ pub(crate) struct Servers {
     slots: OnceLock<Vec<Slot>>,
 }
 
-/// A version and its server, if started.
-type Slot = (Version, Mutex<Option<&'static Shared>>);
+/// A deployment and its server, if started.
+type Slot = (Deployment, Mutex<Option<&'static Shared>>);
 
 /// A running server and the tests that use it.
 struct Shared {
@@ -148,38 +180,42 @@ impl Servers {
     /// Runs the test on the oldest and the newest version. The tests of a file share the servers, so each test uses keys of
     /// its own.
     pub(crate) fn each(&self, test: impl Fn(&Cluster)) {
-        self.on(&versions(), test);
+        self.on(versions(), test);
     }
 
     /// Runs the test on every version: for behaviour that changed in between.
     pub(crate) fn each_version(&self, test: impl Fn(&Cluster)) {
-        self.on(&every_version(), test);
+        self.on(every_version(), test);
     }
 
-    fn on(&self, versions: &[Version], test: impl Fn(&Cluster)) {
-        for version in versions {
-            println!("on etcd {version}");
-            test(self.get(version));
+    /// Runs the test on each of [`deployments`].
+    pub(crate) fn each_deployment(&self, test: impl Fn(&Cluster)) {
+        self.on(deployments(), test);
+    }
+
+    fn on(&self, deployments: Vec<impl Into<Deployment>>, test: impl Fn(&Cluster)) {
+        for deployment in deployments.into_iter().map(Into::into) {
+            println!("on etcd {deployment}");
+            test(self.get(&deployment));
         }
     }
 
     /// The server of the newest version.
     pub(crate) fn newest(&self) -> &'static Cluster {
-        self.get(&newest())
+        self.get(&newest().into())
     }
 
-    fn get(&self, version: &Version) -> &'static Cluster {
+    fn get(&self, deployment: &Deployment) -> &'static Cluster {
         let slots = self.slots.get_or_init(|| {
-            let versions = every_version().into_iter();
-            versions
-                .map(|version| (version, Mutex::default()))
-                .collect()
+            let versions = every_version().into_iter().map(Deployment::from);
+            let all = versions.chain(deployments());
+            all.map(|it| (it, Mutex::default())).collect()
         });
-        let (_, slot) = slots.iter().find(|(known, _)| known == version).unwrap();
+        let (_, slot) = slots.iter().find(|(known, _)| known == deployment).unwrap();
         let mut slot = slot.lock().unwrap();
         let shared = match *slot {
             Some(shared) if shared.enter() => shared,
-            _ => *slot.insert(Shared::start(version)),
+            _ => *slot.insert(Shared::start(deployment)),
         };
         USED.with_borrow_mut(|used| used.push(User(shared)));
         &shared.cluster
@@ -188,12 +224,12 @@ impl Servers {
 
 impl Shared {
     /// Stops idle servers and starts a new one with one user.
-    fn start(version: &Version) -> &'static Self {
+    fn start(deployment: &Deployment) -> &'static Self {
         let mut all = SHARED.lock().unwrap();
         all.retain(|shared| !shared.stop_if_idle());
         drop(all);
         let shared = Self {
-            cluster: Cluster::start(version, 1, &[]),
+            cluster: Cluster::deploy(deployment, &[]),
             usage: Mutex::new(Usage {
                 users: 1,
                 since: Instant::now(),

@@ -30,7 +30,7 @@ pub(crate) use authority::{Authority, NAMES, Pair, certificate, folder};
 pub(crate) use captured_output::CapturedOutput;
 pub(crate) use client::{
     LARGE, LARGE_SIZE, block_on, connection, connection_to, connections, grant_leases, write_keys,
-    write_large,
+    write_large, write_revisions,
 };
 pub(crate) use cluster::{Cluster, SLOW_ELECTIONS, Servers};
 pub(crate) use compressed::compressed;
@@ -57,4 +57,6 @@ pub(crate) use spawn::spawn;
 pub(crate) use terminal::Terminal;
 pub(crate) use tls_member::TlsMember;
 pub(crate) use transcript::{Transcript, normalize, run, words};
-pub(crate) use versions::{Version, every_version, installed, newest, repeats, versions};
+pub(crate) use versions::{
+    Version, deployments, every_version, installed, newest, repeats, versions,
+};

@@ -58,6 +58,42 @@ pub(crate) fn versions() -> Vec<Version> {
     versions
 }
 
+/// A version of etcd, and the way to reach it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Deployment {
+    pub(crate) version: Version,
+    /// Whether clients connect to `etcd grpc-proxy`.
+    pub(crate) has_proxy: bool,
+}
+
+impl From<Version> for Deployment {
+    fn from(version: Version) -> Self {
+        let has_proxy = false;
+        Self { version, has_proxy }
+    }
+}
+
+impl fmt::Display for Deployment {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let proxy = if self.has_proxy { "-proxy" } else { "" };
+        write!(f, "{}{proxy}", self.version)
+    }
+}
+
+/// For watches and the history: [`versions`], the etcd of Kubernetes 1.30, and the newest version behind its proxy.
+pub(crate) fn deployments() -> Vec<Deployment> {
+    let (mut all, usual) = (every_version(), versions());
+    all.retain(|version| usual.contains(version) || version.numbers == [3, 5, 12]);
+    let proxy = Deployment {
+        version: newest(),
+        has_proxy: true,
+    };
+    all.into_iter()
+        .map(Deployment::from)
+        .chain([proxy])
+        .collect()
+}
+
 /// All installed versions, or those in `ETCD_VERSIONS` (`3.7` selects every 3.7.x), oldest first: for behaviour that changed
 /// between the oldest and the newest.
 pub(crate) fn every_version() -> Vec<Version> {

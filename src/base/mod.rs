@@ -10,6 +10,7 @@ pub mod mode;
 mod nearest;
 mod order;
 mod outcome;
+pub mod pattern;
 mod printable;
 pub mod process;
 mod progress;
@@ -22,8 +23,8 @@ pub use nearest::nearest;
 pub use order::{Order, sorted_set};
 pub use outcome::Outcome;
 pub use printable::{
-    counted, no_response_within, printable, printable_lines, rounded, shell_word, to_hex,
-    unix_word, without_controls,
+    counted, no_response_within, printable, printable_lines, rounded, shell_bytes, shell_word,
+    to_hex, unix_word, without_controls,
 };
 pub use progress::{Progress, Unit, grouped};
 pub use reporter::{MAX_LISTED_KEYS, Reporter};

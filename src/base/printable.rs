@@ -83,6 +83,14 @@ pub fn shell_word(text: &str) -> Cow<'_, str> {
     }
 }
 
+/// Like [`shell_word`]. Bytes that are not printable text get the notation of bash and zsh.
+pub fn shell_bytes(bytes: &[u8]) -> String {
+    match str::from_utf8(bytes) {
+        Ok(text) if !text.contains(char::is_control) => shell_word(text).into_owned(),
+        _ => format!("$'{}'", bytes.escape_ascii()),
+    }
+}
+
 /// The text as one word for a Unix shell or an environment file.
 pub fn unix_word(text: &str) -> Cow<'_, str> {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"/.:,_-=%+@".contains(&byte);

@@ -12,6 +12,8 @@ use crate::base::mode::Mode;
 
 /// Maximum number of keys that a message lists.
 pub const MAX_LISTED_KEYS: usize = 10;
+/// Maximum number of warnings that are kept for a document. Some commands run for months.
+const MAX_WARNINGS: usize = 100;
 
 /// Writes to stderr as `--quiet` and `-v` allow. Cheap to clone.
 #[derive(Clone)]
@@ -25,6 +27,7 @@ pub struct Reporter {
     /// The progress bar on the terminal, which is hidden while a line is printed.
     bar: Arc<Mutex<WeakProgressBar>>,
     is_silent: Arc<AtomicBool>,
+    warnings: Arc<Mutex<Vec<String>>>,
 }
 
 impl Reporter {
@@ -43,6 +46,7 @@ impl Reporter {
             structured: false,
             bar: Arc::default(),
             is_silent: Arc::default(),
+            warnings: Arc::default(),
         }
     }
 
@@ -98,18 +102,34 @@ impl Reporter {
 
     /// Prints a warning in every format, unless `--quiet` forbids it.
     pub fn warn(&self, message: &str) {
-        if !self.quiet {
+        if self.quiet {
+            self.keep(message);
+        } else {
             self.warn_always(message);
         }
     }
 
     /// Prints a warning of lost data or lost access, even with `--quiet`.
     pub fn warn_always(&self, message: &str) {
+        self.keep(message);
         if self.structured {
             self.line(&serde_json::json!({ "warning": message }).to_string());
         } else {
             self.line(&format!("warning: {message}"));
         }
+    }
+
+    fn keep(&self, warning: &str) {
+        let mut warnings = self.warnings.lock().unwrap_or_else(PoisonError::into_inner);
+        if warnings.len() < MAX_WARNINGS {
+            warnings.push(warning.to_owned());
+        }
+    }
+
+    /// The warnings so far, also those that `--quiet` has suppressed.
+    pub fn warnings(&self) -> Vec<String> {
+        let warnings = self.warnings.lock();
+        warnings.unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     /// Prints a partial failure, even with `--quiet`. With structured output the answer contains it.

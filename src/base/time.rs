@@ -2,7 +2,10 @@
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use time::{Date, OffsetDateTime, Time};
+use jiff::Timestamp;
+use jiff::civil::DateTime;
+use jiff::fmt::rfc2822;
+use jiff::tz::Offset;
 
 use crate::base::golang::duration;
 
@@ -19,10 +22,10 @@ pub fn unix(time: SystemTime) -> i64 {
 
 /// A Unix time as in `2027-01-31`.
 pub fn date(seconds: i64) -> String {
-    let time = OffsetDateTime::from_unix_timestamp(seconds);
+    let time = Timestamp::from_second(seconds);
     time.map_or_else(
         |_| "an invalid date".to_owned(),
-        |time| time.date().to_string(),
+        |time| time.strftime("%F").to_string(),
     )
 }
 
@@ -36,15 +39,26 @@ pub fn date_and_time(seconds: i64) -> String {
     format!("{}T{hour:02}:{minute:02}:{second:02}Z", date(seconds))
 }
 
-/// Reads a time in UTC such as `2027-01-31 12:00`, or one such as `10 minutes ago`.
+/// Reads a time such as `2027-01-31 12:00` or `10 minutes ago`. Without an offset, it is in UTC.
 pub fn parse(text: &str) -> Result<i64, String> {
     let text = text.trim();
-    let time = match text.strip_suffix("ago") {
-        Some(age) => seconds(age.trim()).ok().map(|age| now() - age),
-        None => absolute(text),
+    let time = if let Some(age) = text.strip_suffix("ago") {
+        seconds(age.trim()).ok().map(|age| now() - age)
+    } else if let Some(seconds) = text.strip_prefix('@') {
+        let (whole, fraction) = seconds.split_once('.').unwrap_or((seconds, ""));
+        let is_number = fraction.bytes().all(|byte| byte.is_ascii_digit());
+        whole.parse().ok().filter(|_| is_number)
+    } else if let Some((_, name)) = text.rsplit_once("etcd-") {
+        // The name of a backup.
+        name.split('-').next().and_then(absolute)
+    } else {
+        let text = text.replace("today", &date(now()));
+        absolute(&text.replace("yesterday", &date(now() - 86_400)))
     };
     time.ok_or_else(|| {
-        "expected a time such as '10 minutes ago', '2h ago' or '2027-01-31 12:00' in UTC".to_owned()
+        "expected a time such as '10 minutes ago', 'yesterday 14:00' or '2027-01-31 12:00' in UTC, \
+         or 2027-01-31T13:00:00+01:00"
+            .to_owned()
     })
 }
 
@@ -71,16 +85,19 @@ fn age(text: &str) -> Option<i64> {
 }
 
 fn absolute(text: &str) -> Option<i64> {
-    let (date, time) = text.split_once(['T', ' ']).unwrap_or((text, "00:00"));
-    let mut date = date.splitn(3, '-');
-    let year = date.next()?.parse().ok()?;
-    let month = date.next()?.parse::<u8>().ok()?;
-    let date = Date::from_calendar_date(year, month.try_into().ok()?, date.next()?.parse().ok()?);
-    let mut time = time.strip_suffix('Z').unwrap_or(time).splitn(3, ':');
-    let (hour, minute) = (time.next()?.parse().ok()?, time.next()?.parse().ok()?);
-    let second = time.next().map_or(Ok(0), str::parse).ok()?;
-    let time = Time::from_hms(hour, minute, second).ok()?;
-    Some(date.ok()?.with_time(time).assume_utc().unix_timestamp())
+    let text = text.trim_end_matches(" UTC");
+    // Logs and git have a space before the offset.
+    let joined = text.replace(" +", "+").replace(" -", "-");
+    let with_offset = joined.parse::<Timestamp>().ok();
+    let with_offset = with_offset.or_else(|| Some(rfc2822::parse(text).ok()?.timestamp()));
+    let time = with_offset.or_else(|| {
+        let text = text.trim_end_matches('Z').replace('T', " ");
+        // These also accept numbers without leading zeros.
+        let formats = ["%F %H:%M:%S%.f", "%F %H:%M", "%F"];
+        let mut times = formats.iter().map(|it| DateTime::strptime(it, &text));
+        Offset::UTC.to_timestamp(times.find_map(Result::ok)?).ok()
+    });
+    Some(time?.as_second())
 }
 
 #[cfg(test)]
@@ -99,7 +116,17 @@ mod tests {
         for (text, seconds) in [
             ("1970-01-02", 86_400),
             ("1970-01-01 00:01", 60),
+            ("1970-1-2 0:01", 86_460),
+            ("1970-01-01 00:01Z", 60),
             ("2027-01-31T11:59:59Z", 1_801_396_799),
+            ("2027-01-31T12:59:59+01:00", 1_801_396_799),
+            ("2027-01-31 06:59:59 -0500", 1_801_396_799),
+            ("2027-01-31T11:59:59.525Z", 1_801_396_799),
+            ("2027-01-31 11:59:59.525 UTC", 1_801_396_799),
+            ("Sun, 31 Jan 2027 12:59:59 +0100", 1_801_396_799),
+            ("@1801396799.5", 1_801_396_799),
+            ("20270131T115959Z", 1_801_396_799),
+            ("backups/etcd-20270131T115959Z-cdf8.db", 1_801_396_799),
         ] {
             assert_eq!(parse(text), Ok(seconds), "{text}");
         }
@@ -112,7 +139,13 @@ mod tests {
             let found = now() - parse(text).unwrap();
             assert!((age..age + 60).contains(&found), "{text}: {found}");
         }
+        let yesterday = parse("yesterday 14:00").unwrap();
+        assert_eq!(yesterday % 86_400, 14 * 3600);
+        assert!((10 * 3600..35 * 3600).contains(&(now() - yesterday)));
         for text in [
+            "@",
+            "@1.x",
+            "yesterday 25:00",
             "",
             "ago",
             "10 ago",

@@ -1,21 +1,25 @@
 //! `--at`: the state of keys at a time. etcd has no times, but the backups in a directory have revisions and times.
 
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use clap::Args;
 
 use crate::base::error::{Error, Kind, Result};
-use crate::base::sorted_set;
 use crate::base::time;
-use crate::client::list_members;
+use crate::base::{counted, sorted_set};
+use crate::client::{self, Connection};
 use crate::cluster::backups::{self, BackupName, SNAPSHOT};
 use crate::keys::KeySource;
 use crate::settings::context::Context;
 
+/// The time for a request that the command does not need.
+const BRIEFLY: Duration = Duration::from_secs(1);
+
 /// Flags of commands that read keys.
 #[derive(Args, Clone, Debug)]
 pub(super) struct AtOptions {
-    /// Read the last known state before TIME
+    /// Read the last known state before TIME, in UTC unless it has an offset
     #[arg(long, value_name = "TIME", value_parser = time::parse, requires = "backups", conflicts_with_all = ["rev", "from"])]
     at: Option<i64>,
     /// Directory of `backup create`, for --at
@@ -31,7 +35,7 @@ impl AtOptions {
     /// The state at the time, or `otherwise`.
     pub(super) async fn open(&self, otherwise: EarlierState, cx: &Context) -> Result<EarlierState> {
         match (self.at, &self.backups) {
-            (Some(at), Some(directory)) => KnownTimes::read(directory, cx).await?.open(at, cx),
+            (Some(at), Some(directory)) => KnownTimes::state(directory, at, cx).await,
             _ => Ok(otherwise),
         }
     }
@@ -49,6 +53,8 @@ pub(super) struct EarlierState {
 pub(super) struct KnownTime {
     pub name: BackupName,
     pub revision: i64,
+    /// Grows whenever the revision goes back, as after a restore.
+    history: u32,
     /// None if another program has stored it.
     pub snapshot: Option<PathBuf>,
 }
@@ -67,13 +73,14 @@ impl KnownTimes {
                 Some(KnownTime {
                     name: backup.name,
                     revision: backup.revision?,
+                    history: backup.history,
                     snapshot: (!backup.is_piped).then_some(snapshot),
                 })
             })
             .collect();
         let clusters = sorted_set(times.iter().map(|time| time.name.cluster));
         if clusters.len() > 1 {
-            let cluster = current_cluster(cx).await?;
+            let cluster = CurrentCluster::ask(&cx.connection()).await?.id;
             times.retain(|time| time.name.cluster == cluster);
         }
         if times.is_empty() {
@@ -86,8 +93,8 @@ impl KnownTimes {
     }
 
     /// Fails if the backups are of another cluster, whose revisions mean other changes.
-    pub(super) async fn check_cluster(&self, cx: &Context) -> Result<()> {
-        let current = current_cluster(cx).await?;
+    pub(super) fn check_cluster(&self, current: &CurrentCluster) -> Result<()> {
+        let current = current.id;
         match self.0.iter().find(|time| time.name.cluster != current) {
             Some(KnownTime { name, .. }) => {
                 let message = format!(
@@ -100,13 +107,49 @@ impl KnownTimes {
         }
     }
 
+    /// Leaves out the backups from before a restore, whose revisions mean other changes. `is_continued` is called for the
+    /// others, the newest one first, and can find more of them.
+    pub(super) fn keep_this_history(
+        &mut self,
+        cx: &Context,
+        mut is_continued: impl FnMut(&KnownTime) -> Result<bool>,
+    ) -> Result<()> {
+        let (all, history) = (self.0.len(), self.0.last().map(|time| time.history));
+        for time in std::mem::take(&mut self.0).into_iter().rev() {
+            if Some(time.history) == history && is_continued(&time)? {
+                self.0.push(time);
+            }
+        }
+        self.0.reverse();
+        if self.0.len() < all {
+            let backups = counted(all - self.0.len(), "backup", "backups");
+            let message = format!("leaving out {backups} from before a restore of the cluster");
+            cx.reporter().warn(&message);
+        }
+        Ok(())
+    }
+
+    /// Fails if the revision of this backup means another state in the cluster.
+    fn check_history(&self, known: &KnownTime, current: &CurrentCluster) -> Result<()> {
+        self.check_cluster(current)?;
+        let is_restored = |newest: &KnownTime| {
+            newest.history != known.history
+                || current.revision.is_some_and(|now| now < newest.revision)
+        };
+        if self.0.last().is_some_and(is_restored) {
+            let message = format!("{} is from before a restore of the cluster", known.name);
+            return Err(Error::new(Kind::NotFound, message));
+        }
+        Ok(())
+    }
+
     pub(super) fn into_times(self) -> Vec<KnownTime> {
         self.0
     }
 
     /// The last known time before `at`. A message names it and the next one.
     pub(super) fn before(&self, at: i64, cx: &Context) -> Result<&KnownTime> {
-        let is_before = |time: &&KnownTime| time.name.time.unix_timestamp() <= at;
+        let is_before = |time: &&KnownTime| time.name.time.as_second() <= at;
         let (known, next) = match self.0.iter().rposition(|time| is_before(&time)) {
             Some(place) => (self.0.get(place), self.0.get(place + 1)),
             None => (None, self.0.first()),
@@ -118,10 +161,9 @@ impl KnownTimes {
         let next = next.map(describe);
         let Some(known) = known else {
             let at = time::date_and_time(at);
-            let next = next.unwrap_or_default();
-            let message = format!(
-                "no backup of this cluster is from before {at}: the oldest one is of {next}"
-            );
+            let oldest = next.map(|next| format!(": the oldest one is of {next}"));
+            let oldest = oldest.unwrap_or_default();
+            let message = format!("no backup of this cluster is from before {at}{oldest}");
             return Err(Error::new(Kind::NotFound, message));
         };
         let next = next.unwrap_or_else(|| "now".to_owned());
@@ -133,25 +175,49 @@ impl KnownTimes {
         Ok(known)
     }
 
-    fn open(&self, at: i64, cx: &Context) -> Result<EarlierState> {
-        let known = self.before(at, cx)?;
-        let keys = KeySource::new(known.snapshot.as_deref(), cx.endless_connection());
-        Ok(EarlierState {
-            keys,
-            revision: match known.snapshot {
-                Some(_) => 0,
-                None => known.revision,
-            },
-        })
-    }
-
-    /// `diff --at`: the keys at the time.
+    /// The keys at a time.
     pub(super) async fn state(directory: &Path, at: i64, cx: &Context) -> Result<EarlierState> {
-        Self::read(directory, cx).await?.open(at, cx)
+        let times = Self::read(directory, cx).await?;
+        let known = times.before(at, cx)?;
+        let keys = KeySource::new(known.snapshot.as_deref(), cx.endless_connection());
+        if known.snapshot.is_none() {
+            // The cluster is read at the revision of the backup.
+            let current = CurrentCluster::ask(&cx.connection()).await?;
+            let checked = times.check_history(known, &current);
+            checked.map_err(|error| error.hint("fetch its snapshot, and read that with --from"))?;
+            let revision = known.revision;
+            return Ok(EarlierState { keys, revision });
+        }
+        // The snapshot has the true state of its time, and may be all that is left of a cluster.
+        let connection = cx.silent_connection().within(BRIEFLY);
+        if let Ok(current) = CurrentCluster::ask(&connection).await
+            && let Err(other) = times.check_history(known, &current)
+        {
+            cx.reporter().warn(other.message());
+        }
+        Ok(EarlierState { keys, revision: 0 })
     }
 }
 
-async fn current_cluster(cx: &Context) -> Result<u64> {
-    let members = list_members(&cx.connection(), false).await?;
-    Ok(members.header.map_or(0, |header| header.cluster_id))
+/// The cluster of the endpoints.
+pub(super) struct CurrentCluster {
+    id: u64,
+    revision: Option<i64>,
+}
+
+impl CurrentCluster {
+    pub(super) async fn ask(connection: &Connection) -> Result<Self> {
+        let (header, has_revision) = match client::status(connection).await {
+            // Some versions allow it only for root.
+            Err(error) if error.kind() == Kind::Refused => {
+                (client::list_members(connection, false).await?.header, false)
+            }
+            status => (status?.header, true),
+        };
+        let header = header.unwrap_or_default();
+        Ok(Self {
+            id: header.cluster_id,
+            revision: has_revision.then_some(header.revision),
+        })
+    }
 }

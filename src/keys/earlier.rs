@@ -3,11 +3,24 @@
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
+use futures_util::{StreamExt, TryStreamExt, stream};
+
 use super::diff::KeyDifference;
-use super::{History, KeySource, SortedKeys};
-use crate::base::error::Result;
+use super::{KeySource, SortedKeys};
+use crate::base::Progress;
+use crate::base::error::{Error, Result};
 use crate::client::request::{GetRequest, KeyRange};
-use crate::client::{Connection, DELETE, Pair};
+use crate::client::{self, Connection, Pair};
+
+/// The number of leases that are looked up at the same time.
+const CONCURRENT_LOOKUPS: usize = 16;
+
+pub struct Changes {
+    /// The keys with another value or another lease.
+    pub differences: Vec<KeyDifference>,
+    /// The numbers of keys in the range, then and now.
+    pub keys: (usize, usize),
+}
 
 /// Compares the range in `source` as of `revision`, or the current one if that is 0, with the cluster's current state.
 pub async fn changes_since(
@@ -16,7 +29,8 @@ pub async fn changes_since(
     cluster: &Connection,
     range: &KeyRange,
     timeout: Duration,
-) -> Result<Vec<KeyDifference>> {
+    progress: &Progress,
+) -> Result<Changes> {
     let read = async |source: KeySource, revision| {
         let request = GetRequest {
             revision,
@@ -29,84 +43,52 @@ pub async fn changes_since(
         read(source, revision),
         read(KeySource::Cluster(cluster.clone()), 0)
     )?;
-    let mut differences = Vec::new();
+    let (mut differences, mut keys) = (Vec::new(), (0, 0));
     loop {
         old.peek().await?;
         new.peek().await?;
         let (old, new) = old.take_first(&mut new);
-        match (&old, &new) {
-            (None, None) => return Ok(differences),
-            (Some(old), Some(new)) if old.value == new.value => {}
-            _ => differences.push(KeyDifference { old, new }),
+        if old.is_none() && new.is_none() {
+            return Ok(Changes { differences, keys });
         }
+        keys.0 += usize::from(old.is_some());
+        keys.1 += usize::from(new.is_some());
+        progress.advance(1);
+        differences.extend(Some(KeyDifference { old, new }).filter(differs));
     }
 }
 
-/// A revision that has deleted keys.
-#[derive(Clone, Copy, Debug)]
-pub struct Deletion {
-    pub revision: i64,
-    /// The number of keys of the range that earlier revisions have deleted, and that are still missing.
-    pub earlier: u64,
-    pub previous: Option<PreviousDeletion>,
-}
-
-#[derive(Clone, Copy, Debug)]
-pub struct PreviousDeletion {
-    pub revision: i64,
-    /// The revision before it. Some commands delete keys in several transactions: it is before the first one of these.
-    pub before: i64,
-}
-
-/// The deletions in a range.
-#[derive(Clone, Copy, Debug)]
-pub enum Deletions {
-    None,
-    /// The last revision that has deleted keys, all of which had a lease.
-    OnlyWithLease(i64),
-    Last(Deletion),
-}
-
-/// Finds the last deletion in the range. In a range of several keys, those with a lease do not count: most of them have
-/// expired.
-pub async fn last_deletion(cluster: Connection, range: &KeyRange) -> Result<Deletions> {
-    let mut history = History::start(cluster, range.clone(), 0, true).await?;
-    // The missing keys, and the revisions that have deleted them.
-    let (mut last, mut last_with_lease, mut missing) = (None, None, HashMap::new());
-    while let Some(events) = history.next().await? {
-        for event in events {
-            let Some(kv) = event.kv else {
-                continue;
-            };
-            if event.r#type != DELETE {
-                missing.remove(&kv.key);
-                continue;
-            }
-            let has_lease = event.prev_kv.is_none_or(|before| before.lease != 0);
-            if has_lease && !range.is_single() {
-                last_with_lease = Some(kv.mod_revision);
-                continue;
-            }
-            last = Some(kv.mod_revision);
-            missing.insert(kv.key, kv.mod_revision);
-        }
+fn differs(difference: &KeyDifference) -> bool {
+    match (&difference.old, &difference.new) {
+        (Some(old), Some(new)) => old.value != new.value || old.lease != new.lease,
+        _ => true,
     }
-    let Some(revision) = last else {
-        return Ok(last_with_lease.map_or(Deletions::None, Deletions::OnlyWithLease));
-    };
-    missing.retain(|_, deletion| *deletion < revision);
-    let earlier = missing.len() as u64;
-    let revisions: HashSet<_> = missing.into_values().collect();
-    let previous = revisions.iter().max().map(|&revision| {
-        let mut before = revision - 1;
-        while revisions.contains(&before) {
-            before -= 1;
-        }
-        PreviousDeletion { revision, before }
+}
+
+/// Replaces each old lease that has ended by the key's current one, if any. Returns the number of keys that are left without one.
+pub async fn replace_ended_leases(
+    differences: &mut Vec<KeyDifference>,
+    cluster: &Connection,
+) -> Result<usize> {
+    let old = differences.iter().filter_map(|it| it.old.as_ref());
+    let leases: HashSet<_> = old.map(|kv| kv.lease).filter(|it| *it != 0).collect();
+    let lookups = stream::iter(leases).map(async |lease| {
+        let found = client::time_to_live(&cluster.bounded(), lease, false).await?;
+        Ok::<_, Error>((lease, found.ttl < 0))
     });
-    Ok(Deletions::Last(Deletion {
-        revision,
-        earlier,
-        previous,
-    }))
+    let lookups = lookups.buffer_unordered(CONCURRENT_LOOKUPS);
+    let has_ended: HashMap<_, _> = lookups.try_collect().await?;
+    let mut without_lease = 0;
+    differences.retain_mut(|difference| {
+        let old = difference.old.as_mut();
+        let Some(old) = old.filter(|old| has_ended.get(&old.lease) == Some(&true)) else {
+            return true;
+        };
+        old.lease = difference.new.as_ref().map_or(0, |new| new.lease);
+        let is_permanent = old.lease == 0;
+        let is_written = differs(difference);
+        without_lease += usize::from(is_permanent && is_written);
+        is_written
+    });
+    Ok(without_lease)
 }

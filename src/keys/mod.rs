@@ -2,6 +2,7 @@
 
 pub mod bulk;
 pub mod copy_rename;
+pub mod deletion;
 pub mod diff;
 pub mod earlier;
 mod existing_file;
@@ -17,7 +18,6 @@ pub mod mirror;
 mod prefix;
 pub mod prefixes;
 pub mod records;
-mod saved_history;
 mod scan;
 pub mod snapshot_error;
 pub mod snapshot_file;
@@ -30,11 +30,10 @@ pub mod txn;
 
 pub use existing_file::describe as describe_file;
 pub use export::{Exported, export, export_in_thread, is_compressed};
-pub use history::History;
+pub use history::{History, SavedHistory};
 pub use key_file::KeyFile;
 pub use lookup::read_keys;
 pub use prefix::PrefixRewrite;
-pub use saved_history::SavedHistory;
 pub use scan::{KeyCount, KeySource, ReadMode, Scan, ScanOptions, count_keys};
 pub use sorted_keys::SortedKeys;
 pub use split::split;

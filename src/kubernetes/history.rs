@@ -3,20 +3,13 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use serde_json::Value;
-use tokio::time::Instant;
 
 use super::{ObjectRange, ObjectReader, StoredObject};
-use crate::base::Reporter;
 use crate::base::error::{Error, Result, Stage, system_reason};
 use crate::client::Pair;
-use crate::client::request::WatchRequest;
-use crate::client::watcher::{RetryPolicy, Watcher, now};
-use crate::keys::KeySource;
-
-const PROGRESS_INTERVAL: Duration = Duration::from_millis(100);
+use crate::keys::{self, KeySource};
 
 /// The key in a [`History`] of a deletion whose revision is compacted.
 pub const UNKNOWN_REVISION: i64 = i64::MAX;
@@ -93,38 +86,10 @@ pub async fn each_change(
     let KeySource::Cluster(connection) = cluster.source() else {
         return Ok(());
     };
-    let request = |revision| WatchRequest {
-        range: cluster.key_range(range),
-        revision,
-        prev_kv: true,
-        progress_notify: false,
-    };
-    let end = now(&connection.bounded(), &request(0).range)
-        .await?
-        .revision;
-    let mut watcher = Watcher::new(connection.clone(), Reporter::silent(), RetryPolicy::BRIEFLY);
-    let watch = watcher.add(request(1));
-    let timeout = connection.command_timeout();
-    let mut deadline = Instant::now() + timeout;
-    while Instant::now() < deadline {
-        // A member sends no progress before it has sent the history, and then only on request.
-        watcher.request_progress();
-        let Ok(message) = tokio::time::timeout(PROGRESS_INTERVAL, watcher.next()).await else {
-            continue;
-        };
-        let response = message?.response;
-        if response.canceled {
-            if response.compact_revision == 0 {
-                break;
-            }
-            watcher.add_again(watch, request(response.compact_revision));
-            continue;
-        }
-        if response.events.is_empty() && response.header.is_some_and(|it| it.revision >= end) {
-            break;
-        }
-        for event in response.events {
-            deadline = Instant::now() + timeout;
+    let keys = cluster.key_range(range);
+    let mut history = keys::History::uncompacted(connection.clone(), keys, 0).await?;
+    while let Some(events) = history.next().await? {
+        for event in events {
             let Some(kv) = event.kv.filter(|kv| range.may_contain(&kv.key)) else {
                 continue;
             };

@@ -174,3 +174,15 @@ fn del_keeps_keys_that_were_written_after_the_question() {
     terminal.wait_for("3\r\n");
     assert_eq!(terminal.end().1, 0);
 }
+
+#[test]
+fn dry_run_checks_the_conditions() {
+    let server = SERVERS.newest();
+    run(server, "put planned/a 1").expect(0);
+    let planned = run(server, "del planned/a --if-value 1 --dry-run").expect(0);
+    assert_eq!(planned.stdout_text(), "planned/a\n");
+    for condition in ["--if-value 2", "--if-mod-rev 1", "--fence lock/1"] {
+        run(server, &format!("del planned/a {condition} --dry-run")).expect(5);
+    }
+    run(server, "get planned/a --exit-code").expect(0);
+}

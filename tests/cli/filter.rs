@@ -1,6 +1,8 @@
 //! `--match` and `--grep` of the commands that read or delete a range.
 
-use crate::support::{Cluster, Servers, Terminal, put, run, stdout_of, tool, words, write_keys};
+use crate::support::{
+    Cluster, Servers, Terminal, newest, offline_line, put, run, stdout_of, tool, words, write_keys,
+};
 
 static SERVERS: Servers = Servers::new();
 
@@ -136,4 +138,51 @@ fn patterns_may_begin_with_a_dash() {
 fn pattern_with_an_open_bracket_is_refused() {
     let refused = run(SERVERS.newest(), "get f/ --prefix --match f/[a").expect(2);
     assert!(refused.stderr_text().contains("a [ has no ]"), "{refused}");
+}
+
+/// On a server of its own, because a mistake deletes every key.
+#[test]
+fn filter_that_accepts_everything_needs_all() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    for key in ["a", "keep/b"] {
+        put(&server, key, "1");
+    }
+    for filter in [
+        "--grep done|",
+        "--grep .*",
+        "--match **/*",
+        "--match ! --grep ^",
+    ] {
+        let refused = run(&server, &format!("del '' --prefix {filter}")).expect(2);
+        assert!(refused.stderr_text().contains("--all"), "{refused}");
+    }
+    assert_eq!(
+        stdout_of(&server, "del '' --prefix --match !keep/**"),
+        "1\n"
+    );
+    let deleted = run(&server, "del keep/ --prefix --grep done|").expect(0);
+    assert!(
+        deleted.stderr_text().contains("accepts every key"),
+        "{deleted}"
+    );
+}
+
+#[test]
+fn del_with_a_filter_names_the_command_that_undoes_it() {
+    let server = SERVERS.newest();
+    fill(server, "undo/");
+    let endpoints = format!("--endpoints {}", server.endpoints[0]);
+    let line = format!("del undo/a undo/c --range --grep ^failed {endpoints}");
+    let deleted = run(server, &line).expect(0);
+    run(server, "del undo/b/state").expect(0);
+    let command = deleted
+        .stderr_text()
+        .strip_prefix("to undo this: etcdtool ");
+    let command = command.unwrap().trim_end().replace('\'', "");
+    assert!(command.starts_with(&endpoints), "{deleted}");
+    offline_line(&command).run().expect(0);
+    assert_eq!(
+        stdout_of(server, "get undo/ --prefix --keys-only"),
+        "undo/a/log\nundo/a/state\nundo/b/c/state\n"
+    );
 }

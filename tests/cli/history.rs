@@ -1,8 +1,11 @@
 //! `history`: every change that the cluster still has, also after a compaction.
 
+mod ends;
+mod restored;
+
 use serde_json::{Value, json};
 
-use crate::support::{Cluster, Servers, put, run, stdout_of, tool, versions, words, write_keys};
+use crate::support::{Cluster, Servers, deployments, put, run, stdout_of, tool, words, write_keys};
 
 static SERVERS: Servers = Servers::new();
 
@@ -12,7 +15,7 @@ fn compact(server: &Cluster, revision: i64) {
 
 #[test]
 fn history_has_each_change_and_ends() {
-    SERVERS.each(|server| {
+    SERVERS.each_deployment(|server| {
         let first = put(server, "past/a", "1");
         let second = put(server, "past/b", "2");
         let deleted = run(server, "del past/a -o json").expect(0).json();
@@ -32,6 +35,11 @@ fn history_has_each_change_and_ends() {
         assert_eq!(late, format!("{last} put past/a\n    3\n"));
         let later = run(server, &format!("history past/a --rev {}", last + 1)).expect(0);
         assert_eq!(later.stdout_text(), "");
+        let future = run(server, "history past/a --rev 999999999").expect(0);
+        assert!(
+            future.stderr_text().contains("is in the future"),
+            "{future}"
+        );
         let none = run(server, "history past/none").expect(0);
         assert_eq!(none.stderr_text(), "no such key: 'past/none'\n");
     });
@@ -62,9 +70,9 @@ fn history_with_diff_has_only_changed_lines() {
 /// On servers of its own, because it compacts.
 #[test]
 fn history_after_a_compaction_begins_with_the_last_write_of_each_key() {
-    for version in versions() {
-        println!("on etcd {version}");
-        let server = Cluster::start(&version, 1, &[]);
+    for deployment in deployments() {
+        println!("on etcd {deployment}");
+        let server = Cluster::deploy(&deployment, &[]);
         let kept = put(&server, "h/kept", "1");
         put(&server, "h/changed", "1");
         let changed = put(&server, "h/changed", "2");
@@ -103,14 +111,18 @@ fn history_after_a_compaction_begins_with_the_last_write_of_each_key() {
             all[1..]
         );
         let shown = run(&server, "history h/kept").expect(0);
-        let note = format!("changes before revision {compacted} were compacted");
+        let note = format!("warning: changes before revision {compacted} were compacted");
         assert!(shown.stderr_text().starts_with(&note), "{shown}");
+        let shown = run(&server, "history h/kept -o json").expect(0);
+        let warning: Value = serde_json::from_slice(&shown.stderr).unwrap();
+        assert!(warning["warning"].as_str().unwrap().contains("compacted"));
+        assert_eq!(shown.json()["warnings"], json!([warning["warning"]]));
     }
 }
 
 #[test]
 fn history_of_thousands_of_changes_is_complete() {
-    SERVERS.each(|server| {
+    SERVERS.each_deployment(|server| {
         // More than a member sends at once.
         let keys = (0..5_000).map(|number| format!("many/{number}").into_bytes());
         write_keys(server, keys, b"x");
@@ -124,9 +136,9 @@ fn history_of_thousands_of_changes_is_complete() {
 /// On a server of its own, because it compacts.
 #[test]
 fn backups_have_earlier_changes_and_times() {
-    for version in versions() {
-        println!("on etcd {version}");
-        let server = Cluster::start(&version, 1, &[]);
+    for deployment in deployments() {
+        println!("on etcd {deployment}");
+        let server = Cluster::deploy(&deployment, &[]);
         let folder = tempfile::tempdir().unwrap();
         let directory = folder.path().to_str().unwrap();
         let back_up = |time: &str| {
@@ -210,7 +222,7 @@ fn backups_have_earlier_changes_and_times() {
             "{table}"
         );
         // Its revisions would be mixed with those of the backups.
-        let other = Cluster::start(&version, 1, &[]);
+        let other = Cluster::deploy(&deployment, &[]);
         let mixed = tool(&other, words(&line)).run().expect(2);
         let message = "the backups are of cluster";
         assert!(mixed.stderr_text().contains(message), "{mixed}");

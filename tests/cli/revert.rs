@@ -1,7 +1,8 @@
 //! `revert` and `undelete`: the earlier state of keys, from the history and from backups.
 
 use crate::support::{
-    Cluster, Servers, Terminal, count_keys, file, put, run, stdout_of, tool, words, write_keys,
+    Cluster, Servers, Terminal, count_keys, file, put, revision, run, stdout_of, tool, words,
+    write_keys, write_revisions,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -13,7 +14,7 @@ fn content(server: &Cluster, prefix: &str) -> String {
 
 #[test]
 fn revert_restores_changed_deleted_and_new_keys() {
-    SERVERS.each(|server| {
+    SERVERS.each_deployment(|server| {
         put(server, "r/changed", "old");
         put(server, "r/deleted", "old");
         let before = put(server, "r/same", "old");
@@ -57,7 +58,7 @@ fn revert_restores_changed_deleted_and_new_keys() {
 
 #[test]
 fn undelete_restores_the_last_deletion() {
-    SERVERS.each(|server| {
+    SERVERS.each_deployment(|server| {
         for key in ["u/1", "u/2", "u/3", "u/early"] {
             put(server, key, "old");
         }
@@ -73,12 +74,11 @@ fn undelete_restores_the_last_deletion() {
         run(server, "lease revoke 7e57").expect(0);
         let done = run(server, "undelete u/ --prefix").expect(0);
         assert!(done.stdout_text().starts_with("written 3 "), "{done}");
-        let (_, earlier) = done.stderr_text().split_once("; ").unwrap();
-        let (keys, revisions) = earlier.split_once(" in revision ").unwrap();
-        assert_eq!(keys, "1 key was deleted before that, last");
-        let (deletion, rev) = revisions.split_once(": use --rev ").unwrap();
-        let [deletion, rev] = [deletion, rev].map(|it| it.trim().parse::<i64>().unwrap());
-        assert_eq!(rev, deletion - 1);
+        let (_, earlier) = done
+            .stderr_text()
+            .split_once("before is revision ")
+            .unwrap();
+        let (deletion, _) = earlier.split_once(':').unwrap();
         let now = "u/1 old u/2 new u/3 old u/again new ";
         assert_eq!(content(server, "u/"), now);
         let line = format!("undelete u/ --prefix --rev {deletion}");
@@ -170,7 +170,7 @@ fn lost_leases_are_reported() {
     let lease = run(server, "lease grant 600 -o json").expect(0).json();
     let lease = lease["id"].as_str().unwrap();
     run(server, &format!("put leased/a 1 --lease {lease}")).expect(0);
-    run(server, "del leased/a").expect(0);
+    run(server, &format!("lease revoke {lease}")).expect(0);
     let ignored = run(server, "undelete leased/ --prefix").expect(4);
     let error = ignored.stderr_text();
     assert!(
@@ -205,16 +205,81 @@ fn revert_does_not_empty_the_store() {
 
 /// `del --match` deletes many keys in several transactions.
 #[test]
-fn undelete_names_the_revision_before_all_deletions() {
+fn undelete_restores_all_transactions_of_a_deletion() {
+    SERVERS.each_deployment(|server| {
+        let keys = (0..1000).map(|number| format!("many/{number:03}").into_bytes());
+        write_keys(server, keys, b"v");
+        run(server, "del many/999").expect(0);
+        run(server, "del many/ --prefix --match many/*").expect(0);
+        // A part of the range lacks the beginning.
+        let unclear = run(server, "undelete many/2 --prefix").expect(5);
+        assert_eq!(count_keys(server, "many/"), 0);
+        let (_, advice) = unclear.stderr_text().split_once("--rev ").unwrap();
+        let (revision, _) = advice.split_once(' ').unwrap();
+        run(
+            server,
+            &format!("undelete many/2 --prefix --rev {revision}"),
+        )
+        .expect(0);
+        assert_eq!(count_keys(server, "many/"), 100);
+        run(server, "undelete many/ --prefix").expect(0);
+        assert_eq!(count_keys(server, "many/"), 999);
+    });
+}
+
+/// The first search covers a part of the deletion, and then nothing of it.
+#[test]
+fn undelete_finds_a_deletion_behind_many_revisions() {
     let server = SERVERS.newest();
-    let keys = (0..300).map(|number| format!("many/{number}").into_bytes());
+    let keys = (0..600).map(|number| format!("far/{number}").into_bytes());
     write_keys(server, keys, b"v");
-    run(server, "del many/ --prefix --match many/* --yes").expect(0);
-    let last = run(server, "undelete many/ --prefix --dry-run").expect(0);
-    let (_, revision) = last.stderr_text().split_once("use --rev ").unwrap();
-    let revision = revision.lines().next().unwrap();
-    run(server, &format!("undelete many/ --prefix --rev {revision}")).expect(0);
-    assert_eq!(count_keys(server, "many/"), 300);
+    run(server, "del far/ --prefix --match far/*").expect(0);
+    for later in [897, 300] {
+        write_revisions(server, "near", later);
+        let planned = stdout_of(server, "undelete far/ --prefix --dry-run -o jsonl");
+        assert_eq!(planned.lines().count(), 600);
+    }
+}
+
+#[test]
+fn undelete_fails_if_the_key_stays_missing() {
+    let server = SERVERS.newest();
+    let before = put(server, "lacking/other", "1");
+    let backup = file("lacking.db", "");
+    let backup = backup.to_str().unwrap();
+    run(server, &format!("snapshot save {backup}")).expect(0);
+    let last = put(server, "lacking/dir/key", "1");
+    run(server, "del lacking/dir/key").expect(0);
+    for (line, message) in [
+        (format!("lacking/dir/key --from {backup}"), "does not have"),
+        (
+            format!("lacking/dir/ --prefix --rev {before}"),
+            "does not have",
+        ),
+        (format!("lacking/dir --rev {last}"), "--prefix finds 1 key"),
+    ] {
+        let missing = run(server, &format!("undelete {line}")).expect(4);
+        assert!(missing.stderr_text().contains(message), "{missing}");
+    }
+}
+
+#[test]
+fn revert_restores_the_lease() {
+    let server = SERVERS.newest();
+    let lease = || run(server, "get ttl -o json").expect(0).json()["kvs"][0]["lease"].clone();
+    let without = put(server, "ttl", "v");
+    run(server, "put ttl v --ttl 600").expect(0);
+    let (with, first) = (revision(server, "ttl"), lease());
+    run(server, &format!("revert ttl --rev {without}")).expect(0);
+    assert!(lease().is_null());
+    run(server, &format!("revert ttl --rev {with}")).expect(0);
+    assert_eq!(lease(), first);
+    // A key that is registered again must not become permanent.
+    run(server, &format!("lease revoke {}", first.as_str().unwrap())).expect(0);
+    run(server, "put ttl new --ttl 600").expect(0);
+    let second = lease();
+    run(server, &format!("revert ttl --rev {with}")).expect(0);
+    assert_eq!((content(server, "ttl"), lease()), ("ttl v ".into(), second));
 }
 
 /// A lock that came back without its lease would be held for ever.

@@ -171,12 +171,19 @@ fn requests_that_can_never_run_are_refused() {
             "there is no condition",
         ),
         ("\n\nput never/a 1\n\n", "there is no condition"),
-        ("\n\n\n", "is empty"),
     ] {
         let refused = tool(server, ["txn"]).stdin(text).run().expect(2);
         assert!(refused.stderr_text().contains(reason), "{refused}");
     }
     run(server, "get never/ --prefix --exit-code").expect(4);
+}
+
+/// A script that generates requests may have none.
+#[test]
+fn empty_transaction_succeeds_with_a_warning() {
+    let done = txn_from_stdin(SERVERS.newest(), "\n\n\n").expect(0);
+    assert_eq!(done.stdout_text(), "SUCCESS\n");
+    assert_eq!(done.stderr_text(), "warning: the transaction is empty\n");
 }
 
 #[test]

@@ -66,6 +66,13 @@ fn by_creation(order: SortOrder) -> Sort {
     }
 }
 
+/// The lease in the key of a lock or a candidate, `NAME/LEASE_ID`.
+pub fn lease_of_key(key: &[u8]) -> Option<i64> {
+    let slash = key.iter().rposition(|byte| *byte == b'/')?;
+    let lease = str::from_utf8(key.get(slash + 1..)?).ok()?;
+    i64::from_str_radix(lease, 16).ok().filter(|id| *id != 0)
+}
+
 fn place(prefix: Vec<u8>, key: Vec<u8>, answer: PbTxnResponse) -> Result<Place> {
     let revision = answer.header.map_or(0, |header| header.revision);
     let mut ranges = answer
@@ -191,7 +198,7 @@ async fn wait_for_deletion(connection: &Connection, key: &[u8], revision: i64) -
         prev_kv: false,
         progress_notify: false,
     };
-    let mut changes = connection.watch(&request, false, usize::MAX).await?;
+    let mut changes = connection.watch(&request, None).await?;
     let ended = Error::new(Kind::Unreachable, "the server ended the watch");
     while let Some(change) = changes.next().await? {
         let deleted = change.events.iter().any(|event| event.r#type == DELETE);

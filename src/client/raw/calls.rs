@@ -3,6 +3,8 @@
 //! prost encodes a plain value like a message with that value in field 1, and `()` like an empty message, so
 //! that most requests need no type of their own.
 
+use std::convert::identity;
+
 use bytes::Bytes;
 use etcd_client::proto::{
     PbAlarmMember, PbAlarmResponse, PbDowngradeResponse, PbLeaseGrantResponse,
@@ -115,7 +117,7 @@ pub async fn keep_leases(
     mut ids: Receiver<i64>,
 ) -> Result<Streaming<PbLeaseKeepAliveResponse>> {
     let requests = stream::poll_fn(move |cx| ids.poll_recv(cx));
-    let opened = connection.open_messages(rpc::LEASE_KEEP_ALIVE, requests, usize::MAX);
+    let opened = connection.open_messages(rpc::LEASE_KEEP_ALIVE, requests, usize::MAX, identity);
     Ok(opened.await?)
 }
 
@@ -133,7 +135,7 @@ pub struct SnapshotPiece {
 
 /// The member's database, followed by its SHA-256.
 pub async fn snapshot(connection: &Connection) -> Result<Streaming<SnapshotPiece>> {
-    let opened = connection.open_messages(rpc::SNAPSHOT, stream::iter([()]), usize::MAX);
+    let opened = connection.open_messages(rpc::SNAPSHOT, stream::iter([()]), usize::MAX, identity);
     Ok(opened.await?)
 }
 

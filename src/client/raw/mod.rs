@@ -4,9 +4,11 @@
 mod calls;
 mod key_value;
 mod range;
+mod splitter;
 mod txn;
 mod unary;
 mod watch;
+mod wire;
 
 use std::marker::PhantomData;
 
@@ -20,7 +22,7 @@ use tonic::client::Grpc;
 use tonic::codec::{Codec, DecodeBuf, Decoder};
 use tonic::{Status, Streaming};
 use tonic_prost::ProstCodec;
-use tower::Service;
+use tower::{Service, ServiceExt};
 
 pub use calls::{
     AuthStatusResponse, SnapshotPiece, auth_status, cancel_downgrade, defragment, disarm_alarm,
@@ -29,9 +31,10 @@ pub use calls::{
 };
 pub(super) use calls::{grant_lease_repeatedly, revoke_lease_repeatedly};
 pub use key_value::KeyValue;
-pub use range::{Malformed, Pair, Piece, RangeAnswer, RangeCall, RangeSummary};
+pub use range::{Pair, Piece, RangeAnswer, RangeCall, RangeSummary};
 pub use txn::{Batch, BatchAnswer, NESTED_OPERATIONS, OPERATIONS, Write};
 pub use watch::{DELETE, Event, PUT, WatchResponse, WatchStream};
+pub use wire::Malformed;
 
 use super::call_error::{CallError, Failure};
 use super::connection::Connection;
@@ -64,18 +67,21 @@ impl Connection {
         answer.map_err(|error| *error)
     }
 
-    /// Opens a stream in both directions. It is open once the server has responded to the first request.
+    /// Opens a stream in both directions. It is open once the server has responded to the first request. `adapt` gets the
+    /// bytes of the responses before they are decoded.
     async fn open_messages<Q, A>(
         &self,
         rpc: Rpc,
         requests: impl Stream<Item = Q> + Send + 'static,
         max_message_bytes: usize,
+        adapt: impl FnOnce(Body) -> Body + Clone + Send,
     ) -> std::result::Result<Streaming<A>, CallError>
     where
         Q: Message + 'static,
         A: Message + Default + 'static,
     {
-        let mut grpc = Grpc::new(self.service()).max_decoding_message_size(max_message_bytes);
+        let service = self.service().map_response(|response| response.map(adapt));
+        let mut grpc = Grpc::new(service).max_decoding_message_size(max_message_bytes);
         grpc.ready().await?;
         let path = PathAndQuery::from_static(rpc.path);
         let mut requests = tonic::Request::new(requests);

@@ -1,7 +1,10 @@
 //! Transactions of many writes that can be split.
 
+use std::ops::Range;
+
 use etcd_client::proto::{
-    PbKeyValue, PbTxnOpRequest, PbTxnOpResponse, PbTxnRequest, PbTxnRequestOp, PbTxnResponse,
+    PbKeyValue, PbRangeResponse, PbTxnOpRequest, PbTxnOpResponse, PbTxnRequest, PbTxnRequestOp,
+    PbTxnResponse,
 };
 use etcd_client::{CompareOp, PutOptions, Txn, TxnOp};
 use prost::Message;
@@ -9,7 +12,7 @@ use prost::Message;
 use crate::base::error::Error;
 use crate::client::call_error::CallError;
 use crate::client::connection::Connection;
-use crate::client::request::Compare;
+use crate::client::request::{Compare, GetRequest, KeyRange};
 use crate::client::rpc;
 
 /// Default limit of servers on the operations of a transaction, and on its conditions. Nested transactions add
@@ -201,15 +204,40 @@ impl Connection {
         &self,
         keys: impl Iterator<Item = &'k [u8]>,
     ) -> Result<Vec<Option<PbKeyValue>>, CallError> {
-        let gets: Vec<_> = keys.map(|key| TxnOp::get(key, None)).collect();
-        let txn = PbTxnRequest::from(Txn::new().and_then(gets));
-        let answer: PbTxnResponse = self.try_call(rpc::READING_TXN, txn).await?;
-        let answers = answer.responses.into_iter();
-        let kvs = answers.map(|answer| match answer.response {
-            Some(PbTxnOpResponse::ResponseRange(range)) => range.kvs.into_iter().next(),
-            _ => None,
+        let gets = keys.map(|key| TxnOp::get(key, None));
+        let responses = self.read_txn(gets.collect()).await?;
+        Ok(responses.map(|it| it.kvs.into_iter().next()).collect())
+    }
+
+    /// Counts the keys of a range at each of these revisions, with one transaction.
+    pub async fn count_at(
+        &self,
+        range: &KeyRange,
+        revisions: Range<i64>,
+    ) -> Result<Vec<i64>, CallError> {
+        let counts = revisions.map(|revision| {
+            let count = GetRequest {
+                revision,
+                count_only: true,
+                ..GetRequest::of(range.clone())
+            };
+            TxnOp::get(range.key(), Some(count.options()))
         });
-        Ok(kvs.collect())
+        let responses = self.read_txn(counts.collect()).await?;
+        Ok(responses.map(|range| range.count).collect())
+    }
+
+    async fn read_txn(
+        &self,
+        reads: Vec<TxnOp>,
+    ) -> Result<impl Iterator<Item = PbRangeResponse>, CallError> {
+        let txn = PbTxnRequest::from(Txn::new().and_then(reads));
+        let answer: PbTxnResponse = self.try_call(rpc::READING_TXN, txn).await?;
+        let responses = answer.responses.into_iter();
+        Ok(responses.map(|answer| match answer.response {
+            Some(PbTxnOpResponse::ResponseRange(range)) => range,
+            _ => PbRangeResponse::default(),
+        }))
     }
 
     async fn write_txn(&self, txn: PbTxnRequest) -> Result<BatchAnswer, CallError> {

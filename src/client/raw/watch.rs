@@ -3,11 +3,14 @@
 use bytes::Bytes;
 use etcd_client::proto::PbResponseHeader;
 use futures_util::stream;
+use http_body_util::BodyExt;
 use prost::Message;
 use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
+use tonic::body::Body;
 use tonic::{Status, Streaming};
 
 use super::key_value::KeyValue;
+use super::splitter::Splitter;
 use crate::client::call_error::CallError;
 use crate::client::connection::Connection;
 use crate::client::request::WatchRequest;
@@ -71,12 +74,10 @@ struct CreateRequest {
     progress_notify: bool,
     #[prost(bool, tag = "6")]
     prev_kv: bool,
-    #[prost(bool, tag = "8")]
-    fragment: bool,
 }
 
 impl StreamRequest {
-    fn create(request: &WatchRequest, in_fragments: bool) -> Self {
+    fn create(request: &WatchRequest) -> Self {
         let bytes = Bytes::copy_from_slice;
         let create = CreateRequest {
             key: bytes(request.range.key()),
@@ -84,7 +85,6 @@ impl StreamRequest {
             start_revision: request.revision,
             progress_notify: request.progress_notify,
             prev_kv: request.prev_kv,
-            fragment: in_fragments,
         };
         Self {
             create: Some(create),
@@ -99,29 +99,35 @@ pub struct WatchStream {
 }
 
 impl Connection {
-    /// Opens a stream with its first watch. A message may have `most_bytes`, but not more than the settings allow.
+    /// Opens a stream with its first watch. With `fragment_bytes`, a message that is larger than that or than the settings
+    /// allow arrives in fragments.
     pub async fn watch(
         &self,
         request: &WatchRequest,
-        in_fragments: bool,
-        most_bytes: usize,
+        fragment_bytes: Option<usize>,
     ) -> Result<WatchStream, CallError> {
         let (requests, mut waiting) = unbounded_channel();
         // The receiver is still there.
-        let _ = requests.send(StreamRequest::create(request, in_fragments));
+        let _ = requests.send(StreamRequest::create(request));
         let sent = stream::poll_fn(move |cx| waiting.poll_recv(cx));
-        let most_bytes = most_bytes.min(self.max_recv_bytes());
-        let answers = self.open_messages(rpc::WATCH, sent, most_bytes).await?;
+        let max_bytes = self.max_recv_bytes();
+        let split = move |body: Body| {
+            let Some(bytes) = fragment_bytes else {
+                return body;
+            };
+            let mut splitter = Splitter::new(bytes.min(max_bytes));
+            Body::new(body.map_frame(move |frame| frame.map_data(|data| splitter.push(&data))))
+        };
+        let answers = self.open_messages(rpc::WATCH, sent, max_bytes, split);
+        let answers = answers.await?;
         Ok(WatchStream { requests, answers })
     }
 }
 
 impl WatchStream {
     /// Requests another watch. If the stream has ended, [`WatchStream::next`] returns that.
-    pub fn add(&self, request: &WatchRequest, in_fragments: bool) {
-        let _ = self
-            .requests
-            .send(StreamRequest::create(request, in_fragments));
+    pub fn add(&self, request: &WatchRequest) {
+        let _ = self.requests.send(StreamRequest::create(request));
     }
 
     pub fn ask_progress(&self) {

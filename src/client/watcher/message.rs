@@ -12,7 +12,7 @@ pub struct Message {
     pub response: WatchResponse,
     /// The first revision that the watch had not seen before this message.
     pub next_revision: i64,
-    /// The same after this message. All events of a revision are in one message.
+    /// The same after this message. All events of a revision are in one message, unless revisions are divided.
     pub next_after: i64,
     /// The server's reason, if the stream itself has ended.
     pub failure: Option<String>,

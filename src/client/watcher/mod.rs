@@ -31,6 +31,11 @@ pub type WatchNumber = usize;
 /// The server's ID for a refused watch, and for progress notifications to all watches.
 const NO_ID: i64 = -1;
 
+/// The size from which on a message is divided between its revisions.
+const MAX_MESSAGE: usize = 32 << 20;
+/// The size of a message if revisions are divided, too.
+const MAX_PART: usize = 256 << 10;
+
 pub struct Watcher {
     /// A connection to all endpoints, from which `connection` is renewed.
     all: Connection,
@@ -61,8 +66,9 @@ pub struct Watcher {
     loss: Option<Loss>,
     last_response: Instant,
     was_connected: bool,
-    /// Whether large messages are requested in fragments.
-    in_fragments: bool,
+    /// Whether a message can end inside a revision.
+    divides_revisions: bool,
+    is_shared: bool,
     reconnects: Arc<AtomicU64>,
 }
 
@@ -80,6 +86,10 @@ struct Watch {
     /// Whether it was refused once although the user may be allowed to watch.
     was_denied: bool,
     fragments: Fragments,
+    /// The number of events of the next revision that were returned, if revisions are divided.
+    returned: usize,
+    /// The number of those that a new stream has yet to repeat.
+    repeated: usize,
 }
 
 impl Watcher {
@@ -105,7 +115,8 @@ impl Watcher {
             loss: None,
             last_response: Instant::now(),
             was_connected: false,
-            in_fragments: false,
+            divides_revisions: false,
+            is_shared: false,
             reconnects: Arc::default(),
         }
     }
@@ -130,6 +141,16 @@ impl Watcher {
     pub fn expect_cluster(&mut self, state: &PbResponseHeader) {
         self.was_connected = true;
         self.furthest.add(state);
+    }
+
+    /// Returns revisions of any size in constant memory: all parts of a server's message but the last one have `fragment` set.
+    pub fn divide_revisions(&mut self) {
+        self.divides_revisions = true;
+    }
+
+    /// Whether etcd's gRPC proxy has attached a watch to that of another client.
+    pub fn is_shared(&self) -> bool {
+        self.is_shared
     }
 
     pub fn count_reconnects(&mut self, counter: Arc<AtomicU64>) {
@@ -163,11 +184,6 @@ impl Watcher {
                     Err(error) => error,
                 },
                 Ok(None) => reconnect::ended(),
-                Err(error) if self.needs_fragments(&error) => {
-                    self.in_fragments = true;
-                    self.leave_stream();
-                    continue;
-                }
                 Err(error) => error,
             };
             self.reconnect(error).await?;
@@ -192,16 +208,21 @@ impl Watcher {
         };
         // An unconfirmed watch would get no progress notification.
         let may_request_progress = self.requested.is_none() && request.is_none();
-        let (in_fragments, most_bytes) = (self.in_fragments, self.max_message_bytes());
+        let fragment_bytes = if self.divides_revisions {
+            Some(MAX_PART)
+        } else {
+            // The drop-in prints each message as it was sent.
+            self.policy.is_native().then_some(MAX_MESSAGE)
+        };
         let stream = match (&mut self.stream, request) {
             (Some(stream), Some((number, request))) => {
                 self.requested = Some(number);
-                stream.add(&request, in_fragments);
+                stream.add(&request);
                 stream
             }
             (Some(stream), None) => stream,
             (None, Some((number, request))) => {
-                let opened = self.connection.watch(&request, in_fragments, most_bytes);
+                let opened = self.connection.watch(&request, fragment_bytes);
                 let opened = opened.await?;
                 self.requested = Some(number);
                 self.stream.insert(opened)

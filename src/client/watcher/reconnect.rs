@@ -19,10 +19,6 @@ const STATUS_REQUESTS: u32 = 4;
 const SHORTEST_INTERVAL: Duration = Duration::from_millis(250);
 const LONGEST_INTERVAL: Duration = Duration::from_secs(5);
 
-/// Maximum size of a message that is not in fragments: a thousand transactions of a hundred usual keys. etcd builds
-/// fragments slowly if events are small and many, so they are requested only after a larger message.
-const MAX_WHOLE_MESSAGE: usize = 32 << 20;
-
 /// A lost stream that has not been replaced yet.
 #[derive(Debug)]
 pub(super) struct Loss {
@@ -134,6 +130,7 @@ impl Watcher {
                 watch.next_revision = watch.resume_revision();
             }
             watch.fragments = Fragments::default();
+            watch.repeated = watch.returned;
         }
     }
 
@@ -179,20 +176,6 @@ impl Watcher {
             )),
             _ => error,
         }
-    }
-
-    /// Fragments have only the settings' limit, and so has everything in the drop-in.
-    pub(super) fn max_message_bytes(&self) -> usize {
-        if self.in_fragments || !self.policy.is_native() {
-            usize::MAX
-        } else {
-            MAX_WHOLE_MESSAGE
-        }
-    }
-
-    /// Whether a message was too large that can be requested in fragments.
-    pub(super) fn needs_fragments(&self, error: &CallError) -> bool {
-        self.max_message_bytes() == MAX_WHOLE_MESSAGE && error.is_over_our_bound()
     }
 }
 

@@ -32,10 +32,16 @@ impl Watcher {
         let Some(number) = self.number_of(response.watch_id) else {
             return Ok(());
         };
+        let divides_revisions = self.divides_revisions;
         let Some(watch) = self.watch(number) else {
             return Ok(());
         };
-        let Some(response) = watch.fragments.join(response) else {
+        let joined = if divides_revisions {
+            Some(response)
+        } else {
+            watch.fragments.join(response)
+        };
+        let Some(response) = joined else {
             return Ok(());
         };
         if watch.is_at_compaction(&response) {
@@ -54,16 +60,23 @@ impl Watcher {
     /// Handles the response to the request for a watch.
     fn confirm(&mut self, number: WatchNumber, response: WatchResponse) -> Result<(), CallError> {
         let header = response.header.unwrap_or_default();
+        // The gRPC proxy makes up the confirmation of a watch that it shares: the header has no facts about the cluster.
+        let is_shared = header.cluster_id == 0;
+        self.is_shared |= is_shared;
         // Revisions of another cluster are unrelated to those that were seen.
-        let cluster = *self.cluster.get_or_insert(header.cluster_id);
-        if cluster != header.cluster_id && self.policy.is_native() {
-            return Err(reconnect::other_cluster(cluster, header.cluster_id));
+        if !is_shared && self.policy.is_native() {
+            let cluster = *self.cluster.get_or_insert(header.cluster_id);
+            if cluster != header.cluster_id {
+                return Err(reconnect::other_cluster(cluster, header.cluster_id));
+            }
         }
         let is_refused = response.canceled || response.watch_id == NO_ID;
         if is_refused && self.may_log_in_again(number, &response.cancel_reason) {
             return Err(reconnect::token_refused(&response.cancel_reason));
         }
-        self.note_state(&header);
+        if !is_shared {
+            self.note_state(&header);
+        }
         self.connected();
         let Some(watch) = self.watch(number) else {
             return Ok(());
@@ -151,6 +164,8 @@ impl Watch {
             request,
             id: None,
             fragments: Fragments::default(),
+            returned: 0,
+            repeated: 0,
         }
     }
 
@@ -167,11 +182,20 @@ impl Watch {
         let had_events = !response.events.is_empty();
         let seen = self.next_revision;
         response.events.retain(|event| revision(event) >= seen);
+        let of_next = response.events.partition_point(|it| revision(it) == seen);
+        self.repeated -= response.events.drain(..self.repeated.min(of_next)).len();
         if had_events && response.events.is_empty() {
             return None;
         }
         let next_revision = self.resume_revision();
+        let earlier = std::mem::take(&mut self.returned);
         self.next_revision = next_after(&response).max(seen);
+        if response.fragment {
+            let last = response.events.last().map_or(seen, revision);
+            let of_last = response.events.iter().filter(|it| revision(it) == last);
+            self.returned = of_last.count() + if last == seen { earlier } else { 0 };
+            self.next_revision = last;
+        }
         Some(Message {
             watch,
             next_revision,

@@ -135,6 +135,23 @@ async fn an_incomplete_message_is_dropped_with_its_stream() {
 }
 
 #[tokio::test]
+async fn a_divided_revision_continues_after_its_returned_events() {
+    let mut watcher = watcher(RetryPolicy::BRIEFLY, &[5]);
+    watcher.divide_revisions();
+    confirm(&mut watcher, 0, created(0, 40));
+    watcher.handle(events(0, &[5, 6], true)).unwrap();
+    watcher.handle(events(0, &[6, 6], true)).unwrap();
+    watcher.reconnect(reconnect::ended()).await.unwrap();
+    confirm(&mut watcher, 0, created(0, 40));
+    watcher.handle(events(0, &[5, 6, 6], true)).unwrap();
+    watcher.handle(events(0, &[6, 6, 7], false)).unwrap();
+    let events = watcher.ready.iter().flat_map(|it| &it.response.events);
+    let revisions: Vec<_> = events.map(message::revision).collect();
+    assert_eq!(revisions, [5, 6, 6, 6, 6, 7]);
+    assert_eq!(next(&watcher, 0), 8);
+}
+
+#[tokio::test]
 async fn a_resumed_watch_starts_at_the_last_seen_revision() {
     let asked = |watcher: &mut Watcher| watcher.unconfirmed().unwrap().1.revision;
     for (policy, earlier) in [(RetryPolicy::BRIEFLY, 1), (RetryPolicy::Etcdctl, 0)] {

@@ -1,48 +1,42 @@
 //! The name of a backup has its time and its cluster, so both are known without reading a file.
 
 use std::fmt;
-use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::Duration;
 
-use time::{Date, Month, Time, UtcDateTime};
+use jiff::Timestamp;
+
+use crate::base::time;
 
 /// A name such as `etcd-20260801T120000Z-cdf818194e3a8c32`, without an extension. Names sort by time, and are valid in every
 /// file system and object store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct BackupName {
     /// In whole seconds.
-    pub time: UtcDateTime,
+    pub time: Timestamp,
     pub cluster: u64,
 }
 
-/// Between the machines that make and read backups.
-const MAX_CLOCK_DIFFERENCE: Duration = Duration::from_secs(600);
+/// In seconds, between the machines that make and read backups.
+const MAX_CLOCK_DIFFERENCE: i64 = 600;
 
 impl BackupName {
     /// The name of a backup that starts now.
     pub fn now(cluster: u64) -> Self {
-        let seconds = since_epoch().as_secs();
-        let time = i64::try_from(seconds).map(UtcDateTime::from_unix_timestamp);
-        Self {
-            time: time
-                .ok()
-                .and_then(Result::ok)
-                .unwrap_or(UtcDateTime::UNIX_EPOCH),
-            cluster,
-        }
+        let time = Timestamp::from_second(time::now()).unwrap_or_default();
+        Self { time, cluster }
     }
 
     /// Whether the clock was wrong when the backup was made, or is wrong now.
     pub(super) fn is_in_future(self) -> bool {
-        self.time > Self::now(self.cluster).time + MAX_CLOCK_DIFFERENCE
+        self.time.as_second() > time::now() + MAX_CLOCK_DIFFERENCE
     }
 
     /// Zero if the time is in the future.
     pub fn age(self) -> Duration {
-        let seconds = u64::try_from(self.time.unix_timestamp()).unwrap_or(0);
-        since_epoch().saturating_sub(Duration::from_secs(seconds))
+        let age = Timestamp::now().duration_since(self.time);
+        age.try_into().unwrap_or_default()
     }
 
     /// The path of one of its files.
@@ -52,15 +46,8 @@ impl BackupName {
 
     /// The time in the format of RFC 3339.
     pub fn timestamp(self) -> String {
-        let (hour, minute, second) = self.time.as_hms();
-        format!("{}T{hour:02}:{minute:02}:{second:02}Z", self.time.date())
+        self.time.to_string()
     }
-}
-
-fn since_epoch() -> Duration {
-    SystemTime::now()
-        .duration_since(UNIX_EPOCH)
-        .unwrap_or_default()
 }
 
 impl fmt::Display for BackupName {
@@ -82,12 +69,11 @@ impl FromStr for BackupName {
 
 fn parse(text: &str) -> Option<BackupName> {
     let (time, cluster) = text.strip_prefix("etcd-")?.split_once('-')?;
-    let number = |range: Range<usize>| time.get(range)?.parse::<u8>().ok();
-    let month = Month::try_from(number(4..6)?).ok()?;
-    let date = Date::from_calendar_date(time.get(..4)?.parse().ok()?, month, number(6..8)?);
-    let time = Time::from_hms(number(9..11)?, number(11..13)?, number(13..15)?);
     Some(BackupName {
-        time: UtcDateTime::new(date.ok()?, time.ok()?),
+        time: time
+            .parse::<Timestamp>()
+            .ok()
+            .filter(|it| it.subsec_nanosecond() == 0)?,
         cluster: u64::from_str_radix(cluster, 16).ok()?,
     })
 }

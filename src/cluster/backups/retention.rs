@@ -3,8 +3,6 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use time::UtcDateTime;
-
 use super::Backup;
 use crate::base::Order;
 use crate::base::golang::duration;
@@ -23,7 +21,7 @@ pub struct RetentionPolicy {
 }
 
 /// The name of a period, the number of backups to keep, and the period of a backup.
-type Rule = (&'static str, u32, fn(UtcDateTime) -> String);
+type Rule = (&'static str, u32, &'static str);
 
 /// A backup, and the reasons to keep it. Without any, it can be removed.
 #[derive(Clone, Debug)]
@@ -39,19 +37,12 @@ impl RetentionPolicy {
 
     fn rules(&self) -> [Rule; 6] {
         [
-            ("last", self.last, |time| time.unix_timestamp().to_string()),
-            ("hourly", self.hourly, |time| {
-                format!("{} {:02}:00", time.date(), time.hour())
-            }),
-            ("daily", self.daily, |time| time.date().to_string()),
-            ("weekly", self.weekly, |time| {
-                let (year, week, _) = time.to_iso_week_date();
-                format!("{year}-W{week:02}")
-            }),
-            ("monthly", self.monthly, |time| {
-                format!("{}-{:02}", time.year(), u8::from(time.month()))
-            }),
-            ("yearly", self.yearly, |time| time.year().to_string()),
+            ("last", self.last, "%s"),
+            ("hourly", self.hourly, "%F %H:00"),
+            ("daily", self.daily, "%F"),
+            ("weekly", self.weekly, "%G-W%V"),
+            ("monthly", self.monthly, "%Y-%m"),
+            ("yearly", self.yearly, "%Y"),
         ]
     }
 
@@ -91,11 +82,11 @@ impl RetentionPolicy {
     fn explain(&self, mut series: Vec<&mut Kept>) {
         let newest = series.first().map(|it| it.backup.name.time);
         let oldest = series.last().map(|it| it.backup.name.time);
-        for (name, count, period_of) in self.rules() {
+        for (name, count, format) in self.rules() {
             let mut previous = None;
             let mut left = count;
             for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
-                let period = Some(period_of(backup.name.time));
+                let period = Some(backup.name.time.strftime(format).to_string());
                 // Until all periods are filled, the oldest backup is kept as well.
                 let is_needed = period != previous || Some(backup.name.time) == oldest;
                 if left == 0 || !is_needed {
@@ -114,7 +105,7 @@ impl RetentionPolicy {
             return;
         };
         for Kept { backup, reasons } in series {
-            if (newest - backup.name.time).unsigned_abs() <= within {
+            if newest.duration_since(backup.name.time).unsigned_abs() <= within {
                 let within = i64::try_from(within.as_nanos()).unwrap_or(i64::MAX);
                 reasons.push(format!("within {}", duration::format(within)));
             }

@@ -67,7 +67,7 @@ pub async fn collect(scope: &Scope, cx: &Context) -> Result<Observation> {
         let newest = backups::newest(directory, header.cluster_id)?;
         seen.backups = Some(Backups {
             directory: directory.display().to_string(),
-            newest: newest.map(|backup| backup.name.time.unix_timestamp()),
+            newest: newest.map(|backup| backup.name.time.as_second()),
         });
     }
     seen.cluster_id = survey.header.as_ref().map(|it| hex(it.cluster_id));

@@ -6,7 +6,7 @@ use super::claim::Claim;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::process::Signals;
 use crate::base::{Outcome, printable};
-use crate::client::concurrency::Session;
+use crate::client::concurrency::{Session, lease_of_key};
 use crate::client::request::{GetRequest, KeyRange};
 use crate::client::{self, Connection, lease};
 use crate::output::{DetachedLockOutput, DoneOutput, LeaseId, Printer};
@@ -73,10 +73,7 @@ pub(super) async fn release(token: &[u8], cx: &Context) -> Result<DoneOutput> {
 
 /// The lease of the lock. Another key is refused: its lease may belong to other data.
 async fn held(token: &[u8], connection: &Connection) -> Result<i64> {
-    let lease = token.rsplit(|byte| *byte == b'/').next();
-    let lease = lease.and_then(|lease| str::from_utf8(lease).ok());
-    let lease = lease.and_then(|lease| i64::from_str_radix(lease, 16).ok());
-    let Some(lease) = lease.filter(|_| token.contains(&b'/')) else {
+    let Some(lease) = lease_of_key(token) else {
         let message = format!("'{}' is no token of a lock", printable(token));
         return Err(Error::usage(message).hint("`etcdtool lock --detach` prints one"));
     };

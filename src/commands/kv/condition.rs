@@ -4,13 +4,14 @@ use std::ffi::OsString;
 
 use clap::Args;
 use etcd_client::proto::{PbKeyValue, PbResponseHeader, PbTxnOpResponse};
-use etcd_client::{Compare, Txn, TxnOp};
+use etcd_client::{Compare, TxnOp};
 
 use super::fence::FenceOptions;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::printable;
 use crate::client::Connection;
 use crate::client::request::{self, CompareOperator, CompareTarget};
+use crate::settings::context::Context;
 use crate::settings::options::bytes_of;
 
 #[derive(Args, Clone, Debug)]
@@ -32,6 +33,17 @@ impl ConditionOptions {
         let targets = [revision, value.map(CompareTarget::Value)];
         let targets = targets.into_iter().flatten();
         targets.map(|target| equal(key, target)).collect()
+    }
+
+    /// Fails as a write would if a condition does not hold. `done` is what that write does with the key.
+    pub(super) async fn check(&self, key: &[u8], done: &str, cx: &Context) -> Result<()> {
+        let conditions = self.compares(key);
+        if conditions.is_empty() && !self.fence.is_given() {
+            return Ok(());
+        }
+        let checked = run_if(&cx.connection(), &self.fence, key, &conditions, None).await?;
+        let result = checked.result.map(drop);
+        result.map_err(|present| not_met(key, present.as_ref(), done))
     }
 }
 
@@ -56,13 +68,13 @@ pub(super) async fn run_if(
     fence: &FenceOptions,
     key: &[u8],
     conditions: &[request::Compare],
-    operation: TxnOp,
+    operation: impl Into<Option<TxnOp>>,
 ) -> Result<Conditional> {
-    let txn = Txn::new()
-        .when(conditions.iter().map(Compare::from).collect::<Vec<_>>())
-        .and_then([operation])
-        .or_else([TxnOp::get(key, None)]);
-    let answer = fence.run(connection, txn).await?;
+    // Without conditions, the user needs no permission to read the key.
+    let read = conditions.first().map(|_| TxnOp::get(key, None));
+    let conditions = conditions.iter().map(Compare::from).collect();
+    let (write, read) = (Vec::from_iter(operation.into()), Vec::from_iter(read));
+    let answer = fence.run(connection, conditions, write, read).await?;
     let inner = answer.responses.into_iter().next();
     let result = match inner.and_then(|operation| operation.response) {
         Some(PbTxnOpResponse::ResponseRange(range)) => Err(range.kvs.into_iter().next()),

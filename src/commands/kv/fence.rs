@@ -1,15 +1,23 @@
 //! `--fence`: writes that need a lock.
+//!
+//! The lock is one more condition of the transaction. Nesting would be simpler, but many servers check no permissions inside a
+//! nested transaction.
 
 use std::ffi::OsString;
 
 use clap::Args;
-use etcd_client::proto::{PbTxnOpResponse, PbTxnResponse};
+use etcd_client::proto::{PbKeyValue, PbResponseOp, PbTxnOpResponse, PbTxnResponse};
 use etcd_client::{Compare, CompareOp, Txn, TxnOp};
 
 use crate::base::error::{Error, Kind, Result};
 use crate::base::printable;
 use crate::client::Connection;
+use crate::client::concurrency::lease_of_key;
+use crate::client::request::{Operation, TxnRequest};
 use crate::settings::options::bytes_of;
+
+/// How often a transaction is tried while other clients change the keys of its conditions.
+const ATTEMPTS: usize = 20;
 
 #[derive(Args, Clone, Debug, Default)]
 pub struct FenceOptions {
@@ -32,28 +40,91 @@ impl FenceOptions {
         Ok(())
     }
 
-    /// Runs the transaction, but none of its parts without the lock. A lock ends with its key, and the key never comes back: its
-    /// name has the random ID of the lease.
-    pub(super) async fn run(&self, connection: &Connection, txn: Txn) -> Result<PbTxnResponse> {
-        let mut kv = connection.kv().await?;
-        let Some(lock) = self.fence.as_ref().map(bytes_of) else {
-            return Ok(kv.txn(txn).await?.0);
-        };
-        let is_held = Compare::create_revision(lock.as_slice(), CompareOp::Greater, 0);
-        let fenced = Txn::new().when([is_held]).and_then([TxnOp::txn(txn)]);
-        let response = kv.txn(fenced).await?.0;
-        if !response.succeeded {
-            let lock = printable(&lock);
-            let message = format!("nothing was changed: the lock {lock} is no longer held");
-            return Err(Error::new(Kind::ConditionNotMet, message));
+    /// Runs `writes` if the conditions hold, else `reads`. It is an error if the lock is not held.
+    pub(super) async fn run(
+        &self,
+        connection: &Connection,
+        mut conditions: Vec<Compare>,
+        writes: Vec<TxnOp>,
+        mut reads: Vec<TxnOp>,
+    ) -> Result<PbTxnResponse> {
+        let lock = self.lock()?;
+        if let Some((key, lease)) = &lock {
+            // The key alone can come back from a backup.
+            conditions.push(Compare::lease(key.as_slice(), CompareOp::Equal, *lease));
+            reads.push(TxnOp::get(key.as_slice(), None));
         }
-        let inner = response.responses.into_iter().next();
-        match inner.and_then(|inner| inner.response) {
-            Some(PbTxnOpResponse::ResponseTxn(inner)) => Ok(PbTxnResponse {
-                header: response.header,
-                ..inner
-            }),
-            _ => Err(Error::failed("the server's response has no transaction")),
+        let txn = Txn::new().when(conditions).and_then(writes).or_else(reads);
+        let mut response = connection.kv().await?.txn(txn).await?.0;
+        if let Some((key, lease)) = lock.filter(|_| !response.succeeded)
+            && response
+                .responses
+                .pop()
+                .and_then(key_of)
+                .is_none_or(|kv| kv.lease != lease)
+        {
+            return Err(not_held(&key, "is no longer held"));
         }
+        Ok(response)
     }
+
+    /// Runs a transaction, but none of its parts without the lock.
+    pub(super) async fn run_request(
+        &self,
+        connection: &Connection,
+        request: &TxnRequest,
+    ) -> Result<PbTxnResponse> {
+        let operations = |all: &[Operation]| all.iter().map(TxnOp::from).collect();
+        let first_part = |reads| {
+            let conditions = request.compares.iter().map(Compare::from).collect();
+            self.run(connection, conditions, operations(&request.success), reads)
+        };
+        let is_read = |operation: &Operation| matches!(operation, Operation::Get(_));
+        if !self.is_given() || request.failure.iter().all(is_read) {
+            return first_part(operations(&request.failure)).await;
+        }
+        // Writes of the last part need a transaction of their own, in which the conditions must still fail.
+        let keys = || request.compares.iter().map(|it| it.key.as_slice());
+        for _ in 0..ATTEMPTS {
+            let response = first_part(keys().map(|key| TxnOp::get(key, None)).collect()).await?;
+            if response.succeeded {
+                return Ok(response);
+            }
+            let unchanged = keys().zip(response.responses).map(|(key, read)| {
+                let revision = key_of(read).map_or(0, |kv| kv.mod_revision);
+                Compare::mod_revision(key, CompareOp::Equal, revision)
+            });
+            let writes = operations(&request.failure);
+            let response = self.run(connection, unchanged.collect(), writes, Vec::new());
+            let mut response = response.await?;
+            if std::mem::take(&mut response.succeeded) {
+                return Ok(response);
+            }
+        }
+        let message = "nothing was changed: other clients keep writing the keys of the conditions";
+        Err(Error::failed(message).hint("run the same command again"))
+    }
+
+    /// The key of the lock, and its lease.
+    fn lock(&self) -> Result<Option<(Vec<u8>, i64)>> {
+        let Some(key) = self.fence.as_ref().map(bytes_of) else {
+            return Ok(None);
+        };
+        let lease = lease_of_key(&key).ok_or_else(|| {
+            not_held(&key, "does not exist").hint("the key of a lock is NAME/LEASE_ID")
+        })?;
+        Ok(Some((key, lease)))
+    }
+}
+
+fn key_of(read: PbResponseOp) -> Option<PbKeyValue> {
+    match read.response? {
+        PbTxnOpResponse::ResponseRange(range) => range.kvs.into_iter().next(),
+        _ => None,
+    }
+}
+
+fn not_held(key: &[u8], state: &str) -> Error {
+    let message = format!("nothing was changed: the lock {} {state}", printable(key));
+    Error::new(Kind::ConditionNotMet, message)
 }

@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 
-use crate::base::Outcome;
 use crate::base::error::Result;
 use crate::base::time;
+use crate::base::{Outcome, Unit};
 use crate::client::request::KeyRange;
-use crate::commands::known_times::KnownTimes;
+use crate::commands::known_times::{CurrentCluster, KnownTimes};
 use crate::commands::missing;
 use crate::keys::{History, SavedHistory};
 use crate::output::kv::HistoryOutput;
@@ -47,7 +47,7 @@ pub struct HistoryArgs {
     /// Add the changes in the backups of DIR, and the times around each change
     #[arg(long, value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
     backups: Option<PathBuf>,
-    /// Show the changes since the last known time before TIME
+    /// Show the changes since the last known time before TIME, in UTC unless it has an offset
     #[arg(long, value_name = "TIME", value_parser = time::parse, requires = "backups", conflicts_with = "rev")]
     at: Option<i64>,
     /// Show the changed lines instead of the values
@@ -69,30 +69,49 @@ pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Res
     let connection = cx.endless_connection();
     let mut history = History::start(connection, range.clone(), args.rev, args.diff).await?;
     let mut list = HistoryOutput::new(history.header(), args.diff, Vec::new());
+    let progress = cx.reporter().progress("reading", None, Unit::Items);
     // If the first read fails, nothing is printed.
     let mut next = history.next().await?;
     if next.is_none() {
-        cx.reporter().status(&missing::nothing_in(&range));
+        explain_nothing(&range, args.rev, history.header().revision, cx);
     }
     show.begin(&list)?;
     loop {
         let compacted = history.compact_revision();
         if compacted > list.compact_revision {
             list.compact_revision = compacted;
-            cx.reporter().status(&format!(
+            cx.reporter().warn(&format!(
                 "changes before revision {compacted} were compacted, except for the last one of each key"
             ));
         }
         let Some(events) = next else {
             break;
         };
+        progress.advance(events.len() as u64);
         for event in &events {
             show.item(&list, event)?;
         }
         next = history.next().await?;
     }
+    drop(progress);
+    list.warnings = cx.reporter().warnings();
     show.end(&list)?;
     Ok(Outcome::DONE)
+}
+
+/// Explains a history without changes from `first` on.
+fn explain_nothing(range: &KeyRange, first: i64, current: i64, cx: &Context) {
+    let reporter = cx.reporter();
+    // A script that polls asks for the next revision.
+    if first > current.saturating_add(1) {
+        reporter.warn(&format!(
+            "revision {first} is in the future: the cluster is at revision {current}"
+        ));
+    } else if first > 1 {
+        reporter.status(&format!("no changes from revision {first} on"));
+    } else {
+        reporter.status(&missing::nothing_in(range));
+    }
 }
 
 /// Shows the changes that the backups and the cluster have together.
@@ -103,27 +122,33 @@ async fn with_backups(
     cx: &Context,
     mut show: ShowList<'_, HistoryOutput>,
 ) -> Result<Outcome> {
-    let known = KnownTimes::read(directory, cx).await?;
-    known.check_cluster(cx).await?;
+    let mut known = KnownTimes::read(directory, cx).await?;
+    known.check_cluster(&CurrentCluster::ask(&cx.connection()).await?)?;
+    let mut history = History::start(cx.endless_connection(), range.clone(), 0, false).await?;
+    let mut saved = SavedHistory::of_cluster(&mut history).await?;
+    known.keep_this_history(cx, |time| match &time.snapshot {
+        Some(snapshot) => saved.add_snapshot(snapshot, cx.reporter()),
+        None => Ok(time.revision <= saved.oldest_revision()),
+    })?;
     let first = match args.at {
         Some(at) => known.before(at, cx)?.revision + 1,
         None => args.rev,
     };
-    let mut saved = SavedHistory::new(range.clone());
-    let mut times = Vec::new();
-    for time in known.into_times() {
-        if let Some(snapshot) = &time.snapshot {
-            saved.add_snapshot(snapshot, cx.reporter())?;
-        }
-        times.push((time.revision, time.name.timestamp()));
-    }
-    let history = saved.add_cluster(cx.endless_connection()).await?;
-    let mut list = HistoryOutput::new(history.header(), args.diff, times);
+    let times = known.into_times().into_iter();
+    let times = times.map(|time| (time.revision, time.name.timestamp()));
+    let mut list = HistoryOutput::new(history.header(), args.diff, times.collect());
     list.compact_revision = history.compact_revision();
+    if list.compact_revision > first {
+        cx.reporter().warn(&format!(
+            "changes before revision {} were compacted, except for those in the backups",
+            list.compact_revision
+        ));
+    }
     let mut changes = saved.since(first).peekable();
     if changes.peek().is_none() {
-        cx.reporter().status(&missing::nothing_in(&range));
+        explain_nothing(&range, first, history.header().revision, cx);
     }
+    list.warnings = cx.reporter().warnings();
     show.begin(&list)?;
     for change in changes {
         show.item(&list, &change)?;

@@ -107,7 +107,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
         return Err(Error::usage(message).hint("a blank line ends each part"));
     }
     if request.compares.is_empty() && request.success.is_empty() {
-        return Err(Error::usage("the transaction is empty"));
+        cx.reporter().warn("the transaction is empty");
     }
     let operations = request.success.iter().chain(&request.failure);
     let puts = operations.filter_map(|operation| match operation {
@@ -115,7 +115,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
         _ => None,
     });
     let connection = connect_to_put(puts, cx).await?;
-    let response = args.fence.run(&connection, (&request).into()).await?;
+    let response = args.fence.run_request(&connection, &request).await?;
     let failed = !response.succeeded;
     printer.print(&TxnOutput { response })?;
     if failed {

@@ -4,10 +4,10 @@ use std::ffi::OsString;
 use std::time::Duration;
 
 use clap::Args;
-use regex::bytes::Regex;
 
 use crate::base::error::{Error, Kind, Result};
 use crate::base::golang::duration;
+use crate::base::pattern::Pattern;
 use crate::base::printable;
 use crate::client::request::{GetRequest, KeyRange, WatchRequest};
 use crate::client::watcher::{RetryPolicy, Watcher};
@@ -16,7 +16,7 @@ use crate::keys::{Scan, ScanOptions};
 use crate::output::go_duration;
 use crate::output::kv::{OwnedKeyValue, WaitOutput};
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, bytes_of, pattern};
+use crate::settings::options::{Candidates, bytes_of};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -53,8 +53,8 @@ pub struct WaitArgs {
     #[arg(long, value_name = "VALUE", group = "condition")]
     value: Option<OsString>,
     /// Wait until the value matches the regular expression REGEX
-    #[arg(long = "match", value_name = "REGEX", group = "condition", value_parser = pattern)]
-    pattern: Option<Regex>,
+    #[arg(long = "match", value_name = "REGEX", group = "condition", value_parser = Pattern::parse)]
+    pattern: Option<Pattern>,
     /// Exit with code 5 after DURATION; 0s only checks the key [default: never]
     #[arg(long, value_name = "DURATION", value_parser = duration::parse_time)]
     timeout: Option<Duration>,
@@ -66,7 +66,7 @@ impl WaitArgs {
         match (value, &self.value, &self.pattern) {
             (None, ..) => self.absent,
             (Some(found), Some(value), _) => found == bytes_of(value),
-            (Some(found), _, Some(pattern)) => pattern.is_match(found),
+            (Some(found), _, Some(pattern)) => pattern.matches(found),
             (Some(_), None, None) => !self.absent,
         }
     }

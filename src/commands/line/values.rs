@@ -9,11 +9,11 @@ use std::path::PathBuf;
 
 use clap::Arg;
 use clap::builder::{OsStringValueParser, StringValueParser, TypedValueParser};
-use regex::bytes::Regex;
 use secrecy::SecretString;
 
 use crate::base::mode::Mode;
-use crate::settings::options::{Glob, bytes_of, os_string, pattern};
+use crate::base::pattern::{Glob, Pattern};
+use crate::settings::options::{bytes_of, os_string};
 
 /// The prefix of a marked value. Words of a transaction that begin with it are marked, too.
 const MARK: &str = "\0";
@@ -69,8 +69,8 @@ pub(super) fn unmarking(argument: Arg) -> Arg {
         argument.value_parser(texts.map(|text| unmarked_text(&text).to_owned()))
     } else if kind == TypeId::of::<Glob>() {
         argument.value_parser(words.map(unmarked).try_map(Glob::parse))
-    } else if kind == TypeId::of::<Regex>() {
-        argument.value_parser(texts.try_map(|text| pattern(unmarked_text(&text))))
+    } else if kind == TypeId::of::<Pattern>() {
+        argument.value_parser(texts.try_map(|text| Pattern::parse(unmarked_text(&text))))
     } else if kind == TypeId::of::<SecretString>() {
         argument.value_parser(texts.map(|text| SecretString::from(unmarked_text(&text))))
     } else {

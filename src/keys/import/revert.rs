@@ -58,20 +58,11 @@ fn is_same(state: Option<&KeyState>, current: Option<Pair<'_>>) -> bool {
 impl From<KeyDifference> for Undoable {
     fn from(difference: KeyDifference) -> Self {
         let state = |kv: &Option<PbKeyValue>| kv.as_ref().map(|kv| KeyState::from(Pair::from(kv)));
-        let new = state(&difference.new);
-        let mut old = state(&difference.old);
-        // Only a lease that the key still has is known to exist.
-        if let Some(old) = &mut old
-            && new.as_ref().is_none_or(|new| new.lease != old.lease)
-        {
-            old.lease = 0;
-        }
-        let key = difference.key().to_vec();
         Self {
             line: 0,
-            key,
-            old,
-            new,
+            key: difference.key().to_vec(),
+            old: state(&difference.old),
+            new: state(&difference.new),
         }
     }
 }
@@ -136,6 +127,7 @@ impl Revert {
     ) -> Result<()> {
         let written = async {
             while let Some(undoables) = file.next()? {
+                let undoables = self.without_expired(undoables).await;
                 self.write(undoables, stop, progress).await?;
             }
             Ok(())
@@ -186,7 +178,6 @@ impl Revert {
         stop: &Stop,
         progress: &Progress,
     ) -> Result<()> {
-        let undoables = self.without_expired(undoables).await;
         let undoables: Vec<_> = undoables.into_iter().map(Arc::new).collect();
         let parts = without_duplicates(&undoables, |undoable| undoable.key());
         for part in parts.into_iter().flat_map(|part| part.chunks(MAX_PART)) {

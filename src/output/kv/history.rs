@@ -23,6 +23,8 @@ pub struct HistoryOutput {
     changes: Vec<Change<'static>>,
     /// Revision of the last compaction that has removed changes; 0 if none has.
     pub compact_revision: i64,
+    /// The warnings on standard error.
+    pub warnings: Vec<String>,
     /// Whether to show how each change differs from the previous value.
     #[serde(skip)]
     with_diff: bool,
@@ -80,6 +82,7 @@ impl HistoryOutput {
             header: Some(header).into(),
             changes: Vec::new(),
             compact_revision: 0,
+            warnings: Vec::new(),
             with_diff,
             times,
         }

@@ -1,27 +1,23 @@
 //! Filters for keys and values.
 
-use std::ffi::OsString;
-
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
-use fast_glob::glob_match;
-use regex::bytes::Regex;
 
-use super::pattern;
 use crate::base::error::{Error, Result};
-use crate::base::printable;
+use crate::base::pattern::{Glob, Pattern};
+use crate::base::{printable, shell_bytes, shell_word};
 use crate::client::Pair;
 use crate::client::request::KeyRange;
 
 /// Options that select keys of a range as they arrive.
 #[derive(Args, Clone, Debug, Default)]
 pub struct FilterOptions {
-    /// Only keys that match GLOB, such as 'jobs/*/state'
+    /// Only keys that match GLOB, such as 'jobs/*/state'; a leading ! selects the others
     #[arg(long = "match", value_name = "GLOB", value_parser = OsStringValueParser::new().try_map(Glob::parse))]
     glob: Option<Glob>,
     /// Only keys with a value that matches REGEX
-    #[arg(long, value_name = "REGEX", value_parser = pattern)]
-    grep: Option<Regex>,
+    #[arg(long, value_name = "REGEX", value_parser = Pattern::parse)]
+    grep: Option<Pattern>,
 }
 
 impl FilterOptions {
@@ -31,8 +27,17 @@ impl FilterOptions {
 
     /// Whether it accepts every key, as with a variable that is not set: `--grep "$PATTERN"`, `--match "$START**"`.
     pub fn accepts_all(&self) -> bool {
-        self.glob.as_ref().is_none_or(|glob| glob.0 == "**")
-            && self.grep.as_ref().is_none_or(|it| it.as_str().is_empty())
+        self.glob.as_ref().is_none_or(Glob::matches_all)
+            && self.grep.as_ref().is_none_or(Pattern::matches_all)
+    }
+
+    /// The flags for another command line, each followed by a space.
+    pub fn repeated(&self) -> String {
+        let glob = self.glob.iter();
+        let glob = glob.map(|it| format!("--match={} ", shell_bytes(it.as_bytes())));
+        let grep = self.grep.iter();
+        let grep = grep.map(|it| format!("--grep={} ", shell_word(it.as_str())));
+        glob.chain(grep).collect()
     }
 
     pub fn needs_values(&self) -> bool {
@@ -56,61 +61,6 @@ impl FilterOptions {
             && self
                 .grep
                 .as_ref()
-                .is_none_or(|grep| grep.is_match(pair.value))
-    }
-}
-
-/// A pattern for keys.
-#[derive(Clone, Debug)]
-pub struct Glob(OsString);
-
-impl Glob {
-    fn matches(&self, key: &[u8]) -> bool {
-        glob_match(self.0.as_encoded_bytes(), key)
-    }
-
-    /// Refuses open brackets, with which it would match nothing.
-    pub fn parse(glob: OsString) -> std::result::Result<Self, &'static str> {
-        let (mut braces, mut is_class, mut is_escaped) = (0, false, false);
-        for byte in glob.as_encoded_bytes() {
-            match byte {
-                _ if std::mem::take(&mut is_escaped) => {}
-                b'\\' => is_escaped = true,
-                b']' => is_class = false,
-                _ if is_class => {}
-                b'[' => is_class = true,
-                b'{' => braces += 1,
-                b'}' if braces > 0 => braces -= 1,
-                _ => {}
-            }
-        }
-        match (is_class, braces) {
-            (false, 0) => Ok(Self(glob)),
-            (true, _) => Err("a [ has no ]"),
-            _ => Err("a { has no }"),
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn patterns_with_open_brackets_are_refused() {
-        for right in [
-            "app/*",
-            "[a-c]?",
-            "{a,b{c,d}}/**",
-            r"\[a",
-            "[{]",
-            r"\{",
-            "a}",
-        ] {
-            assert!(Glob::parse(right.into()).is_ok(), "{right}");
-        }
-        for wrong in ["app/[", "{a", "[a", r"[a\]"] {
-            assert!(Glob::parse(wrong.into()).is_err(), "{wrong}");
-        }
+                .is_none_or(|grep| grep.matches(pair.value))
     }
 }

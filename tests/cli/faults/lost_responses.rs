@@ -28,6 +28,8 @@ fn lost_response_to_a_write_of_keys_exits_with_8() {
             ("put lost/b v --if-absent", ""),
             ("put lost/a v --if-mod-rev 1", ""),
             ("del lost/a", ""),
+            // The request may still wait somewhere, and delete later keys.
+            ("del lost/empty/ --prefix", ""),
             ("txn", "\nput lost/a v\n\n\n"),
         ] {
             for fate in [Action::LoseResponse, Action::Disconnect] {

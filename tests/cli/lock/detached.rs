@@ -1,7 +1,7 @@
 //! `lock --detach` and the writes that need a lock.
 
 use super::{SERVERS, is_released, locked};
-use crate::support::{put, run, stderr_of, stdout_of, tool, words};
+use crate::support::{Cluster, put, run, stderr_of, stdout_of, tool, versions, words};
 
 #[test]
 fn detached_lock_is_held_until_its_release() {
@@ -52,6 +52,49 @@ fn fenced_writes_need_the_lock() {
         txn("val(\"fenced/a\") = \"2\"\n\n\nput fenced/a 2\n\n", 5);
         assert_eq!(stdout_of(server, "get fenced/a"), "fenced/a\nkept\n");
     });
+}
+
+#[test]
+fn key_of_a_released_lock_is_no_lock() {
+    let server = SERVERS.newest();
+    let token = stdout_of(server, "lock apart/back --detach --ttl 1m");
+    let token = token.trim_end();
+    run(server, &format!("lock --release {token}")).expect(0);
+    // As after an import, without a lease or with a new one.
+    for key in [token, &format!("{token} --ttl 1m"), "apart/other"] {
+        run(server, &format!("put {key} ''")).expect(0);
+        let fence = key.split(' ').next().unwrap();
+        run(server, &format!("put fenced/back 1 --fence {fence}")).expect(5);
+    }
+    run(server, "put fenced/back 1 --fence missing/0").expect(5);
+    run(server, "get fenced/back --exit-code").expect(4);
+}
+
+/// The oldest version checks no permissions in a nested transaction.
+#[test]
+fn fence_gives_no_permissions() {
+    let server = Cluster::start(&versions()[0], 1, &["--auth"]);
+    for line in [
+        "user add app:secret",
+        "role add app",
+        "role grant-permission app readwrite app/ --prefix",
+        "user grant-role app app",
+        "put secret kept",
+    ] {
+        run(&server, line).expect(0);
+    }
+    let token = stdout_of(&server, "lock app/lock --detach --ttl 1m --user app:secret");
+    for (line, stdin, code) in [
+        ("put secret x", "", 7),
+        ("del secret", "", 7),
+        ("txn", "\nget secret\n\n\n", 7),
+        ("txn", "ver(\"app/a\") = \"9\"\n\n\nput secret x\n\n", 7),
+        ("put app/a x", "", 0),
+    ] {
+        let line = format!("{line} --user app:secret --fence {}", token.trim_end());
+        tool(&server, words(&line)).stdin(stdin).run().expect(code);
+    }
+    assert_eq!(stdout_of(&server, "get secret"), "secret\nkept\n");
 }
 
 #[test]

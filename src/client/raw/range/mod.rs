@@ -18,6 +18,7 @@ use self::decoder::Decoder;
 pub use self::decoder::RangeSummary;
 pub use self::pair::Pair;
 pub use self::piece::Piece;
+use super::wire::Malformed;
 use crate::base::error::Error;
 use crate::client::call_error::{CallError, Failure, TOO_LARGE};
 use crate::client::connection::Connection;
@@ -25,15 +26,6 @@ use crate::client::request::{GetRequest, RangeRequest};
 use crate::client::rpc;
 use crate::client::rpc::Rpc;
 use crate::client::session::ENDPOINT;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Malformed;
-
-impl From<prost::DecodeError> for Malformed {
-    fn from(_: prost::DecodeError) -> Self {
-        Self
-    }
-}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Trouble {

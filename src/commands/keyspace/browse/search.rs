@@ -18,9 +18,8 @@ pub(super) struct Search {
 impl Search {
     /// Without capital letters in the text, the case does not matter.
     pub(super) fn new(text: &str) -> Result<Self> {
-        let ignores_case = !text.contains(|c: char| c.is_ascii_uppercase());
+        let ignores_case = !text.contains(char::is_uppercase);
         let pattern = RegexBuilder::new(&regex::escape(text))
-            .unicode(false)
             .case_insensitive(ignores_case)
             .build();
         Ok(Self {

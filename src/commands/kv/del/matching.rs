@@ -3,14 +3,16 @@
 use etcd_client::proto::PbDeleteResponse;
 
 use super::DelArgs;
-use crate::base::counted;
 use crate::base::error::{Error, Kind, Result};
+use crate::base::{Unit, counted, shell_bytes};
 use crate::client::Write;
 use crate::client::request::{Compare, CompareOperator, CompareTarget, GetRequest};
 use crate::keys::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
+use crate::keys::deletion::in_order_of_deletion;
 use crate::keys::{Scan, ScanOptions};
 use crate::output::kv::DelOutput;
 use crate::settings::context::Context;
+use crate::settings::options::bytes_of;
 
 pub(super) async fn run(args: &DelArgs, cx: &Context) -> Result<DelOutput> {
     let request = GetRequest {
@@ -41,22 +43,30 @@ pub(super) async fn run(args: &DelArgs, cx: &Context) -> Result<DelOutput> {
         ))?;
     }
     let mut header = *scan.header();
+    let undo = undo_command(args, &selected, header.revision, cx);
+    let progress = cx
+        .reporter()
+        .progress("deleting", Some(selected.len() as u64), Unit::Items);
     let mut writer = BulkWriter::new(connection, BulkOptions::default());
-    let mut written = Ok(());
-    for unchanged in &selected {
-        let entry = Entry {
-            conditions: std::slice::from_ref(unchanged),
-            writes: &[Write::Delete {
-                key: &unchanged.key,
-            }],
-        };
-        written = writer.write(entry, ()).await;
-        if written.is_err() {
-            break;
+    let written = async {
+        for group in in_order_of_deletion(&mut selected) {
+            for unchanged in group {
+                let entry = Entry {
+                    conditions: std::slice::from_ref(unchanged),
+                    writes: &[Write::Delete {
+                        key: &unchanged.key,
+                    }],
+                };
+                writer.write(entry, ()).await?;
+                progress.advance(1);
+            }
+            writer.finish().await?;
         }
-    }
-    let written = written.and(writer.finish().await);
-    let (mut deleted, mut changed) = (0, 0_usize);
+        Ok(())
+    };
+    let written = written.await.and(writer.finish().await);
+    drop(progress);
+    let (mut deleted, mut changed, mut refused) = (0, 0_usize, Ok(()));
     for ((), result) in writer.results() {
         match result {
             WriteResult::Written(revision) => {
@@ -64,10 +74,15 @@ pub(super) async fn run(args: &DelArgs, cx: &Context) -> Result<DelOutput> {
                 header.revision = header.revision.max(revision);
             }
             WriteResult::Unmet { .. } => changed += 1,
-            WriteResult::Refused(error) => return Err(error.after_writing(deleted)),
+            WriteResult::Refused(error) => refused = refused.and(Err(*error)),
         }
     }
-    written.map_err(|error| error.after_writing(deleted))?;
+    if deleted > 0 || writer.has_unknown_results() {
+        cx.reporter().status(&format!("to undo this: {undo}"));
+    }
+    refused
+        .and(written)
+        .map_err(|error| error.after_writing(deleted))?;
     if changed > 0 {
         let keys = counted(changed, "key was", "keys were");
         let message = format!(
@@ -80,4 +95,30 @@ pub(super) async fn run(args: &DelArgs, cx: &Context) -> Result<DelOutput> {
         deleted: i64::try_from(deleted).unwrap_or(i64::MAX),
         prev_kvs: Vec::new(),
     }))
+}
+
+/// The command that restores the selected keys, which are in ascending order.
+fn undo_command(args: &DelArgs, selected: &[Compare], revision: i64, cx: &Context) -> String {
+    let (first, last) = match (selected.first(), selected.last()) {
+        (Some(first), Some(last)) => (&first.key, &last.key),
+        _ => return String::new(),
+    };
+    let prefix = if args.keys.prefix {
+        bytes_of(&args.keys.key)
+    } else {
+        let common = first
+            .iter()
+            .zip(last)
+            .take_while(|(one, other)| one == other);
+        common.map(|(byte, _)| *byte).collect()
+    };
+    let flag = if args.keys.prefix || first != last {
+        "--prefix "
+    } else {
+        ""
+    };
+    let separator = if prefix.starts_with(b"-") { "-- " } else { "" };
+    let (connection, filter) = (cx.settings().cluster_flags(), args.filter.repeated());
+    let prefix = shell_bytes(&prefix);
+    format!("etcdtool {connection}undelete {flag}--rev {revision} {filter}{separator}{prefix}")
 }

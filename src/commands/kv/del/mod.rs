@@ -4,7 +4,7 @@ mod matching;
 
 use clap::Args;
 use etcd_client::proto::{PbDeleteResponse, PbRangeResponse, PbTxnOpResponse, PbTxnResponse};
-use etcd_client::{CompareOp, Txn, TxnOp};
+use etcd_client::{CompareOp, TxnOp};
 
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
@@ -85,17 +85,15 @@ impl DelArgs {
     /// Refuses probable mistakes. A dry run shows their effect.
     fn check(&self, request: &DeleteRequest) -> Result<()> {
         let is_conditional = !self.conditions.compares(request.range.key()).is_empty();
-        if is_conditional && (self.guard.dry_run || !request.range.is_single()) {
-            let message = "--if-value and --if-mod-rev are for a single key, without --dry-run";
+        if is_conditional && !request.range.is_single() {
+            let message = "--if-value and --if-mod-rev are for a single key";
             return Err(Error::usage(message));
         }
         let is_filtered = !self.filter.is_empty();
         self.filter.check_range(&request.range)?;
         self.conditions.fence.check()?;
-        if self.conditions.fence.is_given() && (self.guard.dry_run || is_filtered) {
-            let message =
-                "--fence has no effect on --dry-run, and does not support --match and --grep";
-            return Err(Error::usage(message));
+        if self.conditions.fence.is_given() && is_filtered {
+            return Err(Error::usage("--fence does not support --match and --grep"));
         }
         if is_filtered && (is_conditional || self.prev_kv) {
             let message = "--match and --grep have no --prev-kv, --if-value and --if-mod-rev";
@@ -125,6 +123,9 @@ pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<
     }
     printer.check::<DelOutput>()?;
     if !args.filter.is_empty() {
+        if args.filter.accepts_all() && !args.all {
+            cx.reporter().warn("the filter accepts every key");
+        }
         return printer.run(matching::run(args, cx)).await;
     }
     let (mut connection, fence) = (cx.connection(), &args.conditions.fence);
@@ -198,9 +199,11 @@ pub(crate) async fn delete_range(
         if now.count > 0 {
             return Ok(None);
         }
-        Ok(Some(PbDeleteResponse {
+        // A range that was empty anyway proves nothing: the request may still wait, and delete later keys.
+        let deleted = count(before).await?.count;
+        Ok((deleted > 0).then_some(PbDeleteResponse {
             header: now.header,
-            deleted: count(before).await?.count,
+            deleted,
             prev_kvs: Vec::new(),
         }))
     };
@@ -259,10 +262,11 @@ async fn delete_confirmed(
     let next = confirmed.revision + 1;
     let unchanged = etcd_client::Compare::mod_revision(key, CompareOp::Less, next).with_range(end);
     let delete = TxnOp::delete(key, Some(request.options()));
-    let txn = Txn::new().when([unchanged]).and_then([delete]);
     let PbTxnResponse {
         header, responses, ..
-    } = fence.run(connection, txn).await?;
+    } = fence
+        .run(connection, vec![unchanged], vec![delete], Vec::new())
+        .await?;
     match responses.into_iter().next().and_then(|it| it.response) {
         Some(PbTxnOpResponse::ResponseDeleteRange(deleted)) => {
             Ok(PbDeleteResponse { header, ..deleted }.into())
@@ -292,6 +296,9 @@ async fn dry_run(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     printer.check::<GetOutput>()?;
+    args.conditions
+        .check(request.range.key(), "deleted", cx)
+        .await?;
     let request = GetRequest {
         keys_only: !args.filter.needs_values(),
         ..GetRequest::of(request.range.clone())

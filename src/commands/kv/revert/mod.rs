@@ -8,9 +8,8 @@ use clap::Args;
 use self::restore::{RestoreOptions, restore};
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
-use crate::client::request::{GetRequest, KeyRange};
+use crate::client::request::GetRequest;
 use crate::commands::missing;
-use crate::keys::count_keys;
 use crate::output::Printer;
 use crate::output::import::ImportOutput;
 use crate::settings::context::Context;
@@ -24,8 +23,8 @@ Examples:
   etcdtool import before.jsonl                   # undo that
 
 Keys that did not exist at REVISION are deleted. Each key is written only if nobody has changed it
-since the preview: exit code 5 if a key was left out for that. A lease is kept only if the key still
-has it.";
+since the preview: exit code 5 if a key was left out for that. Keys get their earlier lease, or keep
+the current one if that has ended.";
 
 /// Write the earlier state of keys again
 ///
@@ -40,22 +39,16 @@ pub struct RevertArgs {
     rev: Option<i64>,
 }
 
-/// The earlier state may have no keys because its revision or the prefix is wrong.
-async fn refuse_empty_store(deleted: usize, cx: &Context) -> Result<()> {
-    let all = GetRequest::of(KeyRange::prefix(""));
-    let all = count_keys(cx.endless_connection(), all, cx.command_timeout()).await?;
-    if deleted == 0 || all.keys > deleted as u64 {
-        return Ok(());
-    }
-    let message = "no key existed then: this would delete every key in the store";
-    Err(Error::usage(message).hint("`etcdtool del '' --prefix --all` deletes every key"))
-}
-
 pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ImportOutput>()?;
-    let differences = args.options.differences(args.rev.unwrap_or(0), cx).await?;
-    if args.options.range().is_whole_keyspace() && differences.iter().all(|it| it.old.is_none()) {
-        refuse_empty_store(differences.len(), cx).await?;
+    let changes = args.options.changes(args.rev.unwrap_or(0), cx).await?;
+    let differences = changes.differences;
+    // The earlier state may have no keys because its revision or the prefix is wrong.
+    if args.options.range().is_whole_keyspace() && matches!(changes.keys, (0, 1..)) {
+        let message = "no key existed then: this would delete every key in the store";
+        return Err(
+            Error::usage(message).hint("`etcdtool del '' --prefix --all` deletes every key")
+        );
     }
     if differences.is_empty() {
         cx.reporter().status("no key differs from that state");

@@ -5,7 +5,6 @@ use std::path::PathBuf;
 
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
-use etcd_client::proto::PbKeyValue;
 use tokio::sync::watch;
 
 use crate::base::error::{Error, Result};
@@ -16,7 +15,7 @@ use crate::commands::stoppable::run_until_signal;
 use crate::keys::KeySource;
 use crate::keys::bulk::{BulkOptions, Stop};
 use crate::keys::diff::KeyDifference;
-use crate::keys::earlier::changes_since;
+use crate::keys::earlier::{Changes, changes_since, replace_ended_leases};
 use crate::keys::import::Revert;
 use crate::output::Printer;
 use crate::output::diff::DiffOutput;
@@ -53,40 +52,38 @@ impl RestoreOptions {
         }
     }
 
+    /// The source of the earlier state.
+    pub(super) fn source(&self, cx: &Context) -> KeySource {
+        KeySource::verified(self.from.as_deref(), cx.endless_connection())
+    }
+
     /// The keys whose state at the revision differs from the current one.
-    pub(super) async fn differences(
-        &self,
-        revision: i64,
-        cx: &Context,
-    ) -> Result<Vec<KeyDifference>> {
+    pub(super) async fn changes(&self, revision: i64, cx: &Context) -> Result<Changes> {
         if revision == 0 && self.from.is_none() {
             return Err(Error::usage(
                 "--rev 0 is the current state: revisions count from 1",
             ));
         }
         let cluster = cx.endless_connection();
-        let source = KeySource::verified(self.from.as_deref(), cluster.clone());
+        let source = self.source(cx);
         let (range, timeout) = (self.range(), cx.command_timeout());
-        changes_since(source, revision, &cluster, &range, timeout).await
+        let progress = cx.reporter().progress("comparing", None, Unit::Items);
+        changes_since(source, revision, &cluster, &range, timeout, &progress).await
     }
 }
 
 /// Restores the old states, or shows what would change.
 pub(super) async fn restore(
     options: &RestoreOptions,
-    differences: Vec<KeyDifference>,
+    mut differences: Vec<KeyDifference>,
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    let lease = |kv: &Option<PbKeyValue>| kv.as_ref().map_or(0, |kv| kv.lease);
-    let lost = differences
-        .iter()
-        .filter(|it| lease(&it.old) != 0 && lease(&it.old) != lease(&it.new));
-    let lost = lost.count();
+    let lost = replace_ended_leases(&mut differences, &cx.endless_connection()).await?;
     if lost > 0 {
         let keys = counted(lost, "key", "keys");
         cx.reporter().warn(&format!(
-            "{keys} had a lease; restored keys have none, and do not expire"
+            "{keys} had a lease that has ended; restored keys have none, and do not expire"
         ));
     }
     if options.guard.dry_run {

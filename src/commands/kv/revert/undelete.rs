@@ -4,13 +4,16 @@ use clap::Args;
 
 use super::restore::{RestoreOptions, restore};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, counted, printable};
+use crate::base::{Outcome, Unit, counted, printable};
+use crate::client::Pair;
+use crate::client::request::{GetRequest, KeyRange};
+use crate::commands::missing;
+use crate::keys::deletion::{Deletion, LastDeletion, last_deletion};
 use crate::keys::diff::KeyDifference;
-use crate::keys::earlier::{Deletions, PreviousDeletion, last_deletion};
 use crate::output::Printer;
 use crate::output::import::ImportOutput;
 use crate::settings::context::Context;
-use crate::settings::options::revision;
+use crate::settings::options::{FilterOptions, revision};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -19,9 +22,10 @@ Examples:
   etcdtool undelete app/ --prefix --rev 4711          # keys that existed then
   etcdtool undelete app/ --prefix --from backup.db    # after a compaction
 
-By default it restores the keys that the last deletion has removed. To find that, the member reads
-all its revisions since the last compaction, and delays writes meanwhile. With --prefix, deletions
-of keys with a lease are ignored: most of them have expired. Existing keys are not changed.";
+By default it restores the keys that the last deletion has removed; exit code 5 if it is not clear
+where that began. To find it, the member reads its revisions back to there, and delays writes
+meanwhile. With --prefix, keys with a lease are left out: most of them have expired. Existing keys
+are not changed. Exit code 4 if the history, the revision or the backup does not have the keys.";
 
 /// Restore deleted keys
 ///
@@ -34,70 +38,130 @@ pub struct UndeleteArgs {
     /// Restore missing keys as of REVISION [default: before the last deletion]
     #[arg(long, value_name = "REVISION", value_parser = revision)]
     rev: Option<i64>,
+    #[command(flatten)]
+    filter: FilterOptions,
 }
 
 pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ImportOutput>()?;
-    let options = &args.options;
-    let revision = match args.rev {
-        Some(revision) => revision,
-        None if options.from.is_some() => 0,
-        None => before_last_deletion(options, cx).await?,
+    let (options, range) = (&args.options, args.options.range());
+    args.filter.check_range(&range)?;
+    let deletion = match (args.rev, &options.from) {
+        (None, None) => Some(find_deletion(&range, cx).await?),
+        _ => None,
     };
-    let mut differences = options.differences(revision, cx).await?;
-    differences.retain(|difference| difference.new.is_none());
+    let before = deletion.as_ref().map(|it| it.revisions.0 - 1);
+    let revision = args.rev.or(before).unwrap_or(0);
+    let changes = options.changes(revision, cx).await?;
+    let (then, now) = changes.keys;
+    if then == 0 && (now == 0 || !range.is_single()) {
+        return Err(nothing_to_restore(options, revision, cx).await);
+    }
+    let mut differences = changes.differences;
+    differences.retain(|difference| match difference {
+        KeyDifference {
+            old: Some(old),
+            new: None,
+        } => {
+            args.filter.accepts(&Pair::from(&*old))
+                && deletion
+                    .as_ref()
+                    .is_none_or(|it| it.keys.contains(&old.key))
+        }
+        _ => false,
+    });
     if differences.is_empty() {
         cx.reporter().status("no key of that state is missing");
     }
-    if args.rev.is_none() && options.from.is_none() && !options.range().is_single() {
+    if deletion.is_some() && !range.is_single() {
         leave_out_leases(&mut differences, revision, cx);
     }
     restore(options, differences, cx, printer).await
 }
 
-/// These keys would never expire again, and a lock would stay held.
+async fn nothing_to_restore(options: &RestoreOptions, revision: i64, cx: &Context) -> Error {
+    let state = match &options.from {
+        Some(file) => file.display().to_string(),
+        None => format!("revision {revision}"),
+    };
+    let read = GetRequest {
+        revision,
+        ..GetRequest::of(options.range())
+    };
+    missing::mention_prefix(options.source(cx), &read, cx).await;
+    let keys = describe(&read.range);
+    Error::new(Kind::NotFound, format!("{state} does not have {keys}"))
+}
+
+fn describe(range: &KeyRange) -> String {
+    let key = printable(range.key());
+    if range.is_single() {
+        format!("'{key}'")
+    } else {
+        format!("keys with the prefix '{key}'")
+    }
+}
+
+/// Such keys belong to a running process, such as the holder of a lock.
 fn leave_out_leases(differences: &mut Vec<KeyDifference>, revision: i64, cx: &Context) {
     let all = differences.len();
     differences.retain(|it| it.old.as_ref().is_none_or(|old| old.lease == 0));
     if differences.len() < all {
         let keys = counted(all - differences.len(), "key", "keys");
-        cx.reporter().status(&format!(
-            "leaving out {keys} with a lease: --rev {revision} restores all keys, without leases"
+        cx.reporter().warn(&format!(
+            "leaving out {keys} with a lease: --rev {revision} restores all keys"
         ));
     }
 }
 
-async fn before_last_deletion(options: &RestoreOptions, cx: &Context) -> Result<i64> {
-    let range = options.range();
-    let key = printable(range.key());
-    let deletion = match last_deletion(cx.endless_connection(), &range).await? {
-        Deletions::Last(deletion) => deletion,
-        Deletions::OnlyWithLease(revision) => {
-            let message = format!(
-                "only keys with a lease were deleted with the prefix '{key}', last in revision {revision}"
-            );
-            let before = revision - 1;
-            return Err(Error::new(Kind::NotFound, message).hint(format!(
-                "most of them have expired; --rev {before} restores those of that revision"
-            )));
+async fn find_deletion(range: &KeyRange, cx: &Context) -> Result<Deletion> {
+    let progress = cx.reporter().progress("searching", None, Unit::Items);
+    let found = last_deletion(&cx.endless_connection(), range, &progress).await?;
+    drop(progress);
+    let (kind, message, hint) = match found {
+        LastDeletion::Found(deletion) => {
+            report(&deletion, cx);
+            return Ok(deletion);
         }
-        Deletions::None => {
-            let message = if range.is_single() {
-                format!("the history has no deletion of '{key}'")
-            } else {
-                format!("the history has no deletion of keys with the prefix '{key}'")
-            };
-            return Err(Error::new(Kind::NotFound, message)
-                .hint("after a compaction, --from FILE restores keys from a backup"));
-        }
+        LastDeletion::Unclear { earliest, last } => (
+            Kind::ConditionNotMet,
+            format!(
+                "nothing was restored: the last deletion may have begun before revision {last}"
+            ),
+            format!(
+                "--rev {} restores all keys that are missing since revision {earliest}, and --rev {} only those of the last one; --dry-run shows them",
+                earliest - 1,
+                last - 1
+            ),
+        ),
+        LastDeletion::OnlyWithLease(revision) => (
+            Kind::NotFound,
+            format!(
+                "only keys with a lease were deleted with the prefix '{}', last in revision {revision}",
+                printable(range.key())
+            ),
+            format!(
+                "most of them have expired; --rev {} restores those of that revision",
+                revision - 1
+            ),
+        ),
+        LastDeletion::None => (
+            Kind::NotFound,
+            format!("the history has no deletion of {}", describe(range)),
+            "after a compaction, --from FILE restores keys from a backup".to_owned(),
+        ),
     };
-    let mut message = format!("last deletion: revision {}", deletion.revision);
-    if let Some(PreviousDeletion { revision, before }) = deletion.previous {
-        let keys = counted(deletion.earlier, "key was", "keys were");
-        message += &format!(
-            "; {keys} deleted before that, last in revision {revision}: use --rev {before}"
-        );
+    Err(Error::new(kind, message).hint(hint))
+}
+
+fn report(deletion: &Deletion, cx: &Context) {
+    let mut message = match deletion.revisions {
+        (first, last) if first < last => format!("last deletion: revisions {first} to {last}"),
+        (_, last) => format!("last deletion: revision {last}"),
+    };
+    if let Some((first, last)) = deletion.previous {
+        let before = first - 1;
+        message += &format!("; the one before is revision {last}: use --rev {before} for both");
     }
     cx.reporter().status(&message);
-    Ok(deletion.revision - 1)
 }

@@ -1,0 +1,112 @@
+//! Regular expressions and globs for keys and values, which need not be text.
+//!
+//! Both match characters. A byte that is not a part of valid UTF-8 counts as one character, so that `.*` passes it.
+
+mod glob;
+
+use std::borrow::Cow;
+
+use regex::bytes::{Regex, RegexBuilder};
+
+pub use self::glob::Glob;
+
+/// The limit for a compiled expression, as in ripgrep: classes such as `\w` are large in Unicode.
+const MAX_SIZE: usize = 100 << 20;
+/// Invalid bytes stand for the last characters of Unicode, which have no use.
+const INVALID_BYTES: u32 = 0x10_ff00;
+
+/// A regular expression.
+#[derive(Clone, Debug)]
+pub struct Pattern {
+    regex: Regex,
+    /// Whether it is matched with the bytes as they are.
+    is_raw: bool,
+}
+
+impl Pattern {
+    /// An expression that names a byte above `\x7f`, or turns Unicode off, matches bytes.
+    pub fn parse(text: &str) -> Result<Self, String> {
+        let mut escapes = text.split(r"\x").skip(1);
+        let has_byte = escapes.any(|hex| hex.starts_with(|it: char| it.to_digit(16) >= Some(8)));
+        let regex = RegexBuilder::new(text)
+            .unicode(!has_byte)
+            .size_limit(MAX_SIZE)
+            .build();
+        Ok(Self {
+            regex: regex.map_err(|error| error.to_string())?,
+            // For plain text both ways have the same result, and this one is faster.
+            is_raw: has_byte || text.contains("(?-u") || regex::escape(text) == text,
+        })
+    }
+
+    pub fn as_str(&self) -> &str {
+        self.regex.as_str()
+    }
+
+    pub fn matches(&self, bytes: &[u8]) -> bool {
+        if self.is_raw {
+            return self.regex.is_match(bytes);
+        }
+        self.regex.is_match(characters(bytes).as_bytes())
+    }
+
+    /// Whether it matches texts of every kind, as `done|` and `.*` do.
+    pub fn matches_all(&self) -> bool {
+        self.matches(b"") && samples().all(|sample| self.matches(sample.as_bytes()))
+    }
+}
+
+/// Texts of which a pattern that selects anything rejects at least one.
+fn samples() -> impl Iterator<Item = String> {
+    let characters = (' '..='~').chain(['\0', '\t', 'ü', 'я', '中']);
+    let long = characters.clone().collect::<String>().repeat(100);
+    characters.map(String::from).chain([long])
+}
+
+fn characters(bytes: &[u8]) -> Cow<'_, str> {
+    if let Ok(text) = str::from_utf8(bytes) {
+        return text.into();
+    }
+    let mut text = String::with_capacity(2 * bytes.len());
+    for chunk in bytes.utf8_chunks() {
+        text += chunk.valid();
+        let invalid = chunk.invalid().iter();
+        text.extend(invalid.filter_map(|byte| char::from_u32(INVALID_BYTES + u32::from(*byte))));
+    }
+    text.into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn expressions_match_characters_and_pass_other_bytes() {
+        for (pattern, value, expected) in [
+            ("M.ller", "Müller".as_bytes(), true),
+            ("M..ller", "Müller".as_bytes(), false),
+            ("(?i)ошибка", "ОШИБКА".as_bytes(), true),
+            (r"\bcaf\b", "café".as_bytes(), false),
+            ("^[üu]$", "ü".as_bytes(), true),
+            ("foo.*bar", b"foo\xff\x00\xc3bar", true),
+            ("(?i)ü.{2}x", b"\xc3\x9c\xe2\x82x", true),
+            (r"[^\x00-\x7f]", b"\xff", true),
+            (r"^\xff\x00", b"\xff\x00", true),
+            (r"\xc3\xbc", "ü".as_bytes(), true),
+            ("^(?-u:.)$", b"\xff", true),
+        ] {
+            let found = Pattern::parse(pattern).unwrap().matches(value);
+            assert_eq!(found, expected, "{pattern}");
+        }
+    }
+
+    #[test]
+    fn expressions_that_select_nothing_are_recognized() {
+        for all in ["", "done|", "|x", ".*", "^", "^.*$", "(a)?", "x*"] {
+            assert!(Pattern::parse(all).unwrap().matches_all(), "{all}");
+        }
+        for some in ["done", "^$", ".", "^[^x]*$", "^.{0,80}$", r"^\d*$"] {
+            assert!(!Pattern::parse(some).unwrap().matches_all(), "{some}");
+        }
+    }
+}

@@ -1,0 +1,180 @@
+//! The changes of keys that snapshots and the cluster have together.
+//!
+//! A snapshot has the changes since its last compaction, so several of them have more than the cluster. A deletion that was
+//! compacted before the next snapshot is found because the key is missing there; it gets the revision of that snapshot.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use bytes::Bytes;
+
+use super::History;
+use crate::base::Reporter;
+use crate::base::error::Result;
+use crate::client::request::KeyRange;
+use crate::client::{DELETE, Event, KeyValue, PUT};
+use crate::keys::snapshot_error::damaged;
+use crate::keys::snapshot_file::inspect;
+
+/// All changes are kept in memory, in the order of their revisions.
+pub struct SavedHistory {
+    range: KeyRange,
+    /// By revision and key.
+    changes: BTreeMap<(i64, Bytes), Event>,
+    /// The source that was added last.
+    oldest: Source,
+}
+
+/// A snapshot, or the cluster.
+struct Source {
+    /// The oldest first.
+    changes: Vec<Event>,
+    revision: i64,
+    compact_revision: i64,
+    /// The revision for deletions that are compacted.
+    deletion_revision: i64,
+}
+
+impl SavedHistory {
+    /// Begins with the changes that the cluster still has.
+    pub async fn of_cluster(history: &mut History) -> Result<Self> {
+        let mut changes = Vec::new();
+        while let Some(events) = history.next().await? {
+            changes.extend(events);
+        }
+        Ok(Self {
+            range: history.range.clone(),
+            changes: by_revision(changes.iter().cloned()).collect(),
+            oldest: Source {
+                changes,
+                revision: history.header().revision,
+                compact_revision: history.compact_revision(),
+                deletion_revision: history.compact_revision(),
+            },
+        })
+    }
+
+    /// The revision of the source that was added last.
+    pub fn oldest_revision(&self) -> i64 {
+        self.oldest.revision
+    }
+
+    /// Adds the changes in a snapshot. Add the newest snapshot first. Returns false, and adds nothing, if the later changes do
+    /// not continue those of the snapshot: the cluster was restored to an earlier state.
+    pub fn add_snapshot(&mut self, path: &Path, reporter: &Reporter) -> Result<bool> {
+        let snapshot = Source::read(path, &self.range, reporter)?;
+        if !self.oldest.continues(&snapshot) {
+            return Ok(false);
+        }
+        let deletions = self.oldest.deletions_since(&snapshot);
+        for (place, change) in by_revision(snapshot.changes.iter().cloned().chain(deletions)) {
+            self.changes.entry(place).or_insert(change);
+        }
+        self.oldest = snapshot;
+        Ok(true)
+    }
+
+    /// The changes from a revision on, each with the previous value.
+    pub fn since(self, first: i64) -> impl Iterator<Item = Event> {
+        let mut previous = BTreeMap::new();
+        let changes = self.changes.into_iter();
+        changes.filter_map(move |((revision, key), mut event)| {
+            event.prev_kv = previous.remove(&key);
+            if event.r#type == PUT {
+                previous.extend(event.kv.clone().map(|kv| (key, kv)));
+            }
+            (revision >= first).then_some(event)
+        })
+    }
+}
+
+fn by_revision(
+    changes: impl Iterator<Item = Event>,
+) -> impl Iterator<Item = ((i64, Bytes), Event)> {
+    changes.filter_map(|event| {
+        let kv = event.kv.as_ref()?;
+        Some(((kv.mod_revision, kv.key.clone()), event))
+    })
+}
+
+impl Source {
+    fn read(path: &Path, range: &KeyRange, reporter: &Reporter) -> Result<Self> {
+        let inspected = inspect(path, reporter, false, |backend| {
+            let mut changes = Vec::new();
+            for record in backend.records() {
+                let record = record?;
+                if !range.contains(record.key) {
+                    continue;
+                }
+                let kv = KeyValue {
+                    key: record.key.to_vec().into(),
+                    value: record.value.to_vec().into(),
+                    create_revision: record.create_revision,
+                    mod_revision: record.revision.main,
+                    version: record.version,
+                    lease: record.lease,
+                };
+                changes.push(Event {
+                    r#type: if record.is_deletion { DELETE } else { PUT },
+                    kv: Some(kv),
+                    prev_kv: None,
+                });
+            }
+            let revision = backend.revision()?;
+            Ok(Self {
+                changes,
+                revision,
+                compact_revision: backend.compact_revision()?,
+                deletion_revision: revision,
+            })
+        })?;
+        let content = inspected.content;
+        content.map_err(|damage| damaged(path, &damage.to_string()))
+    }
+
+    /// The last change of each key up to a revision: its new state, or none for a deletion.
+    fn last_changes(&self, revision: i64) -> BTreeMap<&Bytes, Option<&KeyValue>> {
+        let mut last = BTreeMap::new();
+        for event in &self.changes {
+            if let Some(kv) = event.kv.as_ref().filter(|kv| kv.mod_revision <= revision) {
+                last.insert(&kv.key, (event.r#type == PUT).then_some(kv));
+            }
+        }
+        last
+    }
+
+    /// The keys at a revision. Before the compacted one, only those that did not change until then.
+    fn keys_at(&self, revision: i64) -> BTreeMap<&Bytes, &KeyValue> {
+        let last = self.last_changes(revision).into_iter();
+        last.filter_map(|(key, kv)| Some((key, kv?))).collect()
+    }
+
+    /// Whether this source agrees with an older one about the revision of that one.
+    fn continues(&self, older: &Self) -> bool {
+        let (known, all) = (self.keys_at(older.revision), older.keys_at(older.revision));
+        let is_complete = self.compact_revision <= older.revision;
+        older.revision <= self.revision
+            && known.iter().all(|(key, kv)| all.get(key) == Some(kv))
+            && (!is_complete || known.len() == all.len())
+    }
+
+    /// The compacted deletions of the keys of an older source.
+    fn deletions_since(&self, older: &Self) -> Vec<Event> {
+        if self.compact_revision <= older.revision {
+            return Vec::new();
+        }
+        let known = self.last_changes(self.deletion_revision);
+        let keys = older.keys_at(older.revision).into_keys();
+        let deletion = |key: &Bytes| Event {
+            r#type: DELETE,
+            kv: Some(KeyValue {
+                key: key.clone(),
+                mod_revision: self.deletion_revision,
+                ..KeyValue::default()
+            }),
+            prev_kv: None,
+        };
+        let missing = keys.filter(|key| !known.contains_key(key));
+        missing.map(deletion).collect()
+    }
+}

@@ -1,0 +1,122 @@
+//! Finds out whether a silent watch is slow, or has no events to send.
+//!
+//! Reads prove that: if no current key was written in some revisions, and the range has the same number of keys at each of
+//! them, nothing has changed. Equal states at both ends are not enough, since a key may have come and gone.
+//!
+//! Where counting takes too long, markers rule out such keys. A marker is a watch that certainly gets a response. A member serves
+//! all watches of past revisions in rounds, and a stream keeps the order of its responses. So the events of an earlier watch
+//! arrive before the response to a marker that was requested after the response to another marker.
+
+use std::ops::RangeInclusive;
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+use crate::base::error::{Error, Result};
+use crate::client::request::{GetRequest, KeyRange, WatchRequest};
+use crate::client::{Connection, OPERATIONS, is_compacted};
+use crate::keys::bulk::is_too_large;
+use crate::keys::{Scan, ScanOptions};
+
+/// The time for counting, if there are markers.
+const COUNTING: Duration = Duration::from_millis(500);
+
+pub(super) enum Silence {
+    NoChanges,
+    /// The watch will get a response.
+    Changes,
+    /// There are no changes if these markers, one after the other, get a response before the watch.
+    Unknown([WatchRequest; 2]),
+}
+
+/// Explains the silence of a watch for the range in these revisions.
+pub(super) async fn explain(
+    connection: &Connection,
+    range: &KeyRange,
+    revisions: RangeInclusive<i64>,
+) -> Result<Silence> {
+    match read(connection, range, revisions).await {
+        // A watch from the first revision on is refused, and that is a response.
+        Err(error) if is_compacted(&error) => Ok(markers(range.key(), 1)),
+        silence => silence,
+    }
+}
+
+async fn read(
+    connection: &Connection,
+    range: &KeyRange,
+    revisions: RangeInclusive<i64>,
+) -> Result<Silence> {
+    let (first, last) = revisions.into_inner();
+    let mut scan = keys_at(connection, range.clone(), last, 0).await?;
+    while let Some(piece) = scan.next().await? {
+        for pair in piece.pairs() {
+            if pair?.mod_revision >= first {
+                return Ok(Silence::Changes);
+            }
+        }
+    }
+    let mut switch = Some(Instant::now() + COUNTING);
+    // A count can be slow, so the transactions start small.
+    let (mut next, mut size, mut max_size) = (first - 1, 1, OPERATIONS as i64);
+    while next < last {
+        let end = last.min(next + size);
+        match connection.bounded().count_at(range, next..end).await {
+            Ok(counts) if counts.iter().all(|count| *count == scan.count()) => next = end,
+            Ok(_) => return Ok(Silence::Changes),
+            Err(error) if size > 1 && is_too_large(&error) => max_size = size / 2,
+            Err(error) => return Err(Error::from(error)),
+        }
+        size = max_size.min(size * 2);
+        if switch.take_if(|time| *time < Instant::now()).is_some() {
+            // The user may have no permission for all keys.
+            for range in [range.clone(), KeyRange::prefix("")] {
+                if let Ok(Some(markers)) = markers_in(connection, range, last).await {
+                    return Ok(markers);
+                }
+            }
+        }
+    }
+    Ok(Silence::NoChanges)
+}
+
+async fn keys_at(
+    connection: &Connection,
+    range: KeyRange,
+    revision: i64,
+    limit: i64,
+) -> Result<Scan> {
+    let request = GetRequest {
+        revision,
+        limit,
+        keys_only: true,
+        ..GetRequest::of(range)
+    };
+    let options = ScanOptions::relaxed(connection);
+    Scan::start(connection.clone(), request, options).await
+}
+
+/// Markers that get the last write of a key of the range, or are refused because it is compacted.
+async fn markers_in(
+    connection: &Connection,
+    range: KeyRange,
+    revision: i64,
+) -> Result<Option<Silence>> {
+    let mut scan = keys_at(connection, range, revision, 1).await?;
+    let found = scan.gather().await?.kvs;
+    Ok(found.first().map(|kv| markers(&kv.key, kv.mod_revision)))
+}
+
+fn markers(key: &[u8], revision: i64) -> Silence {
+    // Two notations for the key: etcd's gRPC proxy would merge equal watches.
+    let ranges = [
+        KeyRange::single(key),
+        KeyRange::between(key, [key, b"\0"].concat()),
+    ];
+    Silence::Unknown(ranges.map(|range| WatchRequest {
+        range,
+        revision,
+        prev_kv: false,
+        progress_notify: false,
+    }))
+}

@@ -62,6 +62,7 @@ mod member;
 mod member_changes;
 mod member_replace;
 mod mirror;
+mod model;
 mod move_leader;
 mod nohup;
 mod own_flags;

@@ -32,6 +32,7 @@ pub use calls::{
 pub(super) use calls::{grant_lease_repeatedly, revoke_lease_repeatedly};
 pub use key_value::KeyValue;
 pub use range::{Pair, Piece, RangeAnswer, RangeCall, RangeSummary};
+pub(super) use splitter::MAX_FRAGMENT;
 pub use txn::{Batch, BatchAnswer, NESTED_OPERATIONS, OPERATIONS, Write};
 pub use watch::{DELETE, Event, PUT, WatchResponse, WatchStream};
 pub use wire::Malformed;

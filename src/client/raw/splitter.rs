@@ -11,6 +11,8 @@ use super::wire::{FRAME, field};
 const EVENTS: u32 = 11;
 /// `WatchResponse.fragment`, set to true.
 const FRAGMENT: [u8; 2] = [7 << 3, 1];
+/// The maximum size of a fragment with several events.
+pub(in crate::client) const MAX_FRAGMENT: usize = 256 << 10;
 
 #[derive(Clone, Copy)]
 enum Place {
@@ -22,7 +24,7 @@ enum Place {
 }
 
 pub(super) struct Splitter {
-    /// The maximum size of a message, unless it has only one event.
+    /// Larger messages are split.
     max_bytes: usize,
     place: Place,
     input: BytesMut,
@@ -80,7 +82,10 @@ impl Splitter {
                 };
                 let (number, _, length) = found.filter(|(.., end)| *end <= self.input.len())?;
                 let size = self.head.len() + self.events.len() + length + FRAGMENT.len();
-                if number == EVENTS && !self.events.is_empty() && size > self.max_bytes {
+                if number == EVENTS
+                    && !self.events.is_empty()
+                    && size > self.max_bytes.min(MAX_FRAGMENT)
+                {
                     self.begin_message(FRAGMENT.len());
                     self.output.extend_from_slice(&FRAGMENT);
                 }

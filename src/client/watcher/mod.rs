@@ -20,6 +20,7 @@ use self::message::Fragments;
 pub use self::message::Message;
 pub use self::policy::RetryPolicy;
 use self::reconnect::Loss;
+use super::raw::MAX_FRAGMENT;
 use super::request::{KeyRange, WatchRequest};
 use super::{CallError, Connection, Failure, WatchResponse, WatchStream, permission, rpc};
 use crate::base::Reporter;
@@ -33,8 +34,6 @@ const NO_ID: i64 = -1;
 
 /// The size from which on a message is divided between its revisions.
 const MAX_MESSAGE: usize = 32 << 20;
-/// The size of a message if revisions are divided, too.
-const MAX_PART: usize = 256 << 10;
 
 pub struct Watcher {
     /// A connection to all endpoints, from which `connection` is renewed.
@@ -209,7 +208,7 @@ impl Watcher {
         // An unconfirmed watch would get no progress notification.
         let may_request_progress = self.requested.is_none() && request.is_none();
         let fragment_bytes = if self.divides_revisions {
-            Some(MAX_PART)
+            Some(MAX_FRAGMENT)
         } else {
             // The drop-in prints each message as it was sent.
             self.policy.is_native().then_some(MAX_MESSAGE)

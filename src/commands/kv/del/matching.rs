@@ -120,5 +120,5 @@ fn undo_command(args: &DelArgs, selected: &[Compare], revision: i64, cx: &Contex
     let separator = if prefix.starts_with(b"-") { "-- " } else { "" };
     let (connection, filter) = (cx.settings().cluster_flags(), args.filter.repeated());
     let prefix = shell_bytes(&prefix);
-    format!("etcdtool {connection}undelete {flag}--rev {revision} {filter}{separator}{prefix}")
+    format!("etcdtool {connection}undelete --rev {revision} {filter}{flag}{separator}{prefix}")
 }

@@ -11,6 +11,8 @@
 
 mod diff;
 mod failing;
+mod formats;
+mod history;
 mod keyspace;
 mod leases;
 mod mirror;
@@ -42,9 +44,11 @@ mod faults {
 #[path = "../tests/cli/support/mod.rs"]
 mod support;
 
-const BENCHMARKS: [(&str, fn()); 11] = [
+const BENCHMARKS: [(&str, fn()); 13] = [
     ("diff", diff::main),
     ("failing", failing::main),
+    ("formats", formats::main),
+    ("history", history::main),
     ("keyspace", keyspace::main),
     ("leases", leases::main),
     ("mirror", mirror::main),

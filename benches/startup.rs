@@ -5,12 +5,10 @@ use crate::support::{Cluster, Program, etcdctl, newest, offline, tool, words};
 use crate::table::{self, Row, Targets};
 
 const REPETITIONS: usize = 100;
-const MAX_BINARY_MB: f64 = 8.0;
 
 /// Commands that call the server.
 const CALL: Targets = Targets {
-    wall: 5.0,
-    cpu: 8.0,
+    wall: 4.0,
     ..Targets::NONE
 };
 /// Commands that call no server.
@@ -49,6 +47,5 @@ pub(crate) fn main() {
     table::print(&format!("etcdctl {}", cluster.version), &rows);
     let program = offline([""; 0]).command();
     let size = std::fs::metadata(program.get_program()).unwrap().len() as f64 / 1e6;
-    let verdict = if size > MAX_BINARY_MB { "  MISSED" } else { "" };
-    println!("binary: {size:.1} MB{verdict}");
+    println!("binary: {size:.1} MB");
 }

@@ -19,6 +19,12 @@ pub(crate) struct Runs {
     memory: u64,
 }
 
+/// The two numbers of keys that show how a time grows. `BENCH_KEYS=N` sets the larger one.
+pub(crate) fn sizes(default: usize) -> [usize; 2] {
+    let keys = std::env::var("BENCH_KEYS").map_or(default, |keys| keys.parse().unwrap());
+    [keys / 5, keys]
+}
+
 /// Runs both programs in turns, so that other load on the machine affects both.
 pub(crate) fn side_by_side(
     repetitions: usize,
@@ -38,6 +44,15 @@ pub(crate) fn side_by_side(
 }
 
 impl Runs {
+    /// A line with the time, its ratio to that of `other`, and the memory.
+    pub(crate) fn print_beside(&self, name: &str, other: &Self, other_name: &str) {
+        let (wall, others) = (self.wall().as_secs_f64(), other.wall().as_secs_f64());
+        let (ratio, memory) = (wall / others, self.memory >> 20);
+        println!(
+            "  {name:<24}{wall:>7.2} s{memory:>6} MiB{ratio:>7.1} times {other_name} ({others:.2} s)"
+        );
+    }
+
     /// The median.
     pub(crate) fn wall(&self) -> Duration {
         median(&self.wall)

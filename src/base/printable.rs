@@ -35,13 +35,20 @@ pub fn to_hex(bytes: &[u8]) -> String {
 /// The text with control characters, invisible ones and invalid UTF-8 escaped (`\n`, `\x00`, `\u200b`).
 pub fn printable(bytes: &[u8]) -> Cow<'_, str> {
     match std::str::from_utf8(bytes) {
-        Ok(text) if text.chars().all(is_printable) => Cow::Borrowed(text),
+        Ok(text) if is_printable_ascii(bytes) || text.chars().all(is_printable) => {
+            Cow::Borrowed(text)
+        }
         _ => {
             let quoted = quote(bytes);
             let inner = quoted.trim_start_matches('"');
             Cow::Owned(inner.strip_suffix('"').unwrap_or(inner).to_owned())
         }
     }
+}
+
+/// Much faster than a check of each character.
+fn is_printable_ascii(bytes: &[u8]) -> bool {
+    bytes.iter().all(|byte| matches!(byte, b' '..=b'~'))
 }
 
 /// What a terminal may get: everything except invalid UTF-8 and characters that control the terminal or the order of the
@@ -120,7 +127,11 @@ fn windows_word(text: &str) -> Cow<'_, str> {
 }
 
 /// Like [`printable`], but line breaks stay.
-pub fn printable_lines(text: &str) -> String {
+pub fn printable_lines(text: impl Into<String>) -> String {
+    let text = text.into();
+    if is_printable_ascii(text.as_bytes()) {
+        return text;
+    }
     let lines = text.split('\n').map(|line| printable(line.as_bytes()));
     lines.collect::<Vec<_>>().join("\n")
 }

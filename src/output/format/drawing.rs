@@ -66,7 +66,7 @@ impl Drawing {
     /// Writes the rows, and removes them from the table.
     pub(super) fn rows(&self, table: &mut Table, out: &mut Sink) -> io::Result<()> {
         let mut rows = table.rows.drain(..);
-        rows.try_for_each(|row| out.drawn(&self.row(&row)))
+        rows.try_for_each(|row| out.drawn(&self.line(&row).unwrap_or_else(|| self.row(&row))))
     }
 
     pub(super) fn end(&self, out: &mut Sink) -> io::Result<()> {
@@ -75,6 +75,22 @@ impl Drawing {
         } else {
             out.drawn(&self.bottom)
         }
+    }
+
+    /// The result of [`Drawing::row`] for a row of one line, many times faster. `None` for other rows.
+    fn line(&self, row: &[Cell]) -> Option<String> {
+        let mut line = String::with_capacity(self.bottom.len());
+        for column in &self.columns {
+            let cell = row.get(column.index)?;
+            let width = cell.width_of_line()?;
+            if width > self.terminal.map_or(MAX_DRAWN, |_| column.width) {
+                return None;
+            }
+            line += if line.is_empty() { "│ " } else { " ┆ " };
+            line += &cell.render(self.color);
+            line.extend(std::iter::repeat_n(' ', column.width.saturating_sub(width)));
+        }
+        (!line.is_empty()).then(|| line + " │")
     }
 
     /// Draws a row as a table of its own: a wider cell stays whole, and does not widen other rows.
@@ -166,5 +182,46 @@ impl Table {
         let drawing = Drawing::begin(&self, color, terminal, out)?;
         drawing.rows(&mut self, out)?;
         drawing.end(out)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::Tone;
+    use super::*;
+
+    #[test]
+    fn rows_of_one_line_look_like_other_rows() {
+        let long = "a long text ".repeat(9);
+        let texts = [
+            "",
+            " a ",
+            "a\tb",
+            "Müller",
+            "日本語",
+            "👩‍💻",
+            "e\u{301}",
+            "a\nb",
+            &long,
+        ];
+        let cells = |text| [Tone::Plain, Tone::Bad].map(|tone| Cell::new(text, tone));
+        let mut first = Table::new(&["KEY", "VALUE"]);
+        first.row(cells("first row"));
+        for (color, terminal) in [
+            (false, None),
+            (true, None),
+            (true, Some(40)),
+            (true, Some(9)),
+        ] {
+            let mut out = Sink::new(Box::new(io::sink()), false);
+            let drawing = Drawing::begin(&first, color, terminal, &mut out).unwrap();
+            for text in texts {
+                let row = cells(text);
+                match drawing.line(&row) {
+                    Some(line) => assert_eq!(line, drawing.row(&row), "{terminal:?}"),
+                    None => assert!(terminal.is_some() || text.contains('\n'), "{text}"),
+                }
+            }
+        }
     }
 }

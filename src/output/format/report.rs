@@ -93,7 +93,7 @@ fn text(error: &Error, color: bool) -> String {
     let message = printable_lines(error.message());
     let mut text = format!("{} {message}\n", "error:".red().bold());
     for cause in error.causes() {
-        let cause = printable_lines(&cause.to_string());
+        let cause = printable_lines(cause.to_string());
         text += &format!("  {} {cause}\n", "cause:".bold());
     }
     if let Some(advice) = error.advice() {

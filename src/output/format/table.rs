@@ -2,6 +2,8 @@
 
 use std::borrow::Cow;
 
+use unicode_width::UnicodeWidthStr;
+
 use crate::base::printable_lines;
 
 /// The meaning of a cell, which decides its colour.
@@ -33,7 +35,7 @@ pub struct Cell {
 impl Cell {
     pub fn new(text: impl ToString, tone: Tone) -> Self {
         Self {
-            text: printable_lines(&text.to_string()),
+            text: printable_lines(text.to_string()),
             tone,
         }
     }
@@ -41,6 +43,15 @@ impl Cell {
     /// A cell that is green if `is_good`, else red.
     pub fn verdict(text: impl ToString, is_good: bool) -> Self {
         Self::new(text, if is_good { Tone::Good } else { Tone::Bad })
+    }
+
+    /// The number of terminal columns that the text takes; `None` if it has several lines.
+    pub(super) fn width_of_line(&self) -> Option<usize> {
+        match &self.text {
+            text if text.contains('\n') => None,
+            text if text.is_ascii() => Some(text.len()),
+            text => Some(text.width()),
+        }
     }
 
     /// The text, with each line coloured on its own, since borders separate them.

@@ -1,5 +1,6 @@
 //! `wait`: its conditions, its timeout, and changes between the first read and the watch.
 
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Once};
 
 use rustix::process::Signal;
@@ -141,4 +142,23 @@ fn wait_without_a_quorum_ends_with_its_timeout() {
     });
     // With the command timeout, the test would time out.
     run(&cluster, line).expect(3);
+}
+
+#[test]
+fn wait_exits_with_3_if_the_cluster_is_gone_at_the_timeout() {
+    let server = SERVERS.newest();
+    // Only the first read has a connection that works.
+    let connections = Arc::new(AtomicUsize::new(0));
+    let proxy = Proxy::filtering(&server.endpoints[0], move |_, before| {
+        if before == 0 && connections.fetch_add(1, Ordering::SeqCst) > 0 {
+            return Action::Disconnect;
+        }
+        Action::Forward
+    });
+    let line = format!("wait gone --timeout 3s --endpoints {}", proxy.endpoint());
+    let failed = run(server, &line).expect(3);
+    assert!(
+        failed.stderr_text().contains("timed out after 3s: "),
+        "{failed}"
+    );
 }

@@ -26,14 +26,15 @@ Examples:
   etcdtool wait config --match '\"version\": *[3-9]'
 
 No change is missed between two reads, so a value that is replaced at once counts, too. When its
-member fails, the command continues at another one. Exit code 5 after the timeout.";
+member fails, the command continues at another one. After the timeout the key is read once more:
+exit code 5 if the condition does not hold, 3 if the cluster does not respond.";
 
 /// How the command waits for members: until the timeout.
 const RETRY_POLICY: RetryPolicy = RetryPolicy::Native {
     give_up_after: None,
 };
 
-/// For the first response, with a shorter --timeout.
+/// For each read, with a shorter --timeout.
 const MIN_PATIENCE: Duration = Duration::from_secs(1);
 
 /// Wait until a key exists, is deleted, or has a value
@@ -85,16 +86,25 @@ impl WaitArgs {
 
 pub async fn run(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
     let limit = args.timeout.map_or_else(Deadline::never, Deadline::after);
-    // The first response needs some time, but without a quorum it never comes.
+    // A read needs some time, but without a quorum its response never comes.
     let patience = args.timeout.filter(|timeout| !timeout.is_zero());
     let patience = patience.map_or(cx.command_timeout(), |it| it.max(MIN_PATIENCE));
     let patience = patience.min(cx.command_timeout());
-    let mut found = read(args, ScanOptions::new(patience), cx).await?;
+    let options = ScanOptions::new(patience);
+    let mut found = read(args, options, cx).await?;
     while !args.is_met(&found) {
-        let Some(followed) = limit.limit(follow(args, &mut found, cx)).await else {
+        if limit.left().is_some_and(|left| left.is_zero()) {
             return Err(args.timed_out(&limit, &found));
-        };
-        followed?;
+        }
+        match limit.limit(follow(args, &mut found, cx)).await {
+            Some(followed) => followed?,
+            // The watch is also silent if all members are down.
+            None => {
+                let timed_out = format!("timed out after {}", go_duration(limit.allowed()));
+                let last = read(args, options, cx).await;
+                found = last.map_err(|error| error.about(&timed_out))?;
+            }
+        }
     }
     Ok(found)
 }

@@ -3,7 +3,9 @@
 use rustix::process::Signal;
 use serde_json::Value;
 
-use crate::support::{Cluster, Running, Servers, Terminal, lines, put, run, tool, versions, words};
+use crate::support::{
+    Cluster, Running, Servers, Terminal, lines, put, run, tool, versions, words, write_keys,
+};
 
 static SERVERS: Servers = Servers::new();
 
@@ -298,14 +300,48 @@ fn watch_shows_only_keys_and_values_that_match() {
 }
 
 #[test]
-fn value_that_is_too_large_for_a_variable_has_a_hint() {
+fn command_runs_also_if_key_or_value_are_too_large_for_a_variable() {
     let server = SERVERS.newest();
-    let put = tool(server, words("put too-large -o json")).stdin(vec![b'v'; 200_000]);
-    let revision = &put.run().expect(0).json()["header"]["revision"];
-    let failed = run(server, &format!("watch too-large --rev {revision} -- true")).expect(1);
-    assert!(
-        failed.stderr_text().contains("-o jsonl"),
-        "{}",
-        failed.stderr_text()
-    );
+    let first = put(server, "huge/first", "small");
+    let short = || [b"huge/a".to_vec()].into_iter();
+    // Each of these bytes has four characters in a variable.
+    let long = || [[&b"huge/"[..], &[0; 40_000]].concat()].into_iter();
+    write_keys(server, short(), &[b'v'; 200_000]);
+    write_keys(server, short(), &[0; 40_000]);
+    write_keys(server, long(), b"\0");
+    write_keys(server, long(), &[0; 40_000]);
+    let line = format!("watch huge/ --prefix --rev {first} -- sh -c");
+    let script = "echo ran ${ETCD_WATCH_KEY+key} ${ETCD_WATCH_VALUE+value} $(wc -l) >&2";
+    let program = tool(server, words(&line).chain([script]));
+    let without_stdout = ["sh", "-c", r#"exec "$@" >/dev/null"#, "sh"];
+    let mut running = Running::start(program.started_by(&without_stdout));
+    let warning = |name| format!("warning: ETCD_WATCH_{name} is too large");
+    for expected in [
+        "ran key value 1",
+        &warning("VALUE"),
+        "ran key 1",
+        &warning("VALUE"),
+        "ran key 1",
+        &warning("KEY"),
+        "ran value 1",
+        &warning("KEY"),
+        &warning("VALUE"),
+        "ran 1",
+    ] {
+        let line = running.stderr_line();
+        assert!(line.starts_with(expected), "{line}, not {expected}");
+    }
+}
+
+#[test]
+fn overlapping_prefixes_have_each_event_once() {
+    let server = SERVERS.newest();
+    let first = put(server, "nested/a/1", "1");
+    let line = format!("watch nested/a/ nested/ nested/ --prefix --rev {first} -o jsonl");
+    let mut running = watch(server, &line);
+    assert_eq!(keys(&mut running, 1), ["nested/a/1"]);
+    for key in ["nested/a/2", "nested/b", "nested/a/3", "nested/c"] {
+        put(server, key, "1");
+        assert_eq!(keys(&mut running, 1), [key]);
+    }
 }

@@ -398,3 +398,23 @@ fn several_prefixes_have_a_cursor_each() {
         other.run().expect(2);
     });
 }
+
+/// The numbers of the files are the same as if each prefix had a watch.
+#[test]
+fn prefix_within_another_one_has_no_cursor_file() {
+    let server = SERVERS.newest();
+    let folder = folder();
+    let cursor = folder.path().join("at");
+    let [second, third] = ["at.2", "at.3"].map(|name| folder.path().join(name));
+    let line = "watch within/b/ within/a/x/ within/a/ --prefix";
+    let running = Running::start(watch(server, line, &cursor));
+    wait_for("the cursors", || third.exists());
+    drop(running);
+    assert_eq!(content(&third)["key"]["text"], "within/b/");
+    assert!(!second.exists());
+    put(server, "within/a/x/1", "1");
+    let mut running = Running::start(watch(server, line, &cursor));
+    assert_eq!(lines(&mut running, 3), ["PUT", "within/a/x/1", "1"]);
+    put(server, "within/b/1", "2");
+    assert_eq!(lines(&mut running, 3), ["PUT", "within/b/1", "2"]);
+}

@@ -5,16 +5,14 @@ use std::io;
 use std::process::{ExitStatus, Stdio};
 
 use tokio::io::AsyncWriteExt;
+use tokio::process::{Child, Command};
 
-use crate::base::Outcome;
 use crate::base::error::{Error, Result, Stage};
 use crate::base::golang::quote::quote;
-use crate::base::process;
+use crate::base::{Order, Outcome, Reporter, process};
 use crate::client::Event;
 use crate::output::watch::{WatchOutput, event_type};
 use crate::settings::context::Context;
-
-const TOO_LARGE: &str = "the value is too large for ETCD_WATCH_VALUE: run the watch without a command, and read its output with -o jsonl";
 
 /// The first run of a command that failed.
 #[derive(Debug)]
@@ -39,36 +37,32 @@ pub(super) async fn run_for_each(
     command: &[OsString],
     watched: &WatchOutput,
     has_input: bool,
+    reporter: &Reporter,
 ) -> Result<Option<FailedCommand>> {
     let [program, arguments @ ..] = command else {
         return Ok(None);
     };
     let response = &watched.response;
-    let synthetic = watched
-        .synthetic
-        .then_some(("ETCD_WATCH_SYNTHETIC", "true"));
     let revision = response.header.map_or(0, |header| header.revision);
     for (event, line) in response.events.iter().zip(watched.event_lines()) {
         let failed = |error: io::Error| {
             let program = program.to_string_lossy();
             let message = format!("cannot run {program}");
-            let failed = Error::failed(message).cause(Stage::Local, None, error.to_string());
-            match error.kind() {
-                io::ErrorKind::ArgumentListTooLong => failed.hint(TOO_LARGE),
-                _ => failed,
-            }
+            Error::failed(message).cause(Stage::Local, None, error.to_string())
         };
-        let mut child = process::command(program, arguments)
-            .envs(variables(revision, event))
-            .envs(synthetic)
+        let variables = variables(revision, event);
+        let mut child = process::command(program, arguments);
+        child.envs(variables.iter().map(|(name, value)| (name, value)));
+        if watched.synthetic {
+            child.env("ETCD_WATCH_SYNTHETIC", "true");
+        }
+        let child = if has_input {
+            spawn_within_limits(child.stdin(Stdio::piped()), variables, reporter)
+        } else {
             // `watch -i` reads standard input.
-            .stdin(if has_input {
-                Stdio::piped()
-            } else {
-                Stdio::null()
-            })
-            .spawn()
-            .map_err(failed)?;
+            child.stdin(Stdio::null()).spawn()
+        };
+        let mut child = child.map_err(failed)?;
         if let Some(mut stdin) = child.stdin.take() {
             // The command need not read it.
             tokio::spawn(async move { stdin.write_all(&line).await });
@@ -80,6 +74,27 @@ pub(super) async fn run_for_each(
         }
     }
     Ok(None)
+}
+
+/// Starts the command. If the system refuses the size of its environment, the key or the value or both are left out.
+fn spawn_within_limits(
+    command: &mut Command,
+    [_, _, key, value]: [(&'static str, String); 4],
+    reporter: &Reporter,
+) -> io::Result<Child> {
+    let mut optional = vec![key, value];
+    optional.order_by_key(|(_, text)| text.len());
+    loop {
+        match (command.spawn(), optional.pop()) {
+            (Err(error), Some((name, _))) if error.kind() == io::ErrorKind::ArgumentListTooLong => {
+                command.env_remove(name);
+                reporter.warn(&format!(
+                    "{name} is too large for the environment, and is not set: read the event from standard input"
+                ));
+            }
+            (spawned, _) => return spawned,
+        }
+    }
 }
 
 /// The environment variables of the command.

@@ -49,7 +49,8 @@ moment are repeated, in whole revisions. docs/watching.md describes --resync.
 
 COMMAND gets the event as a line of JSON on standard input, and ETCD_WATCH_REVISION,
 ETCD_WATCH_EVENT_TYPE, ETCD_WATCH_KEY and ETCD_WATCH_VALUE in its environment; the last three are
-quoted. It runs for one event at a time.
+quoted. A key or value that is too large for a variable is only on standard input. COMMAND runs for
+one event at a time.
 
 When its member fails, a running watch continues at another one without losing or repeating events,
 and waits until one is reachable. At the start it fails if no member is reachable.";
@@ -113,9 +114,9 @@ pub(crate) struct OneWatchArgs {
 }
 
 impl OneWatchArgs {
-    /// A request for each range.
+    /// A request for each range that is not part of another one.
     fn requests(&self, cx: &Context) -> Result<Vec<WatchRequest>> {
-        let ranges = self.ranges(cx)?.into_iter();
+        let ranges = range::outermost(self.ranges(cx)?).into_iter();
         Ok(ranges.map(|range| self.request(range)).collect())
     }
 
@@ -158,9 +159,12 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     if args.cursor.is_some() || args.resync {
         // The order of the words does not matter for the files.
         requests.order_by(|one, other| one.range.key().cmp(other.range.key()));
-        let file = args.cursor.as_deref();
-        let files = (1..).map(|number| file.map(|file| cursor_path(file, number)));
-        let cursors = files.zip(&requests).map(|(path, request)| {
+        let ranges = watch.ranges(cx)?;
+        let cursors = requests.iter().map(|request| {
+            // Prefixes without a watch of their own count, too: earlier versions wrote files for them.
+            let before = ranges.iter().filter(|it| it.key() < request.range.key());
+            let number = before.count() + 1;
+            let path = args.cursor.as_ref().map(|file| cursor_path(file, number));
             let cursor = path.map(|path| CursorFile::open(&path, &request.range));
             cursor.transpose()
         });

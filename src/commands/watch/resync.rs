@@ -107,7 +107,8 @@ impl Resync<'_, '_> {
                     ..WatchOutput::seen(response(events))
                 };
                 self.show.next(&watched)?;
-                if let Some(failed) = exec::run_for_each(self.command, &watched, true).await? {
+                let ran = exec::run_for_each(self.command, &watched, true, self.cx.reporter());
+                if let Some(failed) = ran.await? {
                     return Ok(Listed::Failed(failed));
                 }
             }

@@ -281,8 +281,9 @@ impl<'a> Watches<'a> {
             let has_input = self.retry_policy != RetryPolicy::Etcdctl;
             // The output of the command comes after the event.
             self.flush()?;
+            let reporter = self.cx.reporter();
             self.commands.push(Box::pin(async move {
-                let failed = exec::run_for_each(&command, &watched, has_input).await?;
+                let failed = exec::run_for_each(&command, &watched, has_input, reporter).await?;
                 Ok(Finished {
                     watch: source,
                     queue: number,

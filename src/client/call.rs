@@ -23,6 +23,7 @@ use super::connection::Connection;
 use super::deadline::Deadline;
 use super::live::Live;
 use super::member_state::MemberState;
+use super::protection::Protection;
 use super::retry;
 use super::rpc::{self, Access, Rpc};
 use super::session::{self, REQUIRE_LEADER};
@@ -58,13 +59,13 @@ impl Connection {
     /// starts again, and a session that was idle meanwhile is replaced.
     async fn confirmed(&self, rpc: Rpc) -> Result<Self, Error> {
         let mut confirmed = self.clone();
-        let Some(protection) = &self.shared.settings.protection else {
+        let Some(protected) = &self.shared.settings.protected else {
             return Ok(confirmed);
         };
         if rpc.changes() {
-            protection.confirm(rpc.doing, &self.shared.reporter).await?;
+            self.confirm(rpc.doing).await?;
         }
-        if let Some(answered) = protection.answered() {
+        if let Some(answered) = protected.found().and_then(Protection::answered) {
             confirmed.deadline = self.deadline.restarted_at(answered);
             self.drop_sessions(answered);
         }

@@ -16,7 +16,7 @@ use super::endpoint::Endpoint;
 use super::live::Live;
 use super::login::Login;
 use super::tls::expiry_warnings;
-use super::{Certificate, ConnectionSettings, Identity, refusals};
+use super::{Certificate, ConnectionSettings, Identity, Protection, refusals};
 use crate::base::Reporter;
 use crate::base::error::{Error, Result};
 
@@ -143,9 +143,15 @@ impl Connection {
             .max_encoding_message_size(settings.max_request_bytes.unwrap_or(usize::MAX)))
     }
 
+    /// The protection that applies to the endpoints of the settings. The first call may look up host names.
+    pub async fn protection(&self) -> Option<&Protection> {
+        let settings = &self.shared.settings;
+        settings.protected.as_ref()?.find(&settings.endpoints).await
+    }
+
     /// Asks for the confirmation of a protected context now, before writes with little time or measured ones.
     pub async fn confirm(&self, doing: &str) -> Result<()> {
-        match &self.shared.settings.protection {
+        match self.protection().await {
             Some(protection) => protection.confirm(doing, &self.shared.reporter).await,
             None => Ok(()),
         }

@@ -6,7 +6,9 @@ use std::time::Duration;
 use secrecy::SecretString;
 
 use super::token_cache::TokenCache;
-use super::{Deadline, Discovery, Endpoint, EndpointMap, PasswordCommand, Protection, Proxy, Tls};
+use super::{
+    Deadline, Discovery, Endpoint, EndpointMap, PasswordCommand, ProtectedContexts, Proxy, Tls,
+};
 use crate::base::Reporter;
 use crate::base::error::Result;
 
@@ -33,7 +35,7 @@ pub struct ConnectionSettings {
     pub identity: Option<Identity>,
     pub token_cache: Option<TokenCache>,
     pub endpoint_map: EndpointMap,
-    pub protection: Option<Arc<Protection>>,
+    pub protected: Option<Arc<ProtectedContexts>>,
     /// Whether further calls find out why a call waits or was refused, and warnings are printed.
     pub diagnoses: bool,
     /// Whether the names of its TLS flags begin with `--dest-`.

@@ -84,7 +84,7 @@ pub(super) fn connection(
         endpoint_map: endpoint_map
             .and_then(std::result::Result::ok)
             .unwrap_or_default(),
-        protection: None,
+        protected: None,
         diagnoses: values.mode.is_native(),
         redials: values.mode.is_drop_in(),
     })

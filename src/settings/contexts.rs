@@ -15,7 +15,7 @@ use crate::base::error::{Error, Result};
 use crate::base::exit;
 use crate::base::golang::list;
 use crate::base::mode::Mode;
-use crate::client::{Endpoint, Protection};
+use crate::client::{Endpoint, ProtectedContexts};
 
 /// The config file and the context in use.
 #[derive(Clone, Debug, Default)]
@@ -125,18 +125,10 @@ impl Contexts {
         }
     }
 
-    /// The protection by the first protected context to which one of these endpoints belongs.
-    pub(super) fn protection(
-        &self,
-        endpoints: &[Endpoint],
-        confirmed: Option<&String>,
-    ) -> Option<Arc<Protection>> {
-        self.protected.iter().find_map(|(name, own)| {
-            let is_own = |it: &&Endpoint| own.iter().any(|own| own.address() == it.address());
-            let endpoint = endpoints.iter().find(is_own)?.as_str().to_owned();
-            let protection = Protection::new(name.clone(), Some(endpoint), confirmed.cloned());
-            Some(Arc::new(protection))
-        })
+    /// The protected contexts, if there are any. Each applies to its endpoints, also if it is not in use.
+    pub(super) fn protected(&self, confirmed: Option<&String>) -> Option<Arc<ProtectedContexts>> {
+        let all = || ProtectedContexts::new(self.protected.clone(), confirmed.cloned());
+        (!self.protected.is_empty()).then(|| Arc::new(all()))
     }
 
     /// `--confirm-context` must name the context in use or a protected one.

@@ -23,7 +23,7 @@ impl Settings {
         let settings = Self::without_context(&options, &nothing, self.mode)?.connection;
         let confirmed = self.confirmed.as_ref();
         Ok(ConnectionSettings {
-            protection: self.contexts.protection(&settings.endpoints, confirmed),
+            protected: self.contexts.protected(confirmed),
             endpoints: settings.endpoints,
             tls: settings.tls,
             identity: settings.identity,

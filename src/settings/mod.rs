@@ -25,7 +25,7 @@ use crate::base::env::Environment;
 use crate::base::error::{Error, Result};
 use crate::base::mode::Mode;
 use crate::base::prompt;
-use crate::client::{ConnectionSettings, Endpoint, Identity, Protection};
+use crate::client::{ConnectionSettings, Endpoint, Identity, ProtectedContexts, Protection};
 use crate::settings::options::{ColorChoice, GlobalOptions, OutputChoice, WriteOut};
 
 /// The settings of a command, checked.
@@ -102,16 +102,16 @@ impl Settings {
         let (identity, password_error) = identity::identity(&mut values)?;
         let mut connection = connection::connection(&values, identity, environment)?;
         let confirmed = options.confirm_context.clone();
-        connection.protection = match chosen.filter(|chosen| chosen.protects()) {
+        connection.protected = match chosen.filter(|chosen| chosen.protects()) {
             Some(own) => {
                 let is_given =
                     contexts.named.is_none() && values.rank("endpoints") > Rank::CurrentContext;
                 let given = connection.endpoints.first().filter(|_| is_given);
                 let given = given.map(|endpoint| endpoint.as_str().to_owned());
                 let protection = Protection::new(own.name().to_owned(), given, confirmed.clone());
-                Some(Arc::new(protection))
+                Some(Arc::new(ProtectedContexts::in_use(protection)))
             }
-            None => contexts.protection(&connection.endpoints, confirmed.as_ref()),
+            None => contexts.protected(confirmed.as_ref()),
         };
         let warnings = if mode.is_native() {
             warnings(&values, &connection, chosen)

@@ -170,3 +170,55 @@ fn confirmation_prompt_does_not_use_up_the_command_timeout() {
     let (rest, code) = terminal.end();
     assert_eq!(code, 0, "{rest}");
 }
+
+/// A config file with a protected context that is not in use.
+fn protecting(name: &str, endpoint: &str) -> Home {
+    let text = format!("[contexts.prod]\nendpoints = ['{endpoint}']\nprotected = true\n");
+    Home::with(&format!("protected-{name}"), &text)
+}
+
+#[test]
+fn server_is_protected_by_any_name() {
+    let server = SERVERS.newest();
+    let (_, port) = server.endpoints[0].rsplit_once(':').unwrap();
+    for (own, given) in [
+        ("127.0.0.1", "localhost"),
+        ("localhost", "127.0.0.1"),
+        ("127.0.0.1", "LocalHost"),
+        ("127.0.0.1", "127.1"),
+        ("[::1]", "127.0.0.1"),
+        ("[::ffff:127.0.0.1]", "127.0.0.1"),
+    ] {
+        let home = protecting("names", &format!("{own}:{port}"));
+        let put = format!("put protected/n 1 --endpoints {given}:{port}");
+        let refused = stderr_of(home.run(&put), 2);
+        let belongs = format!("the context prod is protected, and {given}:{port} belongs to it");
+        assert!(refused.contains(&belongs), "{own}: {refused}");
+        home.run(&format!("{put} --confirm-context prod"))
+            .run()
+            .expect(0);
+    }
+}
+
+#[test]
+fn socket_is_protected_by_any_path() {
+    let folder = tempfile::tempdir().unwrap();
+    let [socket, link] = ["etcd.sock", "link"].map(|name| folder.path().join(name));
+    let _listener = std::os::unix::net::UnixListener::bind(&socket).unwrap();
+    std::os::unix::fs::symlink(&socket, &link).unwrap();
+    let home = protecting("socket", &format!("unix://{}", socket.display()));
+    let put = format!("put a 1 --endpoints unix://{}", link.display());
+    assert!(stderr_of(home.run(&put), 2).contains("the context prod is protected"));
+}
+
+#[test]
+fn other_servers_are_not_protected() {
+    let server = SERVERS.newest();
+    let (_, port) = server.endpoints[0].rsplit_once(':').unwrap();
+    // The label is too long for DNS, so the lookup fails without a query.
+    let unknown = format!("{}.localhost:{port}", "x".repeat(64));
+    for own in ["127.0.0.1:1", &format!("127.0.0.2:{port}"), &unknown] {
+        let put = format!("put protected/o 1 --endpoints localhost:{port}");
+        protecting("others", own).run(&put).run().expect(0);
+    }
+}

@@ -75,6 +75,8 @@ impl<'c> Browser<'c> {
     }
 
     pub(super) async fn run(mut self) -> Result<Outcome> {
+        // The view asks for the name of a protected context by itself, so it must be found before the first write.
+        self.cx.endless_connection().protection().await;
         let mut screen = Screen::open()?;
         loop {
             if let Some(edit) = self.opened.take()

@@ -17,7 +17,8 @@ use crate::output::kv::PutOutput;
 impl Browser<'_> {
     /// Goes on after a question about a write.
     pub(super) fn answer(&mut self, purpose: Purpose, typed: &str) {
-        let protection = self.cx.settings().connection.protection.clone();
+        let protected = self.cx.settings().connection.protected.as_ref();
+        let protection = protected.and_then(|protected| protected.found());
         self.state.is_in_pane = false;
         let purpose = match purpose {
             Purpose::Context(next) => {
@@ -32,7 +33,7 @@ impl Browser<'_> {
                     let message = "not confirmed: nothing was changed";
                     return self.refuse(Error::new(Kind::ConditionNotMet, message));
                 }
-                if let Some(name) = protection.as_deref().and_then(Protection::wanted_name) {
+                if let Some(name) = protection.and_then(Protection::wanted_name) {
                     let question = format!("The context '{name}' is protected. Type its name: ");
                     let purpose = Purpose::Context(Box::new(purpose));
                     self.state.prompt = Some(Prompt::new(purpose, question));

@@ -1,7 +1,7 @@
 //! Makes sure that all responses of a command come from one cluster.
 //!
 //! The first response sets the cluster. A response from another cluster is an error, and before a write a
-//! member that has not responded yet is queried for its cluster.
+//! member that has not responded yet is queried for its cluster. The ID 0, which the gRPC proxy and kine send, is unknown.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -11,7 +11,10 @@ use etcd_client::proto::{PbResponseHeader, PbStatusResponse};
 use prost::encoding::{WireType, decode_key, decode_varint};
 
 use super::rpc::FRAME_HEAD;
+use crate::base::Reporter;
 use crate::base::error::{Error, Result, Stage};
+
+const SEVERAL_CLUSTERS: &str = "the endpoints belong to different clusters";
 
 /// The cluster that responded first. Connections of a command share it.
 #[derive(Debug, Default)]
@@ -50,9 +53,26 @@ impl ExpectedCluster {
         self.lock().first.is_some()
     }
 
+    pub(super) fn id(&self) -> Option<u64> {
+        self.lock().first.as_ref().map(|(id, _)| *id)
+    }
+
     /// Whether no warning about another cluster has been printed yet.
     pub(super) fn warns_first_time(&self) -> bool {
         !std::mem::replace(&mut self.lock().has_warned, true)
+    }
+
+    /// Warns once if the endpoints with these cluster IDs belong to different clusters.
+    pub fn warn_of_several<'a>(
+        &self,
+        ids: impl Iterator<Item = (&'a str, u64)>,
+        reporter: &Reporter,
+    ) {
+        if let Some(clusters) = several_clusters(ids)
+            && self.warns_first_time()
+        {
+            reporter.warn(&format!("{SEVERAL_CLUSTERS}: {}", clusters.join("; ")));
+        }
     }
 
     pub(super) fn check(&self, endpoint: &str, id: u64) -> std::result::Result<(), WrongCluster> {
@@ -84,29 +104,35 @@ pub(super) fn cluster_id(frame: &[u8], depth: usize) -> Option<u64> {
     for _ in 0..depth {
         first_field(WireType::LengthDelimited)?;
     }
-    first_field(WireType::Varint)
+    first_field(WireType::Varint).filter(|id| *id != 0)
 }
 
 /// Fails if the endpoints that responded belong to different clusters.
 pub fn check_one_cluster<'a>(
     answers: impl Iterator<Item = (&'a str, Option<PbResponseHeader>)>,
 ) -> Result<()> {
-    let mut clusters: BTreeMap<u64, Vec<&str>> = BTreeMap::new();
-    for (endpoint, header) in answers {
-        if let Some(header) = header {
-            let endpoints = clusters.entry(header.cluster_id).or_default();
-            endpoints.push(endpoint);
-        }
-    }
-    if clusters.len() < 2 {
+    check_ids(answers.filter_map(|(endpoint, header)| Some((endpoint, header?.cluster_id))))
+}
+
+pub(super) fn check_ids<'a>(ids: impl Iterator<Item = (&'a str, u64)>) -> Result<()> {
+    let Some(clusters) = several_clusters(ids) else {
         return Ok(());
-    }
-    let error = Error::usage("the endpoints belong to different clusters")
-        .hint("use --endpoints of one cluster only");
-    Err(clusters.iter().fold(error, |error, (id, endpoints)| {
-        let message = format!("cluster {id:x}: {}", endpoints.join(", "));
-        error.cause(Stage::Settings, None, message)
+    };
+    let error = Error::usage(SEVERAL_CLUSTERS).hint("use --endpoints of one cluster only");
+    Err(clusters.iter().fold(error, |error, cluster| {
+        error.cause(Stage::Settings, None, cluster)
     }))
+}
+
+/// A line for each cluster with its endpoints; `None` for fewer than two clusters.
+fn several_clusters<'a>(ids: impl Iterator<Item = (&'a str, u64)>) -> Option<Vec<String>> {
+    let mut clusters: BTreeMap<u64, Vec<&str>> = BTreeMap::new();
+    for (endpoint, id) in ids.filter(|(_, id)| *id != 0) {
+        clusters.entry(id).or_default().push(endpoint);
+    }
+    let lines = clusters.iter();
+    let lines = lines.map(|(id, endpoints)| format!("cluster {id:x}: {}", endpoints.join(", ")));
+    (clusters.len() > 1).then(|| lines.collect())
 }
 
 pub fn headers(
@@ -122,6 +148,12 @@ mod tests {
     use prost::Message;
 
     use super::*;
+
+    #[test]
+    fn cluster_id_0_is_no_other_cluster() {
+        assert!(check_ids([("a", 7), ("proxy", 0), ("b", 7)].into_iter()).is_ok());
+        assert!(check_ids([("a", 7), ("proxy", 0), ("b", 8)].into_iter()).is_err());
+    }
 
     #[test]
     fn cluster_id_is_found_in_a_response() {

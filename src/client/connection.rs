@@ -205,6 +205,11 @@ impl Connection {
         Some(self.current()?.session.endpoint().to_owned())
     }
 
+    /// The ID of the cluster; `None` before a response that has it.
+    pub fn cluster_id(&self) -> Option<u64> {
+        self.shared.cluster.id()
+    }
+
     /// Whether the connection for the next call is open. A frozen server keeps it open for some seconds.
     pub fn is_open(&self) -> bool {
         self.current().is_some_and(|live| live.session.is_open())

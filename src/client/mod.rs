@@ -37,6 +37,7 @@ mod login_calls;
 mod member_state;
 mod metrics;
 mod nesting;
+mod one_cluster;
 mod packets;
 mod password_command;
 mod permission;

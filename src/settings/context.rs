@@ -274,15 +274,29 @@ impl Context {
         Connection::sharing(log_in, home, endpoints, settings, deadline, reporter)
     }
 
-    /// Calls `ask` for all endpoints at once. The results are in the order of the endpoints.
+    /// Like [`Context::ask_each_within`] with the command's deadline. Warns if the endpoints belong to different clusters.
     pub async fn ask_each<T, F: Future<Output = T>>(
         &self,
         endpoints: &[Endpoint],
         ask: impl Fn(Connection) -> F,
     ) -> Vec<(String, T)> {
-        self.ask_each_within(self.deadline(), endpoints, ask).await
+        let ask = |connection: Connection| {
+            let answer = ask(connection.clone());
+            async move { (answer.await, connection.cluster_id()) }
+        };
+        let answers = self.ask_each_within(self.deadline(), endpoints, ask).await;
+        if self.settings.mode.is_native() {
+            let ids = answers.iter();
+            let ids = ids.filter_map(|(endpoint, (_, id))| Some((endpoint.as_str(), (*id)?)));
+            self.home.warn_of_several(ids, &self.reporter);
+        }
+        let answers = answers.into_iter();
+        answers
+            .map(|(endpoint, (answer, _))| (endpoint, answer))
+            .collect()
     }
 
+    /// Calls `ask` for all endpoints at once. The results are in the order of the endpoints.
     pub async fn ask_each_within<T, F: Future<Output = T>>(
         &self,
         deadline: Deadline,

@@ -5,6 +5,7 @@ mod detached;
 mod failures;
 mod interrupted;
 mod lost;
+mod two_clusters;
 
 use std::ffi::OsStr;
 use std::os::unix::ffi::OsStrExt;

@@ -11,13 +11,14 @@ use etcd_client::proto::{
     PbLeaseKeepAliveResponse, PbLeaseLeasesResponse, PbLeaseRevokeResponse,
     PbLeaseTimeToLiveResponse, PbMemberListResponse, PbResponseHeader, PbStatusResponse,
 };
-use futures_util::stream;
+use futures_util::{StreamExt, stream};
 use prost::Message;
 use tokio::sync::mpsc::Receiver;
 use tonic::Streaming;
 
 use crate::base::error::Result;
 use crate::client::connection::Connection;
+use crate::client::request::HEALTH_KEY;
 use crate::client::rpc::{self, Rpc};
 
 #[derive(Clone, PartialEq, Message)]
@@ -172,6 +173,15 @@ pub async fn disarm_alarm(
 
 pub async fn status(connection: &Connection) -> Result<PbStatusResponse> {
     connection.call(rpc::STATUS, ()).await
+}
+
+/// Requests a watch, and ends it after the first response, which confirms or refuses it.
+pub(in crate::client) async fn open_any_watch(connection: &Connection) -> Result<()> {
+    // The key is field 1 of `create_request`, which is field 1 of the request.
+    let request = HEALTH_KEY.to_owned().encode_to_vec();
+    let requests = stream::iter([request]).chain(stream::pending());
+    let opened = connection.open_messages::<_, ()>(rpc::WATCH, requests, usize::MAX);
+    Ok(opened.await.map(drop)?)
 }
 
 /// Defragments the database of the connected member, which serves no other request meanwhile.

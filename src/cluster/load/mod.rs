@@ -73,7 +73,7 @@ impl<'a> Load<'a> {
         cx.connection().confirm("running a load test").await?;
         let endpoints = &cx.settings().connection.endpoints;
         let ask = async |connection: Connection| client::status(&connection).await;
-        let answers = cx.ask_each(endpoints, ask).await;
+        let answers = cx.ask_each_within(cx.deadline(), endpoints, ask).await;
         // Only one of the clusters would be cleaned up.
         client::check_one_cluster(client::headers(&answers))?;
         let mut alive = Vec::new();

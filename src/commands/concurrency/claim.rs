@@ -90,6 +90,7 @@ impl Claim<'_> {
 
     pub(super) async fn acquire(&self, session: &mut Session) -> Result<Place> {
         let ttl = if self.ttl > 0 { self.ttl } else { DEFAULT_TTL };
+        session.connection().require_one_cluster().await?;
         session.open(ttl).await?;
         let session = &*session;
         // A missing lease or key is that of this claim.

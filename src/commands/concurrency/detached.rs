@@ -77,6 +77,7 @@ async fn held(token: &[u8], connection: &Connection) -> Result<i64> {
         let message = format!("'{}' is no token of a lock", printable(token));
         return Err(Error::usage(message).hint("`etcdtool lock --detach` prints one"));
     };
+    connection.require_one_cluster().await?;
     let request = GetRequest::of(KeyRange::single(token));
     let mut kv = connection.kv().await?;
     let found = kv.get(token, Some(request.options())).await?.0;

@@ -22,7 +22,9 @@ const PAUSE: Duration = Duration::from_millis(250);
 
 pub(super) async fn leader(name: &[u8], cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<GetOutput>()?;
-    let leader = concurrency::leader(&cx.connection(), name).await?;
+    let connection = cx.connection();
+    connection.require_one_cluster().await?;
+    let leader = concurrency::leader(&connection, name).await?;
     printer.print(&got(leader))?;
     Ok(Outcome::DONE)
 }
@@ -30,6 +32,7 @@ pub(super) async fn leader(name: &[u8], cx: &Context, printer: &mut Printer) -> 
 /// Shows the leader and each new one, until a signal.
 pub(super) async fn listen(name: &[u8], cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let mut show = printer.stream::<GetOutput>()?;
+    cx.endless_connection().require_one_cluster().await?;
     let mut signals = Signals::for_command()?;
     let gone = pin!(reader_gone());
     let outcome = tokio::select! {
@@ -96,7 +99,9 @@ pub(super) async fn proclaim(
         Error::usage("--proclaim works only in the command of 'elect --exec'")
             .hint("ETCD_LOCK_KEY and ETCD_LOCK_REV are not set, or are of another election")
     })?;
-    let header = concurrency::proclaim(&cx.connection(), leader, proposal).await?;
+    let connection = cx.connection();
+    connection.require_one_cluster().await?;
+    let header = concurrency::proclaim(&connection, leader, proposal).await?;
     printer.print(&PutOutput::from(PbPutResponse {
         header,
         prev_kv: None,

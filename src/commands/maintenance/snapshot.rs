@@ -173,7 +173,7 @@ pub(in crate::commands) async fn within_timeout(
 pub(in crate::commands) async fn choose(cx: &Context) -> Result<(Endpoint, PbStatusResponse)> {
     let endpoints = &cx.settings().connection.endpoints;
     let ask = async |connection: Connection| client::status(&connection).await;
-    let answers = cx.ask_each(endpoints, ask).await;
+    let answers = cx.ask_each_within(cx.deadline(), endpoints, ask).await;
     client::check_one_cluster(client::headers(&answers))?;
     let statuses = answers.iter().zip(endpoints);
     let statuses =

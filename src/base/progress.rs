@@ -55,6 +55,12 @@ impl Progress {
         self.0.wrap_read(input)
     }
 
+    /// Advances by work from before the bar was shown, which does not count for the rate.
+    pub fn skip(&self, done: u64) {
+        self.0.inc(done);
+        self.0.reset_eta();
+    }
+
     pub fn advance(&self, by: u64) {
         self.0.inc(by);
     }

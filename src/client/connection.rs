@@ -282,7 +282,8 @@ impl Connection {
         self.shared.settings.max_recv_bytes
     }
 
-    pub(super) fn diagnoses(&self) -> bool {
+    /// False for the drop-in, which makes no further calls and prints no warnings.
+    pub fn diagnoses(&self) -> bool {
         self.shared.settings.diagnoses
     }
 

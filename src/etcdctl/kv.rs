@@ -28,8 +28,8 @@ pub async fn get(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result 
         ReadMode::SingleCall
     };
     let options = ScanOptions::new(cx.command_timeout()).with_mode(mode);
-    let mut scan = Scan::start(cx.endless_connection(), request, options).await?;
-    get::print(args, &mut scan, printer).await?;
+    let mut scan = Scan::start(cx.endless_connection(), request.clone(), options).await?;
+    get::print(args, &request, &mut scan, printer).await?;
     Ok(Outcome::DONE)
 }
 

@@ -1,6 +1,8 @@
 //! `get`: ranges, orders, revisions, exact bytes, and control characters on a terminal.
 
-use crate::support::{Servers, Terminal, file, revision, run, stdout_of, tool, words};
+use crate::support::{
+    Servers, Terminal, drop_in, etcdctl, file, revision, run, stdout_of, tool, words,
+};
 
 static SERVERS: Servers = Servers::new();
 
@@ -181,4 +183,80 @@ fn get_exit_code_is_4_for_a_missing_key() {
         "code: 4\n--- stdout\n--- stderr\nerror: no such key: 'there/none'\n"
     );
     run(server, "get there/ --prefix --exit-code -o json").expect(4);
+}
+
+#[test]
+fn limit_applies_after_sorting() {
+    SERVERS.each(|server| {
+        for (key, value) in [("e", 3), ("d", 1), ("c", 4), ("b", 5), ("a", 6), ("e", 2)] {
+            run(server, &format!("put first/{key} {value}")).expect(0);
+        }
+        for (target, key) in [
+            ("create", "e"),
+            ("modify", "d"),
+            ("value", "d"),
+            ("key", "a"),
+        ] {
+            let line = format!("get first/ --prefix --sort-by {target} --limit 1 --keys-only");
+            assert_eq!(stdout_of(server, &line), format!("first/{key}\n"), "{line}");
+            let ours = drop_in(server, words(&line)).run().expect(0);
+            let original = etcdctl(&server.version, server, words(&line))
+                .run()
+                .expect(0);
+            assert_eq!(ours.stdout_text(), original.stdout_text(), "{line}");
+        }
+    });
+}
+
+#[test]
+fn count_has_only_keys_within_the_revision_bounds() {
+    SERVERS.each(|server| {
+        for key in ["a", "b", "c", "a"] {
+            run(server, &format!("put bounds/{key} 1")).expect(0);
+        }
+        let (a, b) = (revision(server, "bounds/a"), revision(server, "bounds/b"));
+        let count = "get bounds/ --prefix --count-only";
+        for (flags, expected) in [
+            (format!("--min-mod-rev {a}"), "1\n"),
+            (format!("--max-mod-rev {b}"), "1\n"),
+            (format!("--min-create-rev {b}"), "2\n"),
+            (format!("--max-create-rev {b} --limit 1"), "2\n"),
+            (format!("--max-create-rev {b} --match */b"), "1\n"),
+        ] {
+            let counted = stdout_of(server, &format!("{count} {flags}"));
+            assert_eq!(counted, expected, "{flags}");
+        }
+        run(server, &format!("{count} --max-mod-rev 1 --exit-code")).expect(4);
+        let line = format!("{count} --min-mod-rev {a} -w fields");
+        let as_etcdctl = drop_in(server, words(&line)).run().expect(0);
+        assert!(
+            as_etcdctl.stdout_text().ends_with("\"Count\" : 3\n"),
+            "{as_etcdctl}"
+        );
+    });
+}
+
+#[test]
+fn listings_without_values_have_the_lease() {
+    SERVERS.each(|server| {
+        run(server, "put leased/a secret --ttl 10m").expect(0);
+        let got = run(server, "get leased/a -o json").expect(0).json();
+        let lease = got["kvs"][0]["lease"].as_str().unwrap();
+        for line in [
+            "get leased/a --keys-only",
+            "get leased/ --prefix --keys-only",
+            "ls leased/",
+            "ls leased/ -r",
+        ] {
+            for format in ["json", "jsonl", "yaml", "table"] {
+                let shown = stdout_of(server, &format!("{line} -o {format}"));
+                assert!(
+                    shown.contains(lease) && !shown.contains("secret"),
+                    "{line}: {shown}"
+                );
+            }
+        }
+        let listed = run(server, "ls leased/ -o json").expect(0).json();
+        assert!(listed["entries"][0]["size"].is_null(), "{listed}");
+    });
 }

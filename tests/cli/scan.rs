@@ -1,5 +1,8 @@
 //! The library's `Scan`: it returns the range at one revision, also during writes and compactions.
 
+mod incomplete;
+mod progress;
+
 use std::time::Duration;
 
 use etcd_client::CompactionOptions;

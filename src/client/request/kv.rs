@@ -41,6 +41,16 @@ pub struct Sort {
 }
 
 impl Sort {
+    /// The same order, stated in full. Without that, etcd applies a limit first, and sorts only the remaining keys.
+    #[must_use]
+    pub fn explicit(self) -> Self {
+        let order = match self.order {
+            SortOrder::None if self.target != SortTarget::Key => SortOrder::Ascend,
+            order => order,
+        };
+        Self { order, ..self }
+    }
+
     /// The order to request. Keys are in their own order anyway, and a server that sorts reads the whole range for any
     /// limit.
     pub fn order_on_the_wire(self) -> SortOrder {
@@ -89,10 +99,14 @@ impl GetRequest {
     /// Whether `RangeStream` supports the request. It ignores a sort target without an order, which `Range` sorts in
     /// ascending order.
     pub fn is_streamable(&self) -> bool {
-        let bounds = [self.create_revision, self.mod_revision];
         self.sort.target == client::SortTarget::Key
             && self.sort.order != client::SortOrder::Descend
-            && bounds.iter().all(|bounds| *bounds == (0, 0))
+            && !self.has_bounds()
+    }
+
+    /// Whether it has bounds on revisions. The count in a response ignores them.
+    pub fn has_bounds(&self) -> bool {
+        [self.create_revision, self.mod_revision] != [(0, 0); 2]
     }
 
     pub fn options(&self) -> client::GetOptions {

@@ -51,6 +51,10 @@ impl LsArgs {
         &self.levels.source
     }
 
+    fn has_sizes(&self) -> bool {
+        self.long || self.filter.needs_values()
+    }
+
     fn check_format(&self, printer: &mut Printer) -> Result<()> {
         let plain = [OutputChoice::Auto, OutputChoice::Plain].map(Format::Ours);
         if self.null && !plain.contains(&printer.requested_format()) {
@@ -66,7 +70,8 @@ pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<O
         printer.allow_controls();
     }
     let levels = args.levels.levels()?;
-    let with_values = args.long || args.filter.needs_values();
+    // etcd 3.7 returns leases only with the values.
+    let with_values = args.has_sizes() || printer.shows_fields();
     let (source, request) = args.levels.open(with_values, cx).await?;
     let names = if args.null {
         None
@@ -82,18 +87,31 @@ pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<O
     let timeout = cx.command_timeout();
     if args.recursive {
         let scan = Scan::start(source, request, ScanOptions::new(timeout)).await?;
-        all(args, scan.filtered(&args.filter, 0), show).await?;
+        let scan = scan.filtered(&args.filter, 0).with_progress(cx.reporter());
+        all(args, scan, show).await?;
     } else {
         let store = Store::open(source, request, timeout).await?;
-        one_level(&levels, store.filtered(&args.filter), show).await?;
+        let store = store.filtered(&args.filter, cx.reporter());
+        one_level(args, &levels, store, show).await?;
     }
     Ok(Outcome::DONE)
 }
 
-async fn one_level(levels: &Levels, store: Store, mut show: ShowRows<'_, Listed>) -> Result<()> {
+async fn one_level(
+    args: &LsArgs,
+    levels: &Levels,
+    store: Store,
+    mut show: ShowRows<'_, Listed>,
+) -> Result<()> {
     show.begin(*store.header())?;
     let mut cursor = Cursor::new(store);
-    list(&mut cursor, levels, |listed| show.row(listed)).await?;
+    let show_row = |mut listed| {
+        if let Listed::Key(entry) = &mut listed {
+            entry.size = entry.size.filter(|_| args.has_sizes());
+        }
+        show.row(listed)
+    };
+    list(&mut cursor, levels, show_row).await?;
     show.end()
 }
 
@@ -101,7 +119,7 @@ async fn all(args: &LsArgs, mut scan: Scan, mut show: ShowRows<'_, Listed>) -> R
     show.begin(*scan.header())?;
     while let Some(piece) = scan.next().await? {
         for pair in piece.pairs() {
-            show.row(Listed::Key(Entry::new(&pair?, args.long)))?;
+            show.row(Listed::Key(Entry::new(&pair?, args.has_sizes())))?;
         }
     }
     show.end()

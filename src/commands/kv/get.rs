@@ -101,6 +101,7 @@ impl GetArgs {
         &self.source
     }
 
+    /// The request as etcdctl sends it.
     pub fn request(&self) -> Result<GetRequest> {
         let bounds = |name: &str, min: Option<i64>, max: Option<i64>| {
             let (min, max) = (min.unwrap_or(0), max.unwrap_or(0));
@@ -111,20 +112,36 @@ impl GetArgs {
             Ok((min.max(0), max.max(0)))
         };
         Ok(GetRequest {
-            limit: if self.filter.is_empty() {
-                self.limit
-            } else {
-                0
-            },
+            limit: self.limit,
             revision: self.rev.unwrap_or(0).max(0),
             sort: self.order.sort(),
             serializable: self.source.is_serializable(),
-            keys_only: (self.keys_only || self.count_only && !self.filter.is_empty())
-                && !self.filter.needs_values(),
-            count_only: self.count_only && self.filter.is_empty(),
+            keys_only: self.keys_only,
+            count_only: self.count_only,
             create_revision: bounds("create", self.min_create_rev, self.max_create_rev)?,
             mod_revision: bounds("mod", self.min_mod_rev, self.max_mod_rev)?,
             ..GetRequest::of(self.keys.range())
+        })
+    }
+
+    /// The request for what the output needs. `shows_fields`: the output has the lease of each key.
+    fn native_request(&self, shows_fields: bool) -> Result<GetRequest> {
+        let request = self.request()?;
+        let is_filtered = !self.filter.is_empty();
+        // The server's count ignores bounds on revisions.
+        let counts_here = self.count_only && (is_filtered || request.has_bounds());
+        // etcd 3.7 returns leases only with the values.
+        let needs_values = self.filter.needs_values() || self.keys_only && shows_fields;
+        Ok(GetRequest {
+            limit: if is_filtered || counts_here {
+                0
+            } else {
+                request.limit
+            },
+            sort: request.sort.explicit(),
+            keys_only: (self.keys_only || counts_here) && !needs_values,
+            count_only: self.count_only && !counts_here,
+            ..request
         })
     }
 
@@ -209,7 +226,7 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
         printer.format()
     };
     args.check_format(format)?;
-    let request = args.request()?;
+    let request = args.native_request(printer.shows_fields())?;
     args.filter.check_range(&request.range)?;
     let read_mode = args.read_mode(&request)?;
     let options = ScanOptions {
@@ -242,7 +259,11 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     let scan = Scan::start(source.clone(), first, options).await?;
     let scan = scan.followed_by(source.clone(), rest, options);
     let mut scan = scan.filtered(&args.filter, args.limit);
-    let printed = print(args, &mut scan, printer).await;
+    // The bar would erase a last line that has no line break yet.
+    if !(printer.is_terminal() && (args.raw || args.null)) {
+        scan = scan.with_progress(cx.reporter());
+    }
+    let printed = print(args, &request, &mut scan, printer).await;
     printed.map_err(|error| {
         if is_compacted(&error) {
             error.hint(COMPACTED_HINT)
@@ -250,12 +271,7 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
             error
         }
     })?;
-    // The count ignores the bounds on revisions.
-    let none = if args.count_only {
-        scan.count() == 0
-    } else {
-        scan.keys() == 0
-    };
+    let none = found(&request, &scan) == 0;
     if none && args.exit_code {
         return Err(Error::new(
             Kind::NotFound,
@@ -269,15 +285,29 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     Ok(Outcome::DONE)
 }
 
-pub(crate) async fn print(args: &GetArgs, scan: &mut Scan, printer: &mut Printer) -> Result<()> {
+/// The number of keys that a complete scan for this request has found.
+fn found(request: &GetRequest, scan: &Scan) -> i64 {
+    if request.count_only {
+        scan.count()
+    } else {
+        i64::try_from(scan.keys()).unwrap_or(i64::MAX)
+    }
+}
+
+pub(crate) async fn print(
+    args: &GetArgs,
+    request: &GetRequest,
+    scan: &mut Scan,
+    printer: &mut Printer,
+) -> Result<()> {
     if args.raw || args.null {
         return show_bytes(args, scan, printer).await;
     }
     if args.count_only {
-        // Only a filter needs the keys.
         while scan.next().await?.is_some() {}
         let counted = scan.gather().await?;
         return printer.print(&GetOutput {
+            count: found(request, scan),
             style: args.style(),
             ..counted.into()
         });

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use etcd_client::proto::PbResponseHeader;
 
+use crate::base::Reporter;
 use crate::base::error::Result;
 use crate::client::Pair;
 use crate::client::request::{GetRequest, KeyRange};
@@ -18,21 +19,20 @@ pub struct Entry {
     /// The revision of the last write.
     pub mod_revision: i64,
     pub version: i64,
-    /// 0 for none, or if values are not read.
+    /// 0 for none. Valid only if values are read: without them, etcd 3.7 returns no leases.
     pub lease: i64,
     /// The size of the value in bytes, if values are read.
     pub size: Option<u64>,
 }
 
 impl Entry {
-    pub fn new(pair: &Pair<'_>, with_value: bool) -> Self {
+    pub fn new(pair: &Pair<'_>, with_size: bool) -> Self {
         Self {
             key: pair.key.to_vec(),
             mod_revision: pair.mod_revision,
             version: pair.version,
-            // Without values, etcd 3.7 returns no leases.
-            lease: if with_value { pair.lease } else { 0 },
-            size: with_value.then_some(pair.value.len() as u64),
+            lease: pair.lease,
+            size: with_size.then_some(pair.value.len() as u64),
         }
     }
 }
@@ -154,6 +154,8 @@ pub struct Store {
     timeout: Duration,
     scan: Scan,
     filter: FilterOptions,
+    /// For the progress of the filter.
+    reporter: Reporter,
     is_over: bool,
 }
 
@@ -176,15 +178,16 @@ impl Store {
             timeout,
             scan,
             filter: FilterOptions::default(),
+            reporter: Reporter::silent(),
             is_over: false,
         })
     }
 
     /// Returns only keys that the filter accepts, but counts all.
     #[must_use]
-    pub fn filtered(mut self, filter: &FilterOptions) -> Self {
-        self.scan = self.scan.filtered(filter, 0);
-        self.filter = filter.clone();
+    pub fn filtered(mut self, filter: &FilterOptions, reporter: &Reporter) -> Self {
+        self.scan = self.scan.filtered(filter, 0).with_progress(reporter);
+        (self.filter, self.reporter) = (filter.clone(), reporter.clone());
         self
     }
 
@@ -225,7 +228,7 @@ impl Source for Store {
             ..ScanOptions::new(self.timeout)
         };
         let scan = Scan::start(self.source.clone(), request, options).await?;
-        self.scan = scan.filtered(&self.filter, 0);
+        self.scan = scan.filtered(&self.filter, 0).with_progress(&self.reporter);
         Ok(())
     }
 

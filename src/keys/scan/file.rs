@@ -21,6 +21,7 @@ fn read(
 ) -> Result<RangeSummary> {
     let mut found = file.find(&request)?;
     sink.send(Ok(Part::Header(found.header())));
+    sink.send(Ok(Part::Total(found.summary().count)));
     request.revision = found.revision();
     let mut keys = 0;
     loop {

@@ -1,6 +1,8 @@
 //! Leaves out keys as they arrive.
 
 use super::Scan;
+use super::progress::SearchProgress;
+use crate::base::Reporter;
 use crate::base::error::Result;
 use crate::client::Piece;
 use crate::settings::options::FilterOptions;
@@ -20,6 +22,13 @@ impl Scan {
             options: options.clone(),
             limit: usize::try_from(limit).unwrap_or_default(),
         });
+        self
+    }
+
+    /// Shows a progress bar on a terminal until the last key, if the scan is [filtered](Self::filtered).
+    #[must_use]
+    pub fn with_progress(mut self, reporter: &Reporter) -> Self {
+        self.progress = self.filter.is_some().then(|| SearchProgress::new(reporter));
         self
     }
 

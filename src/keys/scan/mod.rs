@@ -3,6 +3,7 @@
 
 mod file;
 mod filter;
+mod progress;
 mod reader;
 mod source;
 
@@ -15,6 +16,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
 use tokio::task::JoinHandle;
 
 use self::filter::Filter;
+use self::progress::SearchProgress;
 use self::reader::Reader;
 pub use self::source::KeySource;
 use crate::base::error::{Error, Result, Stage};
@@ -86,6 +88,7 @@ pub struct Scan {
     keys: usize,
     is_over: bool,
     filter: Option<Filter>,
+    progress: Option<SearchProgress>,
     rest: Option<Rest>,
 }
 
@@ -99,6 +102,8 @@ struct Rest {
 /// The reader sends one header, any number of keys, and one end.
 enum Part {
     Header(PbResponseHeader),
+    /// The number of keys in the range. It comes at most once, as soon as it is known.
+    Total(i64),
     Keys(HeldKeys),
     End(RangeSummary),
 }
@@ -107,6 +112,8 @@ enum Part {
 #[derive(Debug, Default)]
 pub struct HeldKeys {
     pub piece: Piece,
+    /// The number of keys before the filter.
+    pub read: u64,
     _permit: Option<OwnedSemaphorePermit>,
 }
 
@@ -139,6 +146,7 @@ impl Scan {
             keys: 0,
             is_over: false,
             filter: None,
+            progress: None,
             rest: None,
         };
         if let Part::Header(header) = scan.part().await? {
@@ -201,18 +209,36 @@ impl Scan {
         if self.is_over {
             return Ok(None);
         }
-        match self.part().await? {
-            Part::Keys(mut held) => {
-                held.piece = self.filter(held.piece)?;
-                self.keys += held.piece.len();
-                Ok(Some(held))
-            }
-            Part::Header(_) => Ok(Some(HeldKeys::default())),
-            Part::End(summary) => {
-                self.summary.count += summary.count;
-                self.summary.more |= summary.more;
-                self.is_over = !self.continue_with_next().await?;
-                Ok((!self.is_over).then(HeldKeys::default))
+        let held = self.next_part().await;
+        if self.is_over || held.is_err() {
+            self.progress = None;
+        }
+        held
+    }
+
+    async fn next_part(&mut self) -> Result<Option<HeldKeys>> {
+        loop {
+            match self.part().await? {
+                Part::Keys(mut held) => {
+                    if let Some(progress) = &mut self.progress {
+                        progress.advance(held.read);
+                    }
+                    held.piece = self.filter(held.piece)?;
+                    self.keys += held.piece.len();
+                    return Ok(Some(held));
+                }
+                Part::Header(_) => {}
+                Part::Total(keys) => {
+                    if let Some(progress) = &mut self.progress {
+                        progress.add_range(keys);
+                    }
+                }
+                Part::End(summary) => {
+                    self.summary.count += summary.count;
+                    self.summary.more |= summary.more;
+                    self.is_over = !self.continue_with_next().await?;
+                    return Ok((!self.is_over).then(HeldKeys::default));
+                }
             }
         }
     }
@@ -326,8 +352,11 @@ impl Sink {
         let size = piece.wire().len().clamp(1, MAX_READ_AHEAD);
         let permits = u32::try_from(size).unwrap_or(u32::MAX);
         if let Ok(permit) = Arc::clone(&self.room).acquire_many_owned(permits).await {
-            let _permit = Some(permit);
-            self.send(Ok(Part::Keys(HeldKeys { piece, _permit })));
+            self.send(Ok(Part::Keys(HeldKeys {
+                read: piece.len() as u64,
+                piece,
+                _permit: Some(permit),
+            })));
         }
     }
 }

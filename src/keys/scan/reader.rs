@@ -32,11 +32,16 @@ pub(super) struct Reader {
     connection: Connection,
     options: ScanOptions,
     sink: Sink,
+    whole: GetRequest,
     /// The part of the range that is still to be read.
     rest: GetRequest,
+    /// The number of keys in the whole range, from the first response that has it.
+    total: Option<i64>,
     keys: i64,
     bytes: usize,
     has_header: bool,
+    /// Whether a compaction has moved the rest to a later revision.
+    has_changed_revision: bool,
     /// Since the last key.
     retries: u32,
     failing_since: Option<Instant>,
@@ -54,10 +59,13 @@ impl Reader {
             connection,
             options,
             sink,
+            whole: request.clone(),
             rest: request,
+            total: None,
             keys: 0,
             bytes: 0,
             has_header: false,
+            has_changed_revision: false,
             retries: 0,
             failing_since: None,
             last_message: String::new(),
@@ -65,13 +73,49 @@ impl Reader {
     }
 
     pub(super) async fn run(mut self) {
+        let read = self.read_all().await;
+        self.sink.send(read.map(Part::End));
+    }
+
+    async fn read_all(&mut self) -> std::result::Result<RangeSummary, Error> {
         let read = match self.options.mode {
             ReadMode::SingleCall => self.read(RangeCall::Whole).await,
             ReadMode::Stream => self.read_stream().await,
             ReadMode::Pages => self.read_pages().await,
         };
-        let read = read.map_err(|error| self.explain(error));
-        self.sink.send(read.map(Part::End));
+        let summary = read.map_err(|error| self.explain(error))?;
+        let keys = self.keys;
+        let expected = self.expected_keys().await;
+        match expected.map_err(|error| self.explain(error))? {
+            Some(expected) if keys < expected => {
+                let cause = format!("the server counted {expected} keys, but returned only {keys}");
+                Err(Error::failed("reading keys ended early")
+                    .cause(Stage::ServerRefusal, self.connection.endpoint(), cause)
+                    .hint("try a shorter range: servers other than etcd, such as kine, do not support all ranges"))
+            }
+            _ => Ok(summary),
+        }
+    }
+
+    /// The number of keys in a complete result. None if the server's count does not determine it, and for the drop-in, which
+    /// accepts any response.
+    async fn expected_keys(&mut self) -> Result<Option<i64>> {
+        let whole = &self.whole;
+        let is_counted = !(whole.count_only || whole.has_bounds() || whole.range.is_single());
+        if !is_counted || self.has_changed_revision || !self.connection.diagnoses() {
+            return Ok(None);
+        }
+        let limit = if whole.limit > 0 {
+            whole.limit
+        } else {
+            i64::MAX
+        };
+        if self.total.is_none() {
+            // The first response broke off before its count, which follows the keys.
+            (self.rest.range, self.keys) = (whole.range.clone(), 0);
+            self.count().await?;
+        }
+        Ok(self.total.map(|total| total.min(limit)))
     }
 
     /// A stream has no count of the whole range, so the keys are counted first.
@@ -100,7 +144,8 @@ impl Reader {
                 }
                 summary => summary?,
             };
-            let has_more = summary.more;
+            // After an empty page, the same request would be repeated without end.
+            let has_more = summary.more && self.keys > keys;
             let is_first = first.is_none();
             let first = first.get_or_insert(summary).clone();
             if !has_more || left(self.keys) == 0 {
@@ -179,13 +224,19 @@ impl Reader {
     async fn call(&mut self, call: RangeCall) -> Result<RangeSummary> {
         let timeout = self.options.timeout;
         let connection = self.connection.patient(timeout);
+        let is_whole_range = self.keys == 0;
         let mut response = connection.range(&self.rest, call, timeout).await?;
         while let Some(piece) = response.next().await? {
             self.send_header(response.summary());
             self.send_keys(piece).await;
         }
-        self.send_header(response.summary());
-        Ok(response.summary().clone())
+        let summary = response.summary();
+        self.send_header(summary);
+        if is_whole_range && self.total.is_none() {
+            self.total = Some(summary.count);
+            self.sink.send(Ok(Part::Total(summary.count)));
+        }
+        Ok(summary.clone())
     }
 
     /// Sends the first header. The rest is read as of its revision.
@@ -258,6 +309,7 @@ impl Reader {
         }
         if self.has_begun() && !self.options.is_consistent && error.contains(COMPACTED) {
             self.rest.revision = 0;
+            self.has_changed_revision = true;
             return true;
         }
         match error.failure {

@@ -96,6 +96,12 @@ impl Printer {
         }
     }
 
+    /// Whether JSON, YAML or a table was requested, which show fields that plain text leaves out.
+    pub fn shows_fields(&self) -> bool {
+        use OutputChoice::{Json, Jsonl, Table, Yaml};
+        matches!(self.format, Format::Ours(Json | Jsonl | Yaml | Table))
+    }
+
     pub fn is_colorful(&self) -> bool {
         self.color
     }

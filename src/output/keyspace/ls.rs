@@ -35,9 +35,9 @@ pub struct LsDocument<'a> {
     mod_revision: Option<i64>,
     /// Number of writes since the key was created; null for a directory.
     version: Option<i64>,
-    /// ID of the attached lease, in hex; with `-l` only.
+    /// ID of the attached lease, in hex.
     lease: Option<String>,
-    /// Size of the value, in bytes; with `-l` only.
+    /// Size of the value, in bytes; with `-l` or `--grep` only.
     size: Option<u64>,
 }
 

@@ -25,16 +25,21 @@ fn text(prefix: &str, keys: usize) -> String {
     (0..keys).map(line).collect()
 }
 
+/// The size at the last commit.
+fn db_size(cluster: &Cluster) -> u64 {
+    let status = run(cluster, "endpoint status -o json").expect(0).json();
+    status["endpoints"][0]["status"]["db_size"]
+        .as_u64()
+        .unwrap()
+}
+
 fn assert_full(cluster: &Cluster, stderr: &str) {
     let version = &cluster.version;
     assert!(
         stderr.contains("the quota is used up"),
         "{version}: {stderr}"
     );
-    let status = run(cluster, "endpoint status -o json").expect(0).json();
-    let size = status["endpoints"][0]["status"]["db_size"]
-        .as_u64()
-        .unwrap();
+    let size = db_size(cluster);
     // etcd compares the quota with the size at its last commit, which can be some 100 ms old.
     assert!(size < 10 * QUOTA, "{version}: {size} bytes");
 }
@@ -95,13 +100,16 @@ fn mirror_of_large_revisions_stops_at_the_quota() {
         wait_for("the mirror to follow", || {
             run(&destination, "get k/ --exit-code").code == 0
         });
-        for _ in 0..8 {
+        let has_alarm = || !run(&destination, "alarm list").stdout.is_empty();
+        // Only a write raises the alarm, and only after a commit has counted the writes before it. Five revisions exceed
+        // the quota, so the sixth is refused at the latest.
+        for written in 1..=6 {
             let source = connection(&source, Duration::from_secs(60));
             block_on(source.write_atomically(&revision)).unwrap();
+            wait_for("a commit or the alarm", || {
+                has_alarm() || written < 6 && db_size(&destination) >= written * 900_000
+            });
         }
-        wait_for("the quota to be reached", || {
-            !run(&destination, "alarm list").stdout.is_empty()
-        });
         let (code, _, stderr) = mirror.end();
         assert_eq!(code, 1, "{stderr}");
         assert_full(&destination, &stderr);

@@ -1,6 +1,12 @@
 //! `edit`: an editor changes a value, also while other clients do.
 
-use crate::support::{Program, Servers, Terminal, put, run, stdout_of, tool};
+use std::path::Path;
+
+use rustix::process::Signal;
+
+use crate::support::{
+    Program, Running, Screen, Servers, Terminal, put, run, stdout_of, tool, wait_for,
+};
 
 static SERVERS: Servers = Servers::new();
 
@@ -29,7 +35,8 @@ fn edit_writes_the_saved_text_and_keeps_the_lease() {
     let same = edit("edit/a", "true").run().expect(0);
     assert!(same.stderr_text().contains("nothing was written"), "{same}");
     let failed = edit("edit/a", "echo three > $1; exit 3").run().expect(1);
-    assert!(failed.stderr_text().contains("your text is in"), "{failed}");
+    let (_, kept) = failed.stderr_text().split_once("your text is in ").unwrap();
+    assert_eq!(std::fs::read(kept.trim()).unwrap(), b"three\n");
     let aborted = edit("edit/a", "exit 3").run().expect(1);
     assert!(!aborted.stderr_text().contains("your text"), "{aborted}");
     assert_eq!(value("edit/a"), "two");
@@ -89,4 +96,71 @@ fn edit_opens_again_with_both_versions() {
     assert!(error.contains("markers"), "{unmerged}");
     assert!(error.contains("your text is in"), "{unmerged}");
     assert_eq!(value("edit/both"), "theirs");
+}
+
+#[test]
+fn edit_leaves_out_what_editors_add() {
+    let server = SERVERS.newest();
+    for (before, saved, after) in [
+        ("a=1\r\nb=2", "a=1\r\nb=2\r\n", "a=1\r\nb=2"),
+        ("off", "on\r\n", "on"),
+        ("off", "\u{feff}on", "on"),
+        ("a\nü\n", "\u{feff}a\r\nü\r\n", "a\nü\n"),
+        ("\u{feff}a\r", "\u{feff}b\r\n", "\u{feff}b\r"),
+        // These are changes of the user.
+        ("a\nb\n", "a\r\nb\n", "a\r\nb\n"),
+        ("\u{feff}a\r\n", "a\n", "a\n"),
+    ] {
+        tool(server, ["put", "edit/added"])
+            .stdin(before)
+            .run()
+            .expect(0);
+        let editor = edit("edit/added", "printf %s \"$SAVED\" > $1").env("SAVED", saved);
+        let edited = editor.run().expect(0);
+        assert_eq!(value("edit/added"), after);
+        assert_eq!(edited.stdout.is_empty(), before == after, "{edited}");
+    }
+}
+
+/// An editor that writes a backup, prints the permissions of its folder, and runs until the folder is gone.
+const WAITING_EDITOR: &str = "cp $1 $1~; ls -ld ${1%/*}; while [ -e $1 ]; do sleep 0.1; done";
+
+fn is_empty(folder: &Path) -> bool {
+    folder.read_dir().unwrap().next().is_none()
+}
+
+#[test]
+fn edit_leaves_no_file_after_a_signal() {
+    put(SERVERS.newest(), "edit/secret", "hunter2");
+    let folder = tempfile::tempdir().unwrap();
+    let start = |script| edit("edit/secret", script).env("TMPDIR", folder.path());
+    start("cp $1 $1~").run().expect(0);
+    assert!(is_empty(folder.path()));
+    for signal in [Signal::INT, Signal::TERM, Signal::HUP, Signal::KILL] {
+        let mut editing = Running::start(start(WAITING_EDITOR));
+        assert!(editing.line().starts_with("drwx------"));
+        assert_eq!(editing.signal(signal).0, 128 + signal.as_raw());
+        wait_for("an empty folder", || is_empty(folder.path()));
+    }
+    let mut terminal = Terminal::start(start("echo other > $1"));
+    terminal.wait_for("Write this value? [y/N] ");
+    terminal.press_control('c');
+    assert_eq!(terminal.end().1, 130);
+    assert!(is_empty(folder.path()));
+}
+
+#[test]
+fn editor_of_browse_leaves_no_file_after_a_signal() {
+    let server = SERVERS.newest();
+    put(server, "browsed/secret", "hunter2");
+    let folder = tempfile::tempdir().unwrap();
+    let browse = tool(server, ["browse", "browsed/"]).env("TMPDIR", folder.path());
+    let mut screen =
+        Screen::start(browse.env("VISUAL", format!("sh -c '{WAITING_EDITOR}' editor")));
+    screen.wait_for("hunter2");
+    screen.press("e");
+    screen.wait_for("drwx------");
+    screen.signal(Signal::TERM);
+    assert_eq!(screen.end(), 143);
+    wait_for("an empty folder", || is_empty(folder.path()));
 }

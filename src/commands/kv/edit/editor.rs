@@ -5,9 +5,9 @@ use std::ffi::OsString;
 use std::fs;
 use std::io::Write;
 
-use tempfile::TempPath;
-
+use super::folder::{Folder, PREFIX};
 use crate::base::error::{Error, Result, Stage};
+use crate::base::files::private;
 use crate::base::process;
 
 /// The system has it.
@@ -15,9 +15,12 @@ const DEFAULT: &str = if cfg!(windows) { "notepad" } else { "vi" };
 
 pub(super) struct Editor {
     command: Vec<OsString>,
-    file: TempPath,
+    /// The end of the file's name.
+    suffix: String,
     /// What the editor was opened with first; later texts have changes of the user.
     text: Option<String>,
+    /// The content of the file when the editor last ended.
+    saved: Option<Vec<u8>>,
 }
 
 impl Editor {
@@ -40,26 +43,23 @@ impl Editor {
         );
         process::check_command(&command)
             .map_err(|error| error.hint("set VISUAL or EDITOR to your editor"))?;
-        // Only its owner can read it.
-        let file = tempfile::Builder::new()
-            .prefix("etcdtool-edit-")
-            .suffix(&format!(".{extension}"))
-            .tempfile();
-        let file = file.map_err(|error| failed("cannot create a temporary file", &error))?;
         Ok(Self {
             command,
-            // Closed, since Windows may not let the editor write to an open file.
-            file: file.into_temp_path(),
+            suffix: format!(".{extension}"),
             text: None,
+            saved: None,
         })
     }
 
     /// Opens the text in the editor, and returns the saved text.
     pub(super) async fn edit(&mut self, text: &str) -> Result<String> {
         self.text.get_or_insert_with(|| text.to_owned());
-        let path = self.file.to_path_buf();
+        let folder = Folder::create();
+        let folder = folder.map_err(|error| failed("cannot create a temporary folder", &error))?;
+        let path = folder.path().join(format!("value{}", self.suffix));
         let unusable = |error| failed(&format!("cannot use {}", path.display()), &error);
-        fs::File::create(&path)
+        private()
+            .open(&path)
             .and_then(|mut file| file.write_all(text.as_bytes()))
             .map_err(unusable)?;
         let [program, arguments @ ..] = self.command.as_slice() else {
@@ -70,23 +70,31 @@ impl Editor {
         let status = status
             .await
             .map_err(|error| failed(&format!("cannot run {name}"), &error))?;
+        // Some editors replace the file, so it is opened again.
+        let saved = fs::read(&path);
+        self.saved = saved.as_ref().ok().cloned();
         if !status.success() {
             let code = process::exit_code(status);
             let message = format!("nothing was written: {name} ended with exit code {code}");
             return Err(Error::failed(message));
         }
-        // Some editors replace the file, so it is opened again.
-        fs::read_to_string(&path).map_err(unusable)
+        String::from_utf8(saved.map_err(unusable)?)
+            .map_err(|_| Error::failed("nothing was written: the saved text is not UTF-8"))
     }
 
-    /// Keeps a text that the user has changed, and mentions its file in the error.
+    /// Writes a text that the user has changed to a private file, and mentions the file in the error.
     pub(super) fn keep_text(self, error: Error) -> Error {
-        // The editor may have removed the file.
-        let saved = fs::read(&self.file).ok();
-        if saved.is_none() || saved == self.text.map(String::into_bytes) {
+        let first = self.text.map(String::into_bytes);
+        let Some(saved) = self.saved.filter(|saved| Some(saved) != first.as_ref()) else {
             return error;
-        }
-        match self.file.keep() {
+        };
+        let keep = || -> std::io::Result<_> {
+            let mut builder = tempfile::Builder::new();
+            let mut file = builder.prefix(PREFIX).suffix(&self.suffix).tempfile()?;
+            file.write_all(&saved)?;
+            Ok(file.keep()?.1)
+        };
+        match keep() {
             Ok(path) => error.hint(format!("your text is in {}", path.display())),
             Err(_) => error,
         }

@@ -1,6 +1,7 @@
 //! `edit`: changes a value in the user's editor.
 
 mod editor;
+mod folder;
 mod merge;
 mod step;
 

@@ -49,11 +49,12 @@ impl Edit {
     /// Runs the editor. Returns none if the value stays the same.
     pub(crate) async fn change(&mut self) -> Result<Option<String>> {
         let edited = self.editor.edit(&self.text).await?;
-        let value = without_added_break(edited, &self.current.value);
-        if value.as_bytes() == self.current.value {
+        let before = text_of(&self.current)?;
+        let value = without_additions(&edited, before);
+        if value == before {
             return Ok(None);
         }
-        if has_markers(&value) && !has_markers(text_of(&self.current)?) {
+        if has_markers(&value) && !has_markers(before) {
             let message = "not written: the text still has the markers of two versions";
             return Err(Error::new(Kind::ConditionNotMet, message));
         }
@@ -142,13 +143,25 @@ fn text_of(kv: &PbKeyValue) -> Result<&str> {
     })
 }
 
-/// Most editors end the last line, although the value may have no line break there.
-fn without_added_break(mut edited: String, before: &[u8]) -> String {
-    if !before.ends_with(b"\n") && edited.ends_with('\n') {
-        edited.pop();
-        if cfg!(windows) && !before.ends_with(b"\r") && edited.ends_with('\r') {
-            edited.pop();
-        }
+/// Removes what editors add by themselves, unless the value had it before: a byte-order mark, a CR in every line break, and
+/// a line break at the end.
+fn without_additions(edited: &str, before: &str) -> String {
+    const BOM: char = '\u{feff}';
+    let mut text = edited;
+    if !before.starts_with(BOM) {
+        text = text.strip_prefix(BOM).unwrap_or(text);
     }
-    edited
+    let has_only_crlf = text.matches('\n').count() == text.matches("\r\n").count();
+    if !before.ends_with('\n')
+        && let Some(line) = text.strip_suffix('\n')
+    {
+        // A CR at the end of the value is no part of the added line break.
+        let without_cr = line.strip_suffix('\r').filter(|_| !before.ends_with('\r'));
+        text = without_cr.unwrap_or(line);
+    }
+    if has_only_crlf && !before.contains("\r\n") {
+        text.replace("\r\n", "\n")
+    } else {
+        text.to_owned()
+    }
 }

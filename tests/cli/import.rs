@@ -148,7 +148,7 @@ fn import_reads_every_format_and_refuses_an_empty_file() {
         "{nothing}"
     );
     let folder = tempfile::tempdir().unwrap();
-    for extension in ["json", "yaml", "toml", "env", "properties", "csv", "lines"] {
+    for extension in ["json", "yaml", "toml", "properties", "csv", "lines"] {
         let file = folder.path().join(format!("empty.{extension}"));
         std::fs::write(&file, "\r\n").unwrap();
         for flags in ["", "--dry-run"] {

@@ -6,7 +6,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
 use super::document::{self, Document, Event, Scalar};
-use super::etcdctl::is_likely_key;
+use super::etcdctl::{folder, is_likely_key};
 use super::format::extension;
 use super::{Input, Problem, ReadOptions, RecordError, RecordFormat, Records, env, header};
 use crate::base::files::peek_until;
@@ -30,8 +30,12 @@ pub(super) fn detect<'r>(
     let is_enough = |start: &[u8]| is_export(start) || begins_with_record(start, &options.name);
     let peeked = peek_until(input, length, is_enough);
     let (start, input) = peeked.map_err(|error| RecordError::unreadable(1, error))?;
-    // Probably the output of a program that failed.
-    if options.format.is_none() && start.len() < SAMPLE && start.trim_ascii().is_empty() {
+    // Probably the output of a program that failed. But an empty .env file is the usual way to set no variables.
+    let is_empty = start.len() < SAMPLE && start.trim_ascii().is_empty();
+    if options.format.is_none()
+        && is_empty
+        && !Sample::new(&start, &options.name).has_extension(&["env"])
+    {
         return Err(RecordError::new(1, Problem::Empty));
     }
     let format = match options.format {
@@ -85,6 +89,8 @@ const SIGNS: &[(Sign, Result<RecordFormat, Unsupported>)] = &[
     (Content(is_jsonl), Ok(RecordFormat::Jsonl)),
     (Content(is_consul), Ok(RecordFormat::Consul)),
     (Content(is_key_list), Ok(RecordFormat::Records)),
+    (Content(is_key_list_without_values), Err(("a list of keys without values, as `get --keys-only` writes it",
+        "leave out --keys-only"))),
     (Content(|sample| sample.text.starts_with(b"\"ClusterID\" : ")), Ok(RecordFormat::EtcdctlFields)),
     (Extension(&["jsonl", "ndjson"]), Ok(RecordFormat::Jsonl)),
     (Extension(&["csv", "tsv"]), Ok(RecordFormat::Csv)),
@@ -103,6 +109,8 @@ const SIGNS: &[(Sign, Result<RecordFormat, Unsupported>)] = &[
     (Content(is_ini), Err(("an INI file",
         "put its texts in quotes, which makes it TOML, and import it with --format toml"))),
     (Content(is_env), Ok(RecordFormat::Env)),
+    (Content(|sample| is_properties(sample) && may_be_pairs(sample)), Err(("ambiguous: NAME=VALUE lines, or output of `etcdctl get` with = in a key",
+        "--format properties reads NAME=VALUE lines, --format lines a line with the key and a line with the value"))),
     (Content(is_properties), Ok(RecordFormat::Properties)),
     (Content(|sample| matches!(sample.document, Node::Map(_))), Ok(RecordFormat::Tree)),
     (Content(|sample| sample.first_line().starts_with(b"\\x")), Err(("output of `etcdctl get --hex`",
@@ -227,6 +235,15 @@ fn is_key_list(sample: &Sample<'_>) -> bool {
     is_key && (is_listed || key.has_only(FIELDS) && !key.has_only(&["key", "value"])) || is_empty
 }
 
+fn is_key_list_without_values(sample: &Sample<'_>) -> bool {
+    let key = first_key(sample);
+    let has_value = key.has("value") || key.has("value_base64");
+    (key.has("key") || key.has("key_base64"))
+        && key.has("create_revision")
+        && key.has_only(FIELDS)
+        && !has_value
+}
+
 fn is_key_or_tree(sample: &Sample<'_>) -> bool {
     let document = &sample.document;
     document.has("key") && document.has("value") && document.has_only(&["key", "value"])
@@ -275,10 +292,44 @@ fn is_env(sample: &Sample<'_>) -> bool {
 /// Whether the first line is NAME=VALUE. With a colon it is YAML, which gives the same keys.
 fn is_properties(sample: &Sample<'_>) -> bool {
     let line = sample.lines().find(|line| !line.starts_with(b"!"));
-    let mut parts = line.unwrap_or_default().splitn(2, |byte| *byte == b'=');
-    let name = parts.next().unwrap_or_default().trim_ascii_end();
+    line.is_some_and(|line| has_name_before(line, b"="))
+}
+
+fn has_name_before(line: &[u8], separator: &[u8]) -> bool {
+    let name = memchr::memmem::find(line, separator).and_then(|end| line.get(..end));
+    let name = name.unwrap_or_default().trim_ascii_end();
     let is_special = |byte: &u8| *byte <= b' ' || b"\":{[".contains(byte);
-    parts.next().is_some() && !name.is_empty() && !name.iter().any(is_special)
+    !name.is_empty() && !name.iter().any(is_special)
+}
+
+/// Whether a text that begins like properties may have keys and values on lines of their own: a line is no assignment, or
+/// only every other line is in the folder of the first one.
+fn may_be_pairs(sample: &Sample<'_>) -> bool {
+    let mut lines: Vec<_> = sample
+        .text
+        .split(|byte| *byte == b'\n')
+        .map(<[u8]>::trim_ascii)
+        .collect();
+    // The last line is cut off, or empty.
+    lines.pop_if(|last| !sample.is_whole() || last.is_empty());
+    let is_ignored = |line: &[u8]| matches!(line.first(), None | Some(b'#' | b'!'));
+    let first = lines.first().copied().unwrap_or_default();
+    let name = first.split(|byte| *byte == b'=').next().unwrap_or_default();
+    if is_ignored(first) || name.ends_with(b" ") {
+        return false;
+    }
+    let is_property = |line: &[u8]| {
+        is_ignored(line) || has_name_before(line, b"=") || has_name_before(line, b": ")
+    };
+    let mut following = lines.iter().zip(lines.iter().skip(1));
+    let has_other_line =
+        following.any(|(before, line)| !before.ends_with(b"\\") && !is_property(line));
+    let alternates = folder(first).is_some_and(|folder| {
+        let is_pair = |pair: &[&[u8]]| matches!(pair, [key, value] if key.starts_with(folder) && !value.starts_with(folder));
+        let has_value = lines.iter().skip(1).step_by(2).any(|line| !is_ignored(line));
+        lines.len() >= 4 && has_value && lines.chunks_exact(2).all(is_pair)
+    });
+    has_other_line || alternates
 }
 
 /// Whether the text begins with a key and a value. Sorted lines are rather a list.

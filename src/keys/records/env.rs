@@ -15,34 +15,56 @@ impl<R: BufRead> Env<R> {
         Self { lines }
     }
 
-    /// Reads a value after its opening quote. It begins with `rest`, and may continue on the next lines.
+    /// Reads a value that begins with a quote. As in a shell, it can have several parts: `'it'\''s'`.
     fn quoted(
         &mut self,
-        mut rest: String,
-        quote: char,
+        start: &str,
         number: u64,
     ) -> Result<Result<String, &'static str>, RecordError> {
+        let (mut value, mut rest) = (Ok(String::new()), start.to_owned());
+        // The position in `rest` up to which it is read.
+        let mut read = 0;
         loop {
-            if let Some((value, after)) = closed(&rest, quote) {
-                return Ok(if is_ignored(after) {
-                    value
-                } else {
-                    Err("something follows the closing quote")
-                });
-            }
-            // Only a line with a quote can close the value. Parsing the value again after every line would be slow.
-            let mut has_quote = false;
-            while !has_quote {
-                let Some(line) = self.lines.next()? else {
-                    let reason = "the quote that begins this value is not closed";
-                    return Err(RecordError::file(number, reason));
-                };
-                let text = line.text()?;
-                has_quote = text.contains(quote);
-                rest.push('\n');
-                rest.push_str(text);
+            let text = rest.get(read..).unwrap_or_default();
+            let mut chars = text.chars();
+            let (part, after) = match (chars.next(), chars.clone().next()) {
+                (Some('\\'), Some(quote @ ('"' | '\''))) => {
+                    (Ok(quote.to_string()), text.get(2..).unwrap_or_default())
+                }
+                (Some(quote @ ('"' | '\'')), _) => match closed(chars.as_str(), quote) {
+                    Some(part) => part,
+                    None => {
+                        self.read_to_quote(&mut rest, quote, number)?;
+                        continue;
+                    }
+                },
+                _ if is_ignored(text) => return Ok(value),
+                _ => return Ok(Err("something follows the closing quote")),
+            };
+            value = value.and_then(|value| Ok(value + &part?));
+            read = rest.len() - after.len();
+        }
+    }
+
+    /// Appends lines up to the next one with the quote. Parsing the value again after every line would be slow.
+    fn read_to_quote(
+        &mut self,
+        rest: &mut String,
+        quote: char,
+        number: u64,
+    ) -> Result<(), RecordError> {
+        while let Some(line) = self.lines.next()? {
+            let text = line.text()?;
+            rest.push('\n');
+            rest.push_str(text);
+            if text.contains(quote) {
+                return Ok(());
             }
         }
+        Err(RecordError::file(
+            number,
+            "the quote that begins this value is not closed",
+        ))
     }
 }
 
@@ -56,12 +78,10 @@ impl<R: BufRead + Send> Reader for Env<R> {
                 }
                 return Err(RecordError::record(number, "expected NAME=VALUE"));
             };
-            let value = match start.chars().next() {
-                Some(quote @ ('"' | '\'')) => {
-                    let start = start.get(1..).unwrap_or_default().to_owned();
-                    self.quoted(start, quote, number)?
-                }
-                _ => unquoted(start),
+            let value = if start.starts_with(['"', '\'']) {
+                self.quoted(start, number)?
+            } else {
+                unquoted(start)
             };
             return match value {
                 Ok(value) => Ok(Some(Record {

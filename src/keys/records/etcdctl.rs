@@ -113,7 +113,7 @@ impl<R: BufRead + Send> Reader for Pairs<R> {
 }
 
 /// The key's first part, including the slash after it.
-fn folder(key: &[u8]) -> Option<&[u8]> {
+pub(super) fn folder(key: &[u8]) -> Option<&[u8]> {
     let end = key.iter().skip(1).position(|byte| *byte == b'/')?;
     key.get(..end + 2)
 }

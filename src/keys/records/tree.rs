@@ -214,7 +214,7 @@ fn list_to_json(document: &mut dyn Document, line: u64) -> Result<Vec<u8>, Recor
 }
 
 fn is_json_literal(scalar: &Scalar) -> bool {
-    scalar.is_plain && serde_json::from_slice::<serde_json::Value>(&scalar.bytes).is_ok()
+    scalar.is_plain && serde_json::from_slice::<serde::de::IgnoredAny>(&scalar.bytes).is_ok()
 }
 
 fn quote(bytes: &[u8], text: &mut Vec<u8>) -> Result<(), String> {

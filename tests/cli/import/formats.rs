@@ -5,7 +5,7 @@ use std::path::Path;
 use serde_json::json;
 
 use super::{SERVERS, import, import_text, state};
-use crate::support::{Cluster, etcdctl, measure_memory, run, tool, words};
+use crate::support::{Cluster, etcdctl, file, measure_memory, run, stdout_of, tool, words};
 
 /// The keys below `from`, with `to` as their prefix.
 fn moved(server: &Cluster, from: &str, to: &str) -> Vec<(String, serde_json::Value)> {
@@ -236,5 +236,60 @@ fn repeated_keys_are_reported_with_their_lines() {
         let finished = import(server, &file, flags).expect(0);
         let message = "has 'row/a' on lines 2 and 4, and 1 more repeated key:";
         assert!(finished.stderr_text().contains(message), "{finished}");
+    }
+}
+
+#[test]
+fn output_of_etcdctl_with_an_equals_sign_is_not_read_as_properties() {
+    let server = SERVERS.newest();
+    for text in [
+        "equals/dt=1/state\ndone\n",
+        "equals/dt=1/url\nhttp://a\nequals/ü\nb\n",
+        "equals/dt=1/state\na=1\nequals/dt=2/state\nb=2\n",
+    ] {
+        let refused = import_text(server, text, "").expect(1);
+        assert!(refused.stderr_text().contains("ambiguous"), "{refused}");
+        assert!(state(server, "equals/").is_empty());
+        import_text(server, text, "--format lines").expect(0);
+        assert_eq!(stdout_of(server, "get equals/ --prefix"), text);
+        run(server, "del equals/ --prefix").expect(0);
+    }
+    let properties = "equals/a=1\n# b\nequals/b=x \\\n  y\n\nequals/c: 3\n";
+    import_text(server, properties, "").expect(0);
+    assert_eq!(state(server, "equals/").len(), 3);
+}
+
+#[test]
+fn keys_without_values_are_refused() {
+    SERVERS.each(|server| {
+        run(server, "put names/leased 1 --ttl 10m").expect(0);
+        run(server, "put names/plain 1").expect(0);
+        for key in ["names/leased", "names/plain"] {
+            for format in ["json", "yaml", "jsonl"] {
+                let names = stdout_of(server, &format!("get {key} --keys-only -o {format}"));
+                let refused = import_text(server, &names, "").expect(1);
+                assert!(refused.stderr_text().contains("value"), "{refused}");
+            }
+        }
+    });
+}
+
+#[test]
+fn env_values_can_have_several_quoted_parts() {
+    let server = SERVERS.newest();
+    let text = "A='it'\\''s' # a\nB='it'\"'\"'s\nü'\\'\n";
+    import_text(server, text, "--format env --add-prefix parts/").expect(0);
+    let values = "parts/A\nit's\nparts/B\nit's\nü'\n";
+    assert_eq!(stdout_of(server, "get parts/ --prefix"), values);
+    for wrong in ["C='a'b\n", "C='a'\"$B\"\n", "C='a'\\''b\n"] {
+        import_text(server, wrong, "--format env --add-prefix parts/").expect(1);
+    }
+}
+
+#[test]
+fn empty_env_file_is_imported_with_a_warning() {
+    for text in ["", "\r\n", "# A=1\n"] {
+        let imported = import(SERVERS.newest(), &file("overrides.env", text), "").expect(0);
+        assert!(imported.stderr_text().contains("has no keys"), "{imported}");
     }
 }

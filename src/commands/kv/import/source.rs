@@ -12,7 +12,7 @@ use crate::client::request::KeyRange;
 use crate::keys::KeySource;
 use crate::keys::bulk::Stop;
 use crate::keys::import::{Feed, ImportOptions, Input, Inspected, LeaseMode, inspect};
-use crate::keys::records::{ReadOptions, STDIN};
+use crate::keys::records::{ReadOptions, RecordFormat, STDIN};
 use crate::keys::snapshot_file::database_path;
 use crate::keys::snapshot_source::is_snapshot;
 use crate::settings::context::Context;
@@ -134,8 +134,15 @@ impl Source {
         let Some(feed) = self.open(false, cx, &mut stop).await? else {
             return Ok(Some(Inspected::default()));
         };
+        let is_env = feed.format() == RecordFormat::Env;
         let inspected = inspect(feed, self.label(), plan, &mut stop, &progress).await;
         drop(progress);
+        if is_env
+            && inspected.keys + inspected.invalid.failed == 0
+            && inspected.file_error.is_none()
+        {
+            cx.reporter().warn(&format!("{} has no keys", self.name()));
+        }
         report_repeated(&self.name(), &inspected.repeated, cx);
         Ok(Some(inspected))
     }

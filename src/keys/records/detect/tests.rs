@@ -199,7 +199,6 @@ fn copied_text_is_refused_with_its_cause() {
         "a.json",
         "a.yaml",
         "a.toml",
-        "a.env",
         "a.properties",
         "a.csv",
         "a.lines",

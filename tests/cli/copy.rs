@@ -222,6 +222,7 @@ fn rename_fails_if_keys_change_meanwhile() {
             source: connection.clone(),
             destination: connection.clone(),
             is_one_cluster: true,
+            is_exact: false,
             rewrite: PrefixRewrite::new("racing/", "raced/"),
             patience: Duration::from_secs(60),
         };
@@ -292,6 +293,7 @@ fn copy_reads_the_latest_revision_of_the_destination() {
         source: connection(&source, patience),
         destination: connection(&destination, patience),
         is_one_cluster: true,
+        is_exact: false,
         rewrite: PrefixRewrite::new("alike/", "alike/"),
         patience,
     };
@@ -430,6 +432,8 @@ fn copy_and_rename_usage_errors_exit_with_2() {
         "copy a",
         "copy a/ a/",
         "rename a/ a/",
+        "rename a a --exact",
+        "copy a '' --exact",
         "rename a/ a/b/",
         "rename '' b/",
         "rename a/b/ a/",
@@ -495,4 +499,54 @@ fn hint_for_a_denied_write_is_about_the_destination() {
         error.contains("--dest-user") && !error.contains("`etcdtool"),
         "{error}"
     );
+}
+
+#[test]
+fn exact_selects_one_key_and_a_key_as_prefix_is_reported() {
+    SERVERS.each(|server| {
+        let names = || stdout_of(server, "get one/ --prefix --keys-only").replace("one/", "");
+        for key in ["one/db", "one/db-pässword"] {
+            run(server, &format!("put {key} x")).expect(0);
+        }
+        for command in ["copy", "rename"] {
+            let line = format!("{command} one/db one/store");
+            let dry = run(server, &format!("{line} --dry-run -o json")).expect(0);
+            assert!(dry.stderr_text().contains("--exact"), "{dry}");
+            assert_eq!(dry.json()["new"], 2);
+            let mut terminal = Terminal::start(tool(server, words(&line)));
+            assert!(terminal.wait_for("2 keys? [y/N] ").contains("--exact"));
+            terminal.type_line("n");
+            assert_eq!(terminal.end().1, 5);
+            run(server, &format!("{command} one/d one/x --exact")).expect(4);
+        }
+        for line in [
+            "copy one/db one/db.bak --exact",
+            "rename one/db one/store --exact",
+            "rename one/store one/store2 --exact --batched",
+        ] {
+            assert_eq!(run(server, line).expect(0).stderr_text(), "");
+        }
+        assert_eq!(names(), "db-pässword\ndb.bak\nstore2\n");
+    });
+}
+
+#[test]
+fn overlapping_names_mean_one_key_if_there_is_no_other() {
+    let server = SERVERS.newest();
+    for value in ["1", "2"] {
+        run(server, &format!("put near/config {value}")).expect(0);
+        run(server, "copy near/config near/config.bak").expect(0);
+        assert_eq!(stdout_of(server, "get near/config.bak --raw"), value);
+    }
+    run(server, "rename near/config.bak near/config --overwrite").expect(0);
+    assert_eq!(count_keys(server, "near/"), 1);
+    run(server, "put near/config2 x").expect(0);
+    for line in [
+        "copy near/config near/config.bak",
+        "rename near/conf near/conf.bak",
+    ] {
+        let refused = run(server, line).expect(2);
+        assert!(refused.stderr_text().contains("--exact"), "{refused}");
+    }
+    assert_eq!(count_keys(server, "near/"), 2);
 }

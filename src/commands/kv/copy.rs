@@ -5,11 +5,11 @@ use std::ffi::OsString;
 use clap::Args;
 use tokio::sync::watch;
 
+use super::copy_source::{Selection, check_names, select};
 use super::kubernetes;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Unit, counted};
-use crate::client::request::KeyRange;
 use crate::client::watcher;
 use crate::commands::mirror::{connect, is_same_cluster};
 use crate::commands::stoppable::{report_interruption, run_until_signal};
@@ -26,6 +26,7 @@ Examples:
   etcdtool copy jobs/ old-jobs/
   etcdtool copy jobs/ jobs/ --to staging --dry-run   # a context or endpoints
   etcdtool copy jobs/ backup/jobs/ --if-absent
+  etcdtool copy config config.bak --exact            # one key
 
 All keys are as of one revision. Keys that have the same value and lease at the destination
 already are skipped, so an interrupted copy is completed by running it again. Other keys at the
@@ -46,6 +47,9 @@ pub struct CopyArgs {
     /// Destination: a context, or endpoints separated by commas [default: this cluster]
     #[arg(long, value_name = "CONTEXT|ENDPOINTS", add = Candidates::Contexts)]
     to: Option<String>,
+    /// Copy only the key SRC_PREFIX, not the keys that begin with it
+    #[arg(long)]
+    exact: bool,
     /// Skip keys that exist
     #[arg(long)]
     if_absent: bool,
@@ -73,41 +77,37 @@ impl CopyArgs {
             }
             None => (source.clone(), true),
         };
-        if is_one_cluster && rewrite.overlaps() {
-            return Err(overlapping_prefixes().hint("--to names the source cluster"));
-        }
+        check_names(&rewrite, self.exact, is_one_cluster)
+            .map_err(|error| error.hint("--to names the source cluster"))?;
         Ok(CopyRequest {
             source,
             destination,
             is_one_cluster,
             rewrite,
+            is_exact: self.exact,
             patience: cx.command_timeout(),
         })
     }
 }
 
-pub(super) const NO_KEYS: &str = "the source has none of these keys";
-
-/// The copies would be copied again, or overwrite keys that are not copied yet.
-fn overlapping_prefixes() -> Error {
-    Error::usage("within one cluster, neither prefix may begin with the other")
-}
-
 pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<CopyOutput>()?;
-    if args.to.is_none() && args.rewrite().overlaps() {
-        return Err(overlapping_prefixes());
-    }
-    let request = args.request(cx).await?;
-    let (total, is_dry) = (request.count().await?, args.guard.dry_run);
-    if total == 0 {
-        cx.reporter().status(NO_KEYS);
+    check_names(&args.rewrite(), args.exact, args.to.is_none())?;
+    let mut request = args.request(cx).await?;
+    let is_dry = args.guard.dry_run;
+    let asks = !is_dry && cx.must_ask(args.guard);
+    let Selection {
+        keys: total,
+        is_ambiguous,
+    } = select(&mut request, asks, cx).await?;
+    if asks && is_ambiguous {
+        cx.agree(&format!("Copy {total} keys?"))?;
     }
     let (stopper, stop) = watch::channel(false);
     let mut confirmed_at = None;
     if !is_dry {
         request.destination.confirm("copying").await?;
-        if !args.if_absent && cx.must_ask(args.guard) {
+        if !args.if_absent && asks {
             confirmed_at = ask(&request, total, &stop, cx).await?;
         }
     }
@@ -126,7 +126,7 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
         if counts.leases_dropped > 0 {
             let dropped = counts.leases_dropped;
             let message = format!("keys without their lease in the other cluster: {dropped}");
-            cx.reporter().status(&message);
+            cx.reporter().warn(&message);
         }
         let is_complete = !*stop.borrow();
         let answer = CopyOutput {
@@ -155,7 +155,7 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
 /// Asks before it overwrites more than one key, or a Kubernetes object with other data. If it has asked, it returns the
 /// revision of the destination before the keys were counted.
 async fn ask(request: &CopyRequest, total: u64, stop: &Stop, cx: &Context) -> Result<Option<i64>> {
-    let range = KeyRange::prefix(request.rewrite.to());
+    let range = request.destination_keys();
     let before = watcher::now(&request.destination.bounded(), &range).await?;
     let (_, counts) = copy_or_count(request, false, None, true, total, stop, cx).await?;
     kubernetes::warn(&counts.broken_objects, cx);

@@ -3,6 +3,7 @@
 pub mod compaction;
 mod condition;
 pub mod copy;
+mod copy_source;
 pub mod del;
 pub mod edit;
 pub mod export;

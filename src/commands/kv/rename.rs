@@ -5,7 +5,8 @@ use std::ffi::OsString;
 use clap::Args;
 use tokio::sync::watch;
 
-use super::copy::{NO_KEYS, check_refused};
+use super::copy::check_refused;
+use super::copy_source::{check_names, select};
 use super::kubernetes;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
@@ -27,6 +28,7 @@ Examples:
   etcdtool rename jobs/ old-jobs/
   etcdtool rename jobs/ old-jobs/ --dry-run
   etcdtool rename jobs/ old-jobs/ --batched   # any number of keys
+  etcdtool rename cfg/db cfg/store --exact    # one key
 
 All keys are renamed in one transaction, or none: exit code 5 if one of them has changed
 meanwhile. Values and leases stay; revisions and versions start anew. Keys that are created under
@@ -47,6 +49,9 @@ pub struct RenameArgs {
     /// New prefix
     #[arg(value_name = "DST_PREFIX", add = Candidates::Keys)]
     destination: OsString,
+    /// Rename only the key SRC_PREFIX, not the keys that begin with it
+    #[arg(long)]
+    exact: bool,
     /// Overwrite existing keys
     #[arg(long)]
     overwrite: bool,
@@ -60,16 +65,14 @@ pub struct RenameArgs {
 impl RenameArgs {
     fn request(&self, cx: &Context) -> Result<CopyRequest> {
         let rewrite = PrefixRewrite::new(bytes_of(&self.source), bytes_of(&self.destination));
-        if rewrite.overlaps() {
-            return Err(Error::usage("neither prefix may begin with the other")
-                .hint("rename the keys to a third prefix first"));
-        }
+        check_names(&rewrite, self.exact, true)?;
         let connection = cx.endless_connection();
         Ok(CopyRequest {
             source: connection.clone(),
             destination: connection,
             is_one_cluster: true,
             rewrite,
+            is_exact: self.exact,
             patience: cx.command_timeout(),
         })
     }
@@ -77,19 +80,17 @@ impl RenameArgs {
 
 pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<CopyOutput>()?;
-    let request = args.request(cx)?;
-    let total = Some(request.count().await?);
-    if total == Some(0) {
-        cx.reporter().status(NO_KEYS);
-    }
+    let mut request = args.request(cx)?;
+    let is_dry = args.guard.dry_run;
+    let asks = !is_dry && cx.must_ask(args.guard);
+    let total = Some(select(&mut request, asks, cx).await?.keys);
     let progress = cx.reporter().progress("reading", total, Unit::Items);
     let preview = preview_rename(&request, &progress).await?;
     drop(progress);
     check_new_names(args, &preview)?;
     kubernetes::warn(&preview.stats.broken_objects, cx);
-    let is_dry = args.guard.dry_run;
-    if !is_dry {
-        ask(args, &preview, cx)?;
+    if asks {
+        ask(&preview, cx)?;
     }
     let mut answer = CopyOutput {
         what: Relocation::Rename,
@@ -156,10 +157,10 @@ fn check_new_names(args: &RenameArgs, preview: &RenamePreview) -> Result<()> {
     Err(Error::new(Kind::ConditionNotMet, message).hint("--overwrite replaces them"))
 }
 
-fn ask(args: &RenameArgs, preview: &RenamePreview, cx: &Context) -> Result<()> {
+fn ask(preview: &RenamePreview, cx: &Context) -> Result<()> {
     let all = preview.stats.all();
     let is_harmless = all <= 1 && preview.stats.broken_objects.count() == 0;
-    if !cx.must_ask(args.guard) || is_harmless {
+    if is_harmless {
         return Ok(());
     }
     let some = preview.first_keys.iter().map(Vec::as_slice);

@@ -24,14 +24,34 @@ pub struct CopyRequest {
     /// Whether source and destination are the same cluster. Other clusters do not have the keys' leases.
     pub is_one_cluster: bool,
     pub rewrite: PrefixRewrite,
+    /// Whether `rewrite` has the names of single keys instead of prefixes.
+    pub is_exact: bool,
     /// The time for each part of a response.
     pub patience: Duration,
 }
 
 impl CopyRequest {
-    /// The number of keys at the source.
-    pub async fn count(&self) -> Result<u64> {
-        let request = GetRequest::of(KeyRange::prefix(self.rewrite.from()));
+    /// The keys that are read.
+    pub fn source_keys(&self) -> KeyRange {
+        self.range(self.rewrite.from())
+    }
+
+    /// The keys that can be written.
+    pub fn destination_keys(&self) -> KeyRange {
+        self.range(self.rewrite.to())
+    }
+
+    fn range(&self, name: &[u8]) -> KeyRange {
+        if self.is_exact {
+            KeyRange::single(name)
+        } else {
+            KeyRange::prefix(name)
+        }
+    }
+
+    /// The number of keys in a range at the source.
+    pub async fn count(&self, keys: KeyRange) -> Result<u64> {
+        let request = GetRequest::of(keys);
         let counted = count_keys(self.source.clone(), request, self.patience).await?;
         Ok(counted.keys)
     }
@@ -163,15 +183,15 @@ struct KeyCopies {
 
 impl KeyCopies {
     async fn start(request: &CopyRequest) -> Result<Self> {
-        let (rewrite, timeout) = (&request.rewrite, request.patience);
-        let read = async |connection: &Connection, prefix| {
-            let request = GetRequest::of(KeyRange::prefix(prefix));
+        let timeout = request.patience;
+        let read = async |connection: &Connection, keys| {
+            let request = GetRequest::of(keys);
             let convert = Box::new(|pair: Pair<'_>| Some(pair.into()));
             SortedKeys::start(connection.clone(), request, timeout, convert).await
         };
         Ok(Self {
-            source: read(&request.source, rewrite.from()).await?,
-            destination: read(&request.destination, rewrite.to()).await?,
+            source: read(&request.source, request.source_keys()).await?,
+            destination: read(&request.destination, request.destination_keys()).await?,
             request: request.clone(),
             broken_objects: BrokenObjects::default(),
         })

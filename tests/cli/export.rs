@@ -347,3 +347,29 @@ fn interrupted_export_keeps_the_old_file() {
     assert!(cut_off.stdout.len() > 100_000, "{}", cut_off.stderr_text());
     assert!(!cut_off.stdout_text().contains("\n{\"keys\":"));
 }
+
+#[test]
+fn file_name_as_the_prefix_is_refused() {
+    let server = SERVERS.newest();
+    let folder = tempfile::tempdir().unwrap();
+    let export = |line: &str| {
+        let line = format!("export {line}");
+        tool(server, words(&line)).in_folder(folder.path()).run()
+    };
+    for prefix in ["swapped", "swapped/"] {
+        let refused = export(&format!("{prefix} --prefix keys.jsonl")).expect(2);
+        let command = format!("etcdtool export --prefix {prefix} keys.jsonl");
+        assert!(refused.stderr_text().contains(&command), "{refused}");
+    }
+    assert_eq!(folder.path().read_dir().unwrap().count(), 0);
+    let warned = export("a --prefix keys.json").expect(0);
+    assert!(warned.stderr_text().contains("file name"), "{warned}");
+    run(server, "put stored.jsonl x").expect(0);
+    for line in [
+        "b --prefix stored.jsonl",
+        "c --prefix none",
+        "d.jsonl --prefix none.jsonl",
+    ] {
+        assert_eq!(export(line).expect(0).stderr_text(), "");
+    }
+}

@@ -1,6 +1,6 @@
 //! Key range flags of commands that take all keys by default.
 
-use std::ffi::OsString;
+use std::ffi::{OsStr, OsString};
 
 use clap::Args;
 
@@ -22,6 +22,10 @@ pub struct ExportedRangeOptions {
 }
 
 impl ExportedRangeOptions {
+    pub fn prefix(&self) -> Option<&OsStr> {
+        self.prefix.as_deref()
+    }
+
     /// The keys that the flags ask for.
     pub fn range(&self) -> KeyRange {
         let bytes = |word: &Option<OsString>| word.as_ref().map(bytes_of).unwrap_or_default();

@@ -1,6 +1,7 @@
 //! `export`: writes keys to a file.
 
 mod jobs;
+mod swapped;
 
 use std::path::{Path, PathBuf, is_separator};
 
@@ -108,6 +109,7 @@ pub fn check_name(file: &Path) -> Result<()> {
 
 pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     if let Some(file) = args.file() {
+        swapped::check(args, file, cx).await?;
         check_name(file)?;
         let files = jobs::names(file, args.jobs);
         args.overwrite.confirm(files, args.source.file(), cx)?;

@@ -1,0 +1,42 @@
+//! Detects `export KEY --prefix FILE`: in `get` and `del`, `--prefix` follows the key and has no value.
+
+use std::path::Path;
+
+use super::ExportArgs;
+use crate::base::error::{Error, Result};
+use crate::base::shell_word;
+use crate::keys::count_keys;
+use crate::settings::context::Context;
+
+/// Fails if the prefix is the name of an export, the file is not, and no key has the prefix. Another extension only causes a
+/// warning, since keys such as `app.json` are common.
+pub(super) async fn check(args: &ExportArgs, file: &Path, cx: &Context) -> Result<()> {
+    let Some(prefix) = args.keys.prefix().map(Path::new) else {
+        return Ok(());
+    };
+    let is_export = |name: &Path| {
+        name.extension()
+            .is_some_and(|it| it == "jsonl" || it == "zst")
+    };
+    let is_certain = is_export(prefix) && !is_export(file);
+    let is_possible = prefix.extension().is_some() && file.extension().is_none();
+    let (prefix, file) = (prefix.to_string_lossy(), file.to_string_lossy());
+    if prefix.ends_with('/') || !is_certain && !is_possible {
+        return Ok(());
+    }
+    let counted = count_keys(args.open(cx), args.request(), cx.command_timeout()).await?;
+    if counted.keys > 0 {
+        return Ok(());
+    }
+    let message = format!("no key has the prefix '{prefix}', which looks like a file name");
+    let hint = format!(
+        "the prefix follows --prefix: `etcdtool export --prefix {} {}`",
+        shell_word(&file),
+        shell_word(&prefix)
+    );
+    if is_certain {
+        return Err(Error::usage(message).hint(hint));
+    }
+    cx.reporter().warn(&format!("{message}; {hint}"));
+    Ok(())
+}

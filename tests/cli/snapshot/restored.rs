@@ -219,7 +219,7 @@ fn plan_has_a_command_that_restores_each_member() {
         text.contains("the revision is raised by 1000000000 "),
         "{alone}"
     );
-    let note = "if this backup has been restored before, use --bump-revision 2";
+    let note = "if this cluster has been restored before, use --bump-revision 2";
     assert!(text.contains(note), "{alone}");
     let plain = restore(&file, "--members a=http://127.0.0.1:1 --bump-revision 0");
     let plain = plain.run().expect(0);
@@ -491,4 +491,63 @@ fn member_from_an_older_backup_has_different_data() {
     assert_eq!(compared["verdict"], "differ", "{compared}");
     let health = at("health --deep --sample 0").expect(6);
     assert!(health.stdout_text().contains("different data"), "{health}");
+}
+
+#[test]
+fn members_on_each_machine_makes_one_cluster_or_warns_first() {
+    let folder = Folder::new();
+    let (cluster, file) = (Cluster::start(&newest(), 1, &[]), folder.path("backup.db"));
+    let plan = |flags: &str| {
+        let members = "m1=http://127.0.0.1:1,m2=http://127.0.0.1:2";
+        let plan = restore(&file, &format!("--members {members} -o json {flags}"));
+        plan.run().expect(0)
+    };
+    let is_repeatable = |flags: &str| {
+        let first = plan(flags);
+        assert_eq!(first.stderr_text(), "");
+        let second = etcdtool::base::time::now();
+        wait_for("another second", || etcdtool::base::time::now() > second);
+        assert_eq!(first.json(), plan(flags).json());
+    };
+    save(&cluster, &file, "").run().expect(0);
+    is_repeatable("");
+
+    let put = tool(&cluster, ["put", "/registry/pods/a"]);
+    put.stdin(b"k8s\0object").run().expect(0);
+    std::fs::remove_file(&file).unwrap();
+    save(&cluster, &file, "").run().expect(0);
+    is_repeatable("--bump-revision 1000");
+    let first = plan("");
+    assert!(first.stderr_text().contains("only once"), "{first}");
+    let first = first.json();
+    assert!(first["notes"][0].as_str().unwrap().contains("only once"));
+    let second = plan("").json();
+    assert_eq!(
+        first["revision"] == second["revision"],
+        first["cluster_id"] == second["cluster_id"]
+    );
+}
+
+#[test]
+fn older_backup_after_a_newer_one_has_a_higher_revision() {
+    let folder = Folder::new();
+    let (cluster, old) = (Cluster::start(&newest(), 1, &[]), folder.path("old.db"));
+    let put = tool(&cluster, ["put", "/registry/pods/a"]);
+    put.stdin(b"k8s\0object").run().expect(0);
+    save(&cluster, &old, "").run().expect(0);
+    let revision = |file: &Path, name: &str| {
+        let data_dir = folder.path(name);
+        let flags = format!(
+            "--data-dir {} --skip-hash-check -o json",
+            data_dir.display()
+        );
+        let restored = restore(file, &flags).run().expect(0).json();
+        restored["revision"].as_i64().unwrap()
+    };
+    let revisions = [
+        revision(&old, "first"),
+        revision(&folder.path("first"), "second"),
+        revision(&old, "third"),
+    ];
+    assert!(revisions.is_sorted_by(|a, b| a < b), "{revisions:?}");
 }

@@ -14,6 +14,8 @@ use crate::keys::snapshot_error::{damaged, in_use};
 use crate::keys::snapshot_file::{Inspected, inspect_with, is_kubernetes, summarize_with};
 use crate::output::maintenance::RestoredMember;
 
+pub(super) const RUN_ONCE: &str = "run --members only once, and use its result on all machines: the revision depends on the time, so each run makes another cluster";
+
 /// The default prefix of Kubernetes' keys.
 const KUBERNETES: &[u8; 10] = b"/registry/";
 
@@ -98,15 +100,20 @@ pub(super) fn notes(
 ) -> Vec<String> {
     let members = cluster.members();
     let mut notes = Vec::new();
+    let is_rising = bump.source == Source::Rising;
+    if is_rising && restored.len() > 1 {
+        notes.push(RUN_ONCE.to_owned());
+    }
     if bump.revisions > 0 {
         let reason = if backup.is_kubernetes {
             "so that Kubernetes does not continue with newer data from its caches"
         } else {
             "so that clients do not continue with newer data"
         };
-        let compared = match bump.source {
-            Source::Rising => ", more than by earlier restores,",
-            _ => "",
+        let compared = if is_rising {
+            ", beyond earlier restores,"
+        } else {
+            ""
         };
         notes.push(format!(
             "the revision is raised by {}{compared} and marked as compacted, {reason}; --bump-revision 0 turns this off",
@@ -114,14 +121,17 @@ pub(super) fn notes(
         ));
         if bump.source == Source::Fixed {
             notes.push(format!(
-                "if this backup has been restored before, use --bump-revision {} for all members",
-                Bump::rising().revisions
+                "if this cluster has been restored before, use --bump-revision {} for all members",
+                Bump::rising(backup.summary.revision).revisions
             ));
         }
     }
     if restored.len() > 1 && restored.iter().any(|it| it.restore.is_some()) {
+        notes.push("copy this file to each machine".to_owned());
+    }
+    if restored.len() > 1 && !is_rising {
         notes.push(
-            "copy this file to each machine, and use these commands on all: each run of --members makes another cluster".to_owned(),
+            "if this backup has been restored before, use another --initial-cluster-token, so that no old member can join".to_owned(),
         );
     }
     if restored.len() < members.len() {

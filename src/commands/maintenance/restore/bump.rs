@@ -14,14 +14,14 @@ pub(super) enum Source {
     Given,
     /// Each restore has the same number.
     Fixed,
-    /// A later restore has a higher number.
+    /// The number depends on the time: a later restore has a higher revision.
     Rising,
 }
 
 /// etcd's documentation recommends it for Kubernetes: more than the changes of any cluster since its last backup.
 const MINIMUM: u64 = 1_000_000_000;
 /// No cluster writes faster for long.
-const PER_SECOND: u64 = 10_000;
+const PER_MILLISECOND: u64 = 10;
 const YEAR_2020: Duration = Duration::from_secs(1_577_836_800);
 
 impl Bump {
@@ -35,12 +35,12 @@ impl Bump {
         }
     }
 
-    /// Grows faster than the revision of any cluster. So after each restore, the revision is above all that clients have
-    /// seen since the restores before.
-    pub(super) fn rising() -> Self {
+    /// Raises `revision` to a target that grows faster than the revision of any cluster. So after each restore, the revision
+    /// is above all that clients have seen since the restores before, whichever backups they used.
+    pub(super) fn rising(revision: i64) -> Self {
         let now = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH);
         Self {
-            revisions: rising_until(now.unwrap_or_default()),
+            revisions: raise_at(now.unwrap_or_default(), revision.unsigned_abs()),
             source: Source::Rising,
         }
     }
@@ -54,9 +54,16 @@ impl Bump {
     }
 }
 
-fn rising_until(now: Duration) -> u64 {
-    let seconds = now.saturating_sub(YEAR_2020).as_secs();
-    seconds.saturating_mul(PER_SECOND).max(MINIMUM)
+fn raise_at(now: Duration, revision: u64) -> u64 {
+    let time = u64::try_from(now.saturating_sub(YEAR_2020).as_millis()).unwrap_or(u64::MAX);
+    match time
+        .saturating_mul(PER_MILLISECOND)
+        .saturating_sub(revision)
+    {
+        // The clock is wrong, or the cluster was raised beyond the target.
+        0 => MINIMUM,
+        raise => raise,
+    }
 }
 
 #[cfg(test)]
@@ -64,10 +71,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn raise_grows_with_time() {
-        let after = |seconds| rising_until(YEAR_2020 + Duration::from_secs(seconds));
-        assert_eq!(rising_until(Duration::ZERO), MINIMUM);
-        assert_eq!(after(0), MINIMUM);
-        assert_eq!(after(200_000_001) - after(200_000_000), PER_SECOND);
+    fn revision_is_raised_to_the_target_of_the_time() {
+        let now = YEAR_2020 + Duration::from_secs(200_000_000);
+        let target = 2_000_000_000_000;
+        for revision in [1, MINIMUM, target - 1] {
+            assert_eq!(revision + raise_at(now, revision), target);
+        }
+        assert_eq!(raise_at(now, target), MINIMUM);
+        assert_eq!(raise_at(Duration::ZERO, 1), MINIMUM);
     }
 }

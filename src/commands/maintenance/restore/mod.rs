@@ -12,14 +12,14 @@ use etcd_files::{Member, NewCluster, RestoreError};
 
 use super::snapshot_file::FileArg;
 use crate::base::error::{Error, Result};
-use crate::base::{Order, Outcome, Reporter, sorted_set, time};
+use crate::base::{Order, Outcome, Reporter, sorted_set};
 use crate::cluster::new_members;
 use crate::keys::snapshot_file::database_path;
 use crate::output::Printer;
 use crate::output::maintenance::{RestoredMember, SnapshotRestoreOutput};
 use crate::settings::context::Context;
-use backup::{Backup, notes};
-use bump::Bump;
+use backup::{Backup, RUN_ONCE, notes};
+use bump::{Bump, Source};
 use write::{Job, check_empty, unwritten};
 
 pub use write::{cancellable, explain};
@@ -47,7 +47,7 @@ but use `etcdtool member replace`.";
 /// the `db` file or the data directory of a stopped member.
 ///
 /// If the backup has objects of Kubernetes, its revision is raised, and marked as compacted: otherwise controllers would
-/// continue with data from after the backup. Each later restore raises it more. --bump-revision 0 turns this off.
+/// continue with data from after the backup. Each later restore has a higher revision. --bump-revision 0 turns this off.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct RestoreArgs {
@@ -108,16 +108,19 @@ pub(super) async fn run(
     let file = database_path(&args.file.file);
     let (mut backup, snapshot) =
         Backup::read(&file, directory.as_deref(), args.skip_hash_check, reporter)?;
-    let token = args.token(backup.summary.hash, reporter);
-    let cluster = NewCluster::new(members, &token);
-    let cluster = cluster.ok_or_else(|| Error::usage("a peer URL is listed twice"))?;
     let bump = match args.bump_revision {
         Some(revisions) => Bump::of(revisions),
         None if !backup.is_kubernetes => Bump::NONE,
         // The other members are restored at another time.
-        None if args.members.is_none() && cluster.members().len() > 1 => Bump::fixed(),
-        None => Bump::rising(),
+        None if args.members.is_none() && members.len() > 1 => Bump::fixed(),
+        None => Bump::rising(backup.summary.revision),
     };
+    let token = args.token(backup.summary.hash, bump, reporter);
+    let cluster = NewCluster::new(members, &token);
+    let cluster = cluster.ok_or_else(|| Error::usage("a peer URL is listed twice"))?;
+    if bump.source == Source::Rising && cluster.members().len() > 1 {
+        reporter.warn_always(RUN_ONCE);
+    }
     let revision = backup.summary.revision;
     let revision = revision.checked_add_unsigned(bump.revisions);
     let revision = revision.ok_or_else(|| explain(RestoreError::RevisionTooHigh, &file))?;
@@ -179,21 +182,21 @@ pub(super) async fn run(
 
 impl RestoreArgs {
     /// The text on which the ID of the new cluster depends. `hash` is that of the backup.
-    fn token(&self, hash: u32, reporter: &Reporter) -> String {
+    fn token(&self, hash: u32, bump: Bump, reporter: &Reporter) -> String {
         // The same on each machine, and another one than that of the old cluster.
         let own = format!("{TOKEN_START}{hash:08x}");
         let Some(token) = &self.initial_cluster_token else {
-            // With another ID after each restore, no forgotten member of an earlier one can join.
-            return match self.members {
-                Some(_) => format!("{own}-{:x}", time::now()),
-                None => own,
+            // Members with different revisions must not form one cluster.
+            return match (&self.members, bump.source) {
+                (Some(_), Source::Rising) => format!("{own}-{:08x}", bump.revisions),
+                _ => own,
             };
         };
-        match time_of_plan(token) {
+        match suffix_of_plan(token) {
             // Members from different backups would form one cluster with different data.
-            Some(time) if !token.starts_with(&own) => {
+            Some(suffix) if !token.starts_with(&own) => {
                 reporter.warn_always("this command was written for another backup: the member can join only members that are restored from this one");
-                format!("{own}-{time}")
+                format!("{own}{suffix}")
             }
             _ => token.clone(),
         }
@@ -305,9 +308,10 @@ impl RestoreArgs {
     }
 }
 
-/// The last part of a token that `--members` has made.
-fn time_of_plan(token: &str) -> Option<&str> {
-    let (hash, time) = token.strip_prefix(TOKEN_START)?.split_once('-')?;
-    let is_hex = |text: &str| text.len() == 8 && text.bytes().all(|it| it.is_ascii_hexdigit());
-    (is_hex(hash) && is_hex(time)).then_some(time)
+/// The part after the backup's hash, if `--members` has made the token.
+fn suffix_of_plan(token: &str) -> Option<&str> {
+    let (hash, suffix) = token.strip_prefix(TOKEN_START)?.split_at_checked(8)?;
+    let is_hex = |text: &str| text.len() >= 8 && text.bytes().all(|it| it.is_ascii_hexdigit());
+    let is_suffix = suffix.is_empty() || suffix.strip_prefix('-').is_some_and(is_hex);
+    (is_hex(hash) && is_suffix).then_some(suffix)
 }

@@ -226,3 +226,33 @@ fn examples_of_the_page_print_the_documented_output() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     run_examples(&cluster, include_str!("../../docs/diff.md"));
 }
+
+#[test]
+fn numbers_in_json_are_shown_as_written() {
+    let server = SERVERS.newest();
+    let put = |key, value: &str| tool(server, ["put", key]).stdin(value).run().expect(0);
+    put(
+        "numbers/old",
+        r#"{"wei":25000000000000000001,"list":[1.10,1e400],"a":"\u00fc"}"#,
+    );
+    put(
+        "numbers/new",
+        r#"{"a":"ü","list":[1.1,1e400],"wei":25000000000000000999}"#,
+    );
+    let line = "diff --prefix numbers/old --new-prefix numbers/new --values";
+    let expected = r#"~ numbers/new
+     {
+       "a": "ü",
+       "list": [
+    -    1.10,
+    +    1.1,
+         1e400
+       ],
+    -  "wei": 25000000000000000001
+    +  "wei": 25000000000000000999
+     }
+"#;
+    assert_eq!(run(server, line).expect(5).stdout_text(), expected);
+    put("numbers/new", &("[".repeat(20_000) + &"]".repeat(20_000)));
+    run(server, line).expect(5);
+}

@@ -1,10 +1,12 @@
 //! The values of a key that differs: the changed lines of text, or the sizes of binary values.
 
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::time::Duration;
 
 use etcd_client::proto::PbKeyValue;
-use serde_json::Value;
+use serde::Serialize;
+use serde_json::value::RawValue;
 use similar::{ChangeTag, TextDiff};
 
 use crate::client::lease::hex_id;
@@ -130,10 +132,44 @@ fn write_lines(old: &str, new: &str, out: &mut Text<'_>) -> io::Result<()> {
 /// if only the format differs.
 fn indented(old: &str, new: &str) -> Option<(String, String)> {
     let indent = |text: &str| {
-        let value: Value = serde_json::from_str(text).ok()?;
-        let has_fields = value.is_object() || value.is_array();
-        has_fields.then(|| serde_json::to_string_pretty(&value).ok())?
+        let json = Json::parse(serde_json::from_str(text).ok()?, 0)?;
+        let has_fields = matches!(json, Json::Object(_) | Json::Array(_));
+        has_fields.then(|| serde_json::to_string_pretty(&json).ok())?
     };
     let (old, new) = (indent(old)?, indent(new)?);
     (old != new).then_some((old, new))
+}
+
+/// JSON with sorted fields. Numbers stay as written: `serde_json::Value` would round long ones.
+#[derive(Serialize)]
+#[serde(untagged)]
+enum Json<'a> {
+    Object(BTreeMap<String, Json<'a>>),
+    Array(Vec<Json<'a>>),
+    Text(String),
+    Literal(&'a RawValue),
+}
+
+impl<'a> Json<'a> {
+    /// `None` for JSON that is nested too deeply.
+    fn parse(raw: &'a RawValue, depth: usize) -> Option<Self> {
+        const MAX_DEPTH: usize = 128;
+        let (text, nested) = (raw.get(), |raw| Self::parse(raw, depth + 1));
+        Some(match text.as_bytes().first()? {
+            _ if depth > MAX_DEPTH => return None,
+            b'{' => {
+                let fields: BTreeMap<String, &RawValue> = serde_json::from_str(text).ok()?;
+                let fields = fields
+                    .into_iter()
+                    .map(|(name, raw)| Some((name, nested(raw)?)));
+                Self::Object(fields.collect::<Option<_>>()?)
+            }
+            b'[' => {
+                let items: Vec<&RawValue> = serde_json::from_str(text).ok()?;
+                Self::Array(items.into_iter().map(nested).collect::<Option<_>>()?)
+            }
+            b'"' => Self::Text(serde_json::from_str(text).ok()?),
+            _ => Self::Literal(raw),
+        })
+    }
 }

@@ -7,6 +7,7 @@ use etcd_client::proto::{PbKeyValue, PbResponseHeader};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::mirror::is_checkpoint;
 use super::{KeySource, PrefixRewrite, ReadMode, Scan, ScanOptions, SortedKeys};
 use crate::base::Progress;
 use crate::base::error::Result;
@@ -118,12 +119,15 @@ pub async fn align_members(
 
 impl KeyDiff {
     pub async fn start(old: &DiffSource, new: &DiffSource, options: &DiffOptions) -> Result<Self> {
+        // A mirror's checkpoint is no part of the mirrored data.
+        let shows_checkpoints = options.are_members || new.prefix.starts_with(b"__etcdtool");
         let read = async |source: &DiffSource| {
             let rewrite = PrefixRewrite::new(source.prefix.clone(), new.prefix.clone());
             let excluded = Arc::clone(&options.excluded);
             let convert = move |pair: Pair<'_>| {
                 let key = rewrite.apply(pair.key);
-                let is_excluded = excluded.iter().any(|prefix| key.starts_with(prefix));
+                let is_excluded = excluded.iter().any(|prefix| key.starts_with(prefix))
+                    || !shows_checkpoints && is_checkpoint(pair.value);
                 (!is_excluded).then(|| PbKeyValue { key, ..pair.into() })
             };
             let request = source.request(options.are_members);

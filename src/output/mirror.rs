@@ -20,7 +20,7 @@ pub struct MirrorOutput {
     pub deletes: u64,
     /// Last revision of the source that is complete at the destination; 0 during the first copy.
     pub revision: i64,
-    /// Whether plain text is only the number of changes, as in etcdctl.
+    /// Whether plain text is only the number of changes, as in etcdctl and for scripts.
     #[serde(skip)]
     pub is_plain_number: bool,
 }

@@ -5,6 +5,7 @@ mod checkpoint_file;
 mod like_etcdctl;
 mod make_mirror;
 mod metrics;
+mod moving;
 mod restarts;
 mod transactions;
 

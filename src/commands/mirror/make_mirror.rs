@@ -117,5 +117,5 @@ pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> 
         stats: &stats,
         reporter: cx.reporter(),
     };
-    show_until_end(mirror.run(), &stats, show, Mirroring::Simple, cx).await
+    show_until_end(mirror.run(), &stats, show, Mirroring::Simple, true, cx).await
 }

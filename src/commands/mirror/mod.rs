@@ -11,13 +11,14 @@ use std::time::Duration;
 
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
+use tokio::time::{Instant, sleep};
 
 use crate::base::Outcome;
 use crate::base::counted;
-use crate::base::error::{Error, Result};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::golang::duration;
 use crate::client::watcher::RetryPolicy;
-use crate::client::{Connection, can_pass};
+use crate::client::{Connection, can_pass, list_members};
 use crate::keys::PrefixRewrite;
 use crate::keys::metrics::{Address, Server};
 use crate::keys::mirror::{
@@ -147,9 +148,12 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
     };
     if args.guard.dry_run {
         printer.check::<Differences>()?;
-        printer.print(&mirror.preview().await?)?;
+        let differences = mirror.preview().await?;
+        mirror.warn_of_leases(differences.leases_dropped);
+        printer.print(&differences)?;
         return Ok(Outcome::DONE);
     }
+    let is_plain_number = args.once && !printer.is_terminal();
     let show = printer.stream::<MirrorOutput>()?;
     destination.confirm("mirroring").await?;
     if cx.must_ask(args.guard) {
@@ -157,8 +161,20 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
     cx.reporter()
         .status(&format!("mirroring to {}", args.destination));
-    let (work, continuous) = (Box::pin(mirror.run()), Mirroring::Continuous);
-    let shown = show_until_end(work, &counts, show, continuous, cx);
+    let work = Box::pin(async {
+        tokio::select! {
+            ended = mirror.run() => ended,
+            error = lasting_tls_error(&mirror), if args.once => Err(error),
+        }
+    });
+    let shown = show_until_end(
+        work,
+        &counts,
+        show,
+        Mirroring::Continuous,
+        is_plain_number,
+        cx,
+    );
     let Some(metrics) = metrics else {
         return shown.await;
     };
@@ -186,6 +202,31 @@ async fn ask(mirror: &ContinuousMirror, cx: &Context) -> Result<()> {
         cx.agree(&format!("Delete {keys} that only the destination has?"))?;
     }
     Ok(())
+}
+
+/// Returns once TLS with one of the clusters has failed for some time. The mirror itself would wait for a new certificate.
+/// A single failure proves nothing: a load balancer also closes connections while its members restart.
+async fn lasting_tls_error(mirror: &ContinuousMirror) -> Error {
+    const INTERVAL: Duration = Duration::from_secs(2);
+    const LIMIT: Duration = Duration::from_secs(20);
+    let check = async |connection: &Connection| {
+        let mut since = None;
+        loop {
+            sleep(INTERVAL).await;
+            match list_members(&connection.bounded(), false).await {
+                Err(error) if error.kind() == Kind::Unreachable && !can_pass(&error) => {
+                    if since.get_or_insert_with(Instant::now).elapsed() >= LIMIT {
+                        return error;
+                    }
+                }
+                _ => since = None,
+            }
+        }
+    };
+    tokio::select! {
+        error = check(&mirror.source) => error.about("querying the source"),
+        error = check(&mirror.destination) => error.about("querying the destination"),
+    }
 }
 
 /// Waits for both clusters, and checks that the mirror would not read its own copies. An untrusted certificate is an error

@@ -33,6 +33,7 @@ pub(super) async fn show_until_end<T>(
     stats: &SharedStats,
     mut show: Show<'_, MirrorOutput>,
     mirroring: Mirroring,
+    is_plain_number: bool,
     cx: &Context,
 ) -> Result<Outcome> {
     let mut work = std::pin::pin!(work);
@@ -41,6 +42,10 @@ pub(super) async fn show_until_end<T>(
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let (reporter, mut rate) = (cx.reporter(), Rate::new());
     let (mut count, mut live) = (0, None);
+    let mirrored = || MirrorOutput {
+        is_plain_number,
+        ..MirrorOutput::written(stats)
+    };
     let ended = loop {
         tokio::select! {
             ended = &mut work => break ended.map(|_| Outcome::DONE),
@@ -50,7 +55,7 @@ pub(super) async fn show_until_end<T>(
         count += 1;
         let is_due = count % TICKS_PER_OUTPUT == 0;
         if is_due {
-            show.next(&mirrored(stats, mirroring))?;
+            show.next(&mirrored())?;
         }
         if stats.get().phase != Phase::Following {
             // The comparison has a progress line of its own.
@@ -64,7 +69,7 @@ pub(super) async fn show_until_end<T>(
     };
     drop(live);
     if ended.is_ok() {
-        show.next(&mirrored(stats, mirroring))?;
+        show.next(&mirrored())?;
     }
     show.end()?;
     if ended
@@ -84,13 +89,6 @@ pub(super) async fn show_until_end<T>(
         ));
     }
     ended
-}
-
-fn mirrored(stats: &SharedStats, mirroring: Mirroring) -> MirrorOutput {
-    MirrorOutput {
-        is_plain_number: mirroring == Mirroring::Simple,
-        ..MirrorOutput::written(stats)
-    }
 }
 
 /// Keys per second since the last line.

@@ -32,6 +32,9 @@ pub struct Differences {
     /// Differences that were not written, because the key has changed since it was read.
     #[serde(skip)]
     pub unmet: u64,
+    /// Keys that have a lease at the source, and get or have none at the destination.
+    #[serde(skip)]
+    pub leases_dropped: u64,
 }
 
 /// Which of the extra keys are deleted.
@@ -78,6 +81,12 @@ impl Comparison<'_> {
         };
         loop {
             let next = keys.next().await?;
+            if let (Some(new), old) = &next {
+                let keeps_lease = old
+                    .as_ref()
+                    .is_some_and(|old| old.lease != 0 && old.value == new.value);
+                differences.leases_dropped += u64::from(new.lease != 0 && !keeps_lease);
+            }
             let write = match &next {
                 (None, None) => break,
                 (Some(new), Some(old)) if new.value == old.value => {
@@ -243,6 +252,7 @@ async fn read(
         let is_checkpoint = keys.iter().any(|key| key.starts_with(CHECKPOINT_PREFIX));
         (!is_checkpoint && !key.is_empty()).then(|| PbKeyValue {
             value: pair.value.to_vec(),
+            lease: pair.lease,
             key,
             ..PbKeyValue::default()
         })

@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep};
 
+pub(super) use self::checkpoint::is_checkpoint;
 pub use self::checkpoint::{CheckpointFile, CheckpointPlace};
 pub use self::comparison::Differences;
 pub use self::continuous::{ContinuousMirror, MirrorOptions};

@@ -1,6 +1,6 @@
 //! The progress of a mirror.
 
-use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::Relaxed};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -54,6 +54,7 @@ pub struct SharedStats {
     stats: Mutex<MirrorStats>,
     /// Counted by the watcher.
     pub(super) source_reconnects: Arc<AtomicU64>,
+    pub(super) has_warned_of_leases: AtomicBool,
 }
 
 impl SharedStats {

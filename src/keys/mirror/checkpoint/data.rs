@@ -38,7 +38,7 @@ pub(super) struct DestinationState {
 }
 
 /// Whether a value is a checkpoint of any version. `format` is always the first field.
-pub(in crate::keys::mirror) fn is_checkpoint(value: &[u8]) -> bool {
+pub(in crate::keys) fn is_checkpoint(value: &[u8]) -> bool {
     let rest = value.strip_prefix(br#"{"format":""#);
     let rest = rest.and_then(|rest| rest.strip_prefix(FORMAT.as_bytes()));
     rest.is_some_and(|rest| rest.starts_with(b"\""))

@@ -9,7 +9,7 @@ use etcd_client::proto::{PbRangeResponse, PbResponseHeader};
 use ring::digest::{SHA256, digest};
 use tokio::time::{Instant, sleep};
 
-pub(super) use self::data::is_checkpoint;
+pub(in crate::keys) use self::data::is_checkpoint;
 use self::data::{CheckpointData, DestinationState};
 pub use self::file::CheckpointFile;
 use super::{CHECKPOINT_PREFIX, RETRY_DELAY, SharedStats, retry_unreachable, write_error};

@@ -210,6 +210,7 @@ impl<'a> Following<'a> {
                 self.skipped -= 1;
                 continue;
             }
+            self.mirror.warn_of_leases(u64::from(kv.lease != 0));
             self.queue.push(Change {
                 revision: kv.mod_revision,
                 key,

@@ -3,6 +3,7 @@
 mod following;
 
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use etcd_client::proto::{PbRangeResponse, PbResponseHeader};
 use tokio::time::{Instant, sleep};
@@ -228,6 +229,20 @@ impl ContinuousMirror {
         Ok(())
     }
 
+    /// Warns once that the copies of keys with a lease do not expire.
+    pub fn warn_of_leases(&self, keys: u64) {
+        if keys > 0
+            && !self
+                .stats
+                .has_warned_of_leases
+                .swap(true, Ordering::Relaxed)
+        {
+            self.reporter.warn(&format!(
+                "keys without their lease at the destination: {keys}; they do not expire there unless the mirror is running"
+            ));
+        }
+    }
+
     fn report_left_out(&self, key: &[u8]) {
         let key = printable(key);
         self.reporter.problem(&format!(
@@ -340,6 +355,7 @@ impl ContinuousMirror {
             differences.revision
         );
         self.reporter.status(&message);
+        self.warn_of_leases(differences.leases_dropped);
         if differences.extra > differences.removed {
             self.reporter.status(&counted(
                 differences.extra - differences.removed,

@@ -91,8 +91,6 @@ pub enum Refusal {
     PeerUnreachable(u64),
     /// The learner has never started.
     NotStarted,
-    /// Another member has the name of the new one.
-    NameInUse,
 }
 
 /// A risk of a change.

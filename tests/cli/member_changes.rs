@@ -573,13 +573,24 @@ fn member_dry_run_in_every_format() {
 }
 
 #[test]
-fn names_and_peer_urls_of_other_members_are_refused() {
-    let cluster = Cluster::start(&newest(), 2, &[]);
-    let line = format!("member add m2 --learner --peer-urls {}", free_url());
-    let refused = run(&cluster, &line).expect(5);
-    assert!(refused.stderr_text().contains("has this name"), "{refused}");
+fn name_of_another_member_warns_and_asks() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let line = format!("member add m1 --learner --peer-urls {}", free_url());
+    let warning = "another member has the name m1";
+    let mut terminal = Terminal::start(tool(&cluster, words(&line)));
+    assert!(terminal.wait_for("[y/N] ").contains(warning));
+    terminal.type_line("n");
+    assert_eq!(terminal.end().1, 5);
+    for flags in ["--dry-run", "-o json"] {
+        let added = run(&cluster, &format!("{line} {flags}")).expect(0);
+        assert!(added.stderr_text().contains(warning), "{added}");
+    }
     assert_eq!(members(&cluster).len(), 2);
+}
 
+#[test]
+fn peer_urls_of_other_members_are_refused() {
+    let cluster = Cluster::start(&newest(), 2, &[]);
     let line = format!(
         "member update m2 --force --dry-run -o json --peer-urls {}",
         free_url()

@@ -83,6 +83,12 @@ impl ChangeOptions {
         printer: &mut Printer,
     ) -> Result<Option<Deadline>> {
         let refusal = plan.refusal();
+        let asks = !self.guard.dry_run && cx.must_ask(self.guard);
+        match plan.name_conflict() {
+            Some(warning) if asks => cx.reporter().warn_always(&warning),
+            Some(warning) => cx.reporter().warn(&warning),
+            None => {}
+        }
         if self.guard.dry_run {
             plan.check_peer_urls()?;
             printer.print(plan)?;
@@ -91,7 +97,6 @@ impl ChangeOptions {
                 _ => Ok(None),
             };
         }
-        let asks = cx.must_ask(self.guard);
         let mut lines = plan.summary();
         if let (true, Some(refusal)) = (self.force, &refusal) {
             lines.push(format!("with --force, though {refusal}"));

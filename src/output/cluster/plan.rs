@@ -38,13 +38,21 @@ impl Plan {
             is_learner,
             ..PbMember::default()
         };
-        let mut plan = Self::new(survey, change, member, None);
-        let has_name = |it: &MemberStatus| !name.is_empty() && it.member.name == name;
+        Self::new(survey, change, member, None)
+    }
+
+    /// The warning for a new member with the name of another one. etcd accepts it.
+    pub fn name_conflict(&self) -> Option<String> {
+        let name = &self.member.name;
+        let is_added = matches!(self.change, Change::AddVoter | Change::AddLearner);
+        let has_name = |it: &MemberStatus| !name.is_empty() && it.member.name == *name;
         // With the same URL, too, the command is only repeated, which etcd refuses.
-        if plan.survey.members.iter().any(has_name) && plan.check_peer_urls().is_ok() {
-            plan.assessment.refusal.get_or_insert(Refusal::NameInUse);
-        }
-        plan
+        let is_used =
+            is_added && self.survey.members.iter().any(has_name) && self.check_peer_urls().is_ok();
+        is_used.then(|| {
+            let name = printable(name.as_bytes());
+            format!("another member has the name {name}, so etcd will not start with the printed variables; choose another name, or use 'member replace' for a dead member")
+        })
     }
 
     /// Fails if another member has one of the new peer URLs, which etcd refuses.
@@ -175,10 +183,6 @@ impl Plan {
                     name.unwrap_or_default()
                 )
             }
-            Refusal::NameInUse => {
-                "another member has this name, and etcd would not start with the printed variables"
-                    .to_owned()
-            }
             Refusal::NotStarted => "it has not started yet".to_owned(),
             Refusal::QuorumLost => format!(
                 "the cluster would lose its quorum: {} would be healthy, and {} are needed",
@@ -212,9 +216,6 @@ impl Plan {
             }
             (_, Some(Refusal::PeerUnreachable(_))) => {
                 "first restart the unreachable member with the address and scheme of its peer URLs in --listen-peer-urls, or correct its URLs with 'member update'; --force skips this check"
-            }
-            (_, Some(Refusal::NameInUse)) => {
-                "choose another name; 'member replace' replaces a dead member; --force adds it anyway"
             }
             (_, Some(Refusal::NotStarted)) => {
                 "start the learner, then run this command with --wait"

@@ -71,6 +71,12 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         return files::defrag::run(data_dir, printer).await;
     }
     let mut show = printer.series::<DefragOutput>()?;
+    // Free space comes in pages of at least 4 KiB, so a smaller size lacks its unit.
+    if let Some(MinFree::Bytes(bytes @ 1.0..4096.0)) = args.if_free {
+        cx.reporter().warn(&format!(
+            "--if-free {bytes} means {bytes} bytes, which nearly every member can free: add a unit, as in 20% or 500MB"
+        ));
+    }
     let mut targets = if args.cluster {
         Targets::of_cluster(cx).await?
     } else {

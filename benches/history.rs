@@ -12,7 +12,7 @@ pub(crate) fn main() {
         let cluster = Cluster::start(&newest(), 1, &flags);
         load(&cluster, "bench/", keys);
         let before = run(&cluster, "count bench/ --prefix -o json").expect(0);
-        let before = before.json()["revision"].as_i64().unwrap();
+        let before = before.json()["header"]["revision"].as_i64().unwrap();
         run(&cluster, "del bench/ --prefix --command-timeout 5m").expect(0);
         println!("{keys} keys");
         let compare = |command: &str, flags: &str, other: &str| {

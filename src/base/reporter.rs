@@ -199,7 +199,11 @@ impl Reporter {
     /// Standard output on the terminal of the progress bar, which is hidden while lines are written.
     pub fn beside_bar(&self, out: Box<dyn Write + Send>) -> Box<dyn Write + Send> {
         let reporter = self.clone();
-        Box::new(LineWriter::new(BesideBar { out, reporter }))
+        // The bar would erase a line that is written in parts.
+        Box::new(LineWriter::with_capacity(
+            8 << 20,
+            BesideBar { out, reporter },
+        ))
     }
 }
 

@@ -104,6 +104,9 @@ impl Targets {
         let deadline = cx.fresh_deadline();
         let ask = async |connection: Connection| client::status(&connection).await;
         let answers = cx.ask_each_within(deadline, endpoints, ask).await;
+        if let Err(several) = client::check_one_cluster(client::headers(&answers)) {
+            cx.reporter().warn(several.message());
+        }
         // Without this list, only the names are missing.
         let listed = client::list_members(&cx.connection_within(deadline), false).await;
         let listed = listed.map_or_else(|_| Vec::new(), |listed| listed.members);

@@ -19,7 +19,7 @@ const BRIEFLY: Duration = Duration::from_secs(1);
 /// Flags of commands that read keys.
 #[derive(Args, Clone, Debug)]
 pub(super) struct AtOptions {
-    /// Read the last known state before TIME, in UTC unless it has an offset
+    /// Read the last state before TIME, in UTC by default
     #[arg(long, value_name = "TIME", value_parser = time::parse, requires = "backups", conflicts_with_all = ["rev", "from"])]
     at: Option<i64>,
     /// Directory of `backup create`, for --at

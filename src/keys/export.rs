@@ -36,9 +36,9 @@ pub async fn export(
     write: impl FnMut(&[u8]) -> Result<()>,
 ) -> Result<Exported> {
     let mut encoder = Encoder::begin(header, is_compressed, write)?;
-    while let Some(piece) = scan.next().await? {
-        encoder.add(&piece)?;
-        progress.advance(piece.len() as u64);
+    while let Some(held) = scan.next_held().await? {
+        encoder.add(&held.piece)?;
+        progress.advance(held.read);
     }
     encoder.end()
 }
@@ -61,7 +61,7 @@ pub async fn export_in_thread(
         encoder.end()
     });
     while let Some(held) = scan.next_held().await? {
-        let keys = held.piece.len() as u64;
+        let keys = held.read;
         // The thread ends early only with an error, which it returns.
         if sender.send(held).await.is_err() {
             break;

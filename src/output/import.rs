@@ -18,6 +18,7 @@ pub struct ImportOutput {
     pub is_complete: bool,
     /// The format of each file.
     pub formats: Vec<RecordFormat>,
+    pub warnings: Vec<String>,
 }
 
 /// The output of `import`.
@@ -47,6 +48,8 @@ pub struct ImportDocument<'a> {
     problems: Vec<ProblemView<'a>>,
     /// The format of each file, as a value of `--format`.
     formats: Vec<String>,
+    /// The warnings on standard error.
+    warnings: &'a [String],
 }
 
 /// Why a line was not written. The key is text if it is UTF-8, else base64; both fields are absent if it can't be read.
@@ -98,6 +101,7 @@ impl Output for ImportOutput {
             last_revision: tally.last_revision,
             problems: problems(tally),
             formats: names(&self.formats),
+            warnings: &self.warnings,
         }
     }
 

@@ -34,6 +34,7 @@ const STEPS: &[(&str, Step)] = &[
     ("txn", writes::txn),
     ("copy", writes::copy),
     ("rename", writes::rename),
+    ("rename of one key", writes::rename_one),
     ("revert", writes::revert),
     ("revert", writes::revert),
     ("compaction", writes::compact),
@@ -63,7 +64,10 @@ struct Model {
 #[test]
 fn commands_agree_with_the_model() {
     let number = |name, default| std::env::var(name).map_or(default, |it| it.parse().unwrap());
-    let (steps, seed) = (number("MODEL_STEPS", 105), number("MODEL_SEED", 1));
+    let (steps, seed) = (
+        number("MODEL_STEPS", 4 * STEPS.len() as u64),
+        number("MODEL_SEED", 1),
+    );
     let runs: Vec<_> = deployments().into_iter().zip(seed * 100..).collect();
     in_parallel(&runs, |(deployment, seed)| {
         let mut model = Model {

@@ -453,3 +453,23 @@ fn txn_refuses_flags_without_effect() {
     txn_from_file(server, &path, "").expect(2);
     assert_eq!(run(server, "get guarded --raw").stdout_text(), "yes");
 }
+
+#[test]
+fn reads_have_the_results_of_get() {
+    let server = SERVERS.newest();
+    run(server, "put exact/d secret --ttl 10m").expect(0);
+    let revisions =
+        ["c", "b", "a"].map(|key| crate::support::put(server, &format!("exact/{key}"), "1"));
+    let script = format!(
+        "\nget exact/ --prefix --sort-by create --limit 1 --keys-only\n\
+         get exact/ --prefix --count-only --min-mod-rev {}\n\n\n",
+        revisions[1]
+    );
+    let done = tool(server, ["txn", "-o", "json"]).stdin(script).run();
+    let done = done.expect(0);
+    let responses = &done.json()["responses"];
+    assert_eq!(responses[0]["kvs"][0]["key"], "exact/d", "{done}");
+    assert!(responses[0]["kvs"][0]["lease"].is_string(), "{done}");
+    assert!(!done.stdout_text().contains("secret"), "{done}");
+    assert_eq!(responses[1]["count"], 2, "{done}");
+}

@@ -14,7 +14,7 @@ static SERVERS: Servers = Servers::new();
 
 #[test]
 fn wait_ends_at_once_if_the_condition_holds() {
-    SERVERS.each(|server| {
+    SERVERS.each_deployment(|server| {
         put(server, "now", "version-12");
         for (line, printed) in [
             ("now", "now\nversion-12\n"),

@@ -4,7 +4,8 @@ use rustix::process::Signal;
 use serde_json::Value;
 
 use crate::support::{
-    Cluster, Running, Servers, Terminal, lines, put, run, tool, versions, words, write_keys,
+    Cluster, Running, Servers, Terminal, deployments, lines, put, run, tool, versions, words,
+    write_keys,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -24,7 +25,7 @@ fn keys(watch: &mut Running, count: usize) -> Vec<String> {
 
 #[test]
 fn watch_prints_events_as_they_occur() {
-    SERVERS.each(|server| {
+    SERVERS.each_deployment(|server| {
         let first = put(server, "live/a", "1");
         let mut running = watch(server, &format!("watch live/a --rev {first}"));
         // A past event shows that the watch has started.
@@ -40,7 +41,7 @@ fn watch_prints_events_as_they_occur() {
 
 #[test]
 fn watch_prints_ranges_history_and_previous_values() {
-    SERVERS.each(|server| {
+    SERVERS.each_deployment(|server| {
         let first = put(server, "range/a", "1");
         for key in ["range/b", "range/c", "ranging", "range/a"] {
             put(server, key, "2");
@@ -82,7 +83,7 @@ fn watch_prints_ranges_history_and_previous_values() {
 
 #[test]
 fn watch_follows_several_prefixes_and_runs_one_command_at_a_time() {
-    SERVERS.each(|server| {
+    SERVERS.each_deployment(|server| {
         let first = put(server, "several/a/1", "1");
         for key in ["several/b/1", "several/no", "several/c/1"] {
             put(server, key, "2");
@@ -156,7 +157,7 @@ fn watch_completes_its_json_document() {
 
 #[test]
 fn watch_runs_a_command_for_each_event() {
-    SERVERS.each(|server| {
+    SERVERS.each_deployment(|server| {
         let first = put(server, "exec", "a\"b");
         put(server, "exec", "2");
         let script = "echo $ETCD_WATCH_REVISION $ETCD_WATCH_EVENT_TYPE $ETCD_WATCH_KEY $ETCD_WATCH_VALUE; \
@@ -183,8 +184,9 @@ fn watch_runs_a_command_for_each_event() {
 
 #[test]
 fn watch_of_a_compacted_revision_exits_with_1() {
-    for version in versions() {
-        let server = Cluster::start(&version, 1, &[]);
+    for deployment in deployments() {
+        println!("on etcd {deployment}");
+        let server = Cluster::deploy(&deployment, &[]);
         for value in ["1", "2", "3"] {
             put(&server, "gone", value);
         }
@@ -251,7 +253,7 @@ fn closed_pipe_ends_a_watch_silently() {
 /// the user ends the watch.
 #[test]
 fn watch_receives_large_past_events() {
-    SERVERS.each(|server| {
+    SERVERS.each_deployment(|server| {
         let value = "x".repeat(1_000_000);
         let first = put(server, "large/first", "1");
         for number in 0..12 {

@@ -9,8 +9,8 @@ use rustix::process::Signal;
 use serde_json::{Value, json};
 
 use crate::support::{
-    Action, Cluster, Finished, Member, Program, Proxy, Running, Servers, lines, newest, put, run,
-    tool, versions, wait_for, words,
+    Action, Cluster, Finished, Member, Program, Proxy, Running, Servers, deployments, lines,
+    newest, put, run, tool, versions, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -34,7 +34,7 @@ fn next_revision(cursor: &Path) -> i64 {
 
 #[test]
 fn cursor_continues_after_the_last_event() {
-    SERVERS.each(|server| {
+    SERVERS.each_deployment(|server| {
         let folder = folder();
         let cursor = folder.path().join("at");
         put(server, "c/old", "unseen");
@@ -126,7 +126,7 @@ fn cursor_file_wins_over_the_rev_flag() {
 
 #[test]
 fn cursor_moves_after_a_successful_command() {
-    SERVERS.each(|server| {
+    SERVERS.each_deployment(|server| {
         let folder = folder();
         let (cursor, fails) = (folder.path().join("at"), folder.path().join("fails"));
         let first = put(server, "exec", "1");
@@ -291,9 +291,9 @@ fn scattered(time: u32) -> u32 {
 
 #[test]
 fn watch_killed_at_any_moment_loses_no_event() {
-    for version in versions() {
-        println!("on etcd {version}");
-        let server = Cluster::start(&version, 1, &[]);
+    for deployment in deployments() {
+        println!("on etcd {deployment}");
+        let server = Cluster::deploy(&deployment, &[]);
         let folder = folder();
         let (cursor, out): (PathBuf, PathBuf) =
             (folder.path().join("at"), folder.path().join("out"));
@@ -417,4 +417,24 @@ fn prefix_within_another_one_has_no_cursor_file() {
     assert_eq!(lines(&mut running, 3), ["PUT", "within/a/x/1", "1"]);
     put(server, "within/b/1", "2");
     assert_eq!(lines(&mut running, 3), ["PUT", "within/b/1", "2"]);
+}
+
+/// The proxy confirms a watch that it shares with another client with the cluster ID 0.
+#[test]
+fn watch_continues_if_a_proxy_shares_it() {
+    SERVERS.each_deployment(|server| {
+        let first = put(server, "shared/b/1", "1");
+        let line = format!("watch shared/b/ --prefix --rev {first}");
+        let mut other = Running::start(tool(server, words(&line)));
+        assert_eq!(other.line(), "PUT");
+        let next = put(server, "shared/a/1", "1");
+        let (folder, line) = (
+            folder(),
+            format!("watch shared/a/ shared/b/ --prefix --rev {next}"),
+        );
+        let mut both = Running::start(watch(server, &line, &folder.path().join("at.json")));
+        assert_eq!(lines(&mut both, 3), ["PUT", "shared/a/1", "1"]);
+        put(server, "shared/b/2", "2");
+        assert_eq!(lines(&mut both, 3), ["PUT", "shared/b/2", "2"]);
+    });
 }

@@ -20,7 +20,7 @@ fn write(stdin: &mut ChildStdin, line: &str) {
 
 #[test]
 fn interactive_watch_runs_several_watches() {
-    SERVERS.each(|server| {
+    SERVERS.each_deployment(|server| {
         let first = put(server, "several/a", "1");
         let (mut running, mut stdin) = start(server, "watch -i -o jsonl");
         write(&mut stdin, &format!("watch several/a --rev {first}\n"));
@@ -46,7 +46,7 @@ fn interactive_watch_runs_several_watches() {
 
 #[test]
 fn watches_continue_after_the_end_of_piped_input() {
-    SERVERS.each(|server| {
+    SERVERS.each_deployment(|server| {
         let first = put(server, "piped", "1");
         let (mut running, mut stdin) = start(server, "watch -i");
         // The last line needs no line end.
@@ -61,6 +61,7 @@ fn watches_continue_after_the_end_of_piped_input() {
     assert_eq!(nothing.stdout_text(), "[]\n");
 }
 
+/// The gRPC proxy ignores requests for progress.
 #[test]
 fn progress_command_reports_every_watch() {
     SERVERS.each(|server| {

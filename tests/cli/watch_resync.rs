@@ -10,7 +10,9 @@ use rustix::process::Signal;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::support::{Cluster, Running, lines, newest, put, run, tool, versions, wait_for, words};
+use crate::support::{
+    Cluster, Running, deployments, lines, newest, put, run, tool, wait_for, words,
+};
 
 fn del(server: &Cluster, key: &str) {
     run(server, &format!("del {key}")).expect(0);
@@ -84,9 +86,9 @@ fn event(running: &mut Running) -> Value {
 
 #[test]
 fn resync_reports_changes_since_the_cursor() {
-    for version in versions() {
-        println!("on etcd {version}");
-        let server = Cluster::start(&version, 1, &[]);
+    for deployment in deployments() {
+        println!("on etcd {deployment}");
+        let server = Cluster::deploy(&deployment, &[]);
         put(&server, "s/before", "old");
         let stopped = Stopped::after(&server, &["s/changed", "s/gone", "s/kept", "s/renewed"]);
         for key in ["s/changed", "s/new", "s/passing"] {
@@ -234,8 +236,9 @@ fn resync_of_no_keys_reports_only_a_gap() {
 
 #[test]
 fn cursor_at_a_compacted_revision_exits_with_1_without_resync() {
-    for version in versions() {
-        let server = Cluster::start(&version, 1, &[]);
+    for deployment in deployments() {
+        println!("on etcd {deployment}");
+        let server = Cluster::deploy(&deployment, &[]);
         let stopped = Stopped::after(&server, &["s/a"]);
         put(&server, "s/a", "1");
         put(&server, "x", "1");
@@ -260,14 +263,14 @@ fn cursor_at_a_compacted_revision_exits_with_1_without_resync() {
 /// Versions before 3.6 silently omit deletions at the compacted revision.
 #[test]
 fn resync_reports_deletions_at_the_compacted_revision() {
-    for version in versions() {
-        println!("on etcd {version}");
-        let server = Cluster::start(&version, 1, &[]);
+    for deployment in deployments() {
+        println!("on etcd {deployment}");
+        let server = Cluster::deploy(&deployment, &[]);
         let stopped = Stopped::after(&server, &["s/gone"]);
         del(&server, "s/gone");
         assert_eq!(compact(&server), stopped.next);
         put(&server, "s/new", "1");
-        let is_sent = version.at_least(&[3, 6]);
+        let is_sent = server.version.at_least(&[3, 6]);
         if !is_sent {
             let cursor = stopped.cursor();
             let words = ["watch", "s/", "--prefix", "--cursor"];

@@ -180,7 +180,7 @@ pub(in crate::client) async fn open_any_watch(connection: &Connection) -> Result
     // The key is field 1 of `create_request`, which is field 1 of the request.
     let request = HEALTH_KEY.to_owned().encode_to_vec();
     let requests = stream::iter([request]).chain(stream::pending());
-    let opened = connection.open_messages::<_, ()>(rpc::WATCH, requests, usize::MAX);
+    let opened = connection.open_messages::<_, ()>(rpc::WATCH, requests, usize::MAX, identity);
     Ok(opened.await.map(drop)?)
 }
 

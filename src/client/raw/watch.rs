@@ -58,6 +58,9 @@ pub const DELETE: i32 = 1;
 struct StreamRequest {
     #[prost(message, optional, tag = "1")]
     create: Option<CreateRequest>,
+    /// A message with only the ID of the watch.
+    #[prost(message, optional, tag = "2")]
+    cancel: Option<i64>,
     #[prost(message, optional, tag = "3")]
     progress: Option<()>,
 }
@@ -88,7 +91,7 @@ impl StreamRequest {
         };
         Self {
             create: Some(create),
-            progress: None,
+            ..Self::default()
         }
     }
 }
@@ -132,8 +135,15 @@ impl WatchStream {
 
     pub fn ask_progress(&self) {
         let _ = self.requests.send(StreamRequest {
-            create: None,
             progress: Some(()),
+            ..StreamRequest::default()
+        });
+    }
+
+    pub fn cancel(&self, id: i64) {
+        let _ = self.requests.send(StreamRequest {
+            cancel: Some(id),
+            ..StreamRequest::default()
         });
     }
 

@@ -32,6 +32,10 @@ impl Watcher {
         let Some(number) = self.number_of(response.watch_id) else {
             return Ok(());
         };
+        // Otherwise the gRPC proxy keeps the ended watch, and attaches the next one of the range to it.
+        if let Some(stream) = self.stream.as_ref().filter(|_| response.canceled) {
+            stream.cancel(response.watch_id);
+        }
         let divides_revisions = self.divides_revisions;
         let Some(watch) = self.watch(number) else {
             return Ok(());

@@ -68,7 +68,7 @@ pub struct DiffArgs {
     /// Read both sources as of REVISION
     #[arg(long, value_name = "REVISION", value_parser = revision, default_value_t = 0, hide_default_value = true)]
     rev: i64,
-    /// Compare the last known state before TIME, in UTC unless it has an offset with the current one
+    /// Compare the last known state before TIME (UTC by default) with the current one
     #[arg(long, value_name = "TIME", value_parser = time::parse, requires = "backups", conflicts_with_all = ["old", "rev"])]
     at: Option<i64>,
     /// Directory of `backup create`, for --at

@@ -50,6 +50,7 @@ impl FenceOptions {
     ) -> Result<PbTxnResponse> {
         let lock = self.lock()?;
         if let Some((key, lease)) = &lock {
+            connection.require_one_cluster().await?;
             // The key alone can come back from a backup.
             conditions.push(Compare::lease(key.as_slice(), CompareOp::Equal, *lease));
             reads.push(TxnOp::get(key.as_slice(), None));

@@ -47,7 +47,7 @@ pub struct HistoryArgs {
     /// Add the changes in the backups of DIR, and the times around each change
     #[arg(long, value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
     backups: Option<PathBuf>,
-    /// Show the changes since the last known time before TIME, in UTC unless it has an offset
+    /// Show the changes since the last known time before TIME (UTC by default)
     #[arg(long, value_name = "TIME", value_parser = time::parse, requires = "backups", conflicts_with = "rev")]
     at: Option<i64>,
     /// Show the changed lines instead of the values

@@ -19,7 +19,7 @@ use crate::base::{exit, files};
 use crate::client::request::{Operation, TxnRequest};
 use crate::commands::line;
 use crate::keys::txn::script::{Line, Reader, Script, Source, Step};
-use crate::keys::txn::{SyntaxError, duplicate_key, json, script};
+use crate::keys::txn::{SyntaxError, duplicate_key, exact_reads, json, script};
 use crate::output::Printer;
 use crate::output::kv::TxnOutput;
 use crate::settings::context::Context;
@@ -115,7 +115,9 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
         _ => None,
     });
     let connection = connect_to_put(puts, cx).await?;
-    let response = args.fence.run_request(&connection, &request).await?;
+    let sent = exact_reads::widened(&request, printer.shows_fields());
+    let mut response = args.fence.run_request(&connection, &sent).await?;
+    exact_reads::narrow(&mut response, &request);
     let failed = !response.succeeded;
     printer.print(&TxnOutput { response })?;
     if failed {

@@ -174,8 +174,8 @@ impl History {
                 // The proxy also attaches a watch to one that a compaction has ended.
                 Silence::Changes if self.watcher.is_shared() => self.watch(self.next_revision),
                 Silence::Changes => break,
-                Silence::Unknown(markers) => {
-                    for marker in markers {
+                Silence::Unknown(marker) => {
+                    for marker in [marker.clone(), marker] {
                         let number = self.watcher.add(marker);
                         let message = self.message_of(number).await?;
                         if message.watch == RANGE {

@@ -25,8 +25,8 @@ pub(super) enum Silence {
     NoChanges,
     /// The watch will get a response.
     Changes,
-    /// There are no changes if these markers, one after the other, get a response before the watch.
-    Unknown([WatchRequest; 2]),
+    /// There are no changes if this marker, requested twice in turn, gets both responses before the watch gets one.
+    Unknown(WatchRequest),
 }
 
 /// Explains the silence of a watch for the range in these revisions.
@@ -37,7 +37,7 @@ pub(super) async fn explain(
 ) -> Result<Silence> {
     match read(connection, range, revisions).await {
         // A watch from the first revision on is refused, and that is a response.
-        Err(error) if is_compacted(&error) => Ok(markers(range.key(), 1)),
+        Err(error) if is_compacted(&error) => Ok(marker(range.key(), 1)),
         silence => silence,
     }
 }
@@ -71,8 +71,8 @@ async fn read(
         if switch.take_if(|time| *time < Instant::now()).is_some() {
             // The user may have no permission for all keys.
             for range in [range.clone(), KeyRange::prefix("")] {
-                if let Ok(Some(markers)) = markers_in(connection, range, last).await {
-                    return Ok(markers);
+                if let Ok(Some(marker)) = marker_in(connection, range, last).await {
+                    return Ok(marker);
                 }
             }
         }
@@ -96,27 +96,22 @@ async fn keys_at(
     Scan::start(connection.clone(), request, options).await
 }
 
-/// Markers that get the last write of a key of the range, or are refused because it is compacted.
-async fn markers_in(
+/// A marker that gets the last write of a key of the range, or is refused because it is compacted.
+async fn marker_in(
     connection: &Connection,
     range: KeyRange,
     revision: i64,
 ) -> Result<Option<Silence>> {
     let mut scan = keys_at(connection, range, revision, 1).await?;
     let found = scan.gather().await?.kvs;
-    Ok(found.first().map(|kv| markers(&kv.key, kv.mod_revision)))
+    Ok(found.first().map(|kv| marker(&kv.key, kv.mod_revision)))
 }
 
-fn markers(key: &[u8], revision: i64) -> Silence {
-    // Two notations for the key: etcd's gRPC proxy would merge equal watches.
-    let ranges = [
-        KeyRange::single(key),
-        KeyRange::between(key, [key, b"\0"].concat()),
-    ];
-    Silence::Unknown(ranges.map(|range| WatchRequest {
-        range,
+fn marker(key: &[u8], revision: i64) -> Silence {
+    Silence::Unknown(WatchRequest {
+        range: KeyRange::single(key),
         revision,
         prev_kv: false,
         progress_notify: false,
-    }))
+    })
 }

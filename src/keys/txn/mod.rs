@@ -7,6 +7,7 @@ use crate::base::golang::integer::hex_digits;
 use crate::client::request::{DeleteRequest, Operation, TxnRequest};
 
 pub mod compare;
+pub mod exact_reads;
 pub mod json;
 mod parser;
 pub mod script;

@@ -12,7 +12,7 @@ use crate::client::request::KeyRange;
 /// Options that select keys of a range as they arrive.
 #[derive(Args, Clone, Debug, Default)]
 pub struct FilterOptions {
-    /// Only keys that match GLOB, such as 'jobs/*/state'; a leading ! selects the others
+    /// Only keys that match GLOB, or with !GLOB the others
     #[arg(long = "match", value_name = "GLOB", value_parser = OsStringValueParser::new().try_map(Glob::parse))]
     glob: Option<Glob>,
     /// Only keys with a value that matches REGEX

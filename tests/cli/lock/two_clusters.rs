@@ -28,6 +28,7 @@ fn locks_and_elections_refuse_endpoints_of_two_clusters() {
         "lock two/l --detach --ttl 1m",
         "lock --renew two/l/5c4e",
         "lock --release two/l/5c4e",
+        "put two/k v --fence two/l/5c4e",
         "elect two/e v",
         "elect two/e --leader",
         "elect two/e --listen",

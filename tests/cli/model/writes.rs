@@ -124,6 +124,16 @@ pub(super) fn rename(model: &mut Model) {
     transfer(model, "rename --batched --overwrite");
 }
 
+/// Other keys begin with the name of the key.
+pub(super) fn rename_one(model: &mut Model) {
+    let (from, value) = (model.prefix(), model.value());
+    write(model, from.to_vec(), value, 0);
+    let done = model.run("rename @ b --exact --overwrite", &[from], b"");
+    let entry = model.now.remove(from).unwrap();
+    model.now.insert(b"b".to_vec(), entry);
+    model.check(&done.expect(0));
+}
+
 fn transfer(model: &mut Model, command: &str) {
     let (from, to) = model.two_prefixes();
     let keys = below(&model.now, from);

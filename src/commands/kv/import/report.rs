@@ -129,6 +129,7 @@ pub(in crate::commands::kv) fn report_restored(
         is_complete: !is_stopped,
         tally: tally.clone(),
         formats: Vec::new(),
+        warnings: cx.reporter().warnings(),
     })?;
     if is_stopped {
         report_interruption(tally.written + tally.unchanged, total, "restored", cx);

@@ -109,6 +109,7 @@ async fn write(
         is_complete: !is_stopped && is_whole && !lacks_parts,
         tally: tally.clone(),
         formats,
+        warnings: cx.reporter().warnings(),
     })?;
     if is_stopped {
         let (keys, done) = match tally.unchanged + tally.skipped {

@@ -1,0 +1,48 @@
+//! Gives the reads of a transaction the results of `get`, where etcd's own ones differ.
+
+use etcd_client::proto::{PbTxnOpResponse, PbTxnResponse};
+
+use crate::client::request::{GetRequest, Operation, TxnRequest};
+
+/// The server's count ignores bounds on revisions.
+fn is_counted_here(get: &GetRequest) -> bool {
+    get.count_only && get.has_bounds()
+}
+
+/// The transaction to send. `needs_leases`: the output has the lease of each key, which etcd 3.7 returns only with the value.
+pub fn widened(request: &TxnRequest, needs_leases: bool) -> TxnRequest {
+    let mut sent = request.clone();
+    for operation in sent.success.iter_mut().chain(&mut sent.failure) {
+        let Operation::Get(get) = operation else {
+            continue;
+        };
+        get.sort = get.sort.explicit();
+        get.keys_only &= !needs_leases;
+        if is_counted_here(get) {
+            (get.count_only, get.keys_only, get.limit) = (false, true, 0);
+        }
+    }
+    sent
+}
+
+/// Removes what the original request did not ask for.
+pub fn narrow(response: &mut PbTxnResponse, request: &TxnRequest) {
+    let operations = if response.succeeded {
+        &request.success
+    } else {
+        &request.failure
+    };
+    for (operation, response) in operations.iter().zip(&mut response.responses) {
+        let (Operation::Get(get), Some(PbTxnOpResponse::ResponseRange(found))) =
+            (operation, &mut response.response)
+        else {
+            continue;
+        };
+        if is_counted_here(get) {
+            let keys = std::mem::take(&mut found.kvs).len();
+            found.count = i64::try_from(keys).unwrap_or(i64::MAX);
+        } else if get.keys_only {
+            found.kvs.iter_mut().for_each(|kv| kv.value.clear());
+        }
+    }
+}

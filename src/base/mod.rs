@@ -8,7 +8,6 @@ pub mod files;
 pub mod golang;
 pub mod mode;
 mod nearest;
-mod order;
 mod outcome;
 pub mod pattern;
 mod printable;
@@ -20,7 +19,6 @@ pub mod runtime;
 pub mod time;
 
 pub use nearest::nearest;
-pub use order::{Order, sorted_set};
 pub use outcome::Outcome;
 pub use printable::{
     counted, no_response_within, printable, printable_lines, rounded, shell_bytes, shell_word,

@@ -12,7 +12,6 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpStream, UdpSocket};
 use tokio::time::{sleep, timeout};
 
-use crate::base::Order;
 use crate::base::error::system_reason;
 
 const PORT: u16 = 53;
@@ -171,7 +170,7 @@ pub fn records(response: &[u8]) -> Records {
     if records.is_empty() {
         return Err(reason(response.rcode()));
     }
-    records.order_by(Ord::cmp);
+    records.sort_by(Ord::cmp);
     Ok(records.into_iter().map(|(_, address)| address).collect())
 }
 

@@ -3,10 +3,10 @@
 use std::collections::HashSet;
 
 use etcd_client::proto::PbStatusResponse;
+use futures_util::future::join_all;
 
 use super::{Connection, has_fix, raw, version_numbers};
 use crate::base::error::{Kind, Result};
-use crate::base::runtime::join_all;
 
 /// Patches with the fix of CVE-2026-33343. Before them, every user can read and write all keys in nested
 /// transactions. Older minor versions have no fix.

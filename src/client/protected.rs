@@ -4,12 +4,12 @@ use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, UdpSocket};
 use std::path::PathBuf;
 use std::time::Duration;
 
+use futures_util::future::join_all;
 use tokio::sync::OnceCell;
 
 use super::deadline::Deadline;
 use super::endpoint::{Address, Endpoint};
 use super::protection::Protection;
-use crate::base::runtime::join_all;
 
 /// The time for all host name lookups. The name server of a protected context may be out of reach, for example without a VPN,
 /// and must not hold up writes to other clusters.

@@ -1,6 +1,6 @@
 //! Alarms in the status of a member. Requesting them would need a quorum, and a status must not.
 
-use crate::base::sorted_set;
+use std::collections::BTreeSet;
 
 /// An alarm that the cluster stores, and that every member reports. It counts even if its member has left, or has never
 /// been there: a restored backup has the alarms of its old members.
@@ -22,7 +22,7 @@ pub fn alarms<'a>(errors: impl IntoIterator<Item = &'a String>) -> Vec<Alarm> {
             name: field(error, "alarm:")?.to_owned(),
         })
     });
-    sorted_set(alarms)
+    BTreeSet::from_iter(alarms).into_iter().collect()
 }
 
 /// Whether the error of a status is an alarm.

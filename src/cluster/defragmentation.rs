@@ -10,7 +10,6 @@ use etcd_client::proto::PbStatusResponse;
 use tokio::time::{Instant, sleep};
 
 use super::{Survey, naming};
-use crate::base::Order;
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::client::{self, Connection, Endpoint};
 use crate::settings::context::Context;
@@ -94,7 +93,7 @@ impl Targets {
                 targets.add(name, Some(it.member.name), it.answer);
             }
         }
-        targets.members.order_by_key(Target::leads);
+        targets.members.sort_by_key(Target::leads);
         Ok(targets)
     }
 
@@ -117,7 +116,7 @@ impl Targets {
             let name = member.map(|member| member.name.clone());
             targets.add(text, name, answer.map(|status| (endpoint.clone(), status)));
         }
-        targets.members.order_by_key(Target::leads);
+        targets.members.sort_by_key(Target::leads);
         targets
     }
 

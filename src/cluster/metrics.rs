@@ -2,7 +2,6 @@
 
 use std::time::Instant;
 
-use crate::base::Order;
 use crate::base::error::Result;
 use crate::client::Connection;
 
@@ -140,7 +139,7 @@ impl Sample {
                 None => buckets.push((limit, count)),
             }
         }
-        buckets.order_by(|one, other| one.0.total_cmp(&other.0));
+        buckets.sort_by(|one, other| one.0.total_cmp(&other.0));
         buckets
     }
 }

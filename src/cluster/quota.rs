@@ -3,9 +3,9 @@
 use std::collections::HashMap;
 
 use etcd_client::proto::PbStatusResponse;
+use futures_util::future::join_all;
 
 use super::metrics::Sample;
-use crate::base::runtime::join_all;
 use crate::client::Endpoint;
 use crate::settings::context::Context;
 

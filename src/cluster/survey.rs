@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbResponseHeader, PbStatusResponse};
+use futures_util::future::join_all;
 
 use super::alarms::{Alarm, alarms};
 use super::naming;
 use super::quorum::Peer;
 use crate::base::error::{Error, Result};
-use crate::base::runtime::join_all;
 use crate::client::{self, Connection, Deadline, Endpoint};
 use crate::settings::context::Context;
 

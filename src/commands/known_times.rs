@@ -1,13 +1,14 @@
 //! `--at`: the state of keys at a time. etcd has no times, but the backups in a directory have revisions and times.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
 
+use crate::base::counted;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::time;
-use crate::base::{counted, sorted_set};
 use crate::client::{self, Connection};
 use crate::cluster::backups::{self, BackupName, SNAPSHOT};
 use crate::keys::KeySource;
@@ -78,7 +79,7 @@ impl KnownTimes {
                 })
             })
             .collect();
-        let clusters = sorted_set(times.iter().map(|time| time.name.cluster));
+        let clusters = BTreeSet::from_iter(times.iter().map(|time| time.name.cluster));
         if clusters.len() > 1 {
             let cluster = CurrentCluster::ask(&cx.connection()).await?.id;
             times.retain(|time| time.name.cluster == cluster);

@@ -35,23 +35,10 @@ pub async fn read_keys<T>(
     key: impl Fn(&T) -> &[u8],
     mut each: impl FnMut(&T, Result<Option<Pair<'_>>>) -> Result<()>,
 ) -> Result<()> {
-    let wanted = items.iter().map(key).zip(0..).collect();
+    let mut wanted: Vec<_> = items.iter().map(key).zip(0..).collect();
     let mut each = |index: usize, current: Result<Option<Pair<'_>>>| {
         items.get(index).map_or(Ok(()), |item| each(item, current))
     };
-    read_numbered(connection, options, wanted, &mut each).await
-}
-
-/// Receives the index of an item, and the state of its key.
-type Receiver<'a> = dyn FnMut(usize, Result<Option<Pair<'_>>>) -> Result<()> + 'a;
-
-/// Not generic, so that the program has this code only once.
-async fn read_numbered(
-    connection: &Connection,
-    options: ScanOptions,
-    mut wanted: Vec<(&[u8], usize)>,
-    each: &mut Receiver<'_>,
-) -> Result<()> {
     // The ranges of unsorted parts of a file overlap, and the server would count the same keys for each of them.
     let is_sorted = wanted.is_sorted_by_key(|(key, _)| *key)
         || wanted.is_sorted_by(|(previous, _), (next, _)| previous >= next);

@@ -5,8 +5,6 @@ use std::ops::AddAssign;
 
 use foldhash::fast::RandomState;
 
-use crate::base::Order;
-
 const SEPARATOR: u8 = b'/';
 /// The number of prefixes that are shown.
 const LARGEST: usize = 10;
@@ -106,7 +104,7 @@ impl Prefixes {
         });
         let mut prefixes: Vec<_> = prefixes.collect();
         let sort = |prefixes: &mut Vec<Prefix>, size: fn(&KeySizes) -> u64| {
-            prefixes.order_by(|a, b| {
+            prefixes.sort_by(|a, b| {
                 let by_size = size(&b.sizes).cmp(&size(&a.sizes));
                 by_size.then_with(|| a.name.cmp(&b.name))
             });

@@ -4,6 +4,7 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
+use futures_util::future::join_all;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::mpsc;
 
@@ -12,7 +13,6 @@ use crate::base::env::Environment;
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files;
 use crate::base::prompt;
-use crate::base::runtime::join_all;
 use crate::client::{self, Connection, Deadline, Endpoint, ExpectedCluster, Login};
 use crate::client::{ConnectionSettings, Identity, Password};
 use crate::settings::Settings;

@@ -2,7 +2,6 @@
 
 use super::table::{Kind, Setting, settings};
 use super::{Origin, Settings, values};
-use crate::base::Order;
 use crate::base::golang::{boolean, duration, list};
 
 /// etcdctl's defaults that differ from ours.
@@ -22,7 +21,7 @@ impl Settings {
             return Vec::new();
         }
         let mut flags: Vec<_> = settings().filter(|it| it.sources.etcdctl).collect();
-        flags.order_by_key(|setting| setting.name);
+        flags.sort_by_key(|setting| setting.name);
         let line = |it: &Setting| format!("{}={}", it.variable().of_etcdctl(), self.as_go(it));
         flags.into_iter().map(line).collect()
     }

@@ -1,11 +1,12 @@
 //! Asks the cluster for the names of its objects.
 
+use std::collections::BTreeSet;
+
 use clap_complete::engine::CompletionCandidate;
 use etcd_client::GetResponse;
 use etcd_client::proto::PbMember;
 
 use crate::base::error::Result;
-use crate::base::sorted_set;
 use crate::client::request::{GetRequest, KeyRange};
 use crate::client::{Connection, list_leases, list_members};
 use crate::keys::keyspace::Levels;
@@ -143,6 +144,6 @@ fn lock(key: &[u8]) -> Option<&[u8]> {
 
 /// Sorted names without duplicates. Names that are not text are left out: shells cannot show them.
 fn distinct<'k>(names: impl Iterator<Item = &'k [u8]>) -> Vec<CompletionCandidate> {
-    let names = sorted_set(names.filter_map(|name| str::from_utf8(name).ok()));
+    let names = BTreeSet::from_iter(names.filter_map(|name| str::from_utf8(name).ok()));
     names.into_iter().map(CompletionCandidate::new).collect()
 }

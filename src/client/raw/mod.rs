@@ -6,7 +6,6 @@ mod key_value;
 mod range;
 mod splitter;
 mod txn;
-mod unary;
 mod watch;
 mod wire;
 
@@ -122,7 +121,7 @@ where
     let path = PathAndQuery::from_static(rpc.path);
     let mut request = tonic::Request::new(request);
     request.extensions_mut().insert(rpc);
-    let answer = unary::call(&mut grpc, request, path).await;
+    let answer = grpc.unary(request, path, ProstBytes::default()).await;
     let answer = answer.map_err(|status| Box::new(CallError::from_status(rpc, status)))?;
     Ok(answer.into_inner())
 }

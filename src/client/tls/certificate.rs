@@ -12,7 +12,6 @@ use x509_cert::ext::pkix::{ExtendedKeyUsage, SubjectAltName};
 use x509_cert::name::Name;
 use x509_cert::time::Time;
 
-use super::name::name_text;
 use crate::base::{counted, time, to_hex};
 
 const DAY: i64 = 24 * 60 * 60;
@@ -120,9 +119,9 @@ fn read(der: &[u8]) -> Result<CertificateFields, x509_cert::der::Error> {
     // Some old string types cannot be decoded.
     let common_name = certificate.subject().common_name().ok().flatten();
     Ok(CertificateFields {
-        subject: name_text(certificate.subject()),
+        subject: certificate.subject().to_string(),
         common_name: common_name.map(String::from),
-        issuer: name_text(certificate.issuer()),
+        issuer: certificate.issuer().to_string(),
         names: names.iter().filter_map(name).collect(),
         serial: to_hex(certificate.serial_number().as_bytes()),
         not_before: validity.not_before.into(),
@@ -149,7 +148,7 @@ fn name(name: &GeneralName) -> Option<String> {
 }
 
 pub(super) fn distinguished_name(der: &[u8]) -> Option<String> {
-    Some(name_text(&Name::from_der(der).ok()?))
+    Some(Name::to_string(&Name::from_der(der).ok()?))
 }
 
 #[cfg(test)]

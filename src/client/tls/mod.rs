@@ -4,7 +4,6 @@ mod certificate;
 mod explain;
 mod files;
 mod handshake;
-mod name;
 mod p521;
 mod verify;
 

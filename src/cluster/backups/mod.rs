@@ -4,6 +4,7 @@ mod name;
 mod record;
 mod retention;
 
+use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read, Seek, SeekFrom};
 use std::path::Path;
@@ -13,7 +14,7 @@ use etcd_files::{Backend, MappedFile};
 
 use crate::base::error::{Error, Result, Stage, system_reason};
 use crate::base::files::Draft;
-use crate::base::{sorted_set, to_hex};
+use crate::base::to_hex;
 
 pub use name::BackupName;
 pub use record::BackupRecord;
@@ -45,7 +46,7 @@ pub struct Backup {
 
 /// Lists the backups in a directory, the oldest first. Files with other names are ignored.
 pub fn list(directory: &Path) -> Result<Vec<Backup>> {
-    let names = sorted_set(file_names(directory)?.iter().filter_map(|it| name_of(it)));
+    let names = BTreeSet::from_iter(file_names(directory)?.iter().filter_map(|it| name_of(it)));
     Ok(names
         .into_iter()
         .map(|name| Backup::read(directory, name))

@@ -4,7 +4,6 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use super::Backup;
-use crate::base::Order;
 use crate::base::golang::duration;
 
 /// The number of backups to keep for each period, and the time within which all are kept.
@@ -68,13 +67,13 @@ impl RetentionPolicy {
                 ((storage, *history), Kept { backup, reasons })
             })
             .collect();
-        all.order_by_key(|(series, _)| *series);
+        all.sort_by_key(|(series, _)| *series);
         for series in all.chunk_by_mut(|(a, _), (b, _)| a == b) {
             let series = series.iter_mut().rev().map(|(_, it)| it);
             self.explain(series.filter(|it| it.backup.problem.is_none()).collect());
         }
         let mut all: Vec<_> = all.into_iter().map(|(_, it)| it).collect();
-        all.order_by_key(|it| it.backup.name);
+        all.sort_by_key(|it| it.backup.name);
         all
     }
 

@@ -5,15 +5,14 @@ use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
 use etcd_client::proto::PbStatusResponse;
+use futures_util::future::join_all;
 use futures_util::future::join3;
 
 use super::metrics::Metrics;
 use super::observation::{
     Backups, Data, Member, Observation, Problem, Reading, Status, StrayAlarm,
 };
-use crate::base::Order;
 use crate::base::error::{Error, Kind, Result};
-use crate::base::runtime::join_all;
 use crate::base::time;
 use crate::client::{self, Certificate, Connection, Deadline, Endpoint};
 use crate::cluster::backups;
@@ -172,7 +171,7 @@ impl<'a> Target<'a> {
         if times.len() < MIN_RESPONSES {
             return None;
         }
-        times.order_by(f64::total_cmp);
+        times.sort_by(f64::total_cmp);
         // A single slow response does not change the median.
         Some(times.get(times.len() / 2)? - times.first()?)
     }

@@ -17,7 +17,6 @@ mod replication;
 mod space;
 mod versions;
 
-use crate::base::Order;
 pub(in crate::cluster) use backups::BACKUPS;
 pub use bundle::{load, save};
 pub use collect::{Scope, Target, collect, stray_alarms, time_of_read};
@@ -42,6 +41,6 @@ pub fn judge(seen: &Observation) -> Vec<Finding> {
         backups::check,
     ];
     let mut findings: Vec<_> = checks.iter().flat_map(|check| check(seen)).collect();
-    findings.order_by_key(|finding| std::cmp::Reverse(finding.level));
+    findings.sort_by_key(|finding| std::cmp::Reverse(finding.level));
     findings
 }

@@ -1,7 +1,6 @@
 //! Settings of etcd that a later version no longer accepts.
 
 use super::Minor;
-use crate::base::Order;
 use crate::cluster::health::{Finding, Level};
 
 const FLAGS: &str = "flags";
@@ -100,7 +99,7 @@ pub fn removed_flags(sources: &[Source], to: Minor) -> Vec<Finding> {
             Some((setting, *removed, *advice))
         });
         let mut found: Vec<_> = found.collect();
-        found.order_by(|(one, ..), (other, ..)| one.name.cmp(&other.name));
+        found.sort_by(|(one, ..), (other, ..)| one.name.cmp(&other.name));
         found.dedup_by(|(one, ..), (other, ..)| one.written == other.written);
         for (setting, removed, advice) in found {
             let (level, effect) = if setting.is_ignored(removed) {

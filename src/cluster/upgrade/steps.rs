@@ -1,7 +1,6 @@
 //! The steps of a rolling upgrade.
 
 use super::gates::{Upgrade, members};
-use crate::base::Order;
 use crate::base::time::date;
 use crate::cluster::health::Observation;
 
@@ -30,7 +29,7 @@ pub fn steps(seen: &Observation, upgrade: Upgrade) -> Vec<Step> {
     let to = upgrade.to;
     let left = members(seen).filter(|(_, status)| upgrade.concerns(status));
     let mut left: Vec<_> = left.collect();
-    left.order_by_key(|(member, status)| status.leader.as_ref() == Some(&member.id));
+    left.sort_by_key(|(member, status)| status.leader.as_ref() == Some(&member.id));
     let mut steps = Vec::new();
     if left.len() == members(seen).count() {
         // A second run must not replace the file.

@@ -8,7 +8,6 @@ use kube_objects::managers;
 use serde_json::Value;
 
 use super::options::ReaderOptions;
-use crate::base::Order;
 use crate::base::error::Result;
 use crate::keys::KeySource;
 use crate::kubernetes::{ObjectRange, StoredObject};
@@ -88,7 +87,7 @@ pub(super) async fn run(args: &KubeDuArgs, cx: &Context) -> Result<KubeDuOutput>
         .into_iter()
         .map(|(name, group)| UsedByObjects { name, ..group });
     let mut groups: Vec<_> = groups.collect();
-    groups.order_by(|one, other| {
+    groups.sort_by(|one, other| {
         (Reverse(one.bytes), &one.name).cmp(&(Reverse(other.bytes), &other.name))
     });
     Ok(KubeDuOutput { groups })

@@ -8,7 +8,6 @@ use kube_objects::{LeftOut, Manifest, ObjectName};
 
 use super::options::{FilterOptions, ReaderOptions};
 use super::problems::Problems;
-use crate::base::Order;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{counted, printable, shell_word};
@@ -144,7 +143,7 @@ impl Plan {
                 );
             }
         }
-        objects.order_by(|(key, one), (other_key, other)| {
+        objects.sort_by(|(key, one), (other_key, other)| {
             (one.rank(), key).cmp(&(other.rank(), other_key))
         });
         objects.dedup_by(|(key, _), (previous, _)| key == previous);

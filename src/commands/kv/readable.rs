@@ -2,7 +2,6 @@
 
 use etcd_client::{Permission, PermissionType};
 
-use crate::base::Order;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::printable;
 use crate::client::request::{GetRequest, KeyRange};
@@ -88,7 +87,7 @@ fn range(permission: &Permission) -> Option<KeyRange> {
 
 /// Sorts the ranges, and joins those that overlap or touch.
 fn united(mut ranges: Vec<KeyRange>) -> Vec<KeyRange> {
-    ranges.order_by(|one, other| one.key().cmp(other.key()));
+    ranges.sort_by(|one, other| one.key().cmp(other.key()));
     let mut united: Vec<KeyRange> = Vec::new();
     for range in ranges {
         match united.last_mut() {

@@ -5,7 +5,6 @@ use std::pin::pin;
 use clap::Args;
 use futures_util::{StreamExt, stream};
 
-use crate::base::Order;
 use crate::base::Outcome;
 use crate::base::Unit;
 use crate::base::error::Result;
@@ -35,7 +34,7 @@ pub async fn run(_: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Ou
     let listed = client::list_leases(&connection.bounded()).await;
     let mut response = listed.map_err(|error| error.etcdctl_code(exit::etcdctl::BAD_CONNECTION))?;
     if !only_ids {
-        response.leases.order_by_key(|lease| lease.id);
+        response.leases.sort_by_key(|lease| lease.id);
     }
     let leases = LeaseListOutput::from(response);
     show.begin(&leases)?;

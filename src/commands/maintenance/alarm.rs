@@ -4,7 +4,6 @@ use clap::{Args, Subcommand, ValueEnum};
 use etcd_client::proto::{PbAlarmMember, PbAlarmResponse, PbMember};
 
 use super::{endpoint, members};
-use crate::base::Order;
 use crate::base::Outcome;
 use crate::base::error::Result;
 use crate::client;
@@ -134,7 +133,7 @@ impl DisarmArgs {
                 id,
                 ..PbMember::default()
             }));
-            known.order_by_key(|member| member.id);
+            known.sort_by_key(|member| member.id);
             known.dedup_by_key(|member| member.id);
             let id = naming::find(&known, name)?.id;
             alarms.retain(|alarm| alarm.member_id == id);

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use clap::{Args, Subcommand};
 
-use crate::base::Order;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::files::read_small;
@@ -78,7 +77,7 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
         findings.extend(removed_flags(&sources, upgrade.to));
         findings.extend(v2_data(&seen, &local, upgrade));
         findings.extend(authentication(upgrade, cx).await);
-        findings.order_by_key(|it| std::cmp::Reverse(it.level));
+        findings.sort_by_key(|it| std::cmp::Reverse(it.level));
     }
     let (steps, flags) = (
         |upgrade| steps(&seen, upgrade),

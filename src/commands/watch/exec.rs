@@ -9,7 +9,7 @@ use tokio::process::{Child, Command};
 
 use crate::base::error::{Error, Result, Stage};
 use crate::base::golang::quote::quote;
-use crate::base::{Order, Outcome, Reporter, process};
+use crate::base::{Outcome, Reporter, process};
 use crate::client::Event;
 use crate::output::watch::{WatchOutput, event_type};
 use crate::settings::context::Context;
@@ -83,7 +83,7 @@ fn spawn_within_limits(
     reporter: &Reporter,
 ) -> io::Result<Child> {
     let mut optional = vec![key, value];
-    optional.order_by_key(|(_, text)| text.len());
+    optional.sort_by_key(|(_, text)| text.len());
     loop {
         match (command.spawn(), optional.pop()) {
             (Err(error), Some((name, _))) if error.kind() == io::ErrorKind::ArgumentListTooLong => {

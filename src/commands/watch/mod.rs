@@ -16,7 +16,6 @@ use std::time::Duration;
 
 use clap::Args;
 
-use crate::base::Order;
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
 use crate::base::golang::{duration, integer};
@@ -158,7 +157,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     watches.filter = args.filter.clone();
     if args.cursor.is_some() || args.resync {
         // The order of the words does not matter for the files.
-        requests.order_by(|one, other| one.range.key().cmp(other.range.key()));
+        requests.sort_by(|one, other| one.range.key().cmp(other.range.key()));
         let ranges = watch.ranges(cx)?;
         let cursors = requests.iter().map(|request| {
             // Prefixes without a watch of their own count, too: earlier versions wrote files for them.

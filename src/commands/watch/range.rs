@@ -3,9 +3,9 @@
 use std::ffi::OsString;
 
 use super::OneWatchArgs;
+use crate::base::env;
 use crate::base::error::{Error, Result};
 use crate::base::golang::quote::quote;
-use crate::base::{Order, env};
 use crate::client::request::KeyRange;
 use crate::settings::context::Context;
 use crate::settings::options::bytes_of;
@@ -38,9 +38,9 @@ impl OneWatchArgs {
 /// The prefixes that are not part of another one, each once, so that no event is in two of them.
 pub(super) fn outermost(prefixes: Vec<KeyRange>) -> Vec<KeyRange> {
     let mut numbered: Vec<_> = prefixes.into_iter().enumerate().collect();
-    numbered.order_by(|(_, one), (_, other)| one.key().cmp(other.key()));
+    numbered.sort_by(|(_, one), (_, other)| one.key().cmp(other.key()));
     numbered.dedup_by(|(_, later), (_, earlier)| earlier.includes(later));
-    numbered.order_by_key(|(number, _)| *number);
+    numbered.sort_by_key(|(number, _)| *number);
     numbered.into_iter().map(|(_, prefix)| prefix).collect()
 }
 

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use crate::base::Order;
 use crate::client::Pair;
 use crate::keys::records::RecordError;
 
@@ -116,7 +115,7 @@ impl ImportStats {
         let mut problems: Vec<_> = self.problems.iter().collect();
         // Problems of a file are adjacent, but not sorted.
         for of_file in problems.chunk_by_mut(|a, b| a.file == b.file) {
-            of_file.order_by_key(|problem| problem.line);
+            of_file.sort_by_key(|problem| problem.line);
         }
         problems
     }

@@ -1,6 +1,4 @@
 //! JSON: an indented document, an array that grows with a stream, or one object per line.
-//!
-//! Only the items of long lists are written by code for their type, which is faster, but makes the program larger.
 
 use std::io::{self, Write};
 

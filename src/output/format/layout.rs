@@ -2,8 +2,6 @@
 
 use unicode_width::UnicodeWidthStr;
 
-use crate::base::Order;
-
 /// The minimum width of a column with long text, which wraps between words.
 const MIN_TEXT: usize = 24;
 /// The width of a column's border and of the spaces around its content.
@@ -67,7 +65,7 @@ fn widen(columns: &mut [Column], mut room: usize) {
     let mut wrapped: Vec<_> = wrapped
         .filter(|column| column.width < column.needed)
         .collect();
-    wrapped.order_by_key(|column| column.needed - column.width);
+    wrapped.sort_by_key(|column| column.needed - column.width);
     let mut left = wrapped.len();
     for column in wrapped {
         let share = (room / left).min(column.needed - column.width);

@@ -1,5 +1,6 @@
 //! The output of `endpoint health`.
 
+use std::collections::BTreeSet;
 use std::io::{self, Write};
 use std::time::Duration;
 
@@ -8,7 +9,6 @@ use serde::{Serialize, Serializer};
 
 use super::names;
 use crate::base::error::Error;
-use crate::base::sorted_set;
 use crate::output::etcdctl::json::{self, EmptyList};
 use crate::output::etcdctl::{self, fields};
 use crate::output::{
@@ -60,8 +60,8 @@ impl Problem {
         match self {
             Self::Call(error) => error.reason(),
             Self::Alarms(alarms) => {
-                let distinct = sorted_set(alarms.iter().copied());
-                format!("alarm raised: {}", distinct.join(", "))
+                let distinct = BTreeSet::from_iter(alarms.iter().copied());
+                format!("alarm raised: {}", Vec::from_iter(distinct).join(", "))
             }
             Self::AlarmsUnknown(error) => format!("cannot list the alarms: {}", error.reason()),
         }

@@ -1,11 +1,11 @@
 //! The output of `top`: one document per interval.
 
+use std::collections::BTreeSet;
 use std::io::{self, Write};
 
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
-use crate::base::sorted_set;
 use crate::base::{printable, time};
 use crate::cluster::health::{
     Finding, Level, Member, Observation, Status, failure_level, has_quorum, judge, leader,
@@ -128,7 +128,7 @@ impl TopOutput {
         let alarms = alarms.chain(seen.stray_alarms.iter().map(|alarm| &alarm.name));
         Self {
             time: time::date_and_time(seen.taken),
-            alarms: sorted_set(alarms.cloned()),
+            alarms: Vec::from_iter(BTreeSet::from_iter(alarms.cloned())),
             voters: all,
             healthy_voters: healthy,
             has_quorum: has_quorum(members),

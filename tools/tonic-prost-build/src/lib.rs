@@ -22,8 +22,6 @@ const GENERATED: &[(&str, &str)] = &[
     ("v3lockpb.rs", include_str!("../generated/v3lockpb.rs")),
 ];
 
-const UNARY: &str = include_str!("../../../src/client/raw/unary.rs");
-
 pub struct Builder;
 
 pub fn configure() -> Builder {
@@ -44,23 +42,8 @@ impl Builder {
         }
         let folder = env::var("OUT_DIR").map_err(io::Error::other)?;
         for (name, code) in GENERATED {
-            fs::write(Path::new(&folder).join(name), with_shared_calls(name, code))?;
+            fs::write(Path::new(&folder).join(name), code)?;
         }
         Ok(())
-    }
-}
-
-/// Makes the unary RPCs use one function, which becomes a module of `etcdserverpb`.
-fn with_shared_calls(name: &str, code: &str) -> String {
-    let code = code.replace(
-        "self.inner.unary(req, path, codec)",
-        // Without a use, the codec needs a type.
-        "let _: tonic_prost::ProstCodec<(), ()> = codec;
-        super::super::etcdserverpb::unary::call(&mut self.inner, req, path)",
-    );
-    if name == "etcdserverpb.rs" {
-        format!("{code}pub(crate) mod unary {{\n{UNARY}}}")
-    } else {
-        code
     }
 }

@@ -7,7 +7,6 @@ use serde_json::Value;
 
 use super::super::problems::Problems;
 use super::KubeLogArgs;
-use crate::base::Order;
 use crate::base::error::{Error, Result};
 use crate::keys::KeySource;
 use crate::kubernetes::history::{self, Change};
@@ -46,7 +45,7 @@ impl Log {
     }
 
     fn sorted(mut self) -> Vec<LoggedChange> {
-        self.changes.order_by(|(one, _), (other, _)| one.cmp(other));
+        self.changes.sort_by(|(one, _), (other, _)| one.cmp(other));
         self.changes.into_iter().map(|(_, change)| change).collect()
     }
 }

@@ -1,11 +1,12 @@
 //! Asks before existing keys are overwritten.
 
+use std::collections::BTreeSet;
+
 use super::ImportArgs;
 use super::dry_run::preview;
 use super::source::{Source, total_keys};
 use crate::base::counted;
 use crate::base::error::Result;
-use crate::base::sorted_set;
 use crate::client::request::KeyRange;
 use crate::client::watcher;
 use crate::commands::kv::kubernetes;
@@ -59,7 +60,7 @@ pub(super) async fn confirm(
 /// Whether Kubernetes has keys in the folders to which other data is written.
 async fn may_break_objects(inspected: &[Inspected], cx: &Context) -> Result<bool> {
     let folders = inspected.iter().flat_map(|file| &file.suspicious_folders);
-    for folder in sorted_set(folders) {
+    for folder in BTreeSet::from_iter(folders) {
         // Without permission to read them, nothing is known about the keys.
         if has_objects(&cx.endless_connection(), folder)
             .await

@@ -1,9 +1,9 @@
 //! Checks of several files that are parts of one export.
 
+use std::collections::BTreeSet;
 use std::collections::HashSet;
 
 use crate::base::error::{Error, Result};
-use crate::base::sorted_set;
 use crate::keys::import::Inspected;
 use crate::keys::records::{FilePart, Header};
 use crate::settings::context::Context;
@@ -24,7 +24,7 @@ fn parts(headers: &[Header]) -> impl Iterator<Item = (&Header, FilePart)> {
 pub(super) fn check(headers: &[Header]) -> Result<()> {
     let exports =
         parts(headers).map(|(header, part)| (header.cluster_id, header.revision, part.of));
-    if sorted_set(exports).len() > 1 {
+    if BTreeSet::from_iter(exports).len() > 1 {
         return Err(Error::usage("these files are parts of different exports")
             .hint("import the files of each export separately"));
     }

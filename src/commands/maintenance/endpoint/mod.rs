@@ -4,12 +4,13 @@ pub mod hashkv;
 pub mod health;
 mod status;
 
+use std::collections::BTreeSet;
+
 use clap::{Args, Subcommand};
 use etcd_client::proto::PbMember;
 
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
-use crate::base::sorted_set;
 use crate::client::{self, Endpoint};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -83,7 +84,7 @@ pub(super) fn verdict<'a>(kind: Kind, errors: impl Iterator<Item = Option<&'a Er
 
 /// Prints each warning once.
 pub(super) fn warn(warnings: impl Iterator<Item = String>, cx: &Context) {
-    for warning in sorted_set(warnings) {
+    for warning in BTreeSet::from_iter(warnings) {
         cx.reporter().warn(&warning);
     }
 }

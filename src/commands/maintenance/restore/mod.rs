@@ -4,6 +4,7 @@ mod backup;
 mod bump;
 mod write;
 
+use std::collections::BTreeSet;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf, absolute};
 
@@ -12,7 +13,7 @@ use etcd_files::{Member, NewCluster, RestoreError};
 
 use super::snapshot_file::FileArg;
 use crate::base::error::{Error, Result};
-use crate::base::{Order, Outcome, Reporter, sorted_set};
+use crate::base::{Outcome, Reporter};
 use crate::cluster::new_members;
 use crate::keys::snapshot_file::database_path;
 use crate::output::Printer;
@@ -151,7 +152,7 @@ pub(super) async fn run(
             wal_dir,
         });
     }
-    restored.order_by(|a, b| a.member.name.cmp(&b.member.name));
+    restored.sort_by(|a, b| a.member.name.cmp(&b.member.name));
     let restored = SnapshotRestoreOutput {
         notes: notes(&backup, bump, &cluster, &restored),
         revision,
@@ -232,7 +233,7 @@ impl RestoreArgs {
         if own
             .iter()
             .flatten()
-            .all(|(_, own)| sorted_set(own) == sorted_set(urls))
+            .all(|(_, own)| BTreeSet::from_iter(own) == BTreeSet::from_iter(urls))
         {
             Ok(members)
         } else {

@@ -1,5 +1,6 @@
 //! `backup status`: whether the newest backup is young enough, for monitoring.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use clap::Args;
@@ -7,7 +8,6 @@ use clap::Args;
 use super::SelectionArgs;
 use crate::base::Outcome;
 use crate::base::error::{Kind, Result};
-use crate::base::sorted_set;
 use crate::output::Printer;
 use crate::output::operations::{BackupStatusOutput, NewestBackup};
 use crate::settings::options::positive;
@@ -38,7 +38,7 @@ pub(super) fn run(args: &StatusArgs, printer: &mut Printer) -> Result<Outcome> {
     // The newest first.
     backups.reverse();
     let clusters = backups.iter().map(|backup| backup.name.cluster);
-    let clusters = sorted_set(clusters.chain(args.selection.cluster));
+    let clusters = BTreeSet::from_iter(clusters.chain(args.selection.cluster));
     let newest = |cluster| {
         let mut backups = backups.iter().filter(|it| it.name.cluster == cluster);
         let problem = backups.clone().find_map(|backup| backup.problem.as_deref());

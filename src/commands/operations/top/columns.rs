@@ -1,6 +1,5 @@
 //! The columns of the member table: their values, order and thresholds.
 
-use crate::base::Order;
 use crate::base::golang::humanize;
 use crate::cluster::health::Level;
 use crate::cluster::thresholds::{self, Threshold};
@@ -143,7 +142,7 @@ pub(super) const COLUMNS: [Column; 13] = [
 /// The members in the order of a column: numbers from the highest on, text from A to Z.
 pub(super) fn sorted<'m>(members: &'m [MemberLoad], column: &Column) -> Vec<&'m MemberLoad> {
     let mut members: Vec<_> = members.iter().collect();
-    members.order_by(|one, other| {
+    members.sort_by(|one, other| {
         let (a, b) = ((column.cell)(one), (column.cell)(other));
         let by_value = match (a.value, b.value) {
             (Some(a), Some(b)) => b.total_cmp(&a),

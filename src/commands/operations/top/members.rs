@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbStatusResponse};
 use futures_util::future::join;
+use futures_util::future::join_all;
 
 use crate::base::error::{Kind, Result};
-use crate::base::runtime::join_all;
 use crate::base::time;
 use crate::client::{self, Connection, Deadline, Endpoint};
 use crate::cluster::health::{

@@ -1,6 +1,5 @@
 //! Findings about the cluster that the view shows below the members.
 
-use crate::base::Order;
 use crate::base::counted;
 use crate::cluster::health::Level;
 use crate::cluster::thresholds::ELECTIONS;
@@ -17,7 +16,7 @@ pub(super) fn notes(load: &TopOutput) -> Vec<(Level, String)> {
         let elections = counted(load.elections as u64, "election", "elections");
         let level = ELECTIONS.severity(load.elections as f64).into();
         notes.push((level, format!("{elections} within 15 minutes")));
-        notes.order_by_key(|(level, _)| std::cmp::Reverse(*level));
+        notes.sort_by_key(|(level, _)| std::cmp::Reverse(*level));
     }
     if notes.len() > MAX_FINDINGS {
         let more = notes.len() - (MAX_FINDINGS - 1);

@@ -2,7 +2,6 @@
 
 use std::collections::HashMap;
 
-use crate::base::Order;
 use crate::output::operations::PrefixWrites;
 
 /// Number of prefixes from which on rare ones are dropped. A prefix that had one of 2000 writes is always found.
@@ -50,7 +49,7 @@ impl PrefixCounts {
     /// The prefixes with the most writes, as rates over this time.
     pub(super) fn most(&self, number: usize, seconds: f64) -> Vec<PrefixWrites> {
         let mut counts: Vec<_> = self.0.iter().collect();
-        counts.order_by(|(a, one), (b, other)| other.writes.cmp(&one.writes).then(a.cmp(b)));
+        counts.sort_by(|(a, one), (b, other)| other.writes.cmp(&one.writes).then(a.cmp(b)));
         let most = counts.into_iter().take(number);
         let rates = most.map(|(prefix, count)| PrefixWrites {
             prefix: prefix.clone(),

@@ -2,7 +2,8 @@
 
 use etcdtool::base::golang::{boolean, humanize, integer};
 use etcdtool::client::lease;
-use etcdtool::settings::options::{lease_id, member_id};
+use etcdtool::client::lease::lease_id;
+use etcdtool::settings::options::member_id;
 
 pub(super) fn run(bytes: &[u8]) {
     let text = &*String::from_utf8_lossy(bytes);

@@ -6,6 +6,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::exit;
+pub use crate::base::server_error::ServerError;
 
 pub type Result<T> = std::result::Result<T, Error>;
 
@@ -134,6 +135,7 @@ struct Inner {
     kind: Kind,
     message: String,
     causes: Vec<Cause>,
+    server_error: Option<ServerError>,
     hint: Option<String>,
     /// What etcdctl prints and exits with, if that differs from `message` and 1.
     etcdctl_message: Option<String>,
@@ -148,6 +150,7 @@ impl Error {
             kind,
             message: message.into(),
             causes: Vec::new(),
+            server_error: None,
             hint: None,
             etcdctl_message: None,
             etcdctl_code: exit::etcdctl::ERROR,
@@ -189,6 +192,13 @@ impl Error {
     #[must_use]
     pub fn because(mut self, other: &Self) -> Self {
         self.0.causes.extend_from_slice(&other.0.causes);
+        self.0.server_error = self.0.server_error.or(other.0.server_error);
+        self
+    }
+
+    #[must_use]
+    pub fn with_server_error(mut self, error: impl Into<Option<ServerError>>) -> Self {
+        self.0.server_error = error.into();
         self
     }
 
@@ -219,7 +229,7 @@ impl Error {
             ));
         }
         let far = format!("keys written: {keys}; run the command again to write the others");
-        let hint = match self.advice() {
+        let hint = match self.hint_text() {
             Some(advice) => format!("{advice}; {far}"),
             None => far,
         };
@@ -245,6 +255,15 @@ impl Error {
         self.0.kind
     }
 
+    pub fn server_error(&self) -> Option<ServerError> {
+        self.0.server_error
+    }
+
+    /// Whether the server refused a call for this reason.
+    pub fn is(&self, error: ServerError) -> bool {
+        self.0.server_error == Some(error)
+    }
+
     pub fn message(&self) -> &str {
         &self.0.message
     }
@@ -267,7 +286,7 @@ impl Error {
         is_unreachable && causes.all(|cause| cause.stage == Stage::Settings)
     }
 
-    pub fn advice(&self) -> Option<&str> {
+    pub fn hint_text(&self) -> Option<&str> {
         self.0.hint.as_deref()
     }
 
@@ -382,7 +401,7 @@ mod tests {
 
     #[test]
     fn usage_error_before_any_write_needs_no_hint() {
-        let hint = |error: Error, keys| error.after_writing(keys).advice().map(str::to_owned);
+        let hint = |error: Error, keys| error.after_writing(keys).hint_text().map(str::to_owned);
         assert_eq!(hint(Error::usage("x"), 0), None);
         assert!(hint(Error::usage("x"), 1).unwrap().contains("written: 1"));
         assert!(hint(Error::failed("x"), 0).unwrap().contains("written: 0"));

@@ -16,6 +16,7 @@ mod progress;
 pub mod prompt;
 mod reporter;
 pub mod runtime;
+mod server_error;
 pub mod time;
 
 pub use nearest::nearest;

@@ -81,7 +81,7 @@ pub fn first_line_of(path: &Path) -> Result<SecretString> {
     // A folder can be opened, but not read.
     first_line(&mut BufReader::new(file)).map_err(|error| {
         let explained = unreadable().because(&error);
-        match error.advice() {
+        match error.hint_text() {
             Some(hint) => explained.hint(hint),
             None => explained,
         }

@@ -12,7 +12,7 @@ const WITH_ENDPOINTS: &str = "diff ";
 /// The error, with the connection flags of the failed command in each command of its hint. Variables and the config file
 /// apply without being repeated.
 pub fn with_connection(error: Error, options: &GlobalOptions) -> Error {
-    let Some(hint) = error.advice().filter(|hint| hint.contains(PROGRAM)) else {
+    let Some(hint) = error.hint_text().filter(|hint| hint.contains(PROGRAM)) else {
         return error;
     };
     let mut parts = hint.split(PROGRAM);

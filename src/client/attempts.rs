@@ -17,7 +17,7 @@ use super::call_error::{CallError, Failure};
 use super::deadline::Deadline;
 use super::retry::{self, Retry};
 use super::rpc::Rpc;
-use crate::base::error::{Error, Kind};
+use crate::base::error::{Error, Kind, ServerError};
 
 /// Minimum time between two attempts at the same member.
 const PAUSE: Duration = Duration::from_millis(25);
@@ -242,7 +242,7 @@ fn most_helpful(error: CallError, earlier: Option<CallError>) -> CallError {
     };
     let explains = |earlier: &CallError| {
         may_be_applied(earlier) && retry::after(error.rpc, &error) != Retry::Never
-            || is_unsent && !earlier.is_learners()
+            || is_unsent && !earlier.is(ServerError::Learner)
     };
     match earlier {
         Some(earlier) if explains(&earlier) => earlier,

@@ -21,13 +21,13 @@ use super::attempts::{Attempts, Endpoints, Members, Rules};
 use super::call_error::{CallError, Failure};
 use super::connection::Connection;
 use super::deadline::Deadline;
-use super::live::Live;
 use super::member_state::MemberState;
+use super::open_session::OpenSession;
 use super::protection::Protection;
 use super::retry;
 use super::rpc::{self, Access, Rpc};
 use super::session::{self, REQUIRE_LEADER};
-use crate::base::error::Error;
+use crate::base::error::{Error, ServerError};
 use crate::base::no_response_within;
 
 pub(super) type Outcome = Result<Response<Body>, CallError>;
@@ -90,7 +90,7 @@ impl Connection {
             body = Bytes::copy_from_slice(&body);
         }
         let mut head = head;
-        if self.diagnoses() && retry::needs_leader(rpc, &body) {
+        if self.is_native() && retry::needs_leader(rpc, &body) {
             let value = HeaderValue::from_static("true");
             head.headers.insert(REQUIRE_LEADER, value);
         }
@@ -98,7 +98,7 @@ impl Connection {
             .first_answer(rpc, head, Content::Whole(body.clone()))
             .await
         {
-            Err(error) if self.diagnoses() => Err(self.explain_denial(error, &body).await),
+            Err(error) if self.is_native() => Err(self.explain_denial(error, &body).await),
             answer => answer,
         }
     }
@@ -139,16 +139,16 @@ enum Content {
 }
 
 impl Members for Call<'_> {
-    type Session = Live;
+    type Session = OpenSession;
     type Answer = Response<Body>;
 
-    async fn connect(&self, endpoints: &Endpoints) -> Result<(String, Live), CallError> {
+    async fn connect(&self, endpoints: &Endpoints) -> Result<(String, OpenSession), CallError> {
         let live = self.connection.live(self.rpc, endpoints).await;
         let live = live.inspect_err(|error| self.connection.warn_of(error))?;
         Ok((live.session.endpoint().to_owned(), live))
     }
 
-    async fn ask(&self, mut live: Live) -> Outcome {
+    async fn ask(&self, mut live: OpenSession) -> Outcome {
         let (connection, rpc) = (self.connection, self.rpc);
         let mut log_ins = 0;
         loop {
@@ -172,7 +172,7 @@ impl Members for Call<'_> {
     fn failed(&self, error: &CallError, next: &str) {
         // `diagnose` only reports members that keep the call.
         let is_slow = self.since.elapsed() > self.connection.dial_timeout() / 2;
-        if is_slow && self.connection.diagnoses() && error.contains("no leader") {
+        if is_slow && self.connection.is_native() && error.is(ServerError::NoLeader) {
             let reason = MemberState::NoLeader.description();
             self.connection.report_waiting(self.rpc, &reason);
         }
@@ -181,7 +181,7 @@ impl Members for Call<'_> {
             let at = error.endpoint().map(|endpoint| format!(" at {endpoint}"));
             let (at, reason) = (at.unwrap_or_default(), error.failure.reason());
             let line = format!("{}{at}: {reason}; {next}", self.rpc.doing);
-            if self.connection.is_news(&line) {
+            if self.connection.record_message(&line) {
                 self.connection.log(&line);
             }
         }
@@ -198,7 +198,7 @@ impl Members for Call<'_> {
 }
 
 impl Call<'_> {
-    async fn exchange(&self, live: &Live) -> Outcome {
+    async fn exchange(&self, live: &OpenSession) -> Outcome {
         let (connection, rpc) = (self.connection, self.rpc);
         if matches!(self.content, Content::Stream(_)) {
             return self.exchange_once(live).await;
@@ -208,7 +208,7 @@ impl Call<'_> {
         answer.await
     }
 
-    async fn exchange_once(&self, live: &Live) -> Outcome {
+    async fn exchange_once(&self, live: &OpenSession) -> Outcome {
         let rpc = self.rpc;
         // `diagnose` ends calls with a soft deadline.
         let deadline = if self.connection.deadline.is_soft() {

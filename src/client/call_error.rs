@@ -11,7 +11,7 @@ use super::dial_error::DialError;
 use super::member_state::MemberState;
 use super::refusals;
 use super::rpc::{self, Rpc};
-use crate::base::error::Error;
+use crate::base::error::{Error, ServerError};
 use crate::base::{no_response_within, printable};
 
 /// tonic's message for a response beyond the size limit.
@@ -60,15 +60,25 @@ impl CallError {
         }
     }
 
-    pub fn contains(&self, words: &str) -> bool {
+    pub fn server_error(&self) -> Option<ServerError> {
         match &self.failure {
-            Failure::Status(status) => status.message().contains(words),
-            Failure::Denied(denied) => denied.status.message().contains(words),
-            _ => false,
+            Failure::Status(status) => refusals::identify(status.message()),
+            Failure::Denied(denied) => refusals::identify(denied.status.message()),
+            _ => None,
         }
     }
 
-    pub fn is_over_our_bound(&self) -> bool {
+    /// Whether the server refused the call for this reason.
+    pub fn is(&self, error: ServerError) -> bool {
+        self.server_error() == Some(error)
+    }
+
+    /// Whether the server refused a transaction because of its size.
+    pub fn is_request_too_large(&self) -> bool {
+        self.server_error().is_some_and(ServerError::is_about_size)
+    }
+
+    pub fn is_response_too_large(&self) -> bool {
         matches!(&self.failure, Failure::Unreadable(message) if message.contains(TOO_LARGE))
     }
 
@@ -82,21 +92,12 @@ impl CallError {
         }
     }
 
-    pub fn is_learners(&self) -> bool {
-        self.contains(refusals::LEARNER)
-    }
-
     /// Whether a member answered with an error, or with a response that cannot be read.
     pub fn is_refusal(&self) -> bool {
         matches!(
             &self.failure,
             Failure::Status(_) | Failure::Denied(_) | Failure::Unreadable(_)
         )
-    }
-
-    /// Whether the call was refused only because users or roles changed meanwhile. It was not applied.
-    pub fn have_users_changed(&self) -> bool {
-        matches!(&self.failure, Failure::Status(status) if refusals::have_users_changed(status.message()))
     }
 
     /// The endpoint that failed, also if it failed in the log-in.

@@ -77,6 +77,7 @@ impl From<CallError> for Error {
                     .cause(stage, endpoint, reason)
             }
             Failure::Denied(denied) => Error::new(Kind::Refused, failed)
+                .with_server_error(refusals::identify(denied.status.message()))
                 .etcdctl_message(go_message(rpc, &denied.status))
                 .cause(Stage::Authentication, endpoint, denied.reason())
                 .hint(denied.hint()),
@@ -132,7 +133,7 @@ fn unreadable(access: Access, failed: String, endpoint: Option<String>, message:
 }
 
 fn known(failed: &str, endpoint: Option<&str>, message: &str) -> Option<Error> {
-    let &(_, kind, stage, hint) = refusals::find(message)?;
+    let (kind, stage, hint) = refusals::report_of(message)?;
     let endpoint = endpoint.map(str::to_owned);
     let error = Error::new(kind, failed).cause(stage, endpoint, plain(message));
     Some(match hint {
@@ -141,19 +142,12 @@ fn known(failed: &str, endpoint: Option<&str>, message: &str) -> Option<Error> {
     })
 }
 
-/// The server's message for a compacted revision, and the one of a read that was overtaken by a compaction.
-const COMPACTED: [&str; 2] = ["revision has been compacted", "was compacted while"];
-
-pub fn is_compacted(error: &Error) -> bool {
-    let mut causes = error.causes().iter();
-    causes.any(|cause| COMPACTED.iter().any(|text| cause.message.contains(text)))
-}
-
 /// The error for a message inside a stream, which has no status code.
 pub fn refusal(failed: &str, endpoint: Option<String>, message: &str) -> Error {
-    known(failed, endpoint.as_deref(), message).unwrap_or_else(|| {
+    let error = known(failed, endpoint.as_deref(), message).unwrap_or_else(|| {
         Error::failed(failed).cause(Stage::ServerRefusal, endpoint, plain(message))
-    })
+    });
+    error.with_server_error(refusals::identify(message))
 }
 
 /// The error for a stream that was refused for a missing permission to read its keys.
@@ -192,7 +186,9 @@ fn refused(rpc: Rpc, failed: String, endpoint: Option<String>, status: &Status) 
         }
         _ => Error::failed(failed).cause(Stage::ServerRefusal, endpoint, plain(message)),
     };
-    error.etcdctl_message(go_message(rpc, status))
+    error
+        .with_server_error(refusals::identify(message))
+        .etcdctl_message(go_message(rpc, status))
 }
 
 /// etcdctl's message. Errors that are not etcd's own, and all errors of a snapshot, contain gRPC's code.

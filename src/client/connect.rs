@@ -15,15 +15,14 @@ use super::connection::Connection;
 use super::dial_error::DialError;
 use super::dialer::{Dialer, uses_tls};
 use super::endpoint::Endpoint;
-use super::live::Live;
 use super::login::Token;
-use super::refusals;
+use super::open_session::OpenSession;
 use super::retry::{self, Retry};
 use super::rpc::{self, Access, Rpc};
 use super::session::Session;
 use super::socket;
 use super::trace::Trace;
-use crate::base::error::{Result, Stage};
+use crate::base::error::{Result, ServerError, Stage};
 use crate::base::no_response_within;
 
 /// After this fraction of the command timeout without a response, the request is also sent to another member.
@@ -59,8 +58,9 @@ impl Connection {
         &self,
         rpc: Rpc,
         endpoints: &Endpoints,
-    ) -> std::result::Result<Live, CallError> {
-        let is_checked = |live: &Live| rpc.access == Access::Read || live.session.is_checked();
+    ) -> std::result::Result<OpenSession, CallError> {
+        let is_checked =
+            |live: &OpenSession| rpc.access == Access::Read || live.session.is_checked();
         if let Some(live) = self.open_session(endpoints).filter(is_checked) {
             return Ok(live);
         }
@@ -82,7 +82,7 @@ impl Connection {
         &self,
         rpc: Rpc,
         endpoints: &[&Endpoint],
-    ) -> std::result::Result<Live, CallError> {
+    ) -> std::result::Result<OpenSession, CallError> {
         let dialer = self.dialer();
         let dialer = dialer.map_err(|error| CallError::local(rpc, Failure::Settings(error)))?;
         let opening = endpoints.iter().enumerate();
@@ -122,7 +122,7 @@ impl Connection {
         rpc: Rpc,
         dialer: &Dialer,
         endpoint: &Endpoint,
-    ) -> std::result::Result<Live, Failure> {
+    ) -> std::result::Result<OpenSession, Failure> {
         let turn = self.shared.turns.get(endpoint.as_str());
         let _turn = match turn {
             Some(turn) => Some(turn.lock().await),
@@ -135,7 +135,7 @@ impl Connection {
                 let session = self.dial(dialer, endpoint).await;
                 let session = session.map_err(|error| Failure::Dial(vec![error]))?;
                 let token = self.log_in(&Token::default(), &session).await;
-                let live = Live {
+                let live = OpenSession {
                     session,
                     since: Instant::now(),
                     token: token.map_err(log_in_failed)?,
@@ -162,7 +162,7 @@ impl Connection {
                 let dialled = dialer.dial(endpoint, &mut Trace::default()).await;
                 if let Err(error) = &dialled {
                     let line = error.to_string();
-                    if self.is_news(&line) {
+                    if self.record_message(&line) {
                         self.log(&line);
                     }
                     if waits {
@@ -199,7 +199,7 @@ impl Connection {
         let none = Token::default();
         let token = self.diagnose(rpc::AUTHENTICATE, session, &none, deadline, token);
         let token = token.await?;
-        if self.diagnoses() && login.warns_about(&token) {
+        if self.is_native() && login.warns_about(&token) {
             let warning = "authentication is off in this cluster: --user has no effect";
             self.shared.reporter.warn(warning);
         }
@@ -207,13 +207,13 @@ impl Connection {
     }
 
     /// The sessions that calls share, the latest last.
-    fn sessions(&self) -> MutexGuard<'_, Vec<Live>> {
+    fn sessions(&self) -> MutexGuard<'_, Vec<OpenSession>> {
         let sessions = self.shared.sessions.lock();
         sessions.unwrap_or_else(PoisonError::into_inner)
     }
 
     /// The latest open session at one of these endpoints.
-    fn open_session(&self, endpoints: &Endpoints) -> Option<Live> {
+    fn open_session(&self, endpoints: &Endpoints) -> Option<OpenSession> {
         let sessions = self.sessions();
         let mut latest = sessions.iter().rev().filter(|live| live.session.is_open());
         let live = latest.find(|live| endpoints.contains(live.session.endpoint()));
@@ -221,11 +221,11 @@ impl Connection {
     }
 
     /// The session that calls begin at.
-    pub(super) fn current(&self) -> Option<Live> {
+    pub(super) fn current(&self) -> Option<OpenSession> {
         self.sessions().last().cloned()
     }
 
-    pub(super) fn add_session(&self, live: Live) {
+    pub(super) fn add_session(&self, live: OpenSession) {
         let mut sessions = self.sessions();
         sessions.retain(|one| one.session.endpoint() != live.session.endpoint());
         sessions.push(live);
@@ -238,19 +238,19 @@ impl Connection {
 
     /// Whether a call that was refused for its token, or because users have changed, may succeed now.
     pub(super) fn can_log_in_again(&self, error: &CallError, retries: u32) -> bool {
-        let Failure::Status(status) = &error.failure else {
-            return false;
-        };
         let may_pass = retries == 0 || !self.has_fixed_token();
-        refusals::have_users_changed(status.message()) && may_pass
-            || refusals::is_token_refused(status.message()) && self.has_user()
+        error.is(ServerError::UsersChanged) && may_pass
+            || error
+                .server_error()
+                .is_some_and(ServerError::is_about_token)
+                && self.has_user()
     }
 
     /// Replaces the token of a refused call, unless another call has done so already.
     pub(super) async fn renew_token(
         &self,
         rpc: Rpc,
-        refused: &Live,
+        refused: &OpenSession,
     ) -> std::result::Result<Token, CallError> {
         if !self.has_user() {
             return Ok(refused.token.clone());
@@ -271,7 +271,7 @@ impl Connection {
     }
 
     /// Before a write, queries a member that has not responded yet for its cluster.
-    async fn check_cluster(&self, live: &Live) -> std::result::Result<(), CallError> {
+    async fn check_cluster(&self, live: &OpenSession) -> std::result::Result<(), CallError> {
         let session = &live.session;
         if session.is_checked() {
             return Ok(());
@@ -297,7 +297,7 @@ impl Connection {
     /// Warns of a member of another cluster.
     pub(super) fn warn_of(&self, error: &CallError) {
         if let Some(wrong) = error.wrong_cluster()
-            && self.diagnoses()
+            && self.is_native()
             && self.shared.cluster.warns_first_time()
         {
             let endpoint = error.endpoint().unwrap_or("an endpoint");

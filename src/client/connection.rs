@@ -13,12 +13,12 @@ use super::attempts::Endpoints;
 use super::cluster_id::ExpectedCluster;
 use super::deadline::Deadline;
 use super::endpoint::Endpoint;
-use super::live::Live;
 use super::login::Login;
+use super::open_session::OpenSession;
 use super::tls::expiry_warnings;
 use super::{Certificate, ConnectionSettings, Identity, Protection, refusals};
 use crate::base::Reporter;
-use crate::base::error::{Error, Result};
+use crate::base::error::{Error, Result, ServerError};
 
 const REPEAT_AFTER: Duration = Duration::from_secs(30);
 
@@ -37,7 +37,7 @@ pub(super) struct Shared {
     pub(super) login: Arc<Login>,
     pub(super) cluster: Arc<ExpectedCluster>,
     pub(super) reporter: Reporter,
-    pub(super) sessions: Lock<Vec<Live>>,
+    pub(super) sessions: Lock<Vec<OpenSession>>,
     /// Held for an endpoint while a call connects to it.
     pub(super) turns: HashMap<String, Mutex<()>>,
     /// Whether all members check permissions in nested transactions, once that is known.
@@ -157,22 +157,24 @@ impl Connection {
         }
     }
 
+    /// This connection with a new deadline, like that of a command.
     #[must_use]
-    pub fn bounded(&self) -> Self {
-        self.patient(self.command_timeout())
+    pub fn with_command_timeout(&self) -> Self {
+        self.with_stall_timeout(self.command_timeout())
     }
 
     /// This connection with a new deadline for calls that make no progress.
     #[must_use]
-    pub fn patient(&self, time: Duration) -> Self {
+    pub fn with_stall_timeout(&self, time: Duration) -> Self {
         Self {
             shared: Arc::clone(&self.shared),
             deadline: self.shared.settings.deadline_after(time),
         }
     }
 
+    /// This connection with a new deadline that no progress extends.
     #[must_use]
-    pub fn with_time(&self, time: Duration) -> Self {
+    pub fn with_fixed_timeout(&self, time: Duration) -> Self {
         Self {
             shared: Arc::clone(&self.shared),
             deadline: Deadline::after(time),
@@ -181,8 +183,8 @@ impl Connection {
 
     /// This connection with a new deadline, at most the command timeout.
     #[must_use]
-    pub fn within(&self, allowed: Duration) -> Self {
-        self.with_time(allowed.min(self.command_timeout()))
+    pub fn with_capped_timeout(&self, allowed: Duration) -> Self {
+        self.with_fixed_timeout(allowed.min(self.command_timeout()))
     }
 
     pub fn endpoint_list(&self) -> String {
@@ -237,8 +239,9 @@ impl Connection {
 
     /// Whether a new log-in may help after a stream was refused with this message.
     pub fn may_log_in_again(&self, message: &str) -> bool {
-        refusals::have_users_changed(message)
-            || self.has_user() && refusals::is_token_refused(message)
+        refusals::identify(message).is_some_and(|error| {
+            error == ServerError::UsersChanged || self.has_user() && error.is_about_token()
+        })
     }
 
     pub fn has_user(&self) -> bool {
@@ -283,8 +286,8 @@ impl Connection {
     }
 
     /// False for the drop-in, which makes no further calls and prints no warnings.
-    pub fn diagnoses(&self) -> bool {
-        self.shared.settings.diagnoses
+    pub fn is_native(&self) -> bool {
+        self.shared.settings.is_native
     }
 
     pub fn reporter(&self) -> &Reporter {
@@ -297,12 +300,13 @@ impl Connection {
 
     /// Prints the reason for waiting, but not the same one again and again.
     pub fn log_waiting(&self, reason: &str) {
-        if self.is_news(reason) {
+        if self.record_message(reason) {
             self.shared.reporter.status(reason);
         }
     }
 
-    pub(super) fn is_news(&self, message: &str) -> bool {
+    /// Returns false if the message was recorded a short time ago.
+    pub(super) fn record_message(&self, message: &str) -> bool {
         let messages = self.shared.messages.lock();
         let mut messages = messages.unwrap_or_else(PoisonError::into_inner);
         messages.retain(|_, last| last.elapsed() <= REPEAT_AFTER);

@@ -15,9 +15,11 @@ use super::connection::Connection;
 use super::deadline::Deadline;
 use super::login::Token;
 use super::member_state::MemberState;
+use super::raw::MemberListRequest;
 use super::request::RangeRequest;
 use super::rpc::{self, Rpc};
 use super::session::Session;
+use crate::base::error::ServerError;
 
 /// Interval between two requests for the state during the same call.
 const INTERVAL: Duration = Duration::from_secs(1);
@@ -32,8 +34,12 @@ pub(super) async fn ask(
     let deadline = Deadline::after(within);
     let ask_status = session.ask(rpc::STATUS_WITH_LEADER, (), token.clone(), deadline);
     // The members as this one knows them: this needs neither a majority nor the store.
-    let ask_members =
-        session.ask::<_, PbMemberListResponse>(rpc::MEMBER_LIST, false, token.clone(), deadline);
+    let ask_members = session.ask::<_, PbMemberListResponse>(
+        rpc::MEMBER_LIST,
+        MemberListRequest::default(),
+        token.clone(),
+        deadline,
+    );
     let (status, members) = tokio::select! {
         biased;
         answers = join(ask_status, ask_members) => answers,
@@ -53,9 +59,7 @@ pub(super) async fn ask(
                     MemberState::Busy
                 });
             }
-            Failure::Status(status) if status.message().contains("no leader") => {
-                MemberState::NoLeader
-            }
+            Failure::Status(_) if error.is(ServerError::NoLeader) => MemberState::NoLeader,
             // It checks for a leader before it checks the user.
             Failure::Status(_) => MemberState::Undecided { behind: 0 },
             _ => return None,
@@ -95,7 +99,7 @@ impl Connection {
         deadline: Deadline,
         call: impl Future<Output = Result<T, CallError>>,
     ) -> Result<T, CallError> {
-        if !self.diagnoses() {
+        if !self.is_native() {
             return call.await;
         }
         let mut call = pin!(call);
@@ -125,7 +129,7 @@ impl Connection {
 
     /// Prints why a call takes long, each reason once.
     pub(super) fn report_waiting(&self, rpc: Rpc, reason: &str) {
-        if self.is_news(reason) {
+        if self.record_message(reason) {
             let line = format!("still {}: {reason}", rpc.doing);
             self.shared.reporter.status(&line);
         }

@@ -11,6 +11,7 @@ use super::deadline::Deadline;
 use super::request::RangeRequest;
 use super::rpc;
 use super::session::Session;
+use crate::base::error::ServerError;
 
 /// Whether the member accepts the token, whatever its user may do.
 pub(super) async fn accepts_token(
@@ -56,12 +57,7 @@ pub(super) async fn authenticate(
         .await
     {
         Ok(PbAuthenticateResponse { token, .. }) => Ok(Some(token.into())),
-        Err(error)
-            if has_code(&error, Code::FailedPrecondition)
-                && error.contains("authentication is not enabled") =>
-        {
-            Ok(None)
-        }
+        Err(error) if error.is(ServerError::AuthDisabled) => Ok(None),
         Err(error) => Err(*error),
     }
 }

@@ -29,7 +29,7 @@ impl Connection {
 
     /// All members must have the fix, since each one checks a transaction by itself when it applies it.
     async fn all_check_nested(&self) -> Result<bool> {
-        let first = raw::status(&self.bounded()).await?;
+        let first = raw::status(&self.with_command_timeout()).await?;
         if !is_fixed(&first.version) {
             return Ok(false);
         }
@@ -38,7 +38,9 @@ impl Connection {
         {
             return Ok(true);
         }
-        let members = raw::list_members(&self.bounded(), true).await?.members;
+        let members = raw::list_members(&self.with_command_timeout(), true)
+            .await?
+            .members;
         let mut unknown: HashSet<_> = members.iter().map(|member| member.id).collect();
         let settings = &self.shared.settings;
         let places = settings
@@ -47,7 +49,7 @@ impl Connection {
         let statuses = places.into_iter().map(async |place| {
             let member = self
                 .with_endpoints(vec![place], None)
-                .within(self.dial_timeout());
+                .with_capped_timeout(self.dial_timeout());
             raw::status(&member).await
         });
         let others = join_all(statuses).await.into_iter().flatten();

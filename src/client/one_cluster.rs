@@ -37,7 +37,7 @@ impl Connection {
         let settings = Arc::new(ConnectionSettings {
             identity: None,
             retries: Some(0),
-            diagnoses: false,
+            is_native: false,
             ..(*self.shared.settings).clone()
         });
         let mut answers = FuturesUnordered::new();

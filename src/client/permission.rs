@@ -12,6 +12,7 @@ use super::denied::{Account, Denied, DeniedUser};
 use super::request::KeyRange;
 use super::rpc;
 use super::rpc::{FRAME_HEAD, Rpc};
+use crate::base::error::ServerError;
 use crate::base::printable;
 
 /// Maximum number of permissions that an error lists.
@@ -24,9 +25,8 @@ impl Connection {
             return error;
         };
         // An unknown caller is refused like this by calls that need the role root.
-        let is_unknown =
-            !error.rpc.names_user() && status.message().contains("user name not found");
-        if !is_unknown && !status.message().contains("permission denied") {
+        let is_unknown = !error.rpc.names_user() && error.is(ServerError::UserNotFound);
+        if !is_unknown && !error.is(ServerError::PermissionDenied) {
             return error;
         }
         let user = self.denied_user().await;
@@ -54,7 +54,7 @@ impl Connection {
             let account = live.session.ask(rpc::USER_GET, name, token, deadline);
             user.account = match Box::pin(account).await {
                 Ok(PbAuthUserGetResponse { roles, .. }) => Account::Roles(roles),
-                Err(error) if error.contains("user name not found") => Account::Missing,
+                Err(error) if error.is(ServerError::UserNotFound) => Account::Missing,
                 Err(_) => Account::Unknown,
             };
         }

@@ -16,14 +16,14 @@ use super::denied::DeniedUser;
 use super::dial_error::DialError;
 use super::dialer::Dialer;
 use super::endpoint::{Address, Endpoint};
-use super::live::Live;
 use super::login::Token;
+use super::open_session::OpenSession;
 use super::request::{HEALTH_KEY, RangeRequest};
 use super::session::Session;
 use super::tls::{Handshake, Recorder, expiry_warnings};
 use super::trace::{Step, TlsSession, Trace};
 use super::{ConnectionSettings, Identity, rpc};
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Error, Kind, Result, ServerError, Stage};
 use crate::base::{Reporter, counted, no_response_within};
 
 /// Maximum number of authorities in a description.
@@ -93,11 +93,6 @@ impl PingReport {
         let mut steps = self.steps.iter();
         steps.any(|it| it.step == Step::Http2 && matches!(it.outcome, StepOutcome::Ok))
     }
-}
-
-/// Whether a read was refused only for a missing permission, so that the member works.
-pub fn is_denied(error: &Error) -> bool {
-    error.etcdctl_text().contains("permission denied")
 }
 
 /// Pings the first endpoint of the connection. Fails only if the settings are wrong.
@@ -230,7 +225,7 @@ impl Ping<'_> {
             }
         };
         self.note(Step::Authentication, since.elapsed(), outcome, detail);
-        let live = Live {
+        let live = OpenSession {
             session,
             since,
             token: token.unwrap_or_default(),
@@ -405,7 +400,7 @@ impl Ping<'_> {
 fn is_only_denied(error: &CallError) -> bool {
     let is_missing = matches!(&error.failure, Failure::Denied(denied)
         if denied.user.as_ref().is_some_and(DeniedUser::is_missing));
-    error.contains("permission denied") && !is_missing
+    error.is(ServerError::PermissionDenied) && !is_missing
 }
 
 fn list(items: impl IntoIterator<Item = impl ToString>) -> String {

@@ -1,42 +1,28 @@
-//! etcd's error messages that have a kind, a stage or a hint of their own.
+//! The words of the server's errors. No other file decides by them.
 
-use crate::base::error::{Kind, Stage};
+use crate::base::error::{Kind, ServerError, Stage};
 
-/// A part of the server's message, and the kind, the stage and the hint (or "") of the error.
-pub(super) type Refusal = (&'static str, Kind, Stage, &'static str);
+/// The kind, the stage and the hint (or "") of an error.
+type Report = (Kind, Stage, &'static str);
+/// A part of the server's message, its type if code asks for it, and its report.
+type Refusal = (&'static str, Option<ServerError>, Option<Report>);
 
 /// The hint for a cluster without a quorum.
 pub const MAJORITY: &str = "too few members are up or connected to each other: `etcdtool endpoint status --cluster` shows which; start those that are down, or see docs/lost-majority.md if they are lost for good";
 
-const TOO_LARGE: &str = "the servers' --max-request-bytes is the limit, 1.5 MiB unless set: write less at once, or raise it on every member";
+const SIZE_LIMIT: &str = "the servers' --max-request-bytes is the limit, 1.5 MiB unless set: write less at once, or raise it on every member";
 
-/// A member that has just started refuses every call.
-pub(super) const NOT_CAPABLE: &str = "etcdserver: not capable";
-
-/// A member without a vote refuses most calls.
-pub(super) const LEARNER: &str = "rpc not supported for learner";
-
-/// Users or roles changed after the member accepted the call; nothing was applied. The second text is
-/// that of etcd 3.4.0 to 3.4.18, 3.5.0 and 3.5.1.
-const USERS_CHANGED: [&str; 2] = ["revision of auth store is old", "revision in header is old"];
-/// The token has expired, or its user has changed; nothing was applied.
-const TOKEN_REFUSED: [&str; 2] = ["invalid auth token", "user name is empty"];
-
-pub(super) fn is_one_of(message: &str, texts: &[&str]) -> bool {
-    texts.iter().any(|text| message.contains(text))
+/// The refusal in a message of the server, also in one inside a stream.
+pub fn identify(message: &str) -> Option<ServerError> {
+    find(message)?.1
 }
 
-/// Whether the call was refused, unapplied, for a token that a new log-in replaces.
-pub(super) fn is_token_refused(message: &str) -> bool {
-    is_one_of(message, &TOKEN_REFUSED)
+/// How the message is reported, if its gRPC code does not decide that.
+pub(super) fn report_of(message: &str) -> Option<Report> {
+    find(message)?.2
 }
 
-/// Whether the call was refused, unapplied, only because users or roles changed meanwhile.
-pub(super) fn have_users_changed(message: &str) -> bool {
-    is_one_of(message, &USERS_CHANGED)
-}
-
-pub(super) fn find(message: &str) -> Option<&'static Refusal> {
+fn find(message: &str) -> Option<&'static Refusal> {
     REFUSALS
         .iter()
         .find(|(pattern, ..)| message.contains(pattern))
@@ -46,40 +32,109 @@ pub(super) fn find(message: &str) -> Option<&'static Refusal> {
 #[rustfmt::skip]
 const REFUSALS: &[Refusal] = {
     use Kind::{ConditionNotMet, Failed, NotFound, Refused, Unreachable};
+    use ServerError::*;
     use Stage::{Authentication, Quorum, ServerRefusal};
     &[
-        ("permission denied", Refused, Authentication, "`etcdtool user get --detail` shows what the roles of a user allow"),
-        ("authentication failed", Refused, Authentication, "etcd does not report whether the user or the password is wrong; as root, `etcdtool user list` shows the users"),
-        ("user name is empty", Refused, Authentication, "authentication is on: give --user, or ETCDTOOL_USER and ETCDTOOL_PASSWORD"),
-        ("invalid auth token", Refused, Authentication, "the token has expired or belongs to another cluster: get a new one, or use --user"),
-        ("user name not found", NotFound, ServerRefusal, ""),
-        ("role name not found", NotFound, ServerRefusal, ""),
-        ("role is not granted to the user", NotFound, ServerRefusal, "`etcdtool user get` shows the roles of a user"),
-        ("permission is not granted to the role", NotFound, ServerRefusal, "a permission is revoked with the same key or range as it was granted: `etcdtool role get` shows them"),
-        ("lease not found", NotFound, ServerRefusal, "it has expired or was revoked: `etcdtool lease list` shows the leases"),
-        ("invalid auth management", Failed, ServerRefusal, "the end of a range must be after its key; while authentication is on, the user root has to keep the role root"),
-        ("member not found", NotFound, ServerRefusal, ""),
-        ("key not found", NotFound, ServerRefusal, ""),
-        ("election: no leader", NotFound, ServerRefusal, ""),
-        ("election: not leader", ConditionNotMet, ServerRefusal, ""),
-        ("has been compacted", Failed, ServerRefusal, "revisions before the last compaction are gone: use a later one, or leave it out for the current state"),
-        ("is a future revision", Failed, ServerRefusal, "the cluster has not reached that revision yet"),
-        ("database space exceeded", Failed, ServerRefusal, "the quota is used up: `etcdtool space reclaim` frees the space of old revisions; if that is not enough, delete keys first, or raise --quota-backend-bytes on every member"),
-        ("request is too large", Failed, ServerRefusal, TOO_LARGE),
-        ("received message larger than max", Failed, ServerRefusal, TOO_LARGE),
-        ("too many operations", Failed, ServerRefusal, "the servers' --max-txn-ops is the limit, 128 unless set: split the transaction, or raise it on every member"),
-        ("not enough started members", ConditionNotMet, Quorum, "first start the members that were added, or remove them"),
-        ("unhealthy cluster", ConditionNotMet, Quorum, "every member has to be up and connected for 5 seconds first: `etcdtool endpoint health --cluster` checks them"),
-        ("in sync with leader", ConditionNotMet, ServerRefusal, "use --wait to wait until it has caught up"),
-        ("too many learner members", ConditionNotMet, ServerRefusal, "promote or remove the learner first; the servers' --max-learners is the limit"),
-        (LEARNER, Failed, ServerRefusal, "the endpoint is a learner, which answers few calls: use another member"),
-        ("invalid downgrade target version", Failed, ServerRefusal, "a cluster can be downgraded by one minor version at a time, such as from 3.7 to 3.6"),
-        ("wrong downgrade target version format", Failed, ServerRefusal, "use a version such as 3.6"),
-        ("downgrade job in progress", ConditionNotMet, ServerRefusal, "install the older etcd for each member; only if you no longer want that, `etcdtool downgrade cancel` ends it"),
-        ("no inflight downgrade", ConditionNotMet, ServerRefusal, ""),
-        (NOT_CAPABLE, Unreachable, ServerRefusal, "the member has just started: try again"),
-        ("raft proposal dropped", Unreachable, Quorum, ""),
-        ("no leader", Unreachable, Quorum, MAJORITY),
-        ("too many requests", Unreachable, Quorum, "the members cannot keep up with the requests: a disk is slow, or clients write too much; try again later"),
+        ("permission denied", Some(PermissionDenied), Some((Refused, Authentication, "`etcdtool user get --detail` shows what the roles of a user allow"))),
+        ("authentication failed", None, Some((Refused, Authentication, "etcd does not report whether the user or the password is wrong; as root, `etcdtool user list` shows the users"))),
+        ("user name is empty", Some(NoUser), Some((Refused, Authentication, "authentication is on: give --user, or ETCDTOOL_USER and ETCDTOOL_PASSWORD"))),
+        ("invalid auth token", Some(InvalidToken), Some((Refused, Authentication, "the token has expired or belongs to another cluster: get a new one, or use --user"))),
+        ("user name not found", Some(UserNotFound), Some((NotFound, ServerRefusal, ""))),
+        ("role name not found", None, Some((NotFound, ServerRefusal, ""))),
+        ("role is not granted to the user", None, Some((NotFound, ServerRefusal, "`etcdtool user get` shows the roles of a user"))),
+        ("permission is not granted to the role", None, Some((NotFound, ServerRefusal, "a permission is revoked with the same key or range as it was granted: `etcdtool role get` shows them"))),
+        ("lease not found", Some(LeaseNotFound), Some((NotFound, ServerRefusal, "it has expired or was revoked: `etcdtool lease list` shows the leases"))),
+        ("invalid auth management", None, Some((Failed, ServerRefusal, "the end of a range must be after its key; while authentication is on, the user root has to keep the role root"))),
+        ("member not found", None, Some((NotFound, ServerRefusal, ""))),
+        ("key not found", None, Some((NotFound, ServerRefusal, ""))),
+        ("election: no leader", None, Some((NotFound, ServerRefusal, ""))),
+        ("election: not leader", None, Some((ConditionNotMet, ServerRefusal, ""))),
+        ("has been compacted", Some(Compacted), Some((Failed, ServerRefusal, "revisions before the last compaction are gone: use a later one, or leave it out for the current state"))),
+        ("is a future revision", Some(FutureRevision), Some((Failed, ServerRefusal, "the cluster has not reached that revision yet"))),
+        ("database space exceeded", None, Some((Failed, ServerRefusal, "the quota is used up: `etcdtool space reclaim` frees the space of old revisions; if that is not enough, delete keys first, or raise --quota-backend-bytes on every member"))),
+        ("request is too large", Some(TooLarge), Some((Failed, ServerRefusal, SIZE_LIMIT))),
+        ("received message larger than max", Some(TooLarge), Some((Failed, ServerRefusal, SIZE_LIMIT))),
+        ("too many operations", Some(TooManyOperations), Some((Failed, ServerRefusal, "the servers' --max-txn-ops is the limit, 128 unless set: split the transaction, or raise it on every member"))),
+        ("not enough started members", None, Some((ConditionNotMet, Quorum, "first start the members that were added, or remove them"))),
+        ("unhealthy cluster", Some(UnhealthyCluster), Some((ConditionNotMet, Quorum, "every member has to be up and connected for 5 seconds first: `etcdtool endpoint health --cluster` checks them"))),
+        ("in sync with leader", Some(LearnerBehind), Some((ConditionNotMet, ServerRefusal, "use --wait to wait until it has caught up"))),
+        ("too many learner members", None, Some((ConditionNotMet, ServerRefusal, "promote or remove the learner first; the servers' --max-learners is the limit"))),
+        ("rpc not supported for learner", Some(Learner), Some((Failed, ServerRefusal, "the endpoint is a learner, which answers few calls: use another member"))),
+        ("invalid downgrade target version", None, Some((Failed, ServerRefusal, "a cluster can be downgraded by one minor version at a time, such as from 3.7 to 3.6"))),
+        ("wrong downgrade target version format", None, Some((Failed, ServerRefusal, "use a version such as 3.6"))),
+        ("downgrade job in progress", None, Some((ConditionNotMet, ServerRefusal, "install the older etcd for each member; only if you no longer want that, `etcdtool downgrade cancel` ends it"))),
+        ("no inflight downgrade", None, Some((ConditionNotMet, ServerRefusal, ""))),
+        ("etcdserver: not capable", Some(NotCapable), Some((Unreachable, ServerRefusal, "the member has just started: try again"))),
+        ("raft proposal dropped", Some(ProposalDropped), Some((Unreachable, Quorum, ""))),
+        ("no leader", Some(NoLeader), Some((Unreachable, Quorum, MAJORITY))),
+        ("too many requests", Some(TooManyRequests), Some((Unreachable, Quorum, "the members cannot keep up with the requests: a disk is slow, or clients write too much; try again later"))),
+        ("revision of auth store is old", Some(UsersChanged), None),
+        // etcd 3.4.0 to 3.4.18, 3.5.0 and 3.5.1.
+        ("revision in header is old", Some(UsersChanged), None),
+        ("authentication is not enabled", Some(AuthDisabled), None),
+        ("user name already exists", Some(UserExists), None),
+        ("role name already exists", Some(RoleExists), None),
+        ("root user does not have root role", Some(RootLacksRole), None),
+        ("lease already exists", Some(LeaseExists), None),
+        ("key is not provided", Some(EmptyKey), None),
+        ("duplicate key given", Some(DuplicateKey), None),
+        ("leader changed", Some(LeaderChanged), None),
+        ("request timed out", Some(TimedOut), None),
+        ("watch canceled", Some(WatchCanceled), None),
     ]
 };
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// An earlier row must not hide a later one.
+    #[test]
+    fn full_messages_have_their_type() {
+        use ServerError::*;
+        #[rustfmt::skip]
+        let cases = [
+            (PermissionDenied, "etcdserver: permission denied"),
+            (PermissionDenied, "rpc error: code = PermissionDenied desc = etcdserver: permission denied"),
+            (NoUser, "etcdserver: user name is empty"),
+            (InvalidToken, "etcdserver: invalid auth token"),
+            (UsersChanged, "etcdserver: revision of auth store is old"),
+            (UsersChanged, "auth: revision in header is old"),
+            (AuthDisabled, "etcdserver: authentication is not enabled"),
+            (UserNotFound, "etcdserver: user name not found"),
+            (UserExists, "etcdserver: user name already exists"),
+            (RoleExists, "etcdserver: role name already exists"),
+            (RootLacksRole, "etcdserver: root user does not have root role"),
+            (LeaseNotFound, "etcdserver: requested lease not found"),
+            (LeaseExists, "etcdserver: lease already exists"),
+            (EmptyKey, "etcdserver: key is not provided"),
+            (DuplicateKey, "etcdserver: duplicate key given in txn request"),
+            (Compacted, "etcdserver: mvcc: required revision has been compacted"),
+            (FutureRevision, "etcdserver: mvcc: required revision is a future revision"),
+            (TooLarge, "etcdserver: request is too large"),
+            (TooLarge, "grpc: received message larger than max (2097153 vs. 2097152)"),
+            (TooManyOperations, "etcdserver: too many operations in txn request"),
+            (TooManyRequests, "etcdserver: too many requests"),
+            (UnhealthyCluster, "etcdserver: unhealthy cluster"),
+            (LearnerBehind, "etcdserver: can only promote a learner member which is in sync with leader"),
+            (Learner, "etcdserver: rpc not supported for learner"),
+            (NotCapable, "etcdserver: not capable"),
+            (ProposalDropped, "raft proposal dropped"),
+            (NoLeader, "etcdserver: no leader"),
+            (LeaderChanged, "etcdserver: leader changed"),
+            (TimedOut, "etcdserver: request timed out"),
+            (TimedOut, "etcdserver: request timed out, possibly due to previous leader failure"),
+            (WatchCanceled, "etcdserver: watch canceled"),
+        ];
+        for (expected, message) in cases {
+            assert_eq!(identify(message), Some(expected), "{message}");
+        }
+        for row in REFUSALS {
+            assert_eq!(find(row.0), Some(row));
+            assert!(
+                row.1
+                    .is_none_or(|error| cases.iter().any(|case| case.0 == error))
+            );
+        }
+    }
+}

@@ -11,9 +11,9 @@ use tonic::Code;
 
 use super::call_error::{CallError, Failure};
 use super::deadline::Deadline;
-use super::refusals::{LEARNER, NOT_CAPABLE, have_users_changed, is_one_of};
 use super::request::RangeRequest;
 use super::rpc::{self, Access, Rpc};
+use crate::base::error::ServerError;
 
 /// Go's client uses the same numbers for calls that were refused because users have changed. Each change
 /// takes milliseconds, but many may follow each other.
@@ -22,13 +22,14 @@ const PAUSE_FOR_USERS: Duration = Duration::from_millis(25);
 
 /// Refusals before anything was applied: the member is starting or overloaded, or has no leader. Only reads wait for
 /// a leader, so that only they are refused because it has changed.
-const NOT_APPLIED: [&str; 5] = [
-    NOT_CAPABLE,
-    "etcdserver: no leader",
-    "etcdserver: leader changed",
-    "etcdserver: too many requests",
-    "raft proposal dropped",
+const NOT_APPLIED: [ServerError; 5] = [
+    ServerError::NotCapable,
+    ServerError::NoLeader,
+    ServerError::LeaderChanged,
+    ServerError::TooManyRequests,
+    ServerError::ProposalDropped,
 ];
+
 /// Where a call may be sent again after a failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Retry {
@@ -47,12 +48,11 @@ pub(super) fn after(rpc: Rpc, error: &CallError) -> Retry {
         Failure::Lost { .. } if is_harmless => Retry::Anywhere,
         Failure::WrongCluster(_) | Failure::Deadline { .. } if is_harmless => Retry::Elsewhere,
         Failure::Status(status) => {
-            let message = status.message();
-            if message.contains(LEARNER) {
+            if error.is(ServerError::Learner) {
                 Retry::Elsewhere
-            } else if is_one_of(message, &NOT_APPLIED)
+            } else if NOT_APPLIED.into_iter().any(|it| error.is(it))
                 || is_harmless && status.code() == Code::Unavailable
-                || rpc == rpc::AUTHENTICATE && have_users_changed(message)
+                || rpc == rpc::AUTHENTICATE && error.is(ServerError::UsersChanged)
             {
                 Retry::Anywhere
             } else {

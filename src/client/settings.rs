@@ -36,8 +36,9 @@ pub struct ConnectionSettings {
     pub token_cache: Option<TokenCache>,
     pub endpoint_map: EndpointMap,
     pub protected: Option<Arc<ProtectedContexts>>,
-    /// Whether further calls find out why a call waits or was refused, and warnings are printed.
-    pub diagnoses: bool,
+    /// False for the drop-in. It makes no further calls to find out why a call waits or was refused, prints no warnings, has fixed
+    /// deadlines, and accepts advertised addresses without TLS.
+    pub is_native: bool,
     /// Whether the names of its TLS flags begin with `--dest-`.
     pub is_destination: bool,
     /// Whether the first connection is tried again until its time is up, since the server may be starting.
@@ -62,19 +63,19 @@ impl ConnectionSettings {
     /// Whether only the user can choose an address without TLS, and not a member that advertises one: all endpoints have TLS.
     /// Under the name etcdctl, such addresses are refused only if they would receive a password or a token.
     pub(super) fn requires_tls(&self) -> bool {
-        let may_refuse = self.diagnoses || self.identity.is_some();
+        let may_refuse = self.is_native || self.identity.is_some();
         may_refuse && self.endpoints.iter().all(Endpoint::is_tls)
     }
 
-    /// A new deadline of a command. Unless the user has set it, it only limits calls that make no progress, which needs
-    /// `diagnoses`.
+    /// A new deadline of a command. Unless the user has set it, it only limits calls that make no progress, except in the
+    /// drop-in.
     pub fn deadline(&self) -> Deadline {
         self.deadline_after(self.command_timeout)
     }
 
     /// Like `deadline`, for another time. Less than the command timeout is a fixed limit.
     pub(super) fn deadline_after(&self, allowed: Duration) -> Deadline {
-        let is_default = self.diagnoses && self.long_timeout.is_none();
+        let is_default = self.is_native && self.long_timeout.is_none();
         if is_default && allowed >= self.command_timeout {
             Deadline::soft(allowed)
         } else {

@@ -11,9 +11,9 @@ use etcd_client::proto::PbHashKvResponse;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::Error;
+use crate::base::error::{Error, ServerError};
+use crate::client::Connector;
 use crate::client::{Connection, Endpoint, HEALTH_KEY};
-use crate::settings::context::Context;
 
 const MAX_ATTEMPTS: usize = 6;
 /// Longer than a heartbeat, after which a follower usually applies a compaction.
@@ -100,7 +100,7 @@ pub async fn compare(
     pinned: Option<i64>,
     hash_all: impl AsyncFn(i64) -> Hashes,
     endpoints: &[Endpoint],
-    cx: &Context,
+    connector: &Connector,
 ) -> (Hashes, Verdict) {
     let mut rev = pinned.unwrap_or(0);
     let mut attempt = 1;
@@ -108,7 +108,7 @@ pub async fn compare(
         let hashes = hash_all(rev).await;
         match judge(&hashes) {
             Some(Verdict::Equal)
-                if pinned.is_none() && lacks_revisions(&hashes, endpoints, cx).await =>
+                if pinned.is_none() && lacks_revisions(&hashes, endpoints, connector).await =>
             {
                 return (hash_all(0).await, Verdict::Differ);
             }
@@ -142,14 +142,12 @@ fn judge(hashes: &Hashes) -> Option<Verdict> {
         .endpoints
         .iter()
         .filter_map(|(_, hash)| hash.as_ref().err());
-    let errors: Vec<_> = errors.map(Error::etcdctl_text).collect();
     // Learners can't be queried.
-    let errors = errors
-        .iter()
-        .filter(|error| !error.contains("not supported for learner"));
+    let errors = errors.filter(|error| !error.is(ServerError::Learner));
     // The member is behind the revision or has compacted it.
-    let is_transient = |error: &&String| error.contains("required revision");
-    if answered.is_empty() || !errors.clone().all(|error| is_transient(&error)) {
+    let is_transient =
+        |error: &Error| error.is(ServerError::FutureRevision) || error.is(ServerError::Compacted);
+    if answered.is_empty() || !errors.clone().all(is_transient) {
         return Some(Verdict::NoAnswer);
     }
     let is_equal = answered.windows(2).all(|pair| pair.first() == pair.last());
@@ -169,7 +167,7 @@ fn last_common(hashes: &Hashes) -> i64 {
 
 /// Whether a member has applied the whole log, and is still below a revision of another one, as after its restore from an
 /// older backup. The hashes of the last common revision are then equal.
-async fn lacks_revisions(hashes: &Hashes, endpoints: &[Endpoint], cx: &Context) -> bool {
+async fn lacks_revisions(hashes: &Hashes, endpoints: &[Endpoint], connector: &Connector) -> bool {
     let highest = revisions(hashes).max().unwrap_or(0);
     if highest == last_common(hashes) {
         return false;
@@ -179,8 +177,8 @@ async fn lacks_revisions(hashes: &Hashes, endpoints: &[Endpoint], cx: &Context) 
         let response = connection.kv().await?.get(HEALTH_KEY, None).await?;
         Ok::<_, Error>(response.0.header)
     };
-    let headers = cx
-        .ask_each_within(cx.fresh_deadline(), endpoints, read)
+    let headers = connector
+        .ask_each_within(connector.fresh_deadline(), endpoints, read)
         .await;
     let mut headers = headers.into_iter().filter_map(|(_, header)| header.ok()?);
     headers.any(|header| header.revision < highest)
@@ -191,7 +189,6 @@ mod tests {
     use etcd_client::proto::PbResponseHeader;
 
     use super::*;
-    use crate::base::error::Kind;
 
     /// A hash at a revision, of a store compacted at another one.
     fn hash(hash: u32, revision: i64, compact_revision: i64) -> Result<PbHashKvResponse, Error> {
@@ -207,7 +204,7 @@ mod tests {
     }
 
     fn failed(message: &str) -> Result<PbHashKvResponse, Error> {
-        Err(Error::new(Kind::Failed, message))
+        Err(crate::client::refusal("hashing failed", None, message))
     }
 
     #[test]

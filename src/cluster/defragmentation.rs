@@ -11,8 +11,8 @@ use tokio::time::{Instant, sleep};
 
 use super::{Survey, naming};
 use crate::base::error::{Error, Kind, Result, Stage};
+use crate::client::Connector;
 use crate::client::{self, Connection, Endpoint};
-use crate::settings::context::Context;
 
 const PAUSE: Duration = Duration::from_millis(500);
 /// A member may be restarted: after this time without a listening server, it counts as down.
@@ -82,8 +82,8 @@ impl FromStr for MinFree {
 
 impl Targets {
     /// All members of the cluster.
-    pub async fn of_cluster(cx: &Context) -> Result<Self> {
-        let survey = Survey::of(cx, cx.fresh_deadline()).await?;
+    pub async fn of_cluster(connector: &Connector) -> Result<Self> {
+        let survey = Survey::of(connector, connector.fresh_deadline()).await?;
         let mut targets = Self::default();
         for it in survey.members {
             let name = naming::name(&it.member);
@@ -98,16 +98,16 @@ impl Targets {
     }
 
     /// The members at --endpoints.
-    pub async fn of_endpoints(cx: &Context) -> Self {
-        let endpoints = &cx.settings().connection.endpoints;
-        let deadline = cx.fresh_deadline();
+    pub async fn of_endpoints(connector: &Connector) -> Self {
+        let endpoints = &connector.settings().endpoints;
+        let deadline = connector.fresh_deadline();
         let ask = async |connection: Connection| client::status(&connection).await;
-        let answers = cx.ask_each_within(deadline, endpoints, ask).await;
+        let answers = connector.ask_each_within(deadline, endpoints, ask).await;
         if let Err(several) = client::check_one_cluster(client::headers(&answers)) {
-            cx.reporter().warn(several.message());
+            connector.reporter().warn(several.message());
         }
         // Without this list, only the names are missing.
-        let listed = client::list_members(&cx.connection_within(deadline), false).await;
+        let listed = client::list_members(&connector.connection_within(deadline), false).await;
         let listed = listed.map_or_else(|_| Vec::new(), |listed| listed.members);
         let mut targets = Self::default();
         for (endpoint, (text, answer)) in endpoints.iter().zip(answers) {
@@ -157,26 +157,27 @@ impl Target {
     ///
     /// # Errors
     /// If it is unhealthy before or after, or refuses; with code 8 if the response was lost and nothing was freed.
-    pub async fn defragment(&self, cx: &Context) -> Result<PbStatusResponse> {
-        self.read(cx, false).await?;
-        let connection = cx.endless_connection_to(self.endpoint.clone());
+    pub async fn defragment(&self, connector: &Connector) -> Result<PbStatusResponse> {
+        self.read(connector, false).await?;
+        let connection = connector.endless_connection_to(self.endpoint.clone());
         let lost = match client::defragment(&connection).await {
             Ok(()) => None,
             Err(error) if error.kind() == Kind::OutcomeUnknown => Some(error),
             Err(error) => return Err(error),
         };
         if lost.is_some() {
-            cx.reporter().status(&format!(
+            connector.reporter().status(&format!(
                 "{}: no response, waiting until it serves reads again",
                 self.label()
             ));
-            self.wait_until_readable(cx).await?;
+            self.wait_until_readable(connector).await?;
         }
-        self.read(cx, false).await.map_err(|error| {
+        self.read(connector, false).await.map_err(|error| {
             let message = "the member was defragmented, but is unhealthy now";
             Error::new(Kind::Unhealthy, message).because(&error)
         })?;
-        let connection = cx.connection_to_within(self.endpoint.clone(), cx.fresh_deadline());
+        let connection =
+            connector.connection_to_within(self.endpoint.clone(), connector.fresh_deadline());
         let after = client::status(&connection).await?;
         let unused = after.db_size.saturating_sub(after.db_size_in_use);
         let is_done = after.db_size < self.status.db_size || unused <= after.db_size / 10;
@@ -186,9 +187,9 @@ impl Target {
         }
     }
 
-    async fn wait_until_readable(&self, cx: &Context) -> Result<()> {
+    async fn wait_until_readable(&self, connector: &Connector) -> Result<()> {
         let mut last_seen = Instant::now();
-        while let Err(error) = self.read(cx, true).await {
+        while let Err(error) = self.read(connector, true).await {
             let is_absent = error.causes().first().map(|cause| cause.stage) == Some(Stage::Connect);
             if !is_absent {
                 last_seen = Instant::now();
@@ -202,8 +203,9 @@ impl Target {
 
     /// Reads a key: with a majority, or from the member alone. A member that refuses is healthy, as one with an alarm or
     /// without permission for this user.
-    async fn read(&self, cx: &Context, alone: bool) -> Result<()> {
-        let connection = cx.connection_to_within(self.endpoint.clone(), cx.fresh_deadline());
+    async fn read(&self, connector: &Connector, alone: bool) -> Result<()> {
+        let connection =
+            connector.connection_to_within(self.endpoint.clone(), connector.fresh_deadline());
         let options = alone.then(|| GetOptions::new().with_serializable());
         let read = connection
             .kv()

@@ -13,6 +13,7 @@ pub mod metrics;
 pub mod naming;
 pub mod new_members;
 pub mod peer_urls;
+pub mod plan;
 pub mod quorum;
 pub mod quota;
 pub mod snapshot;

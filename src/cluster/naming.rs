@@ -93,7 +93,7 @@ mod tests {
         let own = [member(0xb, "b"), member(0xc, "c")];
         assert_eq!(found(&own, "b"), Ok(0xb));
         let error = find(&twins, "twin").err();
-        let hint = error.as_ref().and_then(Error::advice);
+        let hint = error.as_ref().and_then(Error::hint_text);
         assert_eq!(hint, Some("use the ID: twin (1), twin (2)"));
     }
 }

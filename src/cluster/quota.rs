@@ -6,8 +6,8 @@ use etcd_client::proto::PbStatusResponse;
 use futures_util::future::join_all;
 
 use super::metrics::Sample;
+use crate::client::Connector;
 use crate::client::Endpoint;
-use crate::settings::context::Context;
 
 const METRIC: &str = "etcd_server_quota_backend_bytes";
 
@@ -38,7 +38,7 @@ impl Quotas {
     pub async fn read(
         members: impl IntoIterator<Item = (&Endpoint, &PbStatusResponse)>,
         addresses: &[Endpoint],
-        cx: &Context,
+        connector: &Connector,
     ) -> Self {
         let members = members.into_iter();
         let silent = members.filter(|(_, status)| status.db_size_quota == 0);
@@ -49,7 +49,8 @@ impl Quotas {
             addresses => addresses.iter().collect(),
         };
         let samples = join_all(addresses.into_iter().map(async |address| {
-            let connection = cx.connection_to_within(address.clone(), cx.fresh_deadline());
+            let connection =
+                connector.connection_to_within(address.clone(), connector.fresh_deadline());
             Sample::take(&connection).await
         }));
         let samples = samples.await.into_iter().filter_map(Result::ok);

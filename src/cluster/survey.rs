@@ -9,8 +9,8 @@ use super::alarms::{Alarm, alarms};
 use super::naming;
 use super::quorum::Peer;
 use crate::base::error::{Error, Result};
+use crate::client::Connector;
 use crate::client::{self, Connection, Deadline, Endpoint};
-use crate::settings::context::Context;
 
 /// Older versions list a learner as a voter after an update of its peer URLs, though raft still has a learner.
 const KEEPS_LEARNERS_SINCE: [[u32; 3]; 2] = [[3, 5, 31], [3, 6, 12]];
@@ -38,13 +38,13 @@ pub struct MemberStatus {
 impl Survey {
     /// Lists the members as the leader knows them, and queries each at its client URLs and at --endpoints: advertised URLs
     /// may be unreachable from here.
-    pub async fn of(cx: &Context, deadline: Deadline) -> Result<Self> {
-        Self::query(cx, deadline, true).await
+    pub async fn of(connector: &Connector, deadline: Deadline) -> Result<Self> {
+        Self::query(connector, deadline, true).await
     }
 
     /// The same before a change. Fails if --endpoints belong to several clusters: any of them could be changed.
-    pub async fn before_change(cx: &Context, deadline: Deadline) -> Result<Self> {
-        let survey = Self::of(cx, deadline).await?;
+    pub async fn before_change(connector: &Connector, deadline: Deadline) -> Result<Self> {
+        let survey = Self::of(connector, deadline).await?;
         if survey.other_clusters.is_empty() {
             return Ok(survey);
         }
@@ -53,29 +53,31 @@ impl Survey {
     }
 
     /// The same without a leader: with the members that the connected one knows.
-    pub async fn without_leader(cx: &Context, deadline: Deadline) -> Result<Self> {
-        Self::query(cx, deadline, false).await
+    pub async fn without_leader(connector: &Connector, deadline: Deadline) -> Result<Self> {
+        Self::query(connector, deadline, false).await
     }
 
-    async fn query(cx: &Context, deadline: Deadline, linearizable: bool) -> Result<Self> {
-        let listed = client::list_members(&cx.connection_within(deadline), linearizable).await?;
-        let endpoints = endpoints(&listed.members, cx);
+    async fn query(connector: &Connector, deadline: Deadline, linearizable: bool) -> Result<Self> {
+        let listed =
+            client::list_members(&connector.connection_within(deadline), linearizable).await?;
+        let endpoints = endpoints(&listed.members, connector);
         // Leaves time for the change itself if a member doesn't respond.
         let timeout = deadline.left().unwrap_or(deadline.allowed()) / 2;
-        let ask =
-            async |connection: Connection| client::status(&connection.with_time(timeout)).await;
-        let answers = cx.ask_each_within(deadline, &endpoints, ask).await;
+        let ask = async |connection: Connection| {
+            client::status(&connection.with_fixed_timeout(timeout)).await
+        };
+        let answers = connector.ask_each_within(deadline, &endpoints, ask).await;
         let answers = answers.into_iter().map(|(_, answer)| answer);
         let answers: Vec<_> = endpoints.into_iter().zip(answers).collect();
-        let mut survey = Self::new(listed, &answers, cx);
+        let mut survey = Self::new(listed, &answers, connector);
         let header = survey.header.as_ref();
-        for given in &cx.settings().connection.endpoints {
+        for given in &connector.settings().endpoints {
             let answer = answers.iter().find(|(endpoint, _)| endpoint == given);
             if let Some((_, Ok(status))) = answer
                 && is_of_other_cluster(status, header)
             {
                 let warning = format!("{given} is not used: it belongs to another cluster");
-                cx.reporter().warn(&warning);
+                connector.reporter().warn(&warning);
                 survey.other_clusters.push(given.clone());
             }
         }
@@ -86,11 +88,11 @@ impl Survey {
     pub fn new(
         listed: PbMemberListResponse,
         answers: &[(Endpoint, Result<PbStatusResponse>)],
-        cx: &Context,
+        connector: &Connector,
     ) -> Self {
         let PbMemberListResponse { header, members } = listed;
         let members = members.into_iter().map(|member| MemberStatus {
-            answer: answer_of(&member, header.as_ref(), answers, cx),
+            answer: answer_of(&member, header.as_ref(), answers, connector),
             member,
         });
         Self {
@@ -102,9 +104,13 @@ impl Survey {
 
     /// The healthy voters that can't be reached from here at any of their peer URLs. One such member continues to work, since
     /// it connects to the others itself.
-    pub async fn unreachable_peers(&self, cx: &Context) -> Vec<u64> {
+    pub async fn unreachable_peers(&self, connector: &Connector) -> Vec<u64> {
         // Leaves time for the change itself if a firewall drops the packets.
-        let time = cx.deadline().left().unwrap_or(cx.command_timeout()) / 4;
+        let time = connector
+            .deadline()
+            .left()
+            .unwrap_or(connector.command_timeout())
+            / 4;
         let deadline = Deadline::after(time.min(MAX_PEER_DIAL));
         let voters = self.members.iter();
         let voters = voters.filter(|it| it.is_healthy() && !it.member.is_learner);
@@ -112,7 +118,7 @@ impl Survey {
             let urls = voter.member.peer_ur_ls.iter();
             let urls: Vec<_> = urls.flat_map(|url| Endpoint::parse(url, false)).collect();
             let dial = async |connection: Connection| connection.is_listening().await;
-            let answers = cx.ask_each_within(deadline, &urls, dial).await;
+            let answers = connector.ask_each_within(deadline, &urls, dial).await;
             let is_open = answers.iter().any(|(_, is_open)| *is_open);
             (!is_open).then_some(voter.member.id)
         }));
@@ -228,9 +234,9 @@ impl MemberStatus {
 /// All endpoints at which these members may respond: --endpoints and their client URLs.
 pub fn endpoints<'a>(
     members: impl IntoIterator<Item = &'a PbMember>,
-    cx: &Context,
+    connector: &Connector,
 ) -> Vec<Endpoint> {
-    let settings = &cx.settings().connection;
+    let settings = &connector.settings();
     settings
         .endpoint_map
         .with_advertised(&settings.endpoints, members)
@@ -241,7 +247,7 @@ fn answer_of(
     member: &PbMember,
     cluster: Option<&PbResponseHeader>,
     answers: &[(Endpoint, Result<PbStatusResponse>)],
-    cx: &Context,
+    connector: &Connector,
 ) -> Result<(Endpoint, PbStatusResponse)> {
     for (endpoint, answer) in answers {
         if let Ok(status) = answer
@@ -253,7 +259,7 @@ fn answer_of(
             return Ok((endpoint.clone(), status.clone()));
         }
     }
-    let urls: Vec<_> = client_urls(member, cx).collect();
+    let urls: Vec<_> = client_urls(member, connector).collect();
     let is_own = |endpoint: &Endpoint| urls.iter().any(|url| url.is_same_place(endpoint));
     Err(
         match answers.iter().find(|(endpoint, _)| is_own(endpoint)) {
@@ -275,8 +281,8 @@ fn is_of_other_cluster(status: &PbStatusResponse, cluster: Option<&PbResponseHea
 }
 
 /// The client URLs of a member as they are reached from here.
-pub fn client_urls(member: &PbMember, cx: &Context) -> impl Iterator<Item = Endpoint> {
-    let map = &cx.settings().connection.endpoint_map;
+pub fn client_urls(member: &PbMember, connector: &Connector) -> impl Iterator<Item = Endpoint> {
+    let map = &connector.settings().endpoint_map;
     let urls = member.client_ur_ls.iter();
     urls.filter_map(|url| map.reach(url).ok())
 }

@@ -190,7 +190,7 @@ impl KnownTimes {
             return Ok(EarlierState { keys, revision });
         }
         // The snapshot has the true state of its time, and may be all that is left of a cluster.
-        let connection = cx.silent_connection().within(BRIEFLY);
+        let connection = cx.silent_connection().with_capped_timeout(BRIEFLY);
         if let Ok(current) = CurrentCluster::ask(&connection).await
             && let Err(other) = times.check_history(known, &current)
         {

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use etcd_client::proto::{PbMember, PbMemberAddResponse, PbMemberListResponse};
 
-use crate::base::error::{Kind, Result};
+use crate::base::error::{Kind, Result, ServerError};
 use crate::client::{self, Connection, list_members};
 use crate::settings::context::Context;
 
@@ -33,15 +33,14 @@ pub async fn recover<A>(
     let failed = causes.find_map(|cause| cause.endpoint.as_deref());
     // Once its cluster is known, reads from members of other clusters are refused.
     if let Some(member) = failed.and_then(|failed| connection.only(failed)) {
-        let _ = client::status(&member.within(STATUS_TIMEOUT)).await;
+        let _ = client::status(&member.with_capped_timeout(STATUS_TIMEOUT)).await;
     }
     let reading = connection.elsewhere(failed);
-    let mut causes = lost.causes().iter();
-    let reading = if causes.any(|cause| cause.message.contains("request timed out")) {
+    let reading = if lost.is(ServerError::TimedOut) {
         // The member has only stopped waiting. It answers when a large change is complete.
-        reading.bounded()
+        reading.with_command_timeout()
     } else {
-        reading.within(reading.dial_timeout())
+        reading.with_capped_timeout(reading.dial_timeout())
     };
     for _ in 0..READS {
         match find_applied(&reading).await {

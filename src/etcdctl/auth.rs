@@ -4,7 +4,7 @@ use etcd_client::{AuthClient, AuthEnableResponse};
 use secrecy::{ExposeSecret, SecretString};
 
 use super::{Failure, Result};
-use crate::base::error::Error;
+use crate::base::error::{Error, ServerError};
 use crate::commands::auth::permission::{
     self, GrantPermissionArgs, PermissionOptions, RevokePermissionArgs,
 };
@@ -24,15 +24,9 @@ pub async fn enable(cx: &Context) -> Result<DoneTextOutput> {
 /// Grants the role root to the user root if only that is missing.
 async fn enable_with_root(auth: &mut AuthClient) -> Result<AuthEnableResponse> {
     loop {
-        let failure = match auth.auth_enable().await {
-            Ok(response) => return Ok(response),
-            Err(error) => Failure::from(Error::from(error)),
-        };
-        if !failure
-            .message()
-            .contains("root user does not have root role")
-        {
-            return Err(failure);
+        match auth.auth_enable().await.map_err(Error::from) {
+            Err(error) if error.is(ServerError::RootLacksRole) => {}
+            enabled => return Ok(enabled?),
         }
         auth.role_add(ROOT).await.map_err(Error::from)?;
         let granted = auth.user_grant_role(ROOT, ROOT).await;

@@ -18,16 +18,18 @@ pub async fn perf(args: &PerfArgs, cx: &Context, printer: &mut Printer) -> Resul
     printer.check::<CheckPerfOutput>()?;
     let (plan, keys) = (args.plan(), args.keys());
     check_unused(&keys, &args.prefix, cx).await?;
-    let mut load = Load::connect(cx, plan.clients).await?.without_limit();
+    let mut load = Load::connect(cx.connector(), plan.clients)
+        .await?
+        .without_limit();
     let ended = args.load.run(&mut load, plan, &keys, async {}, cx).await?;
     let (measured, cleaned, signal, ()) = ended;
     // Ctrl-C shows what was measured so far.
     if let Some(signal) = signal.filter(|signal| *signal != Signal::Interrupt) {
         return Ok(Outcome::exit_code(signal.exit_code()));
     }
-    let performance = args.performance(measured, cleaned);
-    printer.print(&performance)?;
-    verdict(performance.passed())
+    let output = args.performance(measured, cleaned);
+    printer.print(&output)?;
+    verdict(output.performance.passed())
 }
 
 pub async fn datascale(args: &DatascaleArgs, cx: &Context, printer: &mut Printer) -> Result {
@@ -36,8 +38,10 @@ pub async fn datascale(args: &DatascaleArgs, cx: &Context, printer: &mut Printer
     check_unused(&keys, &args.prefix, cx).await?;
     let endpoint = cx.settings().connection.endpoints.first();
     let endpoint = endpoint.ok_or_else(|| Failure::usage("there is no endpoint"))?;
-    let mut load = Load::connect(cx, plan.clients).await?.without_limit();
-    let member = cx.endless_connection_to(endpoint.clone());
+    let mut load = Load::connect(cx.connector(), plan.clients)
+        .await?
+        .without_limit();
+    let member = cx.connector().endless_connection_to(endpoint.clone());
     let before = memory(&member).await;
     let before = before.map_err(|error| unread(error, "before", printer))?;
     let (count, bytes, clients) = (args.keys_written(), KEY_SIZE + VALUE_SIZE, plan.clients);
@@ -62,7 +66,7 @@ fn unread(error: Error, when: &str, printer: &mut Printer) -> Failure {
 }
 
 async fn check_unused(keys: &Keys, prefix: &str, cx: &Context) -> Result<()> {
-    if keys.are_unused(cx).await? {
+    if keys.are_unused(cx.connector()).await? {
         return Ok(());
     }
     let quoted = quote(prefix.as_bytes());

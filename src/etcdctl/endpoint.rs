@@ -21,6 +21,7 @@ use crate::settings::options::WriteOut;
 pub async fn health(args: &EndpointArgs, cx: &Context, printer: &mut Printer) -> Result {
     printer.check::<EndpointHealthOutput>()?;
     let checked = cx
+        .connector()
         .ask_each(&endpoints(args.cluster, cx).await?, check)
         .await;
     let checked = checked
@@ -49,7 +50,10 @@ pub async fn health(args: &EndpointArgs, cx: &Context, printer: &mut Printer) ->
 pub async fn status(args: &EndpointArgs, cx: &Context, printer: &mut Printer) -> Result {
     printer.check::<EndpointStatusOutput>()?;
     let ask = async |connection: Connection| Ok(client::status(&connection).await?);
-    let asked = cx.ask_each(&endpoints(args.cluster, cx).await?, ask).await;
+    let asked = cx
+        .connector()
+        .ask_each(&endpoints(args.cluster, cx).await?, ask)
+        .await;
     let last = report_failures(&asked, "status", cx)?;
     printer.print(&EndpointStatusOutput {
         endpoints: asked,
@@ -69,7 +73,10 @@ pub async fn hashkv(
 ) -> Result {
     printer.check::<Hashes>()?;
     let hash = async |connection: Connection| comparison::hash(&connection, args.rev).await;
-    let asked = cx.ask_each(&endpoints(all.cluster, cx).await?, hash).await;
+    let asked = cx
+        .connector()
+        .ask_each(&endpoints(all.cluster, cx).await?, hash)
+        .await;
     let last = report_failures(&asked, "hash", cx)?;
     printer.print(&Hashes {
         endpoints: asked,
@@ -85,7 +92,9 @@ pub async fn defrag(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> R
     let mut outcome = Ok(Outcome::DONE);
     for endpoint in endpoints(args.cluster, cx).await? {
         let start = Instant::now();
-        let connection = cx.connection_to_within(endpoint.clone(), cx.fresh_deadline());
+        let connection = cx
+            .connector()
+            .connection_to_within(endpoint.clone(), cx.connector().fresh_deadline());
         let done = client::defragment(&connection).await;
         let took = start.elapsed();
         let Err(error) = done else {

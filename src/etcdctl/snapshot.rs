@@ -29,7 +29,7 @@ async fn fetch(args: &SaveArgs, cx: &Context) -> Result<SnapshotSaveOutput> {
     let endpoint = only_endpoint(cx)?;
     let timeout = cx.settings().connection.long_timeout;
     let deadline = timeout.map_or(Deadline::never(), Deadline::after);
-    let connection = cx.endless_connection_to(endpoint);
+    let connection = cx.connector().endless_connection_to(endpoint);
     let fetched = deadline
         .limit(snapshot::save(&connection, cx.reporter(), &draft))
         .await

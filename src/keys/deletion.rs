@@ -94,7 +94,9 @@ pub async fn last_deletion(
     range: &KeyRange,
     progress: &Progress,
 ) -> Result<LastDeletion> {
-    let now = watcher::now(&cluster.bounded(), range).await?.revision;
+    let now = watcher::now(&cluster.with_command_timeout(), range)
+        .await?
+        .revision;
     let mut window = FIRST_WINDOW;
     loop {
         let start = now - window;

@@ -73,7 +73,7 @@ pub async fn replace_ended_leases(
     let old = differences.iter().filter_map(|it| it.old.as_ref());
     let leases: HashSet<_> = old.map(|kv| kv.lease).filter(|it| *it != 0).collect();
     let lookups = stream::iter(leases).map(async |lease| {
-        let found = client::time_to_live(&cluster.bounded(), lease, false).await?;
+        let found = client::time_to_live(&cluster.with_command_timeout(), lease, false).await?;
         Ok::<_, Error>((lease, found.ttl < 0))
     });
     let lookups = lookups.buffer_unordered(CONCURRENT_LOOKUPS);

@@ -89,7 +89,7 @@ pub async fn has_objects(connection: &Connection, prefix: &[u8]) -> Result<bool>
         limit: 1,
         ..GetRequest::of(KeyRange::prefix(prefix))
     };
-    let mut kv = connection.bounded().kv().await?;
+    let mut kv = connection.with_command_timeout().kv().await?;
     let answer = kv.get(request.range.key(), Some(request.options())).await?;
     Ok(answer.0.kvs.iter().any(|kv| is_object(&kv.value)))
 }

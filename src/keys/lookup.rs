@@ -9,7 +9,6 @@ use etcd_client::proto::PbKeyValue;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use tokio::time::{Instant, sleep};
 
-use super::bulk::is_too_large;
 use super::scan::{Scan, ScanOptions, count_keys_with};
 use crate::base::error::{Error, Kind, Result};
 use crate::client::request::{GetRequest, KeyRange};
@@ -145,7 +144,7 @@ async fn read_group(
     while let Some(group) = rest.pop() {
         let keys = group.iter().map(|(key, _)| *key);
         let items = group.iter().map(|(_, item)| *item);
-        let error = match connection.bounded().get_each(keys).await {
+        let error = match connection.with_command_timeout().get_each(keys).await {
             Ok(kvs) => {
                 failing_since = None;
                 size.adapt(&kvs);
@@ -154,7 +153,7 @@ async fn read_group(
             }
             Err(error) => error,
         };
-        let is_too_large = is_too_large(&error);
+        let is_too_large = error.is_request_too_large();
         if is_too_large {
             size.most.fetch_min((group.len() / 2).max(1), Relaxed);
         }

@@ -34,7 +34,7 @@ pub use history::{History, SavedHistory};
 pub use key_file::KeyFile;
 pub use lookup::read_keys;
 pub use prefix::PrefixRewrite;
-pub use scan::{KeyCount, KeySource, ReadMode, Scan, ScanOptions, count_keys};
+pub use scan::{KeyCount, KeyFilter, KeySource, ReadMode, Scan, ScanOptions, count_keys};
 pub use sorted_keys::SortedKeys;
 pub use split::split;
 

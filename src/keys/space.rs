@@ -7,10 +7,10 @@ use etcd_files::{Backend, Damage, Summary};
 
 use super::SortedKeys;
 use super::prefixes::{KeySizes, Prefix, Prefixes};
-use crate::base::error::{Error, Result};
+use crate::base::error::{Error, Result, ServerError};
 use crate::base::{Reporter, Unit};
 use crate::client::request::{GetRequest, KeyRange};
-use crate::client::{Connection, Pair, is_compacted};
+use crate::client::{Connection, Pair};
 
 #[derive(Clone, Debug)]
 pub struct KeySpace {
@@ -36,7 +36,12 @@ impl KeySpace {
     ) -> Result<Self> {
         let all = GetOptions::new().with_from_key().with_limit(1);
         let all = Some(all.with_keys_only());
-        let answer = connection.bounded().kv().await?.get("\0", all).await?;
+        let answer = connection
+            .with_command_timeout()
+            .kv()
+            .await?
+            .get("\0", all)
+            .await?;
         let revision = answer.header().map_or(0, |header| header.revision());
         let count = u64::try_from(answer.count()).unwrap_or(0);
         let progress = reporter.progress("reading keys", Some(count), Unit::Items);
@@ -119,9 +124,9 @@ async fn oldest_revision(connection: &Connection, current: i64) -> Result<i64> {
     while readable - compacted > 1 {
         let middle = compacted + (readable - compacted) / 2;
         let options = GetOptions::new().with_revision(middle);
-        let mut kv = connection.bounded().kv().await?;
+        let mut kv = connection.with_command_timeout().kv().await?;
         match kv.get("\0", Some(options)).await.map_err(Error::from) {
-            Err(error) if is_compacted(&error) => compacted = middle,
+            Err(error) if error.is(ServerError::Compacted) => compacted = middle,
             read => {
                 read?;
                 readable = middle;

@@ -10,6 +10,8 @@ use etcd_client::{Client, Error};
 use secrecy::{ExposeSecret, SecretString};
 
 use super::folder;
+use crate::base::error::ServerError;
+use crate::client::identify;
 
 /// The name of the user and of its role.
 pub(super) const USER: &str = "root";
@@ -37,14 +39,14 @@ pub(super) async fn enable(client: &mut Client, password: &SecretString) -> Resu
     let password = password.expose_secret();
     match client.user_add(USER, password, None).await {
         Ok(_) => {}
-        Err(error) if is_error(&error, "user name is empty") => return Ok(()),
-        Err(error) if is_error(&error, "user name already exists") => {
+        Err(error) if is_error(&error, ServerError::NoUser) => return Ok(()),
+        Err(error) if is_error(&error, ServerError::UserExists) => {
             client.user_change_password(USER, password).await?;
         }
         Err(error) => return Err(error),
     }
     match client.role_add(USER).await {
-        Err(error) if !is_error(&error, "role name already exists") => return Err(error),
+        Err(error) if !is_error(&error, ServerError::RoleExists) => return Err(error),
         _ => {}
     }
     client.user_grant_role(USER, USER).await?;
@@ -52,7 +54,6 @@ pub(super) async fn enable(client: &mut Client, password: &SecretString) -> Resu
     Ok(())
 }
 
-/// Errors of etcd differ only in their texts.
-fn is_error(error: &Error, text: &str) -> bool {
-    matches!(error, Error::GRpcStatus(status) if status.message().contains(text))
+fn is_error(error: &Error, expected: ServerError) -> bool {
+    matches!(error, Error::GRpcStatus(status) if identify(status.message()) == Some(expected))
 }

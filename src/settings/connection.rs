@@ -85,7 +85,7 @@ pub(super) fn connection(
             .and_then(std::result::Result::ok)
             .unwrap_or_default(),
         protected: None,
-        diagnoses: values.mode.is_native(),
+        is_native: values.mode.is_native(),
         redials: values.mode.is_drop_in(),
     })
 }

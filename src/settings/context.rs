@@ -1,10 +1,9 @@
-//! The context of a command: settings, connections, standard input, and messages on stderr.
+//! The context of a command: settings, the connector, standard input, and messages on stderr.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
-use futures_util::future::join_all;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::mpsc;
 
@@ -13,7 +12,7 @@ use crate::base::env::Environment;
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files;
 use crate::base::prompt;
-use crate::client::{self, Connection, Deadline, Endpoint, ExpectedCluster, Login};
+use crate::client::{self, Connection, Connector, Deadline};
 use crate::client::{ConnectionSettings, Identity, Password};
 use crate::settings::Settings;
 use crate::settings::options::GuardOptions;
@@ -31,10 +30,7 @@ pub type Stdin = Box<dyn Read + Send>;
 /// Everything a command needs to run.
 pub struct Context {
     settings: Settings,
-    connection: OnceLock<Arc<ConnectionSettings>>,
-    log_in: OnceLock<Arc<Login>>,
-    home: Arc<ExpectedCluster>,
-    deadline: OnceLock<Deadline>,
+    connector: OnceLock<Connector>,
     environment: Environment,
     reporter: Reporter,
     terminals: Terminals,
@@ -54,10 +50,7 @@ impl Context {
     ) -> Self {
         Self {
             settings,
-            connection: OnceLock::new(),
-            log_in: OnceLock::new(),
-            home: Arc::default(),
-            deadline: OnceLock::new(),
+            connector: OnceLock::new(),
             environment,
             reporter,
             terminals,
@@ -90,7 +83,7 @@ impl Context {
 
     /// Reads the password of the user or prompts for it, unless it is known.
     pub fn identify(&self) -> Result<()> {
-        if self.connection.get().is_some() {
+        if self.connector.get().is_some() {
             return Ok(());
         }
         self.settings.check_password()?;
@@ -118,14 +111,33 @@ impl Context {
         if self.settings.mode.is_drop_in() {
             settings.identity.take_if(|identity| is_anonymous(identity));
         }
-        self.connection.get_or_init(|| Arc::new(settings));
+        self.connector
+            .get_or_init(|| Connector::new(settings, self.reporter.clone()));
         Ok(())
     }
 
-    /// The connection settings, with the password after `identify`.
-    fn connecting(&self) -> &Arc<ConnectionSettings> {
-        self.connection
-            .get_or_init(|| Arc::new(self.settings.connection.clone()))
+    /// It has the password after [`Context::identify`].
+    pub fn connector(&self) -> &Connector {
+        let new = || Connector::new(self.settings.connection.clone(), self.reporter.clone());
+        self.connector.get_or_init(new)
+    }
+
+    pub fn connection(&self) -> Connection {
+        self.connector().connection()
+    }
+
+    pub fn endless_connection(&self) -> Connection {
+        self.connector().endless_connection()
+    }
+
+    /// A new connection with a new deadline, for use after a prompt: a proxy may have dropped an idle connection.
+    pub fn connection_after_question(&self) -> Connection {
+        let connector = self.connector();
+        connector.connection_within(connector.fresh_deadline())
+    }
+
+    pub fn command_timeout(&self) -> Duration {
+        self.settings.connection.command_timeout
     }
 
     /// Prompts for a secret on stderr and reads it from the terminal. The drop-in does as etcdctl: it prompts on standard
@@ -168,25 +180,6 @@ impl Context {
         let _ = out.write_all(text.as_bytes()).and_then(|()| out.flush());
     }
 
-    /// The deadline of the command, counted from the first call on: time for typing is not included.
-    pub fn deadline(&self) -> Deadline {
-        *self.deadline.get_or_init(|| self.connecting().deadline())
-    }
-
-    pub fn connection(&self) -> Connection {
-        self.connect_to(self.connecting().endpoints.clone(), self.deadline())
-    }
-
-    /// A new connection with a new deadline, for use after a prompt: a proxy may have dropped an idle connection.
-    pub fn connection_after_question(&self) -> Connection {
-        self.connection_within(self.fresh_deadline())
-    }
-
-    /// A new deadline, for another round of work that is repeated.
-    pub fn fresh_deadline(&self) -> Deadline {
-        self.connecting().deadline()
-    }
-
     /// Waits until a member is ready, up to `--wait-for-server`.
     pub async fn wait_for_server(&self) -> Result<()> {
         let deadline = Deadline::after(self.settings.connection.wait_for_server);
@@ -219,94 +212,6 @@ impl Context {
         let endpoints = settings.endpoints.clone();
         let deadline = Deadline::after(settings.command_timeout);
         Connection::new(endpoints, Arc::new(settings), deadline, reporter)
-    }
-
-    pub fn connection_within(&self, deadline: Deadline) -> Connection {
-        self.connect_to(self.connecting().endpoints.clone(), deadline)
-    }
-
-    /// The user, with the password after `identify`.
-    pub fn identity(&self) -> Option<Identity> {
-        self.connecting().identity.clone()
-    }
-
-    /// Logs in again for the next connection.
-    pub fn renew_log_in(&self) {
-        if let Some(log_in) = self.log_in.get() {
-            log_in.renew();
-        }
-    }
-
-    pub fn command_timeout(&self) -> Duration {
-        self.connecting().command_timeout
-    }
-
-    /// A connection without a deadline.
-    pub fn endless_connection(&self) -> Connection {
-        self.connect_to(self.connecting().endpoints.clone(), Deadline::never())
-    }
-
-    /// A connection to this member only.
-    pub fn connection_to(&self, endpoint: Endpoint) -> Connection {
-        self.connect_to(vec![endpoint], self.deadline())
-    }
-
-    pub fn connection_to_within(&self, endpoint: Endpoint, deadline: Deadline) -> Connection {
-        self.connect_to(vec![endpoint], deadline)
-    }
-
-    pub fn endless_connection_to(&self, endpoint: Endpoint) -> Connection {
-        self.connect_to(vec![endpoint], Deadline::never())
-    }
-
-    /// A connection to any of these members.
-    pub fn connect_to(&self, endpoints: Vec<Endpoint>, deadline: Deadline) -> Connection {
-        let settings = Arc::clone(self.connecting());
-        let log_in = self
-            .log_in
-            .get_or_init(|| Login::with_cache(&settings, self.reporter.clone()).into());
-        let (log_in, reporter) = (Arc::clone(log_in), self.reporter.clone());
-        let home = match endpoints.len() {
-            // The member was chosen on purpose.
-            1 => Arc::default(),
-            _ => Arc::clone(&self.home),
-        };
-        Connection::sharing(log_in, home, endpoints, settings, deadline, reporter)
-    }
-
-    /// Like [`Context::ask_each_within`] with the command's deadline. Warns if the endpoints belong to different clusters.
-    pub async fn ask_each<T, F: Future<Output = T>>(
-        &self,
-        endpoints: &[Endpoint],
-        ask: impl Fn(Connection) -> F,
-    ) -> Vec<(String, T)> {
-        let ask = |connection: Connection| {
-            let answer = ask(connection.clone());
-            async move { (answer.await, connection.cluster_id()) }
-        };
-        let answers = self.ask_each_within(self.deadline(), endpoints, ask).await;
-        if self.settings.mode.is_native() {
-            let ids = answers.iter();
-            let ids = ids.filter_map(|(endpoint, (_, id))| Some((endpoint.as_str(), (*id)?)));
-            self.home.warn_of_several(ids, &self.reporter);
-        }
-        let answers = answers.into_iter();
-        answers
-            .map(|(endpoint, (answer, _))| (endpoint, answer))
-            .collect()
-    }
-
-    /// Calls `ask` for all endpoints at once. The results are in the order of the endpoints.
-    pub async fn ask_each_within<T, F: Future<Output = T>>(
-        &self,
-        deadline: Deadline,
-        endpoints: &[Endpoint],
-        ask: impl Fn(Connection) -> F,
-    ) -> Vec<(String, T)> {
-        let connect = |endpoint: &Endpoint| self.connect_to(vec![endpoint.clone()], deadline);
-        let answers = join_all(endpoints.iter().map(connect).map(ask)).await;
-        let names = endpoints.iter().map(|it| it.as_str().to_owned());
-        names.zip(answers).collect()
     }
 
     /// Tells a person at the terminal that the program waits for input.

@@ -88,9 +88,10 @@ const NAME_IS_NEEDED: &[(&str, &str)] = &[
     ("base/mode.rs", "defines the names"),
     ("base/reporter.rs", "etcdctl prints control characters"),
     (
-        "client/watcher/",
-        "its RetryPolicy has the rules of both programs",
+        "client/",
+        "etcdctl makes no further calls, and its watches have other rules",
     ),
+    ("keys/scan/reader.rs", "etcdctl does not count the keys"),
     ("commands/kv/txn.rs", "requests are parsed as command lines"),
     (
         "commands/line/",

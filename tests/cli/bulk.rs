@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use etcdtool::base::Reporter;
-use etcdtool::base::error::Kind;
+use etcdtool::base::error::{Kind, ServerError};
 use etcdtool::client::request::{Compare, CompareOperator, CompareTarget, GetRequest, KeyRange};
 use etcdtool::client::{Batch, Connection, Deadline, Write};
 use etcdtool::keys::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
@@ -144,7 +144,7 @@ fn transactions_are_not_nested_if_the_version_is_unknown() {
     let connection = connections(&server, 1).remove(0);
     for _ in 0..2 {
         let refused = block_on(connection.write_atomically(&many_keys())).unwrap_err();
-        assert!(refused.contains("too many operations"), "{refused}");
+        assert!(refused.is(ServerError::TooManyOperations), "{refused}");
     }
     assert_eq!(requests.load(Ordering::SeqCst), 1);
 }
@@ -168,7 +168,7 @@ fn transactions_are_not_nested_beside_an_older_member() {
         .insert("ETCDTOOL_ENDPOINTS".to_owned(), newer);
     let connection = connections(&server, 1).remove(0);
     let refused = block_on(connection.write_atomically(&many_keys())).unwrap_err();
-    assert!(refused.contains("too many operations"), "{refused}");
+    assert!(refused.is(ServerError::TooManyOperations), "{refused}");
 }
 
 #[test]

@@ -130,7 +130,7 @@ async fn keys(connection: &Connection, range: &KeyRange, limit: i64) -> Result<G
         serializable: true,
         ..GetRequest::of(range.clone())
     };
-    let mut kv = connection.bounded().kv().await?;
+    let mut kv = connection.with_command_timeout().kv().await?;
     Ok(kv.get(range.key(), Some(request.options())).await?)
 }
 

@@ -78,7 +78,7 @@ fn commands_in_hints_reach_the_same_cluster() {
             panic!("{line}");
         };
         let error = with_connection(Error::failed("x").hint(hint), &cli.options);
-        error.advice().unwrap().to_owned()
+        error.hint_text().unwrap().to_owned()
     };
     let create = "`etcdtool config set a endpoints=b`";
     assert_eq!(

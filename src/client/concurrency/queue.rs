@@ -54,7 +54,7 @@ pub async fn join(session: &Session, name: &[u8], value: &[u8]) -> Result<Place>
         success: vec![Operation::Put(put), Operation::Get(first.clone())],
         failure: vec![Operation::Get(own), Operation::Get(first)],
     };
-    let connection = session.connection().bounded();
+    let connection = session.connection().with_command_timeout();
     let answer = connection.repeat_txn(Txn::from(&request)).await?;
     place(prefix, key, answer)
 }
@@ -135,7 +135,7 @@ impl Place {
     /// Leaves the queue. The session stays open for another place.
     pub async fn leave(self, session: &Session) -> Result<()> {
         let delete = TxnOp::delete(self.key, None);
-        let connection = session.connection().bounded();
+        let connection = session.connection().with_command_timeout();
         connection.repeat_txn(Txn::new().and_then([delete])).await?;
         Ok(())
     }
@@ -162,7 +162,7 @@ impl Place {
     }
 
     pub async fn read(&self, session: &Session) -> Result<PbRangeResponse> {
-        let mut kv = session.connection().bounded().kv().await?;
+        let mut kv = session.connection().with_command_timeout().kv().await?;
         Ok(kv.get(self.key.as_slice(), None).await?.0)
     }
 
@@ -183,7 +183,7 @@ async fn after(error: Error, session: &Session, failed: &Connection) -> Result<C
 
 /// The first key, and the revision of the response.
 async fn get(connection: &Connection, request: &GetRequest) -> Result<(Option<PbKeyValue>, i64)> {
-    let mut kv = connection.bounded().kv().await?;
+    let mut kv = connection.with_command_timeout().kv().await?;
     let answer = kv.get(request.range.key(), Some(request.options())).await?;
     let revision = answer.0.header.map_or(0, |header| header.revision);
     Ok((answer.0.kvs.into_iter().next(), revision))

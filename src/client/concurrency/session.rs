@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use tokio::time::{self, Instant};
 
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::client::lease::{Keeper, hex_id, new_id};
 use crate::client::{self, Connection, raw};
 
@@ -45,11 +45,11 @@ impl Session {
         self.connection.confirm("granting the lease").await?;
         self.state = State::Requested;
         let requested_at = Instant::now();
-        let connection = self.connection.bounded();
+        let connection = self.connection.with_command_timeout();
         let keeper = match raw::grant_lease_repeatedly(&connection, ttl, self.id).await {
             Ok(granted) => Keeper::granted(self.connection.clone(), granted, requested_at),
             // By an attempt whose response was lost.
-            Err(error) if error.reason().contains("lease already exists") => {
+            Err(error) if error.is(ServerError::LeaseExists) => {
                 Keeper::keep(self.connection.clone(), self.id).await?
             }
             Err(error) => {
@@ -88,7 +88,7 @@ impl Session {
         let is_granted = matches!(self.state, State::Open(_));
         // Ends the renewals.
         drop(self.state);
-        let (connection, id) = (self.connection.bounded(), self.id);
+        let (connection, id) = (self.connection.with_command_timeout(), self.id);
         if !is_granted {
             // The last grant may still be in flight, and would create the lease again.
             time::sleep(GRANT_DELAY).await;

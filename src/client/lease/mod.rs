@@ -7,6 +7,7 @@ pub use keeper::Keeper;
 pub use renewals::{Renewals, renew};
 
 use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::golang::integer;
 
 /// A random ID for a new lease. With an ID of its own, a lease can be found although the response to its grant was lost.
 pub fn new_id() -> Result<i64> {
@@ -21,6 +22,12 @@ pub fn new_id() -> Result<i64> {
 pub fn no_such_lease(id: i64) -> Error {
     Error::new(Kind::NotFound, format!("no such lease: {}", hex_id(id)))
         .hint("it has expired, or never existed")
+}
+
+/// A lease ID in hex, with or without 0x.
+pub fn lease_id(text: &str) -> std::result::Result<i64, String> {
+    let id = integer::parse_in(integer::hex_digits(text), 16);
+    id.map_err(|_| "expected a lease ID in hex".to_owned())
 }
 
 /// The ID in hex. A negative one has a sign, as in Go.

@@ -14,7 +14,7 @@ use crate::client::{self, Connection};
 
 /// Renews the lease once, within the command timeout; [`Kind::NotFound`] if there is none.
 pub async fn renew(connection: &Connection, id: i64) -> Result<PbLeaseKeepAliveResponse> {
-    connection.bounded().connect().await?;
+    connection.with_command_timeout().connect().await?;
     let allowed = connection.command_timeout();
     let opened = time::timeout(allowed, Renewals::open(connection, id)).await;
     let (_, renewed) = opened.unwrap_or_else(|_| Err(too_late(id, allowed)))?;

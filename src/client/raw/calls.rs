@@ -35,12 +35,20 @@ pub async fn auth_status(connection: &Connection) -> Result<AuthStatusResponse> 
     connection.call(rpc::AUTH_STATUS, ()).await
 }
 
+#[derive(Clone, Copy, PartialEq, Message)]
+pub(in crate::client) struct MemberListRequest {
+    #[prost(bool, tag = "1")]
+    linearizable: bool,
+}
+
 /// The members as the leader knows them or, if not `linearizable`, as the connected member does.
 pub async fn list_members(
     connection: &Connection,
     linearizable: bool,
 ) -> Result<PbMemberListResponse> {
-    connection.call(rpc::MEMBER_LIST, linearizable).await
+    connection
+        .call(rpc::MEMBER_LIST, MemberListRequest { linearizable })
+        .await
 }
 
 #[derive(Clone, Copy, PartialEq, Message)]

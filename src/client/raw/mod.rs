@@ -28,7 +28,9 @@ pub use calls::{
     enable_downgrade, grant_lease, keep_leases, list_alarms, list_leases, list_members,
     revoke_lease, snapshot, status, time_to_live, validate_downgrade,
 };
-pub(super) use calls::{grant_lease_repeatedly, open_any_watch, revoke_lease_repeatedly};
+pub(super) use calls::{
+    MemberListRequest, grant_lease_repeatedly, open_any_watch, revoke_lease_repeatedly,
+};
 pub use key_value::KeyValue;
 pub use range::{Pair, Piece, RangeAnswer, RangeCall, RangeSummary};
 pub(super) use splitter::MAX_FRAGMENT;

@@ -52,7 +52,7 @@ impl Watcher {
             return Ok(());
         };
         let member = |header: Option<PbResponseHeader>| header.map(|header| header.member_id);
-        let sends_deletions = match status(&self.connection.bounded()).await {
+        let sends_deletions = match status(&self.connection.with_command_timeout()).await {
             Ok(status) => {
                 let is_same = member(status.header) == member(refusal.header);
                 is_same && version_numbers(&status.version)[..] >= DELETIONS_SENT_SINCE[..]

@@ -3,8 +3,9 @@
 use std::time::Duration;
 
 use tokio::time::Instant;
-use tonic::{Code, Status};
+use tonic::Code;
 
+use crate::base::error::ServerError;
 use crate::client::{CallError, Failure};
 
 /// An election takes less than two seconds by default.
@@ -55,10 +56,9 @@ impl RetryPolicy {
 
     /// Whether the error ends the watches like a cancellation by the server.
     pub(super) fn ends_watches(self, error: &CallError) -> bool {
-        let is_no_leader = |status: &Status| status.message().contains("no leader");
         !self.is_native()
-            && matches!(&error.failure, Failure::Status(status)
-                if !is_transient_to_etcdctl(error) || is_no_leader(status))
+            && matches!(error.failure, Failure::Status(_))
+            && (!is_transient_to_etcdctl(error) || error.is(ServerError::NoLeader))
     }
 
     /// `was_reached` is whether a member has accepted a connection, also if the watch has not begun.
@@ -72,7 +72,8 @@ impl RetryPolicy {
         if !self.is_native() {
             return is_transient_to_etcdctl(error);
         }
-        let has_no_member = matches!(error.failure, Failure::Dial(_)) || error.is_learners();
+        let has_no_member =
+            matches!(error.failure, Failure::Dial(_)) || error.is(ServerError::Learner);
         let limit = self.limit(was_connected);
         is_transient(error)
             && (was_reached || !has_no_member)
@@ -85,7 +86,7 @@ fn is_transient_to_etcdctl(error: &CallError) -> bool {
         Failure::Status(status) => match status.code() {
             Code::Unavailable | Code::Internal => true,
             // A server that shuts down cancels its watches.
-            Code::Cancelled => status.message().contains("watch canceled"),
+            Code::Cancelled => error.is(ServerError::WatchCanceled),
             _ => false,
         },
         _ => is_transient(error),

@@ -2,6 +2,8 @@
 
 use super::message::{Fragments, next_after, revision};
 use super::{AtCompaction, Message, NO_ID, Watch, WatchNumber, Watcher, reconnect};
+use crate::base::error::ServerError;
+use crate::client::identify;
 use crate::client::request::WatchRequest;
 use crate::client::{CallError, WatchResponse};
 
@@ -122,7 +124,9 @@ impl Watcher {
         let Some(watch) = self.watch(number) else {
             return false;
         };
-        let is_new = was_valid && !watch.was_denied && reason.contains("permission denied");
+        let is_new = was_valid
+            && !watch.was_denied
+            && identify(reason) == Some(ServerError::PermissionDenied);
         watch.was_denied |= is_new;
         is_new && self.connection.has_user()
     }

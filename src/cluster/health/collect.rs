@@ -12,14 +12,14 @@ use super::metrics::Metrics;
 use super::observation::{
     Backups, Data, Member, Observation, Problem, Reading, Status, StrayAlarm,
 };
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::time;
+use crate::client::Connector;
 use crate::client::{self, Certificate, Connection, Deadline, Endpoint};
 use crate::cluster::backups;
 use crate::cluster::comparison::{self, Hashes, Verdict};
 use crate::cluster::metrics::Sample;
 use crate::cluster::{self, MemberStatus, Survey};
-use crate::settings::context::Context;
 
 /// The pause between two requests that measure the delay of a member.
 const PAUSE: Duration = Duration::from_millis(50);
@@ -40,9 +40,9 @@ pub struct Scope {
 }
 
 /// Measures all members at the same time. Only wrong settings are an error.
-pub async fn collect(scope: &Scope, cx: &Context) -> Result<Observation> {
+pub async fn collect(scope: &Scope, connector: &Connector) -> Result<Observation> {
     let taken = time::now();
-    let deadline = cx.fresh_deadline();
+    let deadline = connector.fresh_deadline();
     let mut seen = Observation {
         taken,
         cluster_id: None,
@@ -54,7 +54,7 @@ pub async fn collect(scope: &Scope, cx: &Context) -> Result<Observation> {
         data: None,
         backups: None,
     };
-    let survey = match Survey::without_leader(cx, deadline).await {
+    let survey = match Survey::without_leader(connector, deadline).await {
         Ok(survey) => survey,
         Err(error) if error.kind() == Kind::Usage => return Err(error),
         Err(error) => {
@@ -76,11 +76,19 @@ pub async fn collect(scope: &Scope, cx: &Context) -> Result<Observation> {
     let targets: Vec<_> = survey
         .members
         .iter()
-        .map(|it| Target::new(it, cx))
+        .map(|it| Target::new(it, connector))
         .collect();
-    let reads = join_all(targets.iter().map(|target| target.read(deadline, cx)));
-    let delays = join_all(targets.iter().map(|target| target.delay(scope.sample, cx)));
-    let metrics = metrics_of_each(&targets, scope, cx);
+    let reads = join_all(
+        targets
+            .iter()
+            .map(|target| target.read(deadline, connector)),
+    );
+    let delays = join_all(
+        targets
+            .iter()
+            .map(|target| target.delay(scope.sample, connector)),
+    );
+    let metrics = metrics_of_each(&targets, scope, connector);
     let (reads, metrics, delays) = join3(reads, metrics, delays).await;
     let ends = reads.iter().filter_map(|read| read.client_certificate_end);
     seen.client_certificate_end = ends.min();
@@ -92,7 +100,7 @@ pub async fn collect(scope: &Scope, cx: &Context) -> Result<Observation> {
     });
     seen.members = Ok(members.collect());
     if scope.data {
-        seen.data = Some(data(&targets, cx).await);
+        seen.data = Some(data(&targets, connector).await);
     }
     Ok(seen)
 }
@@ -112,8 +120,8 @@ struct Read {
 }
 
 impl<'a> Target<'a> {
-    pub fn new(listed: &'a MemberStatus, cx: &Context) -> Self {
-        let advertised = || cluster::client_urls(&listed.member, cx).next();
+    pub fn new(listed: &'a MemberStatus, connector: &Connector) -> Self {
+        let advertised = || cluster::client_urls(&listed.member, connector).next();
         let responding = listed.answer.as_ref().ok();
         Self {
             listed,
@@ -132,7 +140,7 @@ impl<'a> Target<'a> {
         }
     }
 
-    async fn read(&self, deadline: Deadline, cx: &Context) -> Read {
+    async fn read(&self, deadline: Deadline, connector: &Connector) -> Read {
         let mut read = Read {
             seconds: Ok(0.0),
             certificate_end: None,
@@ -145,7 +153,7 @@ impl<'a> Target<'a> {
                 return read;
             }
         };
-        let connection = cx.connection_to_within(endpoint, deadline);
+        let connection = connector.connection_to_within(endpoint, deadline);
         let seconds = time_of_read(&connection).await;
         read.seconds = seconds.map_err(|error| Problem::from(&error));
         if let Some((server, own)) = connection.certificates().await {
@@ -157,12 +165,14 @@ impl<'a> Target<'a> {
 
     /// How much longer the member typically takes for a status than at best, in seconds. A status needs neither the disk nor
     /// other members, so that only a member without CPU takes long. `None` if the sample is too short.
-    async fn delay(&self, sample: Duration, cx: &Context) -> Option<f64> {
-        let connection = cx.endless_connection_to(self.reached().ok()?.clone());
+    async fn delay(&self, sample: Duration, connector: &Connector) -> Option<f64> {
+        let connection = connector.endless_connection_to(self.reached().ok()?.clone());
         let (end, mut times) = (Instant::now() + sample, Vec::new());
         while Instant::now() < end {
             let start = Instant::now();
-            client::status(&connection.bounded()).await.ok()?;
+            client::status(&connection.with_command_timeout())
+                .await
+                .ok()?;
             times.push(start.elapsed().as_secs_f64());
             tokio::time::sleep(PAUSE).await;
         }
@@ -250,25 +260,25 @@ pub async fn time_of_read(connection: &Connection) -> Result<f64> {
     let read = connection.kv().await?.get(client::HEALTH_KEY, None).await;
     match read.map_err(Error::from) {
         // A missing permission is noticed only after a majority has confirmed the read.
-        Err(error) if !client::is_denied(&error) => Err(error),
+        Err(error) if !error.is(ServerError::PermissionDenied) => Err(error),
         _ => Ok(start.elapsed().as_secs_f64()),
     }
 }
 
 /// Compares the data of the members that respond.
-async fn data(targets: &[Target<'_>], cx: &Context) -> Data {
+async fn data(targets: &[Target<'_>], connector: &Connector) -> Data {
     let endpoints = targets.iter().filter_map(|target| target.reached().ok());
     let endpoints: Vec<_> = endpoints.cloned().collect();
     let hash_all = async |rev| {
         let hash = async |connection| comparison::hash(&connection, rev).await;
-        let deadline = cx.fresh_deadline();
+        let deadline = connector.fresh_deadline();
         Hashes {
-            endpoints: cx.ask_each_within(deadline, &endpoints, hash).await,
+            endpoints: connector.ask_each_within(deadline, &endpoints, hash).await,
             rev,
             names: BTreeMap::new(),
         }
     };
-    match comparison::compare(None, hash_all, &endpoints, cx).await {
+    match comparison::compare(None, hash_all, &endpoints, connector).await {
         (_, Verdict::Equal) => Data::Equal,
         (_, Verdict::Differ) => Data::Differs,
         (_, open) => Data::Unknown(open.words().to_owned()),
@@ -279,7 +289,7 @@ async fn data(targets: &[Target<'_>], cx: &Context) -> Data {
 async fn metrics_of_each(
     targets: &[Target<'_>],
     scope: &Scope,
-    cx: &Context,
+    connector: &Connector,
 ) -> Vec<Reading<Metrics>> {
     let reached = targets.iter().filter_map(|target| target.reached().ok());
     let addresses: Vec<_> = if scope.metrics.is_empty() {
@@ -287,7 +297,12 @@ async fn metrics_of_each(
     } else {
         scope.metrics.iter().collect()
     };
-    let read = join_all(addresses.iter().map(|it| metrics(it, scope.sample, cx))).await;
+    let read = join_all(
+        addresses
+            .iter()
+            .map(|it| metrics(it, scope.sample, connector)),
+    )
+    .await;
     let read: Vec<_> = addresses.into_iter().zip(read).collect();
     let of_member = |target: &Target<'_>| {
         let endpoint = target.reached()?;
@@ -311,9 +326,14 @@ async fn metrics_of_each(
 }
 
 /// The metrics at one address, and the ID of the member that they are from.
-async fn metrics(address: &Endpoint, pause: Duration, cx: &Context) -> Result<(String, Metrics)> {
+async fn metrics(
+    address: &Endpoint,
+    pause: Duration,
+    connector: &Connector,
+) -> Result<(String, Metrics)> {
     let sample = async || {
-        let connection = cx.connection_to_within(address.clone(), cx.fresh_deadline());
+        let connection =
+            connector.connection_to_within(address.clone(), connector.fresh_deadline());
         Sample::take(&connection).await
     };
     let mut first = None;

@@ -6,7 +6,7 @@ use super::Load;
 use crate::base::error::{Error, Result, Stage};
 use crate::base::no_response_within;
 use crate::client;
-use crate::settings::context::Context;
+use crate::client::Connector;
 
 /// Timeout of one step of a clean-up, in command timeouts: deleting thousands of keys is slow.
 const TIMEOUTS: u32 = 6;
@@ -58,26 +58,31 @@ impl Cleaned {
     }
 
     /// Prints the remaining keys and leases, for a command that ends with another error.
-    pub fn report(&self, cx: &Context) {
+    pub fn report(&self, connector: &Connector) {
         if let Some(problem) = &self.problem {
-            let advice = problem.advice().unwrap_or_default();
+            let advice = problem.hint_text().unwrap_or_default();
             let (message, reason) = (problem.message(), problem.reason());
-            let reporter = cx.reporter();
+            let reporter = connector.reporter();
             reporter.problem(&format!("{message}: {reason}; {advice}"));
         }
     }
 
     /// Compacts the history if the keys are gone, and defragments the members, as requested.
-    pub async fn compact(&mut self, cx: &Context, compact: bool, defrag: bool) -> Result<()> {
+    pub async fn compact(
+        &mut self,
+        connector: &Connector,
+        compact: bool,
+        defrag: bool,
+    ) -> Result<()> {
         if compact && self.problem.is_none() {
-            let mut kv = cx.endless_connection().kv().await?;
+            let mut kv = connector.endless_connection().kv().await?;
             let physical = CompactionOptions::new().with_physical();
             kv.compact(self.revision, Some(physical)).await?;
             self.compacted = Some(self.revision);
         }
         if defrag {
-            for endpoint in &cx.settings().connection.endpoints {
-                client::defragment(&cx.endless_connection_to(endpoint.clone())).await?;
+            for endpoint in &connector.settings().endpoints {
+                client::defragment(&connector.endless_connection_to(endpoint.clone())).await?;
                 self.defragmented.push(endpoint.as_str().to_owned());
             }
         }
@@ -86,8 +91,11 @@ impl Cleaned {
 }
 
 /// Limits the time of one step of a clean-up, so that a cluster that is gone doesn't block the command.
-pub(super) async fn step<T>(cx: &Context, work: impl Future<Output = Result<T>>) -> Result<T> {
-    let timeout = cx.command_timeout() * TIMEOUTS;
+pub(super) async fn step<T>(
+    connector: &Connector,
+    work: impl Future<Output = Result<T>>,
+) -> Result<T> {
+    let timeout = connector.command_timeout() * TIMEOUTS;
     let done = tokio::time::timeout(timeout, work).await;
     done.unwrap_or_else(|_| Err(given_up(no_response_within(timeout))))
 }

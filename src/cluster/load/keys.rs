@@ -9,7 +9,7 @@ use etcd_client::{DeleteOptions, GetOptions};
 use super::clean_up::step;
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::shell_word;
-use crate::settings::context::Context;
+use crate::client::Connector;
 
 /// Keys are deleted in pages of about this many bytes, because members do nothing else meanwhile.
 const PAGE: usize = 4 << 20;
@@ -113,13 +113,13 @@ impl Keys {
     }
 
     /// Refuses a prefix that has keys: they would be deleted at the end.
-    pub async fn check_unused(&self, cx: &Context) -> Result<()> {
+    pub async fn check_unused(&self, connector: &Connector) -> Result<()> {
         if self.prefix.is_empty() {
             return Err(Error::usage(
                 "--prefix is empty, which stands for every key in the store",
             ));
         }
-        if self.are_unused(cx).await? {
+        if self.are_unused(connector).await? {
             return Ok(());
         }
         let prefix = &self.prefix;
@@ -130,15 +130,15 @@ impl Keys {
         )))
     }
 
-    pub async fn are_unused(&self, cx: &Context) -> Result<bool> {
-        let mut kv = cx.connection().kv().await?;
+    pub async fn are_unused(&self, connector: &Connector) -> Result<bool> {
+        let mut kv = connector.connection().kv().await?;
         let count = GetOptions::new().with_count_only().with_prefix();
         Ok(kv.get(&*self.prefix, Some(count)).await?.count() == 0)
     }
 
     /// Deletes all keys, and returns the revision at which they were gone.
-    pub async fn delete(&self, cx: &Context) -> Result<i64> {
-        let mut kv = cx.endless_connection().kv().await?;
+    pub async fn delete(&self, connector: &Connector) -> Result<i64> {
+        let mut kv = connector.endless_connection().kv().await?;
         let size = self.prefix.len() + self.key_size + METADATA;
         let page = (PAGE / size).clamp(1, MAX_PAGE_KEYS) as i64;
         let page = GetOptions::new()
@@ -146,7 +146,7 @@ impl Keys {
             .with_keys_only()
             .with_limit(page);
         loop {
-            let (is_last, revision) = step(cx, async {
+            let (is_last, revision) = step(connector, async {
                 let found = kv.get(&*self.prefix, Some(page.clone())).await?;
                 let last = found.kvs().last().filter(|_| found.more());
                 let range = match last {

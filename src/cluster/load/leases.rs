@@ -7,9 +7,9 @@ use futures_util::{TryStreamExt, stream};
 
 use super::clean_up::step;
 use crate::base::error::{Error, Kind, Result};
+use crate::client::Connector;
 use crate::client::lease::new_id;
 use crate::client::{self, Connection};
-use crate::settings::context::Context;
 
 /// Maximum number of leases that are granted or revoked at once.
 pub const MAX_CONCURRENT: usize = 256;
@@ -45,12 +45,12 @@ impl Leases {
     }
 
     /// Revokes the leases that are left.
-    pub async fn revoke_all(&self, cx: &Context) -> Result<i64> {
-        let connection = cx.endless_connection();
+    pub async fn revoke_all(&self, connector: &Connector) -> Result<i64> {
+        let connection = connector.endless_connection();
         let left = self.open.take();
         stream::iter(left.into_iter().map(Ok))
             .try_for_each_concurrent(MAX_CONCURRENT, async |id| {
-                match step(cx, client::revoke_lease(&connection, id)).await {
+                match step(connector, client::revoke_lease(&connection, id)).await {
                     Err(error) if error.kind() != Kind::NotFound => Err(error),
                     _ => Ok(()),
                 }

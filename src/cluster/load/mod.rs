@@ -5,6 +5,7 @@ mod events;
 mod keys;
 mod leases;
 mod measured;
+pub mod performance;
 mod schedule;
 
 pub use clean_up::Cleaned;
@@ -25,8 +26,8 @@ use tokio::time::{self, Instant};
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::process::{Signal, Signals};
 use crate::base::{Unit, counted};
+use crate::client::Connector;
 use crate::client::{self, Connection};
-use crate::settings::context::Context;
 
 /// Time for requests in flight at the end of a load: longer than a dead server or connection takes to fail.
 const GRACE: Duration = Duration::from_secs(10);
@@ -35,7 +36,7 @@ const MAX_CONNECTIONS: usize = 100;
 
 /// The connections that the clients of a load share.
 pub struct Load<'a> {
-    cx: &'a Context,
+    connector: &'a Connector,
     connections: Vec<(Connection, KvClient)>,
     /// Signals don't end the process: the load has to be cleaned up first.
     signals: Signals,
@@ -69,11 +70,16 @@ impl From<Error> for Stop {
 
 impl<'a> Load<'a> {
     /// Opens `count` connections, spread over the endpoints that respond, and warns about the others.
-    pub async fn connect(cx: &'a Context, count: usize) -> Result<Self> {
-        cx.connection().confirm("running a load test").await?;
-        let endpoints = &cx.settings().connection.endpoints;
+    pub async fn connect(connector: &'a Connector, count: usize) -> Result<Self> {
+        connector
+            .connection()
+            .confirm("running a load test")
+            .await?;
+        let endpoints = &connector.settings().endpoints;
         let ask = async |connection: Connection| client::status(&connection).await;
-        let answers = cx.ask_each_within(cx.deadline(), endpoints, ask).await;
+        let answers = connector
+            .ask_each_within(connector.deadline(), endpoints, ask)
+            .await;
         // Only one of the clusters would be cleaned up.
         client::check_one_cluster(client::headers(&answers))?;
         let mut alive = Vec::new();
@@ -83,7 +89,7 @@ impl<'a> Load<'a> {
                 Ok(_) => alive.push(endpoint.clone()),
                 Err(error) => {
                     let warning = format!("{name} is not used: {}", error.reason());
-                    cx.reporter().warn(&warning);
+                    connector.reporter().warn(&warning);
                     failure = error;
                 }
             }
@@ -93,14 +99,14 @@ impl<'a> Load<'a> {
         }
         let mut connections = Vec::new();
         for endpoint in alive.into_iter().cycle().take(count.min(MAX_CONNECTIONS)) {
-            let connection = cx.endless_connection_to(endpoint);
+            let connection = connector.endless_connection_to(endpoint);
             // Connects now, so that connecting is not measured.
             client::status(&connection).await?;
             let kv = connection.kv().await?;
             connections.push((connection, kv));
         }
         Ok(Self {
-            cx,
+            connector,
             connections,
             signals: Signals::for_command()?,
             has_limit: true,
@@ -157,10 +163,10 @@ impl<'a> Load<'a> {
         plan: Plan,
         request: &dyn Request,
     ) -> Result<(Measured, Option<Signal>)> {
-        let progress = self
-            .cx
-            .reporter()
-            .progress("measuring", plan.requests(), Unit::Items);
+        let progress =
+            self.connector
+                .reporter()
+                .progress("measuring", plan.requests(), Unit::Items);
         let schedule = Schedule::new(plan);
         let measured = RefCell::new(Measured::new()?);
         let in_flight = Cell::new(0);
@@ -194,7 +200,7 @@ impl<'a> Load<'a> {
             tokio::select! {
                 _ = &mut clients => None,
                 () = schedule.over_for(GRACE) => None,
-                error = unreachable(self.cx, &last_answer), if gives_up => return Err(error),
+                error = unreachable(self.connector, &last_answer), if gives_up => return Err(error),
                 signal = self.signals.next() => {
                     schedule.stop();
                     // Requests in flight may still write something, which has to be removed.
@@ -236,14 +242,17 @@ fn unanswered() -> Error {
 }
 
 /// Returns the error once neither the requests of the load nor a read are answered within the command's time.
-async fn unreachable(cx: &Context, last_answer: &Cell<Instant>) -> Error {
+async fn unreachable(connector: &Connector, last_answer: &Cell<Instant>) -> Error {
     let read = async || -> Result<()> {
-        let mut kv = cx.connection_within(cx.fresh_deadline()).kv().await?;
+        let mut kv = connector
+            .connection_within(connector.fresh_deadline())
+            .kv()
+            .await?;
         kv.get(client::HEALTH_KEY, None).await?;
         Ok(())
     };
     loop {
-        time::sleep(cx.command_timeout()).await;
+        time::sleep(connector.command_timeout()).await;
         let start = Instant::now();
         if let Err(error) = read().await
             && error.kind() == Kind::Unreachable
@@ -256,8 +265,8 @@ async fn unreachable(cx: &Context, last_answer: &Cell<Instant>) -> Error {
 
 /// The number of keys in the cluster, with a warning if there are any: other clients will be slower. None if the user may not
 /// read it.
-pub async fn count_all_keys(cx: &Context) -> Result<Option<i64>> {
-    let mut kv = cx.connection().kv().await?;
+pub async fn count_all_keys(connector: &Connector) -> Result<Option<i64>> {
+    let mut kv = connector.connection().kv().await?;
     let count = GetOptions::new().with_count_only().with_all_keys();
     let (count, found) = match kv.get([], Some(count)).await.map_err(Error::from) {
         Ok(counted) if counted.count() == 0 => return Ok(Some(0)),
@@ -271,7 +280,7 @@ pub async fn count_all_keys(cx: &Context) -> Result<Option<i64>> {
         Err(error) if error.kind() == Kind::Refused => (None, "may hold keys".to_owned()),
         Err(error) => return Err(error),
     };
-    cx.reporter().warn(&format!(
+    connector.reporter().warn(&format!(
         "the cluster {found}; the load will slow down its other clients"
     ));
     Ok(count)

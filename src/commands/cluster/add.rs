@@ -9,10 +9,11 @@ use super::waiting::{Waiting, is_unsettled};
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
 use crate::client::Connection;
+use crate::cluster::plan::Plan;
 use crate::cluster::{Survey, peer_urls};
 use crate::commands::lost_response;
 use crate::output::Printer;
-use crate::output::cluster::{MemberAddOutput, Plan};
+use crate::output::cluster::MemberAddOutput;
 use crate::settings::context::Context;
 
 const EXAMPLES: &str = "\
@@ -51,13 +52,13 @@ pub struct AddArgs {
 pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let urls = peer_urls::parse(&args.peer_urls)?;
     args.change.check_format::<MemberAddOutput>(printer)?;
-    let survey = Survey::before_change(cx, cx.deadline()).await?;
+    let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
     let before = Vec::from_iter(survey.members.iter().map(|it| it.member.id));
     let plan = Plan::add(survey, &args.name, &urls, args.learner);
     let Some(deadline) = args.change.confirm(&plan, cx, printer)? else {
         return Ok(Outcome::DONE);
     };
-    let connection = cx.connection_within(deadline);
+    let connection = cx.connector().connection_within(deadline);
     let add =
         async |connection: &Connection| add(&urls, args.learner, &before, connection, cx).await;
     let response = Waiting::for_change(&plan, cx)

@@ -8,8 +8,9 @@ use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::client::{Connection, Deadline, Endpoint};
 use crate::cluster::Survey;
+use crate::cluster::plan::Plan;
 use crate::commands::lost_response;
-use crate::output::cluster::{MemberChange, MemberChangeOutput, Plan};
+use crate::output::cluster::{MemberChange, MemberChangeOutput};
 use crate::output::{Output, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;
@@ -61,7 +62,7 @@ impl ChangeOptions {
         printer: &mut Printer,
     ) -> Result<Option<Confirmed>> {
         self.check_format::<MemberChangeOutput>(printer)?;
-        let survey = Survey::before_change(cx, cx.deadline()).await?;
+        let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
         let member = survey.find(name)?.member.clone();
         let id = member.id;
         let others = endpoints_without(id, &survey, cx);
@@ -69,7 +70,7 @@ impl ChangeOptions {
         let deadline = self.confirm(&plan, cx, printer)?;
         Ok(deadline.map(|deadline| Confirmed {
             id,
-            connection: cx.connect_to(others, deadline),
+            connection: cx.connector().connect_to(others, deadline),
             waiting: Waiting::for_change(&plan, cx),
         }))
     }
@@ -115,9 +116,9 @@ impl ChangeOptions {
         }
         if asks {
             cx.agree(&plan.question())?;
-            return Ok(Some(cx.fresh_deadline()));
+            return Ok(Some(cx.connector().fresh_deadline()));
         }
-        Ok(Some(cx.deadline()))
+        Ok(Some(cx.connector().deadline()))
     }
 }
 

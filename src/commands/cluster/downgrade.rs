@@ -189,7 +189,7 @@ async fn wait_for_conversion(target: Minor, cx: &Context) -> Result<()> {
     reporter.status("waiting until all members have converted their data");
     let start = Instant::now();
     loop {
-        let survey = Survey::of(cx, cx.fresh_deadline()).await;
+        let survey = Survey::of(cx.connector(), cx.connector().fresh_deadline()).await;
         let problem = match survey {
             Ok(survey) => {
                 let members = survey.members.iter();
@@ -225,7 +225,7 @@ fn has_converted(member: &MemberStatus, target: Minor) -> bool {
 
 /// Prints the versions of the members on stderr.
 async fn show_versions(cx: &Context) -> Result<Survey> {
-    let survey = Survey::before_change(cx, cx.deadline()).await?;
+    let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
     for it in &survey.members {
         let state = match it.status() {
             Some(status) if status.storage_version.is_empty() => status.version.clone(),

@@ -34,7 +34,7 @@ pub struct MoveLeaderArgs {
 }
 
 pub async fn run(args: &MoveLeaderArgs, cx: &Context) -> Result<MoveLeaderOutput> {
-    let survey = Survey::before_change(cx, cx.deadline()).await?;
+    let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
     let leader = survey.leader().ok_or_else(|| no_leader(&survey))?;
     let target = match &args.target {
         Some(name) => survey.find(name)?,
@@ -101,7 +101,7 @@ async fn hand_over(
     cx: &Context,
 ) -> Result<PbMoveLeaderResponse> {
     let connect = |it: &MemberStatus| match &it.answer {
-        Ok((endpoint, _)) => Ok(cx.connection_to(endpoint.clone())),
+        Ok((endpoint, _)) => Ok(cx.connector().connection_to(endpoint.clone())),
         Err(error) => Err(error.clone()),
     };
     let response = move_leader(&connect(leader)?, target.member.id).await?;
@@ -112,11 +112,16 @@ async fn hand_over(
         }
         Ok(response)
     };
-    cx.deadline().limit(leads).await.unwrap_or_else(|| {
-        let name = naming::name(&target.member);
-        let message = format!("the leader accepted the request, but {name} is not the leader yet");
-        Err(Error::new(Kind::ConditionNotMet, message))
-    })
+    cx.connector()
+        .deadline()
+        .limit(leads)
+        .await
+        .unwrap_or_else(|| {
+            let name = naming::name(&target.member);
+            let message =
+                format!("the leader accepted the request, but {name} is not the leader yet");
+            Err(Error::new(Kind::ConditionNotMet, message))
+        })
 }
 
 pub(crate) async fn move_leader(

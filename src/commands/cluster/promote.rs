@@ -9,12 +9,13 @@ use tokio::time::Instant;
 use super::change::{ChangeOptions, finish};
 use super::waiting::Waiting;
 use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::golang::duration;
 use crate::client::Connection;
+use crate::cluster::plan::Plan;
 use crate::cluster::{Survey, naming};
 use crate::output::Printer;
-use crate::output::cluster::{MemberChange, MemberChangeOutput, Plan};
+use crate::output::cluster::{MemberChange, MemberChangeOutput};
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;
 
@@ -66,7 +67,9 @@ pub(super) async fn run(
         return Ok(Outcome::DONE);
     }
     // The learner may have taken longer to start than the command's time limit.
-    let mut connection = cx.connection_within(cx.fresh_deadline());
+    let mut connection = cx
+        .connector()
+        .connection_within(cx.connector().fresh_deadline());
     let mut answer = promote(id, &connection).await;
     while let Err(error) = &answer
         && is_behind(error)
@@ -74,7 +77,9 @@ pub(super) async fn run(
             .pause("waiting for the learner to catch up", cx)
             .await
     {
-        connection = cx.connection_within(cx.fresh_deadline());
+        connection = cx
+            .connector()
+            .connection_within(cx.connector().fresh_deadline());
         answer = promote(id, &connection).await;
     }
     let is_voter = |members: &[PbMember]| {
@@ -119,7 +124,7 @@ fn already_voter(
 async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Result<Survey> {
     let start = Instant::now();
     loop {
-        let survey = Survey::of(cx, cx.fresh_deadline()).await?;
+        let survey = Survey::of(cx.connector(), cx.connector().fresh_deadline()).await?;
         let is_started = match survey.find(&args.member) {
             Ok(it) => it.is_healthy() || !it.member.is_learner,
             Err(error) if error.kind() == Kind::NotFound => {
@@ -134,7 +139,7 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
         let mut learners = survey.members.iter().filter(|it| it.member.is_learner);
         if learners.any(|it| !it.member.name.is_empty() && it.status().is_none()) {
             // A learner that has received a snapshot lacks the token, and accepts no log-in.
-            cx.renew_log_in();
+            cx.connector().renew_log_in();
         }
         if !waiting.pause("waiting for the learner to start", cx).await {
             // Without a name, it can't be found by name.
@@ -161,5 +166,5 @@ async fn promote(id: u64, connection: &Connection) -> Result<PbMemberListRespons
 
 /// Whether the learner has to catch up first.
 fn is_behind(error: &Error) -> bool {
-    error.kind() == Kind::ConditionNotMet && error.etcdctl_text().contains("in sync")
+    error.is(ServerError::LearnerBehind)
 }

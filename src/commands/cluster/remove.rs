@@ -8,8 +8,9 @@ use super::waiting::is_unsettled;
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
 use crate::client::Connection;
+use crate::cluster::plan::Plan;
 use crate::output::Printer;
-use crate::output::cluster::{MemberChange, MemberChangeOutput, Plan};
+use crate::output::cluster::{MemberChange, MemberChangeOutput};
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;
 

@@ -20,10 +20,11 @@ use crate::base::files::Draft;
 use crate::base::{printable, shell_word};
 use crate::client::Connection;
 use crate::cluster::joining_member::JoiningMember;
+use crate::cluster::plan::Plan;
 use crate::cluster::{Survey, naming, peer_urls};
 use crate::commands::lost_response::is_at;
 use crate::output::Printer;
-use crate::output::cluster::{MemberChangeOutput, Plan};
+use crate::output::cluster::MemberChangeOutput;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, not_negative};
 
@@ -93,7 +94,7 @@ pub(super) async fn run(
     // Fails before any change if the file cannot be written.
     let file = (!is_dry_run).then(|| Draft::beside(&path)).transpose()?;
 
-    let survey = Survey::before_change(cx, cx.deadline()).await?;
+    let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
     let progress = Progress::find(&survey, args, &urls, earlier.as_ref());
     let Progress { old, new, others } = progress.map_err(|error| match &other_urls {
         Some(urls) if error.kind() == Kind::NotFound => {
@@ -149,7 +150,9 @@ pub(super) async fn run(
     let new = match new {
         Some(new) => new,
         None => {
-            let connection = cx.connect_to(endpoints, cx.fresh_deadline());
+            let connection = cx
+                .connector()
+                .connect_to(endpoints, cx.connector().fresh_deadline());
             let replaced = replace(old.as_ref(), &others, &urls, &connection, &mut waiting, cx);
             replaced.await.map_err(|error| error.hint(CONTINUE))?
         }
@@ -233,7 +236,7 @@ async fn replace(
     }
     let before: Vec<_> = others.iter().map(|it| it.id).collect();
     let add = async |connection: &Connection| add(urls, true, &before, connection, cx).await;
-    let connection = connection.bounded();
+    let connection = connection.with_command_timeout();
     let added = waiting.repeat(&connection, cx, is_refused_for_now, add);
     let new = added.await?.member.unwrap_or_default();
     cx.reporter()

@@ -6,10 +6,11 @@ use etcd_client::proto::{PbMember, PbMemberListResponse};
 use super::change::{ChangeOptions, Confirmed, finish};
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
+use crate::cluster::plan::Plan;
 use crate::cluster::{Survey, peer_urls};
 use crate::commands::lost_response;
 use crate::output::Printer;
-use crate::output::cluster::{MemberChange, Plan};
+use crate::output::cluster::MemberChange;
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;
 
@@ -44,7 +45,7 @@ pub struct UpdateArgs {
 pub(super) async fn run(args: &UpdateArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let urls = peer_urls::parse(&args.peer_urls)?;
     let plan = async |survey: Survey, member| {
-        let unreachable = survey.unreachable_peers(cx).await;
+        let unreachable = survey.unreachable_peers(cx.connector()).await;
         Plan::update(survey, member, &urls, &unreachable)
     };
     let confirmed = args.change.confirm_member(&args.member, plan, cx, printer);

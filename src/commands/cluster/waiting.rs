@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep};
 
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::{Error, Result, ServerError};
 use crate::client::Connection;
-use crate::output::cluster::Plan;
+use crate::cluster::plan::Plan;
 use crate::settings::context::Context;
 
 const PAUSE: Duration = Duration::from_millis(250);
@@ -73,7 +73,7 @@ impl Waiting {
                 .pause("waiting until etcd accepts the change", cx)
                 .await
         {
-            answer = change(&connection.bounded()).await;
+            answer = change(&connection.with_command_timeout()).await;
         }
         answer
     }
@@ -81,5 +81,5 @@ impl Waiting {
 
 /// Whether etcd refuses a change because its members have not been connected for 5 seconds.
 pub(super) fn is_unsettled(error: &Error) -> bool {
-    error.kind() == Kind::ConditionNotMet && error.etcdctl_text().contains("unhealthy cluster")
+    error.is(ServerError::UnhealthyCluster)
 }

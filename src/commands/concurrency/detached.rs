@@ -32,7 +32,7 @@ pub(super) async fn detach(claim: &Claim<'_>, printer: &mut Printer) -> Result<O
         Err(error) => return Err(claim.not_acquired(error, session.close().await)),
     };
     // The time to wait for the lock has used up a part of the TTL.
-    let renewed = lease::renew(&session.connection().bounded(), session.id()).await;
+    let renewed = lease::renew(&session.connection().with_command_timeout(), session.id()).await;
     let printed = renewed.and_then(|renewed| {
         printer.print(&DetachedLockOutput {
             token: place.key.clone(),

@@ -12,10 +12,10 @@ use crate::base::env;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::process::Signals;
 use crate::client::concurrency;
+use crate::client::lease::lease_id;
 use crate::output::kv::{GetOutput, PutOutput};
 use crate::output::{Printer, Show, reader_gone};
 use crate::settings::context::Context;
-use crate::settings::options::lease_id;
 
 /// Between two attempts to reach a member.
 const PAUSE: Duration = Duration::from_millis(250);

@@ -112,7 +112,7 @@ fn of_endpoints(list: &str, cx: &Context) -> Result<ConnectionSettings> {
     }
     let mut connection = settings.connection;
     if connection.identity.is_some() {
-        connection.identity = cx.identity();
+        connection.identity = cx.connector().settings().identity.clone();
     }
     Ok(connection)
 }

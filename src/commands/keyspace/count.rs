@@ -88,7 +88,9 @@ pub async fn run(args: &CountArgs, cx: &Context, printer: &mut Printer) -> Resul
     }
     let source = KeySource::new(args.source.file(), connection);
     let scan = Scan::start(source, request.clone(), options).await?;
-    let mut scan = scan.filtered(&args.filter, 0).with_progress(cx.reporter());
+    let mut scan = scan
+        .filtered(&args.filter.patterns(), 0)
+        .with_progress(cx.reporter());
     while scan.next().await?.is_some() {}
     printer.print(&CountOutput {
         header: *scan.header(),

@@ -87,11 +87,13 @@ pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<O
     let timeout = cx.command_timeout();
     if args.recursive {
         let scan = Scan::start(source, request, ScanOptions::new(timeout)).await?;
-        let scan = scan.filtered(&args.filter, 0).with_progress(cx.reporter());
+        let scan = scan
+            .filtered(&args.filter.patterns(), 0)
+            .with_progress(cx.reporter());
         all(args, scan, show).await?;
     } else {
         let store = Store::open(source, request, timeout).await?;
-        let store = store.filtered(&args.filter, cx.reporter());
+        let store = store.filtered(&args.filter.patterns(), cx.reporter());
         one_level(args, &levels, store, show).await?;
     }
     Ok(Outcome::DONE)

@@ -6,10 +6,10 @@ use clap::Args;
 use etcd_client::{CompactionOptions, GetOptions};
 
 use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::exit;
+use crate::client::Connection;
 use crate::client::request::CompactRequest;
-use crate::client::{Connection, is_compacted};
 use crate::commands::lost_response;
 use crate::output::Printer;
 use crate::output::kv::CompactionOutput;
@@ -72,7 +72,7 @@ pub async fn run(args: &CompactionArgs, cx: &Context, printer: &mut Printer) -> 
         false
     } else {
         match compact(request, cx, &connection).await {
-            Err(error) if is_relative && is_compacted(&error) => false,
+            Err(error) if is_relative && error.is(ServerError::Compacted) => false,
             done => done.map(|()| true)?,
         }
     };
@@ -117,7 +117,7 @@ pub(in crate::commands) async fn has_history_before(
     let options = GetOptions::new().with_revision(revision - 1);
     let mut kv = connection.kv().await?;
     match kv.get("\0", Some(options)).await.map_err(Error::from) {
-        Err(error) if is_compacted(&error) => Ok(false),
+        Err(error) if error.is(ServerError::Compacted) => Ok(false),
         // Reading takes a permission that compacting does not.
         Err(error) if error.kind() == Kind::Refused => Ok(true),
         read => read.map(|_| true),

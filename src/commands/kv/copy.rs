@@ -156,7 +156,7 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
 /// revision of the destination before the keys were counted.
 async fn ask(request: &CopyRequest, total: u64, stop: &Stop, cx: &Context) -> Result<Option<i64>> {
     let range = request.destination_keys();
-    let before = watcher::now(&request.destination.bounded(), &range).await?;
+    let before = watcher::now(&request.destination.with_command_timeout(), &range).await?;
     let (_, counts) = copy_or_count(request, false, None, true, total, stop, cx).await?;
     kubernetes::warn(&counts.broken_objects, cx);
     if counts.changed <= 1 && counts.broken_objects.count() == 0 {

@@ -4,10 +4,10 @@ use clap::Args;
 
 use super::readable::readable;
 use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::golang::{boolean, integer};
+use crate::client::Pair;
 use crate::client::request::GetRequest;
-use crate::client::{Pair, is_compacted};
 use crate::commands::known_times::{AtOptions, EarlierState};
 use crate::commands::missing;
 use crate::keys::{KeySource, ReadMode, Scan, ScanOptions};
@@ -258,14 +258,14 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     let first = parts.into_iter().next().unwrap_or_default();
     let scan = Scan::start(source.clone(), first, options).await?;
     let scan = scan.followed_by(source.clone(), rest, options);
-    let mut scan = scan.filtered(&args.filter, args.limit);
+    let mut scan = scan.filtered(&args.filter.patterns(), args.limit);
     // The bar would erase a last line that has no line break yet.
     if !(printer.is_terminal() && (args.raw || args.null)) {
         scan = scan.with_progress(cx.reporter());
     }
     let printed = print(args, &request, &mut scan, printer).await;
     printed.map_err(|error| {
-        if is_compacted(&error) {
+        if error.is(ServerError::Compacted) {
             error.hint(COMPACTED_HINT)
         } else {
             error

@@ -14,13 +14,14 @@ use super::kubernetes::connect_to_put;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files;
+use crate::client::lease::lease_id;
 use crate::client::request::{self, CompareTarget, PutRequest};
 use crate::client::{self, Connection};
 use crate::output::Printer;
 use crate::output::kv::PutOutput;
 use crate::settings::Format;
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, Ttl, bytes_of, lease_id};
+use crate::settings::options::{Candidates, Ttl, bytes_of};
 
 const EXAMPLES: &str = "\
 Examples:

@@ -13,7 +13,7 @@ use crate::base::error::{Error, Kind, Result};
 use crate::base::{Unit, counted, printable};
 use crate::commands::stoppable::{report_interruption, run_until_signal};
 use crate::keys::PrefixRewrite;
-use crate::keys::bulk::{Stop, is_too_large};
+use crate::keys::bulk::Stop;
 use crate::keys::copy_rename::{
     CopyOptions, CopyRequest, CopyStats, RenamePreview, check_rename, preview_rename,
     rename_atomically, rename_one_by_one,
@@ -182,7 +182,7 @@ async fn in_one_transaction(
     if copies.is_empty() {
         return Ok(());
     }
-    let (connection, if_absent) = (request.destination.bounded(), !args.overwrite);
+    let (connection, if_absent) = (request.destination.with_command_timeout(), !args.overwrite);
     let renamed = if args.guard.dry_run {
         let checked = check_rename(&connection, &copies, if_absent).await;
         checked.map(|()| true)
@@ -193,7 +193,7 @@ async fn in_one_transaction(
     match renamed {
         Ok(true) => Ok(()),
         Ok(false) => Err(changed("nothing was renamed")),
-        Err(error) if is_too_large(&error) => Err(Error::from(error).hint(HINT)),
+        Err(error) if error.is_request_too_large() => Err(Error::from(error).hint(HINT)),
         Err(error) => Err(error.into()),
     }
 }

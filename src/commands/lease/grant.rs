@@ -4,12 +4,13 @@ use clap::Args;
 use etcd_client::proto::PbLeaseGrantResponse;
 
 use crate::base::error::Result;
+use crate::client::lease::lease_id;
 use crate::client::lease::new_id;
 use crate::client::{self, Connection};
 use crate::commands::lost_response;
 use crate::output::lease::LeaseGrantOutput;
 use crate::settings::context::Context;
-use crate::settings::options::{Ttl, lease_id};
+use crate::settings::options::Ttl;
 
 const EXAMPLES: &str = "\
 Examples:

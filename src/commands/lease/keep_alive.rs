@@ -7,12 +7,13 @@ use clap::Args;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::process::Signals;
+use crate::client::lease::lease_id;
 use crate::client::lease::{self, Keeper};
 use crate::output::lease::LeaseKeepAliveOutput;
 use crate::output::{Printer, Show, reader_gone};
 use crate::settings::Format;
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, WriteOut, lease_id};
+use crate::settings::options::{Candidates, WriteOut};
 
 const EXAMPLES: &str = "\
 Examples:

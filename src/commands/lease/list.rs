@@ -31,7 +31,7 @@ pub async fn run(_: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Ou
     let mut show = printer.list::<LeaseListOutput>()?;
     let only_ids = show.is_etcdctls();
     let connection = cx.endless_connection();
-    let listed = client::list_leases(&connection.bounded()).await;
+    let listed = client::list_leases(&connection.with_command_timeout()).await;
     let mut response = listed.map_err(|error| error.etcdctl_code(exit::etcdctl::BAD_CONNECTION))?;
     if !only_ids {
         response.leases.sort_by_key(|lease| lease.id);
@@ -59,6 +59,6 @@ pub async fn run(_: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Ou
 /// Returns none for a lease that has expired meanwhile.
 async fn get(connection: &Connection, id: i64) -> Result<Option<Lease>> {
     // Each request has a timeout of its own: all together may take longer.
-    let left = client::time_to_live(&connection.bounded(), id, true).await?;
+    let left = client::time_to_live(&connection.with_command_timeout(), id, true).await?;
     Ok((left.ttl >= 0).then(|| Lease::from(&left)))
 }

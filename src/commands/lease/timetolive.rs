@@ -4,10 +4,11 @@ use clap::Args;
 
 use crate::base::error::Result;
 use crate::client;
+use crate::client::lease::lease_id;
 use crate::client::lease::no_such_lease;
 use crate::output::lease::LeaseTimetoliveOutput;
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, lease_id};
+use crate::settings::options::Candidates;
 
 const EXAMPLES: &str = "\
 Examples:

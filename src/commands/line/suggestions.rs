@@ -73,7 +73,7 @@ mod tests {
     fn hint_for(line: &str) -> Option<String> {
         let words = ["etcdtool"].into_iter().chain(line.split_whitespace());
         match parse(words.map(OsString::from).collect(), Mode::Native, false) {
-            Parsed::Wrong(error) => error.advice().map(str::to_owned),
+            Parsed::Wrong(error) => error.hint_text().map(str::to_owned),
             _ => panic!("{line} is known"),
         }
     }

@@ -65,7 +65,8 @@ pub async fn run(args: &PlaygroundArgs, cx: &Context, printer: &mut Printer) -> 
 async fn start(spec: &Spec, cx: &Context) -> anyhow::Result<Cluster> {
     let mut cluster = Cluster::start(spec).await?;
     if spec.auth {
-        let connection = connection_without_user(&cluster, cx.deadline(), cx.reporter())?;
+        let connection =
+            connection_without_user(&cluster, cx.connector().deadline(), cx.reporter())?;
         cluster.enable_auth(&mut connection.client().await?).await?;
     }
     Ok(cluster)

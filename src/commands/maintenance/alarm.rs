@@ -106,7 +106,7 @@ async fn warn_of_full_members(cx: &Context) {
         return;
     };
     let ask = async |connection| client::status(&connection).await;
-    for (endpoint, status) in cx.ask_each(&endpoints, ask).await {
+    for (endpoint, status) in cx.connector().ask_each(&endpoints, ask).await {
         let used = status
             .ok()
             .and_then(|it| (it.db_size * 100).checked_div(it.db_size_quota));

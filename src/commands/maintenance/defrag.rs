@@ -78,9 +78,9 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         ));
     }
     let mut targets = if args.cluster {
-        Targets::of_cluster(cx).await?
+        Targets::of_cluster(cx.connector()).await?
     } else {
-        Targets::of_endpoints(cx).await
+        Targets::of_endpoints(cx.connector()).await
     };
     for learner in &targets.learners {
         let reporter = cx.reporter();
@@ -215,7 +215,7 @@ pub(in crate::commands) async fn defragment_one(
         "{name} ({number} of {count}): defragmenting {space}"
     ));
     tokio::select! {
-        done = target.defragment(cx) => done.map(ControlFlow::Continue),
+        done = target.defragment(cx.connector()) => done.map(ControlFlow::Continue),
         signal = signals.next() => {
             let reporter = cx.reporter();
             reporter.status(&format!("{name} continues in the background: it cannot be stopped"));

@@ -34,7 +34,7 @@ pub(super) async fn ask_each<T, F: Future<Output = T>>(
             (answer, listed)
         }
     };
-    let answers = cx.ask_each(endpoints, ask).await;
+    let answers = cx.connector().ask_each(endpoints, ask).await;
     let mut names = Names::new();
     // The list of one member also has the names of members that are down.
     let members = answers.iter().flat_map(|(_, (_, listed))| &listed.members);

@@ -92,7 +92,8 @@ fn warn(pinged: &PingOutput, cx: &Context) {
 async fn ping(endpoints: &[Endpoint], cx: &Context) -> Result<PingOutput> {
     let ping = async |connection: Connection| client::ping(&connection).await;
     let pinged = cx
-        .ask_each_within(cx.fresh_deadline(), endpoints, ping)
+        .connector()
+        .ask_each_within(cx.connector().fresh_deadline(), endpoints, ping)
         .await;
     let pinged = pinged.into_iter();
     let pinged = pinged.map(|(endpoint, probed)| Ok((endpoint, probed?)));

@@ -155,7 +155,7 @@ pub(in crate::commands) async fn within_timeout(
 ) -> Result<Fetched> {
     let timeout = cx.settings().connection.long_timeout;
     let deadline = timeout.map_or(Deadline::never(), Deadline::after);
-    let connection = cx.endless_connection_to(endpoint.clone());
+    let connection = cx.connector().endless_connection_to(endpoint.clone());
     let fetched = deadline.limit(work(connection)).await;
     fetched.unwrap_or_else(|| {
         let message = format!("not done within {:?}", deadline.allowed());
@@ -173,7 +173,10 @@ pub(in crate::commands) async fn within_timeout(
 pub(in crate::commands) async fn choose(cx: &Context) -> Result<(Endpoint, PbStatusResponse)> {
     let endpoints = &cx.settings().connection.endpoints;
     let ask = async |connection: Connection| client::status(&connection).await;
-    let answers = cx.ask_each_within(cx.deadline(), endpoints, ask).await;
+    let answers = cx
+        .connector()
+        .ask_each_within(cx.connector().deadline(), endpoints, ask)
+        .await;
     client::check_one_cluster(client::headers(&answers))?;
     let statuses = answers.iter().zip(endpoints);
     let statuses =

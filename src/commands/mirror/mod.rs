@@ -213,7 +213,7 @@ async fn lasting_tls_error(mirror: &ContinuousMirror) -> Error {
         let mut since = None;
         loop {
             sleep(INTERVAL).await;
-            match list_members(&connection.bounded(), false).await {
+            match list_members(&connection.with_command_timeout(), false).await {
                 Err(error) if error.kind() == Kind::Unreachable && !can_pass(&error) => {
                     if since.get_or_insert_with(Instant::now).elapsed() >= LIMIT {
                         return error;
@@ -245,7 +245,10 @@ async fn check(
     };
     let mut is_reported = false;
     let checked = retry_unreachable(retry_policy, async || {
-        let (source, destination) = (source.bounded(), destination.bounded());
+        let (source, destination) = (
+            source.with_command_timeout(),
+            destination.with_command_timeout(),
+        );
         match is_same_cluster(&source, &destination, &plan.rewrite).await {
             Err(error) if can_pass(&error) => {
                 if !is_dry_run && !std::mem::replace(&mut is_reported, true) {

@@ -153,7 +153,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
     let draft = draft.map(|draft| args.overwrite.protect(draft));
     let start = Instant::now();
     let seen = loop {
-        let seen = health::collect(&scope, cx).await?;
+        let seen = health::collect(&scope, cx.connector()).await?;
         let verdict = health::verdict(&health::judge(&seen));
         let is_good = args.nagios_code(verdict) == nagios::OK;
         if is_good || start.elapsed() >= args.wait {

@@ -65,7 +65,7 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
         backups: args.backups.clone(),
         ..Scope::default()
     };
-    let seen = collect(&scope, cx).await?;
+    let seen = collect(&scope, cx.connector()).await?;
     let upgrade = Upgrade::new(&seen, args.to);
     let mut findings = gates(&seen, upgrade);
     if let Some(upgrade) = upgrade {

@@ -154,7 +154,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
         ));
     }
     let mut watches = Watches::new(cx, printer.stream::<WatchOutput>()?, retry_policy);
-    watches.filter = args.filter.clone();
+    watches.filter = args.filter.patterns();
     if args.cursor.is_some() || args.resync {
         // The order of the words does not matter for the files.
         requests.sort_by(|one, other| one.range.key().cmp(other.range.key()));

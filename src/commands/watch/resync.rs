@@ -5,10 +5,10 @@ use std::ffi::OsString;
 use super::exec::{self, FailedCommand};
 use super::known_keys::Keys;
 use super::tracker::Tracker;
-use crate::base::error::Result;
+use crate::base::error::{Result, ServerError};
 use crate::client::request::GetRequest;
 use crate::client::watcher::RetryPolicy;
-use crate::client::{DELETE, Event, KeyValue, WatchResponse, is_compacted};
+use crate::client::{DELETE, Event, KeyValue, WatchResponse};
 use crate::keys::{Scan, ScanOptions};
 use crate::output::Show;
 use crate::output::watch::{Gap, WatchOutput};
@@ -40,7 +40,7 @@ impl Resync<'_, '_> {
             let mut listed = Keys::new();
             let list = self.list(tracker, deletes_known, &mut known, &mut listed);
             match list.await {
-                Err(error) if is_compacted(&error) => known.append(&mut listed),
+                Err(error) if error.is(ServerError::Compacted) => known.append(&mut listed),
                 Err(error) => return Err(error),
                 Ok(Listed::Failed(failed)) => return Ok(Some(failed)),
                 Ok(Listed::At(revision)) => {

@@ -4,9 +4,9 @@ use etcd_client::proto::PbResponseHeader;
 
 use super::cursor::{CursorFile, Position};
 use super::known_keys::{self, Keys, KeysFile};
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result, ServerError, Stage};
 use crate::client::request::{GetRequest, KeyRange, WatchRequest};
-use crate::client::{Connection, WatchResponse, is_compacted, watcher};
+use crate::client::{Connection, WatchResponse, watcher};
 use crate::keys::{Scan, ScanOptions};
 
 pub(super) struct Tracker {
@@ -36,7 +36,7 @@ impl Tracker {
         connection: &Connection,
     ) -> Result<Self> {
         let range = request.range.clone();
-        let start = watcher::now(&connection.bounded(), &range).await?;
+        let start = watcher::now(&connection.with_command_timeout(), &range).await?;
         let saved = cursor.as_mut().map(|cursor| cursor.resume(&start, resync));
         let (mut position, is_restored) = match saved.transpose()?.flatten() {
             Some(saved) => saved,
@@ -177,7 +177,7 @@ async fn list_keys(
         Ok::<_, Error>(())
     };
     match listed.await {
-        Err(error) if is_compacted(&error) => Ok(None),
+        Err(error) if error.is(ServerError::Compacted) => Ok(None),
         listed => listed.map(|()| Some(keys)),
     }
 }

@@ -15,16 +15,17 @@ use super::exec::{self, FailedCommand};
 use super::resync::{Missing, Resync};
 use super::tracker::Tracker;
 use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Error, Kind, Result, ServerError, Stage};
 use crate::base::process::Signals;
+use crate::client::identify;
 use crate::client::request::WatchRequest;
 use crate::client::watcher::{Message, RetryPolicy, WatchNumber, Watcher};
 use crate::client::{Pair, WatchResponse, denied_keys, refusal};
 use crate::commands::next_signal;
+use crate::keys::KeyFilter;
 use crate::output::watch::WatchOutput;
 use crate::output::{Show, reader_gone};
 use crate::settings::context::Context;
-use crate::settings::options::FilterOptions;
 
 /// Maximum number of messages that wait for a command before reading stops.
 const MAX_WAITING: usize = 16;
@@ -44,7 +45,7 @@ pub(crate) struct Watches<'a> {
     /// With `--cursor` or `--resync`, one for each watch.
     trackers: Vec<Tracker>,
     /// The events to show.
-    pub(super) filter: FilterOptions,
+    pub(super) filter: KeyFilter,
     save_interval: Interval,
     /// The watches that need a resync.
     missing: VecDeque<(WatchNumber, Missing)>,
@@ -100,7 +101,7 @@ impl<'a> Watches<'a> {
             commands: FuturesUnordered::new(),
             retry_policy,
             trackers: Vec::new(),
-            filter: FilterOptions::default(),
+            filter: KeyFilter::default(),
             save_interval,
             missing: VecDeque::new(),
             reader_gone: Box::pin(reader_gone()),
@@ -386,7 +387,7 @@ impl<'a> Watches<'a> {
     fn refused(&self, number: WatchNumber, reason: &str) -> Error {
         let (ended, endpoint) = ("the watch ended", self.watcher.endpoint());
         match self.watches.get(number) {
-            Some(watch) if reason.contains("permission denied") => {
+            Some(watch) if identify(reason) == Some(ServerError::PermissionDenied) => {
                 let settings = &self.cx.settings().connection;
                 denied_keys(ended, endpoint, settings, &watch.request.range)
             }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep};
 
 use super::{Stop, WriteResult};
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::client::{Batch, BatchAnswer, CallError, Connection, OPERATIONS};
 
 /// The results of the entries in their order. After an error, the last ones have none.
@@ -17,32 +17,13 @@ pub(super) struct Delivered {
 
 const RETRY_DELAY: Duration = Duration::from_millis(100);
 
-const TOO_MANY_OPERATIONS: &str = "too many operations";
-const REQUEST_TOO_LARGE: [&str; 2] = ["request is too large", "received message larger than max"];
-/// Messages about a single entry.
-const INVALID_ENTRY: [&str; 4] = [
-    "permission denied",
-    "requested lease not found",
-    "key is not provided",
-    "duplicate key given",
+/// Refusals of a single entry.
+const INVALID_ENTRY: [ServerError; 4] = [
+    ServerError::PermissionDenied,
+    ServerError::LeaseNotFound,
+    ServerError::EmptyKey,
+    ServerError::DuplicateKey,
 ];
-
-/// Whether the server refuses a transaction because of its size.
-pub fn is_too_large(error: &CallError) -> bool {
-    error.contains(TOO_MANY_OPERATIONS) || is_request_too_large(error)
-}
-
-/// Like [`is_too_large`], for the server's message.
-pub fn is_too_large_message(message: &str) -> bool {
-    let mut messages = REQUEST_TOO_LARGE.into_iter().chain([TOO_MANY_OPERATIONS]);
-    messages.any(|known| message.contains(known))
-}
-
-fn is_request_too_large(error: &CallError) -> bool {
-    REQUEST_TOO_LARGE
-        .iter()
-        .any(|message| error.contains(message))
-}
 
 /// The servers' limits for a transaction, as far as they are known: servers do not return them.
 #[derive(Clone, Copy, Debug)]
@@ -105,7 +86,7 @@ impl Delivery {
                     return Err(Error::new(Kind::ConditionNotMet, message));
                 }
                 Ok(_) => WriteResult::Unmet { may_be_written },
-                Err(error) if is_too_large(&error) || is_invalid_entry(&error) => {
+                Err(error) if error.is_request_too_large() || is_invalid_entry(&error) => {
                     self.lower_limits(&batch, &error);
                     WriteResult::Refused(Box::new(error.into()))
                 }
@@ -130,7 +111,7 @@ impl Delivery {
         let start = Instant::now();
         let mut lost = None;
         loop {
-            let error = match self.connection.bounded().write(batch).await {
+            let error = match self.connection.with_command_timeout().write(batch).await {
                 Ok(answer) => return Ok(answer),
                 Err(error) => error,
             };
@@ -158,23 +139,23 @@ impl Delivery {
     }
 
     fn is_transient(&self, error: &CallError, kind: Kind) -> bool {
-        if is_too_large(error) || is_invalid_entry(error) {
+        if error.is_request_too_large() || is_invalid_entry(error) {
             return false;
         }
         match kind {
             Kind::Unreachable => true,
             Kind::OutcomeUnknown if self.repeats_lost => true,
-            _ => error.contains("too many requests"),
+            _ => error.is(ServerError::TooManyRequests),
         }
     }
 
     fn lower_limits(&self, batch: &Batch, error: &CallError) {
         self.change_limits(|limits| {
-            if error.contains(TOO_MANY_OPERATIONS) {
+            if error.is(ServerError::TooManyOperations) {
                 let operations = batch.operations_with(0, 0) / 2;
                 limits.operations = limits.operations.min(operations).max(1);
                 limits.are_confirmed = false;
-            } else if is_request_too_large(error) && batch.len() > 1 {
+            } else if error.is(ServerError::TooLarge) && batch.len() > 1 {
                 limits.bytes = limits.bytes.min(batch.bytes() / 2).max(1);
                 limits.are_confirmed = false;
             }
@@ -187,5 +168,5 @@ impl Delivery {
 }
 
 fn is_invalid_entry(error: &CallError) -> bool {
-    INVALID_ENTRY.iter().any(|message| error.contains(message))
+    INVALID_ENTRY.into_iter().any(|it| error.is(it))
 }

@@ -13,7 +13,6 @@ use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep_until};
 
 use self::delivery::{Delivered, Delivery, Limits};
-pub use self::delivery::{is_too_large, is_too_large_message};
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::client::request::Compare;
 use crate::client::{Batch, Connection, Write};

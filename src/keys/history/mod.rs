@@ -65,7 +65,7 @@ impl History {
         first: i64,
         prev_kv: bool,
     ) -> Result<Self> {
-        let header = watcher::now(&connection.bounded(), &range).await?;
+        let header = watcher::now(&connection.with_command_timeout(), &range).await?;
         let mut history = Self {
             watcher: new_watcher(&connection),
             connection,

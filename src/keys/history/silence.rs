@@ -12,10 +12,9 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-use crate::base::error::{Error, Result};
+use crate::base::error::{Error, Result, ServerError};
 use crate::client::request::{GetRequest, KeyRange, WatchRequest};
-use crate::client::{Connection, OPERATIONS, is_compacted};
-use crate::keys::bulk::is_too_large;
+use crate::client::{Connection, OPERATIONS};
 use crate::keys::{Scan, ScanOptions};
 
 /// The time for counting, if there are markers.
@@ -37,7 +36,7 @@ pub(super) async fn explain(
 ) -> Result<Silence> {
     match read(connection, range, revisions).await {
         // A watch from the first revision on is refused, and that is a response.
-        Err(error) if is_compacted(&error) => Ok(marker(range.key(), 1)),
+        Err(error) if error.is(ServerError::Compacted) => Ok(marker(range.key(), 1)),
         silence => silence,
     }
 }
@@ -61,10 +60,14 @@ async fn read(
     let (mut next, mut size, mut max_size) = (first - 1, 1, OPERATIONS as i64);
     while next < last {
         let end = last.min(next + size);
-        match connection.bounded().count_at(range, next..end).await {
+        match connection
+            .with_command_timeout()
+            .count_at(range, next..end)
+            .await
+        {
             Ok(counts) if counts.iter().all(|count| *count == scan.count()) => next = end,
             Ok(_) => return Ok(Silence::Changes),
-            Err(error) if size > 1 && is_too_large(&error) => max_size = size / 2,
+            Err(error) if size > 1 && error.is_request_too_large() => max_size = size / 2,
             Err(error) => return Err(Error::from(error)),
         }
         size = max_size.min(size * 2);

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep};
 
-use crate::base::error::{Kind, Result};
+use crate::base::error::{Kind, Result, ServerError};
 use crate::client::lease::new_id;
 use crate::client::{self, Connection};
 
@@ -61,10 +61,11 @@ impl Leases {
     async fn grant(&self, connection: &Connection, id: i64, ttl: i64) -> Result<()> {
         let start = Instant::now();
         loop {
-            let Err(error) = client::grant_lease(&connection.bounded(), ttl, id).await else {
+            let Err(error) = client::grant_lease(&connection.with_command_timeout(), ttl, id).await
+            else {
                 return Ok(());
             };
-            if error.etcdctl_text().contains("lease already exists") {
+            if error.is(ServerError::LeaseExists) {
                 return Ok(());
             }
             let is_transient = matches!(error.kind(), Kind::Unreachable | Kind::OutcomeUnknown);

@@ -166,7 +166,9 @@ impl Revert {
             return is_expired;
         }
         // After an error, the write shows whether the lease exists.
-        let found = client::time_to_live(&self.writer.connection.bounded(), lease, false).await;
+        let found =
+            client::time_to_live(&self.writer.connection.with_command_timeout(), lease, false)
+                .await;
         let is_expired = found.is_ok_and(|found| found.ttl < 0);
         self.leases.insert(lease, is_expired);
         is_expired

@@ -11,8 +11,8 @@ use crate::base::error::{Error, Result, Stage};
 use crate::base::files::{behind_links, open_private, sync_folder_of};
 use crate::client::Pair;
 use crate::client::lease::hex_id;
+use crate::client::lease::lease_id;
 use crate::keys::records::{UNDO_FORMAT, bytes_of_fields, hex, serialize_bytes};
-use crate::settings::options::lease_id;
 
 /// Increased when an older version would misread a file.
 const FORMAT_VERSION: u64 = 1;

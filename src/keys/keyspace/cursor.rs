@@ -9,8 +9,8 @@ use crate::base::Reporter;
 use crate::base::error::Result;
 use crate::client::Pair;
 use crate::client::request::{GetRequest, KeyRange};
+use crate::keys::KeyFilter;
 use crate::keys::scan::{KeySource, Scan, ScanOptions, count_keys};
-use crate::settings::options::FilterOptions;
 
 /// A key without its value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -153,7 +153,7 @@ pub struct Store {
     request: GetRequest,
     timeout: Duration,
     scan: Scan,
-    filter: FilterOptions,
+    filter: KeyFilter,
     /// For the progress of the filter.
     reporter: Reporter,
     is_over: bool,
@@ -177,7 +177,7 @@ impl Store {
             request,
             timeout,
             scan,
-            filter: FilterOptions::default(),
+            filter: KeyFilter::default(),
             reporter: Reporter::silent(),
             is_over: false,
         })
@@ -185,7 +185,7 @@ impl Store {
 
     /// Returns only keys that the filter accepts, but counts all.
     #[must_use]
-    pub fn filtered(mut self, filter: &FilterOptions, reporter: &Reporter) -> Self {
+    pub fn filtered(mut self, filter: &KeyFilter, reporter: &Reporter) -> Self {
         self.scan = self.scan.filtered(filter, 0).with_progress(reporter);
         (self.filter, self.reporter) = (filter.clone(), reporter.clone());
         self

@@ -5,14 +5,13 @@ use std::convert::Infallible;
 use futures_util::stream::{FuturesUnordered, StreamExt as _, TryStreamExt as _};
 
 use super::{SharedStats, retry_unreachable, source_error, write_error};
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result, ServerError, Stage};
 use crate::base::{Reporter, Unit};
 use crate::client::request::{
     DeleteRequest, GetRequest, KeyRange, Operation, PutRequest, TxnRequest, WatchRequest,
 };
 use crate::client::watcher::{Message, RetryPolicy, Watcher};
 use crate::client::{Connection, DELETE, Event, PUT};
-use crate::keys::bulk::is_too_large_message;
 use crate::keys::{PrefixRewrite, Scan, ScanOptions};
 
 /// The number of concurrent transactions of the first copy.
@@ -183,7 +182,8 @@ impl MakeMirror<'_> {
                     });
                 }
                 Err(error)
-                    if operations.len() > 1 && is_too_large_message(&error.etcdctl_text()) =>
+                    if operations.len() > 1
+                        && error.server_error().is_some_and(ServerError::is_about_size) =>
                 {
                     let second = operations.split_off(operations.len() / 2);
                     rest.extend([second, operations]);

@@ -95,7 +95,7 @@ fn unsupported_compression_is_reported_with_a_command() {
         let error = open_text(&*start, None).err().unwrap();
         let error = [error.explained("my keys"), error.explained(STDIN)];
         error
-            .map(|error| format!("{error}: {}", error.advice().unwrap()))
+            .map(|error| format!("{error}: {}", error.hint_text().unwrap()))
             .join("\n")
     });
     insta::assert_snapshot!(explained.join("\n"));

@@ -4,11 +4,29 @@ use super::Scan;
 use super::progress::SearchProgress;
 use crate::base::Reporter;
 use crate::base::error::Result;
-use crate::client::Piece;
-use crate::settings::options::FilterOptions;
+use crate::base::pattern::{Glob, Pattern};
+use crate::client::{Pair, Piece};
+
+/// Selects keys by their names and values.
+#[derive(Clone, Debug, Default)]
+pub struct KeyFilter {
+    pub key: Option<Glob>,
+    pub value: Option<Pattern>,
+}
+
+impl KeyFilter {
+    pub fn is_empty(&self) -> bool {
+        self.key.is_none() && self.value.is_none()
+    }
+
+    pub fn accepts(&self, pair: &Pair<'_>) -> bool {
+        self.key.as_ref().is_none_or(|it| it.matches(pair.key))
+            && self.value.as_ref().is_none_or(|it| it.matches(pair.value))
+    }
+}
 
 pub(super) struct Filter {
-    options: FilterOptions,
+    patterns: KeyFilter,
     /// 0 for none.
     limit: usize,
 }
@@ -17,9 +35,9 @@ impl Scan {
     /// Returns only keys that the filter accepts, and at most `limit` of them; 0 is no limit. The request must have no limit
     /// then, and read the values if the filter needs them.
     #[must_use]
-    pub fn filtered(mut self, options: &FilterOptions, limit: i64) -> Self {
-        self.filter = (!options.is_empty()).then(|| Filter {
-            options: options.clone(),
+    pub fn filtered(mut self, patterns: &KeyFilter, limit: i64) -> Self {
+        self.filter = (!patterns.is_empty()).then(|| Filter {
+            patterns: patterns.clone(),
             limit: usize::try_from(limit).unwrap_or_default(),
         });
         self
@@ -33,12 +51,12 @@ impl Scan {
     }
 
     pub(super) fn filter(&mut self, piece: Piece) -> Result<Piece> {
-        let Some(Filter { options, limit }) = &self.filter else {
+        let Some(Filter { patterns, limit }) = &self.filter else {
             return Ok(piece);
         };
         let (mut keys, mut more) = (self.keys, false);
         let accepted = piece.retain(|pair| {
-            if more || !options.accepts(pair) {
+            if more || !patterns.accepts(pair) {
                 return false;
             }
             more = *limit > 0 && keys >= *limit;

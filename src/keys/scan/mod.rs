@@ -16,6 +16,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
 use tokio::task::JoinHandle;
 
 use self::filter::Filter;
+pub use self::filter::KeyFilter;
 use self::progress::SearchProgress;
 use self::reader::Reader;
 pub use self::source::KeySource;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep};
 
 use super::{Part, ReadMode, ScanOptions, Sink};
-use crate::base::error::{Error, Kind, Stage};
+use crate::base::error::{Error, Kind, ServerError, Stage};
 use crate::client::request::{GetRequest, KeyRange};
 use crate::client::{CallError, Connection, Failure, Piece, RangeCall, RangeSummary};
 
@@ -14,10 +14,6 @@ const RETRY_DELAY: Duration = Duration::from_millis(100);
 const MAX_RETRY_DELAY: Duration = Duration::from_secs(1);
 /// The maximum number of retries without a new key, unless --retries is given.
 const MAX_RETRIES: u32 = 30;
-
-const COMPACTED: &str = "required revision has been compacted";
-/// The message of a member that lags behind the one that has responded first.
-const FUTURE_REVISION: &str = "required revision is a future revision";
 
 /// The number of keys in the first page. The server holds a whole page, and the size of the keys is unknown at first.
 const FIRST_PAGE: usize = 50;
@@ -102,7 +98,7 @@ impl Reader {
     async fn expected_keys(&mut self) -> Result<Option<i64>> {
         let whole = &self.whole;
         let is_counted = !(whole.count_only || whole.has_bounds() || whole.range.is_single());
-        if !is_counted || self.has_changed_revision || !self.connection.diagnoses() {
+        if !is_counted || self.has_changed_revision || !self.connection.is_native() {
             return Ok(None);
         }
         let limit = if whole.limit > 0 {
@@ -136,7 +132,7 @@ impl Reader {
             let (keys, bytes) = (self.keys, self.bytes);
             self.rest.limit = left(keys).min(i64::try_from(page).unwrap_or(i64::MAX));
             let summary = match self.read(RangeCall::Whole).await {
-                Err(error) if error.is_over_our_bound() && self.rest.limit > 1 => {
+                Err(error) if error.is_response_too_large() && self.rest.limit > 1 => {
                     // No key of this page was returned.
                     max_page = usize::try_from(self.rest.limit / 2).unwrap_or(usize::MAX);
                     page = max_page;
@@ -223,7 +219,7 @@ impl Reader {
 
     async fn call(&mut self, call: RangeCall) -> Result<RangeSummary> {
         let timeout = self.options.timeout;
-        let connection = self.connection.patient(timeout);
+        let connection = self.connection.with_stall_timeout(timeout);
         let is_whole_range = self.keys == 0;
         let mut response = connection.range(&self.rest, call, timeout).await?;
         while let Some(piece) = response.next().await? {
@@ -307,7 +303,7 @@ impl Reader {
         if since >= self.options.timeout || self.retries >= retries {
             return false;
         }
-        if self.has_begun() && !self.options.is_consistent && error.contains(COMPACTED) {
+        if self.has_begun() && !self.options.is_consistent && error.is(ServerError::Compacted) {
             self.rest.revision = 0;
             self.has_changed_revision = true;
             return true;
@@ -315,20 +311,24 @@ impl Reader {
         match error.failure {
             Failure::Lost { .. } => true,
             Failure::Deadline { .. } | Failure::Dial(_) => self.has_begun(),
+            // The member lags behind the one that has responded first.
             _ => {
-                self.has_begun() && (error.contains(FUTURE_REVISION) || error.have_users_changed())
+                self.has_begun()
+                    && (error.is(ServerError::FutureRevision)
+                        || error.is(ServerError::UsersChanged))
             }
         }
     }
 
     fn explain(&self, error: CallError) -> Error {
-        if !self.has_begun() || !error.contains(COMPACTED) {
+        if !self.has_begun() || !error.is(ServerError::Compacted) {
             return error.into();
         }
         let revision = self.rest.revision;
         let cause = format!("revision {revision} was compacted while the keys were being read");
         Error::failed("reading keys failed half-way")
             .cause(Stage::ServerRefusal, error.endpoint.clone(), cause)
+            .with_server_error(ServerError::Compacted)
             .hint("let the servers keep more of their history")
             .etcdctl_message(Error::from(error).etcdctl_text())
     }

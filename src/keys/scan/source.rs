@@ -51,7 +51,7 @@ impl KeySource {
     pub async fn server_version(&self) -> Option<String> {
         match self {
             Self::Cluster(cluster) => {
-                let status = client::status(&cluster.bounded()).await;
+                let status = client::status(&cluster.with_command_timeout()).await;
                 status.ok().map(|status| status.version)
             }
             Self::File(_) => None,

@@ -10,4 +10,4 @@ pub use added::MemberAddOutput;
 pub use downgrade::{DowngradeAction, DowngradeOutput};
 pub use members::{MemberChange, MemberChangeOutput, MemberListOutput};
 pub use moved::{Leader, MoveLeaderOutput};
-pub use plan::{Plan, PlanDocument};
+pub use plan::PlanDocument;

@@ -73,7 +73,7 @@ fn value_of(flag: &[&str], words: &[String]) -> Option<String> {
 pub fn report(error: &Error, style: Style, reporter: &Reporter) {
     if error.is_silent() {
         // The answer contains the reasons.
-        if let Some(advice) = error.advice() {
+        if let Some(advice) = error.hint_text() {
             reporter.status(&format!("hint: {advice}"));
         }
         return;
@@ -96,7 +96,7 @@ fn text(error: &Error, color: bool) -> String {
         let cause = printable_lines(cause.to_string());
         text += &format!("  {} {cause}\n", "cause:".bold());
     }
-    if let Some(advice) = error.advice() {
+    if let Some(advice) = error.hint_text() {
         text += &format!("  {} {}\n", "hint:".bold(), printable_lines(advice));
     }
     text

@@ -8,17 +8,11 @@ use serde::Serialize;
 use super::load::{
     CleanUp, Failures, Latency, failed, milliseconds, write_clean_up, write_failures,
 };
-use crate::cluster::load::{Cleaned, Measured};
+use crate::cluster::load::Cleaned;
+use crate::cluster::load::performance::{MAX_LATENCY, MAX_STDDEV, MIN_THROUGHPUT, Performance};
 use crate::output::etcdctl;
 use crate::output::{Auto, Cell, Output, Table, Text, table};
 use crate::settings::options::WriteOut;
-
-/// The required part of the requested throughput.
-const MIN_THROUGHPUT: f64 = 0.9;
-/// The highest allowed latency, in seconds.
-const MAX_LATENCY: f64 = 0.5;
-/// The highest allowed standard deviation of the latency, in seconds.
-const MAX_STDDEV: f64 = 0.1;
 
 #[derive(Debug)]
 pub struct CheckPerfOutput {
@@ -26,8 +20,7 @@ pub struct CheckPerfOutput {
     pub load: &'static str,
     /// The number of concurrent writes.
     pub clients: usize,
-    pub wanted_per_second: u32,
-    pub measured: Measured,
+    pub performance: Performance,
     pub cleaned: Cleaned,
 }
 
@@ -56,40 +49,21 @@ pub struct CheckPerfDocument<'a> {
     clean_up: CleanUp<'a>,
 }
 
-impl CheckPerfOutput {
-    pub fn passed(&self) -> bool {
-        let is_fast = self.has_throughput() && !self.is_slow() && !self.is_uneven();
-        is_fast && failed(&self.measured) == 0
-    }
-
-    fn has_throughput(&self) -> bool {
-        self.measured.per_second() / f64::from(self.wanted_per_second) > MIN_THROUGHPUT
-    }
-
-    fn is_slow(&self) -> bool {
-        self.measured.slowest() > MAX_LATENCY
-    }
-
-    fn is_uneven(&self) -> bool {
-        self.measured.stddev() > MAX_STDDEV
-    }
-}
-
 impl Output for CheckPerfOutput {
     const AUTO: Auto = Auto::Table;
     const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
     fn view(&self) -> CheckPerfDocument<'_> {
         CheckPerfDocument {
-            passed: self.passed(),
+            passed: self.performance.passed(),
             load: self.load,
             clients: self.clients,
-            seconds: self.measured.took.as_secs_f64(),
-            writes: self.measured.answered(),
-            writes_per_second: self.measured.per_second(),
-            wanted_per_second: self.wanted_per_second,
-            latency: Latency::from(&self.measured),
-            errors: Failures::of(&self.measured),
+            seconds: self.performance.measured.took.as_secs_f64(),
+            writes: self.performance.measured.answered(),
+            writes_per_second: self.performance.measured.per_second(),
+            wanted_per_second: self.performance.wanted_per_second,
+            latency: Latency::from(&self.performance.measured),
+            errors: Failures::of(&self.performance.measured),
             clean_up: CleanUp::from(&self.cleaned),
         }
     }
@@ -97,39 +71,51 @@ impl Output for CheckPerfOutput {
     /// Writes etcdctl's text.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         write_clean_up(out, &self.cleaned)?;
-        write_failures(out, &self.measured)?;
-        let writes = self.measured.per_second() as u64 + 1;
-        if self.has_throughput() {
+        write_failures(out, &self.performance.measured)?;
+        let writes = self.performance.measured.per_second() as u64 + 1;
+        if self.performance.has_throughput() {
             writeln!(out, "PASS: Throughput is {writes} writes/s")?
         } else {
             writeln!(out, "FAIL: Throughput too low: {writes} writes/s")?
         }
-        let slowest = self.measured.slowest();
-        if self.is_slow() {
+        let slowest = self.performance.measured.slowest();
+        if self.performance.is_slow() {
             writeln!(out, "Slowest request took too long: {slowest:.6}s")?
         } else {
             writeln!(out, "PASS: Slowest request took {slowest:.6}s")?
         }
-        let stddev = self.measured.stddev();
-        if self.is_uneven() {
+        let stddev = self.performance.measured.stddev();
+        if self.performance.is_uneven() {
             writeln!(out, "Stddev too high: {stddev:.6}s")?
         } else {
             writeln!(out, "PASS: Stddev is {stddev:.6}s")?
         }
-        writeln!(out, "{}", if self.passed() { "PASS" } else { "FAIL" })
+        writeln!(
+            out,
+            "{}",
+            if self.performance.passed() {
+                "PASS"
+            } else {
+                "FAIL"
+            }
+        )
     }
 
     fn table(&self) -> Table {
-        let measured = &self.measured;
+        let measured = &self.performance.measured;
         let throughput = format!("{:.1}", measured.per_second());
-        let wanted = f64::from(self.wanted_per_second) * MIN_THROUGHPUT;
+        let wanted = f64::from(self.performance.wanted_per_second) * MIN_THROUGHPUT;
         let (slowest, stddev) = (measured.slowest(), measured.stddev());
         let percentile = |percent| Cell::from(milliseconds(measured.percentile(percent)));
-        let verdict = if self.passed() { "PASS" } else { "FAIL" };
+        let verdict = if self.performance.passed() {
+            "PASS"
+        } else {
+            "FAIL"
+        };
         table!([
             (
                 "writes a second",
-                Cell::verdict(throughput, self.has_throughput()),
+                Cell::verdict(throughput, self.performance.has_throughput()),
                 format!("over {wanted:.1}"),
             ),
             (
@@ -139,12 +125,12 @@ impl Output for CheckPerfOutput {
             ),
             (
                 "slowest",
-                Cell::verdict(milliseconds(slowest), !self.is_slow()),
+                Cell::verdict(milliseconds(slowest), !self.performance.is_slow()),
                 format!("up to {}", milliseconds(MAX_LATENCY)),
             ),
             (
                 "standard deviation",
-                Cell::verdict(milliseconds(stddev), !self.is_uneven()),
+                Cell::verdict(milliseconds(stddev), !self.performance.is_uneven()),
                 format!("up to {}", milliseconds(MAX_STDDEV)),
             ),
             ("mean", milliseconds(measured.mean()).into(), String::new()),
@@ -153,7 +139,7 @@ impl Output for CheckPerfOutput {
             ("95 %", percentile(95.0), String::new()),
             ("99 %", percentile(99.0), String::new()),
             ("99.9 %", percentile(99.9), String::new()),
-            ("verdict", Cell::verdict(verdict, self.passed()), String::new()),
+            ("verdict", Cell::verdict(verdict, self.performance.passed()), String::new()),
         ], |(figure, value, enough)| { "FIGURE" => figure, "VALUE" => value, "ENOUGH" => enough })
     }
 }

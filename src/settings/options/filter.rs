@@ -6,8 +6,8 @@ use clap::builder::{OsStringValueParser, TypedValueParser};
 use crate::base::error::{Error, Result};
 use crate::base::pattern::{Glob, Pattern};
 use crate::base::{printable, shell_bytes, shell_word};
-use crate::client::Pair;
 use crate::client::request::KeyRange;
+use crate::keys::KeyFilter;
 
 /// Options that select keys of a range as they arrive.
 #[derive(Args, Clone, Debug, Default)]
@@ -56,11 +56,10 @@ impl FilterOptions {
         }
     }
 
-    pub fn accepts(&self, pair: &Pair<'_>) -> bool {
-        self.glob.as_ref().is_none_or(|glob| glob.matches(pair.key))
-            && self
-                .grep
-                .as_ref()
-                .is_none_or(|grep| grep.matches(pair.value))
+    pub fn patterns(&self) -> KeyFilter {
+        KeyFilter {
+            key: self.glob.clone(),
+            value: self.grep.clone(),
+        }
     }
 }

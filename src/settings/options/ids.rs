@@ -1,12 +1,6 @@
 use crate::base::golang::integer;
 use crate::base::golang::quote::quote;
 
-/// A lease ID in hex, with or without 0x.
-pub fn lease_id(text: &str) -> Result<i64, String> {
-    let id = integer::parse_in(integer::hex_digits(text), 16);
-    id.map_err(|_| "expected a lease ID in hex".to_owned())
-}
-
 /// A lease ID as etcdctl takes it: without 0x.
 pub fn etcdctls_lease_id(text: &str) -> Result<i64, String> {
     integer::parse_in(text, 16).map_err(|_| "bad lease ID, expecting ID in Hex".to_owned())

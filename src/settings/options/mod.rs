@@ -23,7 +23,7 @@ pub use exported_range::ExportedRangeOptions;
 pub use filter::FilterOptions;
 pub use global::{GivenSettings, GlobalOptions};
 pub use guard::GuardOptions;
-pub use ids::{etcdctls_lease_id, lease_id, member_id};
+pub use ids::{etcdctls_lease_id, member_id};
 pub use key_range::{KeyRangeOptions, ReadRangeOptions};
 pub use metrics::MetricsOptions;
 pub use order::{ConsistencyOptions, OrderOptions};

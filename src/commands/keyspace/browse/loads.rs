@@ -182,7 +182,7 @@ impl Loads {
     pub(super) fn find_permitted(&mut self, connection: Connection, user: String, error: Error) {
         let within = self.reader.request.range.clone();
         self.page = Some(self.start(async move {
-            let found = permitted_ranges(&user, &connection.bounded()).await;
+            let found = permitted_ranges(&user, &connection.with_command_timeout()).await;
             let ranges = found.ok().flatten().unwrap_or_default();
             let ranges = ranges.iter().filter_map(|it| it.common(&within));
             Message::Permitted(error, ranges.collect())

@@ -84,7 +84,7 @@ impl Browser<'_> {
     }
 
     pub(super) fn report(&mut self, error: &Error) {
-        let hint = error.advice().map(|hint| format!("; {hint}"));
+        let hint = error.hint_text().map(|hint| format!("; {hint}"));
         self.state.notice = error.reason() + &hint.unwrap_or_default();
     }
 

@@ -22,7 +22,9 @@ pub(super) async fn run(args: &DelArgs, cx: &Context) -> Result<DelOutput> {
     let connection = cx.endless_connection();
     let options = ScanOptions::new(cx.command_timeout());
     let scan = Scan::start(connection.clone(), request, options).await?;
-    let mut scan = scan.filtered(&args.filter, 0).with_progress(cx.reporter());
+    let mut scan = scan
+        .filtered(&args.filter.patterns(), 0)
+        .with_progress(cx.reporter());
     let mut selected = Vec::new();
     while let Some(piece) = scan.next().await? {
         for pair in piece.pairs() {

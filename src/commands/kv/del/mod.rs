@@ -305,7 +305,9 @@ async fn dry_run(
     };
     let options = ScanOptions::new(cx.command_timeout());
     let scan = Scan::start(cx.endless_connection(), request, options).await?;
-    let mut scan = scan.filtered(&args.filter, 0).with_progress(cx.reporter());
+    let mut scan = scan
+        .filtered(&args.filter.patterns(), 0)
+        .with_progress(cx.reporter());
     let style = GetStyle {
         keys_only: true,
         ..GetStyle::default()

@@ -192,7 +192,7 @@ impl Work {
         let revision = self.request.revision;
         let options = ScanOptions::new(cx.command_timeout());
         let scan = Scan::start(self.source.clone(), self.request, options).await?;
-        let scan = scan.filtered(&self.filter, 0);
+        let scan = scan.filtered(&self.filter.patterns(), 0);
         let answered = *scan.header();
         let header = Header {
             cluster_id: answered.cluster_id,

@@ -49,7 +49,7 @@ pub(super) async fn confirm(
         return Ok(None);
     };
     let key = KeyRange::single(first.key());
-    let now = watcher::now(&cx.endless_connection().bounded(), &key).await?;
+    let now = watcher::now(&cx.endless_connection().with_command_timeout(), &key).await?;
     let keys = preview.first_changes.iter().map(KeyDifference::key);
     let total = usize::try_from(changed).unwrap_or(usize::MAX);
     cx.reporter().some_keys(keys, total);

@@ -77,7 +77,7 @@ pub(super) fn check_end(args: &ImportArgs, file: &str, broken: Option<&RecordErr
         Some(error) if !(args.partial && error.is_truncated()) => {
             let error = error.explained(file);
             let written = "the keys before that were written";
-            let hint = match error.advice() {
+            let hint = match error.hint_text() {
                 Some(advice) => format!("{written}; {advice}"),
                 None => written.to_owned(),
             };

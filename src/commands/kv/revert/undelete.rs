@@ -57,13 +57,13 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
     if then == 0 && (now == 0 || !range.is_single()) {
         return Err(nothing_to_restore(options, revision, cx).await);
     }
-    let mut differences = changes.differences;
+    let (mut differences, filter) = (changes.differences, args.filter.patterns());
     differences.retain(|difference| match difference {
         KeyDifference {
             old: Some(old),
             new: None,
         } => {
-            args.filter.accepts(&Pair::from(&*old))
+            filter.accepts(&Pair::from(&*old))
                 && deletion
                     .as_ref()
                     .is_none_or(|it| it.keys.contains(&old.key))

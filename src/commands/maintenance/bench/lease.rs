@@ -44,7 +44,7 @@ pub(super) async fn run(args: &LeaseArgs, cx: &Context, printer: &mut Printer) -
     let mut session = Session::start("lease", &args.load, None, cx, printer).await?;
     let leases = Leases::new(args.ttl);
     let ended = measure(&mut session, &leases, args.keep_alives).await;
-    let revoke = leases.revoke_all(cx);
+    let revoke = leases.revoke_all(cx.connector());
     let cleaned = session.load.clean_up(revoke, |error| leases.left(error));
     let cleaned = cleaned.await;
     session.finish(ended, cleaned)

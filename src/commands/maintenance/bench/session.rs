@@ -126,9 +126,9 @@ impl<'a> Session<'a> {
     ) -> Result<Self> {
         printer.check::<BenchOutput>()?;
         if let Some(keys) = keys {
-            keys.check_unused(cx).await?;
+            keys.check_unused(cx.connector()).await?;
         }
-        let question = match load::count_all_keys(cx).await? {
+        let question = match load::count_all_keys(cx.connector()).await? {
             Some(0) => None,
             Some(others) => Some(format!("holds {}", counted(others, "key", "keys"))),
             None => Some("may hold keys".to_owned()),
@@ -144,7 +144,7 @@ impl<'a> Session<'a> {
         }
         Ok(Self {
             cx,
-            load: Load::connect(cx, options.conns as usize).await?,
+            load: Load::connect(cx.connector(), options.conns as usize).await?,
             plan: options.plan(),
             name,
             printer,
@@ -157,7 +157,7 @@ impl<'a> Session<'a> {
         ended: LoadResult<Report>,
         keys: &Keys,
     ) -> Result<Outcome> {
-        let delete = keys.delete(self.cx);
+        let delete = keys.delete(self.cx.connector());
         let cleaned = self.load.clean_up(delete, |error| keys.left(error)).await;
         self.finish(ended, cleaned)
     }
@@ -167,7 +167,7 @@ impl<'a> Session<'a> {
         let report = match ended {
             Ok(report) => report,
             Err(stop) => {
-                cleaned.report(self.cx);
+                cleaned.report(self.cx.connector());
                 return match stop {
                     Stop::Signal(signal) => Ok(Outcome::exit_code(signal.exit_code())),
                     Stop::Failed(error) => Err(error),

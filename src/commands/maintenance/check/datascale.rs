@@ -87,12 +87,12 @@ pub(super) async fn run(
     // Checks the format before anything is written.
     printer.check::<CheckDatascaleOutput<'_>>()?;
     let (plan, keys) = (args.plan(), args.keys());
-    keys.check_unused(cx).await?;
-    load::count_all_keys(cx).await?;
+    keys.check_unused(cx.connector()).await?;
+    load::count_all_keys(cx.connector()).await?;
     let endpoint = cx.settings().connection.endpoints.first();
     let endpoint = endpoint.ok_or_else(|| Error::usage("there is no endpoint"))?;
-    let mut load = Load::connect(cx, plan.clients).await?;
-    let member = cx.endless_connection_to(endpoint.clone());
+    let mut load = Load::connect(cx.connector(), plan.clients).await?;
+    let member = cx.connector().endless_connection_to(endpoint.clone());
     let before = memory(&member).await?;
     let (count, bytes, clients) = (args.keys_written(), KEY_SIZE + VALUE_SIZE, plan.clients);
     cx.reporter().status(&format!(
@@ -102,7 +102,7 @@ pub(super) async fn run(
     let ended = Box::pin(args.load.run(&mut load, plan, &keys, after, cx));
     let (measured, cleaned, signal, after) = ended.await?;
     if let Some(signal) = signal {
-        cleaned.report(cx);
+        cleaned.report(cx.connector());
         return Ok(Outcome::exit_code(signal.exit_code()));
     }
     let scale = args.scale(endpoint.as_str(), [before, after?], measured, cleaned);

@@ -94,10 +94,10 @@ impl LoadOptions {
         };
         let written = load.run(plan, write).await;
         let then = then.await;
-        let delete = keys.delete(cx);
+        let delete = keys.delete(cx.connector());
         let mut cleaned = load.clean_up(delete, |error| keys.left(error)).await;
-        let (measured, signal) = written.inspect_err(|_| cleaned.report(cx))?;
-        let compact = cleaned.compact(cx, self.auto_compact, self.auto_defrag);
+        let (measured, signal) = written.inspect_err(|_| cleaned.report(cx.connector()))?;
+        let compact = cleaned.compact(cx.connector(), self.auto_compact, self.auto_defrag);
         let signal = match load.prepare(compact).await {
             Ok(()) => signal,
             Err(Stop::Signal(later)) => signal.or(Some(later)),

@@ -7,6 +7,7 @@ use clap::Args;
 use super::LoadOptions;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
+use crate::cluster::load::performance::Performance;
 use crate::cluster::load::{self, Cleaned, Keys, Load, Measured, Plan, Until};
 use crate::output::Printer;
 use crate::output::maintenance::CheckPerfOutput;
@@ -66,8 +67,10 @@ impl PerfArgs {
         CheckPerfOutput {
             load: self.load.size_name(),
             clients: self.plan().clients,
-            wanted_per_second: self.writes_per_second(),
-            measured,
+            performance: Performance {
+                wanted_per_second: self.writes_per_second(),
+                measured,
+            },
             cleaned,
         }
     }
@@ -76,19 +79,19 @@ impl PerfArgs {
 pub(super) async fn run(args: &PerfArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<CheckPerfOutput>()?;
     let (plan, keys) = (args.plan(), args.keys());
-    keys.check_unused(cx).await?;
-    load::count_all_keys(cx).await?;
-    let mut load = Load::connect(cx, plan.clients).await?;
+    keys.check_unused(cx.connector()).await?;
+    load::count_all_keys(cx.connector()).await?;
+    let mut load = Load::connect(cx.connector(), plan.clients).await?;
     let ended = args.load.run(&mut load, plan, &keys, async {}, cx).await?;
     let (measured, cleaned, signal, ()) = ended;
     if let Some(signal) = signal {
-        cleaned.report(cx);
+        cleaned.report(cx.connector());
         return Ok(Outcome::exit_code(signal.exit_code()));
     }
-    let performance = args.performance(measured, cleaned);
-    printer.print(&performance)?;
-    performance.cleaned.check()?;
-    if performance.passed() {
+    let output = args.performance(measured, cleaned);
+    printer.print(&output)?;
+    output.cleaned.check()?;
+    if output.performance.passed() {
         Ok(Outcome::DONE)
     } else {
         Err(Error::already_reported(Kind::Unhealthy))

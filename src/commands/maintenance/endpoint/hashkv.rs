@@ -99,7 +99,7 @@ async fn compare(
     }
     let pinned = (args.rev > 0).then_some(args.rev);
     let hash_all = |rev| hash_each(&endpoints, rev, cx);
-    let (hashes, verdict) = comparison::compare(pinned, hash_all, &endpoints, cx).await;
+    let (hashes, verdict) = comparison::compare(pinned, hash_all, &endpoints, cx.connector()).await;
     let headers = hashes
         .answered()
         .map(|(endpoint, hash)| (endpoint, hash.header));
@@ -135,7 +135,7 @@ async fn find_different_keys(
     cx: &Context,
 ) -> Option<DifferentKeys> {
     let source = |endpoint: &Endpoint| DiffSource {
-        keys: KeySource::Cluster(cx.endless_connection_to(endpoint.clone())),
+        keys: KeySource::Cluster(cx.connector().endless_connection_to(endpoint.clone())),
         prefix: Vec::new(),
         revision,
     };

@@ -9,7 +9,7 @@ use futures_util::future::try_join;
 use super::super::{endpoint, members};
 use super::EndpointArgs;
 use crate::base::Outcome;
-use crate::base::error::{Kind, Result};
+use crate::base::error::{Kind, Result, ServerError};
 use crate::client::{self, Connection};
 use crate::output::Printer;
 use crate::output::maintenance::{EndpointHealth, EndpointHealthOutput, Names, Problem};
@@ -37,7 +37,10 @@ pub(super) async fn run(
     let endpoints = args.endpoints(cx).await?;
     let (answers, names) = if printer.is_plain::<EndpointHealthOutput>() {
         // These formats have no names.
-        (cx.ask_each(&endpoints, check).await, Names::new())
+        (
+            cx.connector().ask_each(&endpoints, check).await,
+            Names::new(),
+        )
     } else {
         members::ask_each(&endpoints, cx, check).await
     };
@@ -70,7 +73,7 @@ pub(crate) async fn check(connection: Connection) -> EndpointHealth {
         took = start.elapsed();
         match read {
             // A refusal needs a majority, too.
-            Err(error) if !client::is_denied(&error) => Err(Problem::Call(error)),
+            Err(error) if !error.is(ServerError::PermissionDenied) => Err(Problem::Call(error)),
             _ => Ok(()),
         }
     };

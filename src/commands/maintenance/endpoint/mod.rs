@@ -76,7 +76,7 @@ pub(crate) fn client_urls(members: &[PbMember], cx: &Context) -> Result<Vec<Endp
 pub(super) fn verdict<'a>(kind: Kind, errors: impl Iterator<Item = Option<&'a Error>>) -> Error {
     let verdict = Error::already_reported(kind);
     let errors: Option<Vec<_>> = errors.collect();
-    match errors.and_then(|errors| errors.first()?.advice()) {
+    match errors.and_then(|errors| errors.first()?.hint_text()) {
         Some(hint) => verdict.hint(hint),
         None => verdict,
     }

@@ -71,8 +71,8 @@ pub async fn run(args: &SpaceArgs, cx: &Context, printer: &mut Printer) -> Resul
         return Ok(Outcome::DONE);
     }
     let addresses = args.metrics.endpoints()?;
-    let survey = Survey::of(cx, cx.fresh_deadline()).await?;
-    let quotas = Quotas::read(survey.answers(), &addresses, cx).await;
+    let survey = Survey::of(cx.connector(), cx.connector().fresh_deadline()).await?;
+    let quotas = Quotas::read(survey.answers(), &addresses, cx.connector()).await;
     let alarms = survey.alarms();
     let databases = survey.members.iter();
     let databases: Vec<_> = databases.map(|it| database(it, &alarms, &quotas)).collect();

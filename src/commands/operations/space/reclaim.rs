@@ -8,7 +8,7 @@ use tokio::time::sleep;
 
 use super::read_keys;
 use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::process::Signals;
 use crate::client::request::CompactRequest;
 use crate::client::{self, Connection, Endpoint};
@@ -121,7 +121,7 @@ async fn free_space(
         let request = CompactRequest { revision, physical };
         match compact(request, cx, &cx.endless_connection()).await {
             // Another client has compacted meanwhile.
-            Err(error) if client::is_compacted(&error) => {}
+            Err(error) if error.is(ServerError::Compacted) => {}
             compacted => compacted?,
         }
     }
@@ -170,7 +170,7 @@ async fn plan(
     let revision = revision_to_keep(&connection, args.keep).await?;
     let has_history = has_history_before(revision, &connection).await?;
     let statuses = targets.members.iter().map(|it| (&it.endpoint, &it.status));
-    let quotas = Quotas::read(statuses, metrics, cx).await;
+    let quotas = Quotas::read(statuses, metrics, cx.connector()).await;
     let members = targets.members.into_iter().map(|target| ReclaimedMember {
         quota: quotas.of(&target.status),
         target,
@@ -188,7 +188,7 @@ async fn plan(
 /// Returns the members, the leader last. Fails if one doesn't respond: while another one defragments, the cluster could
 /// lose its quorum.
 async fn check_members(cx: &Context, message: &str) -> Result<Targets> {
-    let targets = Targets::of_cluster(cx).await?;
+    let targets = Targets::of_cluster(cx.connector()).await?;
     match no_answer(&targets, message) {
         Some(error) => {
             Err(error.hint("start the members that are down, then run the command again"))
@@ -201,7 +201,9 @@ async fn check_members(cx: &Context, message: &str) -> Result<Targets> {
 async fn wait_for_compaction(target: &Target, cx: &Context) -> Result<()> {
     let (mut in_use, mut quiet) = (i64::MAX, 0);
     while quiet < QUIET_PAUSES {
-        let connection = cx.connection_to_within(target.endpoint.clone(), cx.fresh_deadline());
+        let connection = cx
+            .connector()
+            .connection_to_within(target.endpoint.clone(), cx.connector().fresh_deadline());
         let status = client::status(&connection).await?;
         quiet = if status.db_size_in_use < in_use {
             0
@@ -225,8 +227,8 @@ struct Databases {
 }
 
 async fn compare_with_quotas(metrics: &[Endpoint], cx: &Context) -> Result<Databases> {
-    let survey = Survey::before_change(cx, cx.fresh_deadline()).await?;
-    let quotas = Quotas::read(survey.answers(), metrics, cx).await;
+    let survey = Survey::before_change(cx.connector(), cx.connector().fresh_deadline()).await?;
+    let quotas = Quotas::read(survey.answers(), metrics, cx.connector()).await;
     let mut databases = Databases::default();
     for it in survey.members {
         // A learner gets the data of the others when it starts.

@@ -54,7 +54,7 @@ impl<'c> Members<'c> {
         Ok(Self {
             cx,
             connections: HashMap::new(),
-            survey: Survey::new(listed, &[], cx),
+            survey: Survey::new(listed, &[], cx.connector()),
             samples: HashMap::new(),
         })
     }
@@ -72,10 +72,13 @@ impl<'c> Members<'c> {
         let responses = join_all(requests).await;
         let listed = self.newest_list(&responses);
         let answers = responses.into_iter().map(|it| (it.endpoint, it.status));
-        self.survey = Survey::new(listed, &answers.collect::<Vec<_>>(), self.cx);
+        self.survey = Survey::new(listed, &answers.collect::<Vec<_>>(), self.cx.connector());
 
         let survey = self.survey.clone();
-        let targets = survey.members.iter().map(|it| Target::new(it, self.cx));
+        let targets = survey
+            .members
+            .iter()
+            .map(|it| Target::new(it, self.cx.connector()));
         let targets: Vec<_> = targets.collect();
         let steps: Vec<_> = targets
             .iter()
@@ -116,7 +119,7 @@ impl<'c> Members<'c> {
 
     fn connection(&mut self, endpoint: &Endpoint) -> Connection {
         let name = endpoint.as_str().to_owned();
-        let connect = || self.cx.endless_connection_to(endpoint.clone());
+        let connect = || self.cx.connector().endless_connection_to(endpoint.clone());
         self.connections.entry(name).or_insert_with(connect).clone()
     }
 
@@ -128,7 +131,7 @@ impl<'c> Members<'c> {
             .map(|it| Some(it.answer.as_ref().ok()?.0.clone()));
         match working.collect::<Option<Vec<_>>>() {
             Some(working) if !working.is_empty() => working,
-            _ => cluster::endpoints(members.map(|it| &it.member), self.cx),
+            _ => cluster::endpoints(members.map(|it| &it.member), self.cx.connector()),
         }
     }
 
@@ -174,7 +177,7 @@ impl<'c> Members<'c> {
 }
 
 async fn ask(connection: Connection, endpoint: Endpoint, timeout: Duration) -> Response {
-    let bounded = connection.with_time(timeout);
+    let bounded = connection.with_fixed_timeout(timeout);
     // The call itself would dial again and again until the timeout.
     let status = match bounded.connect().await {
         Ok(()) => client::status(&bounded).await,
@@ -202,8 +205,10 @@ async fn measure(
     timeout: Duration,
     cx: &Context,
 ) -> (Reading<f64>, Reading<Sample>) {
-    let bounded = connection.with_time(timeout);
-    let metrics = cx.connection_to_within(endpoint.clone(), Deadline::after(timeout));
+    let bounded = connection.with_fixed_timeout(timeout);
+    let metrics = cx
+        .connector()
+        .connection_to_within(endpoint.clone(), Deadline::after(timeout));
     let (read, sample) = join(time_of_read(&bounded), Sample::take(&metrics)).await;
     let problem = |error| Problem::from(&error);
     (read.map_err(problem), sample.map_err(problem))

@@ -7,6 +7,8 @@ use std::convert::Infallible;
 use tokio::time::Instant;
 
 use super::prefixes::PrefixCounts;
+use crate::base::error::ServerError;
+use crate::client::identify;
 use crate::client::request::{KeyRange, WatchRequest};
 use crate::client::watcher::{Message, RetryPolicy, Watcher};
 use crate::client::{Deadline, Endpoint, Event, denied_keys, refusal};
@@ -63,7 +65,7 @@ impl<'c> WriteCounter<'c> {
             self.fail("no voter is healthy".to_owned());
             return;
         }
-        let connection = self.cx.connect_to(endpoints, Deadline::never());
+        let connection = self.cx.connector().connect_to(endpoints, Deadline::never());
         let reporter = self.cx.reporter().clone();
         let mut watcher = Watcher::new(connection, reporter, RetryPolicy::BRIEFLY);
         watcher.add(WatchRequest {
@@ -113,7 +115,7 @@ impl<'c> WriteCounter<'c> {
         let reason = message.failure.as_ref();
         let reason = reason.unwrap_or(&message.response.cancel_reason);
         let failed = "the watch of all keys ended";
-        self.is_refused = reason.contains("permission denied");
+        self.is_refused = identify(reason) == Some(ServerError::PermissionDenied);
         let error = if self.is_refused {
             let settings = &self.cx.settings().connection;
             denied_keys(failed, None, settings, &KeyRange::prefix(""))

@@ -18,7 +18,6 @@ use crate::base::{printable, to_hex};
 use crate::client::request::{Compare, GetRequest, KeyRange};
 use crate::client::watcher::RetryPolicy;
 use crate::client::{Batch, Connection, NESTED_OPERATIONS, OPERATIONS, Write};
-use crate::keys::bulk::is_too_large;
 use crate::keys::{PrefixRewrite, at_revision};
 
 /// Where the checkpoint is saved.
@@ -57,7 +56,7 @@ impl Cluster {
     async fn read(&self, keys: KeyRange) -> Result<PbRangeResponse> {
         let request = GetRequest::of(keys);
         let read = retry_unreachable(self.retry_policy, async || {
-            let mut kv = self.connection.bounded().kv().await?;
+            let mut kv = self.connection.with_command_timeout().kv().await?;
             let options = Some(request.options());
             Ok(kv.get(request.range.key(), options).await?.0)
         });
@@ -321,7 +320,7 @@ impl Checkpoint {
                 batch.add(&[], &[Write::Put { key, value, lease }]);
             }
             batch.add(&[], writes);
-            let connection = self.destination.connection.bounded();
+            let connection = self.destination.connection.with_command_timeout();
             let written = if self.is_in_file() {
                 connection.write(&batch).await
             } else {
@@ -355,7 +354,7 @@ impl Checkpoint {
                         break;
                     }
                 }
-                Err(error) if is_too_large(&error) => return Ok(Committed::TooLarge),
+                Err(error) if error.is_request_too_large() => return Ok(Committed::TooLarge),
                 // The conditions make sure that a repeated transaction is applied once.
                 Err(error) => {
                     self.wait_for_retry(error.into(), start).await?;

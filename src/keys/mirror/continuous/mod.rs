@@ -12,11 +12,11 @@ use self::following::{Following, Gap};
 use super::checkpoint::{Checkpoint, CheckpointPlace, Cluster, OtherMirror};
 use super::comparison::{Comparison, Delete, Differences};
 use super::{Phase, RETRY_DELAY, SharedStats, retry_unreachable};
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::{Reporter, Unit, counted, printable, shell_word};
 use crate::client::request::{GetRequest, KeyRange};
 use crate::client::watcher::RetryPolicy;
-use crate::client::{Connection, is_compacted, list_members};
+use crate::client::{Connection, list_members};
 use crate::keys::PrefixRewrite;
 use crate::keys::bulk::{BulkOptions, BulkWriter};
 
@@ -147,7 +147,7 @@ impl ContinuousMirror {
 
     async fn cluster_id(&self, connection: &Connection) -> Result<u64> {
         let members = retry_unreachable(self.options.retry_policy, async || {
-            list_members(&connection.bounded(), false).await
+            list_members(&connection.with_command_timeout(), false).await
         });
         let header = members.await?.header;
         Ok(header.map_or(0, |header| header.cluster_id))
@@ -265,7 +265,7 @@ impl ContinuousMirror {
             ..GetRequest::of(keys.for_reading())
         };
         let read = retry_unreachable(self.options.retry_policy, async || {
-            let mut kv = self.source.bounded().kv().await?;
+            let mut kv = self.source.with_command_timeout().kv().await?;
             let options = Some(request.options());
             Ok(kv.get(request.range.key(), options).await?.0)
         });
@@ -335,7 +335,7 @@ impl ContinuousMirror {
             }
             Ok(differences) => differences,
             // The keys that this mirror has written are unknown now.
-            Err(error) if is_compacted(&error) && revision > 0 => {
+            Err(error) if error.is(ServerError::Compacted) && revision > 0 => {
                 checkpoint.save(0).await?;
                 return Ok(None);
             }
@@ -369,5 +369,6 @@ impl ContinuousMirror {
 
 /// Whether another comparison can succeed.
 fn is_transient(error: &Error) -> bool {
-    matches!(error.kind(), Kind::Unreachable | Kind::OutcomeUnknown) || is_compacted(error)
+    matches!(error.kind(), Kind::Unreachable | Kind::OutcomeUnknown)
+        || error.is(ServerError::Compacted)
 }

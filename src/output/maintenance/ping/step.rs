@@ -86,7 +86,7 @@ impl<'a> StepError<'a> {
         Self {
             stage: cause.map(|cause| cause.stage),
             message: cause.map_or(error.message(), |cause| &cause.message),
-            hint: error.advice(),
+            hint: error.hint_text(),
         }
     }
 }

@@ -6,7 +6,7 @@ use super::login::Token;
 use super::session::Session;
 
 #[derive(Clone)]
-pub(super) struct Live {
+pub(super) struct OpenSession {
     pub(super) session: Session,
     pub(super) since: Instant,
     pub(super) token: Token,

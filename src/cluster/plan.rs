@@ -1,0 +1,142 @@
+//! The planned change of a member: its effect on the quorum, and whether it is refused.
+
+use etcd_client::proto::PbMember;
+
+use super::quorum::{self, Assessment, Change, Refusal, Warning};
+use super::{MemberStatus, Survey, peer_urls};
+use crate::base::error::Error;
+
+#[derive(Debug)]
+pub struct Plan {
+    pub change: Change,
+    /// The current member, or the one to add.
+    pub member: PbMember,
+    /// The new peer URLs of an update or a replacement.
+    pub new_urls: Option<Vec<String>>,
+    pub survey: Survey,
+    pub assessment: Assessment,
+}
+
+impl Plan {
+    pub fn add(survey: Survey, name: &str, peer_urls: &[String], is_learner: bool) -> Self {
+        let change = if is_learner {
+            Change::AddLearner
+        } else {
+            Change::AddVoter
+        };
+        let member = PbMember {
+            name: name.to_owned(),
+            peer_ur_ls: peer_urls.to_vec(),
+            is_learner,
+            ..PbMember::default()
+        };
+        Self::new(survey, change, member, None)
+    }
+
+    /// Whether a new member has the name of another one. etcd accepts that.
+    pub fn has_name_in_use(&self) -> bool {
+        let name = &self.member.name;
+        let is_added = matches!(self.change, Change::AddVoter | Change::AddLearner);
+        let has_name = |it: &MemberStatus| !name.is_empty() && it.member.name == *name;
+        // With the same URL, too, the command is only repeated, which etcd refuses.
+        is_added && self.survey.members.iter().any(has_name) && self.check_peer_urls().is_ok()
+    }
+
+    /// Fails if another member has one of the new peer URLs, which etcd refuses.
+    pub fn check_peer_urls(&self) -> Result<(), Error> {
+        // A replacement that is continued finds its own new member.
+        if matches!(self.change, Change::Replace(_)) {
+            return Ok(());
+        }
+        let urls = self.new_urls.as_ref().unwrap_or(&self.member.peer_ur_ls);
+        let members = self.survey.members.iter().map(|it| &it.member);
+        peer_urls::check_unused(urls, members.filter(|it| it.id != self.member.id))
+    }
+
+    pub fn remove(survey: Survey, member: PbMember) -> Self {
+        Self::new(survey, Change::Remove(member.id), member, None)
+    }
+
+    pub fn replace(survey: Survey, member: PbMember, peer_urls: &[String]) -> Self {
+        let mut members = survey.members.iter();
+        let responds = members.any(|it| it.member.id == member.id && it.status().is_some());
+        let urls = Some(peer_urls.to_vec());
+        let mut plan = Self::new(survey, Change::Replace(member.id), member, urls);
+        if responds && plan.assessment.refusal.is_none() {
+            plan.assessment.refusal = Some(Refusal::Responds);
+        }
+        plan
+    }
+
+    /// `unreachable` are the healthy voters that can't be reached at their peer URLs.
+    pub fn update(
+        survey: Survey,
+        member: PbMember,
+        peer_urls: &[String],
+        unreachable: &[u64],
+    ) -> Self {
+        let urls = Some(peer_urls.to_vec());
+        let is_forgotten = member.is_learner && survey.forgets_learners().is_some();
+        let mut plan = Self::new(survey, Change::Update(member.id), member, urls);
+        if is_forgotten {
+            plan.assessment.refusal = Some(Refusal::ListedAsVoter);
+        }
+        if plan.assessment.refusal.is_none() && plan.needs_unreachable(peer_urls, unreachable) {
+            plan.assessment.refusal = unreachable.first().copied().map(Refusal::PeerUnreachable);
+        }
+        plan
+    }
+
+    /// Whether the quorum after an update depends on one of the unreachable voters.
+    fn needs_unreachable(&self, new_urls: &[String], unreachable: &[u64]) -> bool {
+        let Assessment { before, after, .. } = self.assessment;
+        let keeps_urls = self
+            .member
+            .peer_ur_ls
+            .iter()
+            .all(|url| new_urls.contains(url));
+        // If the member itself is unreachable, the update corrects its URLs, or this machine has no access to the peers.
+        if keeps_urls || unreachable.contains(&self.member.id) {
+            return false;
+        }
+        after.healthy < before.healthy && after.healthy < after.needed() + unreachable.len()
+    }
+
+    /// `is_awaited`: the command would wait for a learner that has not started.
+    pub fn promote(survey: Survey, member: PbMember, is_awaited: bool) -> Self {
+        let mut plan = Self::new(survey, Change::Promote(member.id), member, None);
+        let is_down = plan.assessment.warnings.contains(&Warning::LearnerDown);
+        // A member gets its name at its first start.
+        if is_down && plan.member.name.is_empty() && !is_awaited {
+            plan.assessment.refusal.get_or_insert(Refusal::NotStarted);
+        }
+        plan
+    }
+
+    fn new(
+        survey: Survey,
+        change: Change,
+        member: PbMember,
+        new_urls: Option<Vec<String>>,
+    ) -> Self {
+        let assessment = quorum::assess(&survey.peers(), change, survey.needs_all_to_add());
+        Self {
+            change,
+            member,
+            new_urls,
+            survey,
+            assessment,
+        }
+    }
+
+    /// Whether etcd makes the change as soon as its members have been connected for 5 seconds.
+    pub fn is_acceptable(&self) -> bool {
+        match self.change {
+            Change::AddVoter | Change::AddLearner => {
+                let needs_all = self.survey.needs_all_to_add();
+                self.assessment.before.admits_member(needs_all)
+            }
+            _ => self.assessment.refusal.is_none(),
+        }
+    }
+}

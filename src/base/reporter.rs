@@ -112,10 +112,21 @@ impl Reporter {
     /// Prints a warning of lost data or lost access, even with `--quiet`.
     pub fn warn_always(&self, message: &str) {
         self.keep(message);
+        self.write_labelled("warning", message);
+    }
+
+    /// Prints `LABEL: TEXT` in every format, unless `--quiet` forbids it.
+    pub fn labelled(&self, label: &str, text: &str) {
+        if !self.quiet {
+            self.write_labelled(label, text);
+        }
+    }
+
+    fn write_labelled(&self, label: &str, text: &str) {
         if self.structured {
-            self.line(&serde_json::json!({ "warning": message }).to_string());
+            self.line(&serde_json::json!({ label: text }).to_string());
         } else {
-            self.line(&format!("warning: {message}"));
+            self.line(&format!("{label}: {text}"));
         }
     }
 

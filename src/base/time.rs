@@ -42,8 +42,13 @@ pub fn date_and_time(seconds: i64) -> String {
 /// Reads a time such as `2027-01-31 12:00` or `10 minutes ago`. Without an offset, it is in UTC.
 pub fn parse(text: &str) -> Result<i64, String> {
     let text = text.trim();
-    let time = if let Some(age) = text.strip_suffix("ago") {
-        seconds(age.trim()).ok().map(|age| now() - age)
+    let time = if text == "now" {
+        Some(now())
+    } else if let Some(age) = text.strip_suffix("ago") {
+        seconds(age.trim())
+            .ok()
+            .map(|age| now() - age)
+            .filter(|time| *time >= 0)
     } else if let Some(seconds) = text.strip_prefix('@') {
         let (whole, fraction) = seconds.split_once('.').unwrap_or((seconds, ""));
         let is_number = fraction.bytes().all(|byte| byte.is_ascii_digit());

@@ -1,8 +1,9 @@
 //! Finds the last deletion in a range, also one that took several transactions.
 //!
 //! etcd does not record which transactions belong to one command, but its history has the keys of each one in their order.
-//! The deletion of a range has them in ascending order. So `del` with a filter marks its work: the first transaction is full and
-//! ascending, and all others are descending.
+//! The deletion of a range has them in ascending order. So `del` with a filter marks its work: it deletes in descending order,
+//! except that the first two keys are swapped. However that is divided into transactions, the first one is recognizable, and
+//! so is each other one with more than one key.
 
 use std::collections::HashSet;
 
@@ -17,12 +18,15 @@ const FIRST_WINDOW: i64 = 900;
 const WINDOW_GROWTH: i64 = 16;
 /// The maximum number of revisions between two transactions of one command.
 const MAX_GAP: i64 = 100;
+/// Keys of this size in all may have filled a request, which also has a condition for each.
+const MANY_BYTES: usize = 256 << 10;
 
-/// Arranges ascending keys for a deletion that [`last_deletion`] recognizes. The first group must be deleted before the second.
-pub fn in_order_of_deletion<T>(keys: &mut [T]) -> [&[T]; 2] {
-    let (first, rest) = keys.split_at_mut(keys.len().min(OPERATIONS));
-    rest.chunks_mut(OPERATIONS).for_each(<[T]>::reverse);
-    [first, rest]
+/// Arranges ascending keys for a deletion that [`last_deletion`] recognizes. The first transaction must precede all others.
+pub fn arrange_for_deletion<T>(keys: &mut [T]) {
+    keys.reverse();
+    if let [first, second, ..] = keys {
+        std::mem::swap(first, second);
+    }
 }
 
 /// The keys of a range that one revision has deleted, in the order of its transaction.
@@ -34,38 +38,28 @@ struct Deleted {
 }
 
 impl Deleted {
+    fn is_beginning(&self) -> bool {
+        matches!(&*self.keys, [first, rest @ ..] if is_descending(rest) && rest.first() > Some(first))
+    }
+
     fn is_continuation(&self) -> bool {
-        self.keys.len() > 1 && self.keys.is_sorted_by(|one, next| one > next)
+        is_descending(&self.keys)
     }
 
-    /// Whether it is as large as a transaction can be. `rename` has two operations for each key.
+    /// Whether it is as large as a transaction can be by default. `rename` has two operations for each key.
     fn is_full(&self) -> bool {
-        [OPERATIONS, OPERATIONS / 2].contains(&self.keys.len())
+        let bytes: usize = self.keys.iter().map(Vec::len).sum();
+        [OPERATIONS, OPERATIONS / 2].contains(&self.keys.len()) || bytes > MANY_BYTES
     }
 
-    /// Whether this revision and the next deletion are the beginning of a marked one.
-    fn begins(&self, next: &Self) -> bool {
-        self.keys.len() == OPERATIONS && !self.is_continuation() && next.is_continuation()
+    /// Whether all its keys are before those of the other one.
+    fn is_below(&self, other: &Self) -> bool {
+        self.keys.iter().max() < other.keys.iter().min()
     }
+}
 
-    /// Whether the command that has made this revision may have made the last of the earlier ones, too. Marks are lost in a part
-    /// of the range or between the deletions of other clients, and other commands have none.
-    fn may_continue(&self, earlier: &[Self]) -> bool {
-        let mut near = earlier.iter().rev();
-        let is_near = |it: &&Self| self.revision - it.revision <= MAX_GAP;
-        let Some(previous) = near.clone().next().filter(is_near) else {
-            return false;
-        };
-        if self.keys.len().max(previous.keys.len()) > OPERATIONS {
-            false
-        } else if self.is_continuation() {
-            previous.keys.len() > 1 || self.is_full() || near.any(|it| is_near(&it) && it.is_full())
-        } else if previous.is_continuation() {
-            self.keys.len() == 1
-        } else {
-            self.is_full() || previous.is_full()
-        }
-    }
+fn is_descending(keys: &[Vec<u8>]) -> bool {
+    keys.len() > 1 && keys.is_sorted_by(|one, next| one > next)
 }
 
 pub enum LastDeletion {
@@ -77,6 +71,8 @@ pub enum LastDeletion {
         earliest: i64,
         last: i64,
     },
+    /// The beginning of the deletion is compacted. This is its first remaining revision.
+    Compacted(i64),
     Found(Deletion),
 }
 
@@ -102,9 +98,8 @@ pub async fn last_deletion(
         let start = now - window;
         let mut history = History::uncompacted(cluster.clone(), range.clone(), start).await?;
         let deletions = read_deletions(&mut history, range, progress).await?;
-        let is_compacted = history.compact_revision() > 0;
-        let (found, depends_on) = find(deletions, is_compacted);
-        if start <= 1 || is_compacted || depends_on >= start {
+        let (found, depends_on) = find(deletions, history.compact_revision());
+        if start <= 1 || history.compact_revision() > 0 || depends_on >= start {
             return Ok(found);
         }
         window = window.saturating_mul(WINDOW_GROWTH);
@@ -143,40 +138,103 @@ async fn read_deletions(
 }
 
 /// Also returns the earliest revision that could change the result.
-fn find(mut deletions: Vec<Deleted>, is_compacted: bool) -> (LastDeletion, i64) {
+fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion, i64) {
     let last_with_lease = deletions.last().map(|it| it.revision);
     while deletions.pop_if(|it| !it.is_deliberate).is_some() {}
-    deletions.retain(|it| it.is_deliberate || it.is_full());
-    let Some(mut first) = deletions.pop() else {
+    deletions.retain(|it| it.is_deliberate || it.is_beginning() || it.is_continuation());
+    let may_be_one_command = |one: &Deleted, next: &Deleted| {
+        next.revision - one.revision <= MAX_GAP && one.keys.len().max(next.keys.len()) <= OPERATIONS
+    };
+    let recent = deletions.chunk_by(may_be_one_command).next_back();
+    let recent = recent.unwrap_or_default();
+    let (parts, is_clear) = parts_of_last(recent);
+    let (Some(first), Some(last)) = (parts.first(), parts.last()) else {
         let found = last_with_lease.map_or(LastDeletion::None, LastDeletion::OnlyWithLease);
         return (found, 0);
     };
-    let (last, mut keys) = (first.revision, HashSet::new());
-    let (mut is_marked, mut has_beginning) = (true, false);
-    while !has_beginning {
-        let is_possible = first.may_continue(&deletions);
-        let Some(previous) = deletions.pop_if(|it| is_possible || it.begins(&first)) else {
-            break;
-        };
-        is_marked &= first.is_continuation();
-        has_beginning = previous.begins(&first);
-        keys.extend(std::mem::replace(&mut first, previous).keys);
-    }
-    let earliest = first.revision;
-    let may_be_cut = is_compacted && first.is_continuation() && first.is_full();
-    let found = if is_marked && has_beginning || earliest == last && !may_be_cut {
-        keys.extend(first.keys);
+    let (earliest, last) = (first.revision, last.revision);
+    let is_cut = compacted > 0
+        && earliest - compacted <= MAX_GAP
+        && first.is_continuation()
+        && (first.is_full() || !is_clear);
+    // Without a certain beginning, earlier transactions matter.
+    let is_certain = is_clear && !first.is_continuation();
+    let relevant = recent.first().filter(|_| !is_certain).unwrap_or(first);
+    let depends_on = relevant.revision - MAX_GAP;
+    let found = if is_cut {
+        LastDeletion::Compacted(earliest)
+    } else if is_clear {
+        let parts = deletions.split_off(deletions.len() - parts.len());
         let mut earlier = deletions.chunk_by(|one, next| one.revision + 1 == next.revision);
         let previous = earlier.next_back();
         LastDeletion::Found(Deletion {
             revisions: (earliest, last),
-            keys,
+            keys: parts.into_iter().flat_map(|it| it.keys).collect(),
             previous: previous.and_then(|it| Some((it.first()?.revision, it.last()?.revision))),
         })
     } else {
         LastDeletion::Unclear { earliest, last }
     };
-    (found, earliest - MAX_GAP)
+    (found, depends_on)
+}
+
+/// The transactions that may belong to the last one, and whether they certainly do.
+fn parts_of_last(recent: &[Deleted]) -> (&[Deleted], bool) {
+    let [.., previous, last] = recent else {
+        return (recent, true);
+    };
+    // A single key has no order.
+    let is_rest = last.keys.len() == 1
+        && last.is_below(previous)
+        && (previous.is_continuation() || previous.is_beginning() && previous.is_full());
+    let (start, is_marked) = if last.is_beginning() {
+        (recent.len() - 1, true)
+    } else if last.is_continuation() || is_rest {
+        start_of_marked(recent)
+    } else {
+        (start_of_unmarked(recent), false)
+    };
+    let parts = recent.get(start..).unwrap_or_default();
+    (parts, is_marked || parts.len() == 1)
+}
+
+/// The index of the first transaction, and whether it and all later ones have the marks of one command.
+fn start_of_marked(recent: &[Deleted]) -> (usize, bool) {
+    let Some(start) = recent.iter().rposition(Deleted::is_beginning) else {
+        // The beginning is outside of the range, or was divided after a conflict.
+        let first = recent.iter().position(Deleted::is_continuation);
+        let (before, parts) = recent.split_at(first.unwrap_or(0));
+        let is_above = |it: &&Deleted| it.keys.len() < 3 && parts.iter().all(|p| p.is_below(it));
+        return (
+            before.len() - before.iter().rev().take_while(is_above).count(),
+            false,
+        );
+    };
+    let mut parts = Vec::from_iter(recent.iter().skip(start));
+    let has_marks = parts.iter().skip(1).all(|it| it.is_continuation());
+    parts.retain(|it| it.is_beginning() || it.is_continuation());
+    // Later transactions are applied in any order.
+    if let Some(later) = parts.get_mut(1..) {
+        later.sort_by(|one, other| other.keys.cmp(&one.keys));
+    }
+    if parts.is_sorted_by(|one, next| next.is_below(one)) {
+        return (start, has_marks);
+    }
+    // Several commands have run at the same time.
+    let is_marked = |it: &Deleted| it.is_beginning() || it.is_continuation();
+    (recent.iter().position(is_marked).unwrap_or(0), false)
+}
+
+/// Other commands have no marks, but their transactions are full, or of the same size.
+fn start_of_unmarked(recent: &[Deleted]) -> usize {
+    let is_part = |it: &&Deleted| it.keys.len() > 1 && !it.is_beginning() && !it.is_continuation();
+    let earlier = Vec::from_iter(recent.iter().rev().skip(1).take_while(is_part));
+    let is_divided = match &*earlier {
+        [previous, ..] if previous.is_full() || recent.last().is_some_and(Deleted::is_full) => true,
+        [one, other, ..] => one.keys.len().abs_diff(other.keys.len()) <= 1,
+        _ => false,
+    };
+    recent.len() - 1 - if is_divided { earlier.len() } else { 0 }
 }
 
 #[cfg(test)]
@@ -185,27 +243,33 @@ mod tests {
 
     use super::*;
 
+    type Transactions = Vec<Vec<u32>>;
+
     /// The transactions of `del` with a filter.
-    fn marked(keys: Range<u32>) -> Vec<Vec<u32>> {
+    fn marked(keys: impl Iterator<Item = u32>, size: usize) -> Transactions {
         let mut keys = Vec::from_iter(keys);
-        let groups = in_order_of_deletion(&mut keys).into_iter();
-        let transactions = groups.flat_map(|group| group.chunks(OPERATIONS));
-        transactions.map(<[u32]>::to_vec).collect()
+        arrange_for_deletion(&mut keys);
+        keys.chunks(size).map(<[u32]>::to_vec).collect()
     }
 
-    fn range(keys: Range<u32>) -> Vec<Vec<u32>> {
+    fn range(keys: Range<u32>) -> Transactions {
         vec![keys.collect()]
     }
 
-    /// The first revision and the number of keys, which is none if that is unclear. The revisions count from 10.
-    fn found(commands: &[Vec<Vec<u32>>]) -> (i64, Option<usize>) {
+    /// The revisions count from 10.
+    fn search(commands: &[Transactions], compacted: i64) -> LastDeletion {
         let deletions = commands.concat().into_iter().zip(10..);
         let deletions = deletions.map(|(keys, revision)| Deleted {
             revision,
             keys: keys.iter().map(|key| key.to_be_bytes().to_vec()).collect(),
             is_deliberate: true,
         });
-        match find(deletions.collect(), false).0 {
+        find(deletions.collect(), compacted).0
+    }
+
+    /// The first revision and the number of keys, which is none if that is unclear.
+    fn found(commands: &[Transactions]) -> (i64, Option<usize>) {
+        match search(commands, 0) {
             LastDeletion::Found(it) => (it.revisions.0, Some(it.keys.len())),
             LastDeletion::Unclear { earliest, .. } => (earliest, None),
             _ => panic!("no deletion"),
@@ -214,37 +278,72 @@ mod tests {
 
     #[test]
     fn marked_deletions_are_found_whole() {
-        assert_eq!(found(&[range(0..128), marked(200..1200)]), (11, Some(1000)));
-        assert_eq!(found(&[marked(0..256), marked(300..556)]), (12, Some(256)));
+        for size in [3, 16, 52, 128] {
+            for earlier in [range(0..128), marked(2000..2128, 128), range(0..1)] {
+                let mut parts = marked(200..1199, size);
+                // Transactions overtake each other.
+                parts.swap(1, 3);
+                assert_eq!(found(&[earlier, parts]), (11, Some(999)), "{size}");
+            }
+        }
     }
 
     #[test]
     fn separate_commands_are_not_joined() {
-        assert_eq!(found(&[range(0..1), range(1..2)]), (11, Some(1)));
-        assert_eq!(found(&[range(0..30), range(30..32)]), (11, Some(2)));
-        assert_eq!(found(&[marked(0..300), range(300..305)]), (13, Some(5)));
-        assert_eq!(found(&[range(0..128), range(128..900)]), (11, Some(772)));
-        assert_eq!(found(&[range(0..1), vec![vec![5, 4]]]), (11, Some(2)));
+        for (earlier, last) in [
+            (range(0..1), range(1..2)),
+            (range(0..30), range(30..32)),
+            (range(0..128), range(128..900)),
+            (range(0..1), vec![vec![5, 4]]),
+            (marked(10..300, 128), range(0..5)),
+            (marked(10..300, 128), range(400..401)),
+            (marked(10..20, 128), range(0..1)),
+            (marked(10..300, 128), marked(0..2, 128)),
+        ] {
+            let expected = (10 + earlier.len() as i64, Some(last[0].len()));
+            assert_eq!(found(&[earlier, last]), expected);
+        }
     }
 
     #[test]
-    fn deletions_without_all_marks_are_unclear() {
-        let unmarked = [
-            range(0..1000),
-            range(0..128),
-            range(128..256),
-            range(256..300),
-        ];
-        assert_eq!(found(&unmarked), (11, None));
-        assert_eq!(found(&[range(0..500), marked(0..257)]), (11, None));
-        let mut interrupted = marked(0..300);
+    fn unclear_deletions_have_a_revision_before_all_their_parts() {
+        let unmarked = |size| {
+            Vec::from_iter(0..300)
+                .chunks(size)
+                .map(<[u32]>::to_vec)
+                .collect()
+        };
+        let mut interrupted = marked(0..300, 128);
         interrupted.insert(2, vec![999]);
-        assert_eq!(found(&[range(0..5), interrupted]), (11, None));
-        let mut seen_in_part = marked(0..300);
+        let mut seen_in_part = marked(0..300, 128);
         seen_in_part.truncate(2);
         seen_in_part
             .iter_mut()
-            .for_each(|keys| keys.retain(|key| (125..131).contains(key)));
-        assert_eq!(found(&[seen_in_part]), (10, None));
+            .for_each(|keys| keys.retain(|key| (165..=172).contains(key)));
+        let [even, odd] = [0, 1].map(|first| marked((first..900).step_by(2), 128));
+        let at_once = even.into_iter().zip(odd).flat_map(<[_; 2]>::from).collect();
+        let with_conflict = vec![vec![8], vec![7, 6], vec![5], vec![3, 2, 1]];
+        let single_rest = marked(0..257, 128);
+        for parts in [
+            unmarked(128),
+            unmarked(8),
+            interrupted,
+            seen_in_part,
+            at_once,
+            with_conflict,
+            single_rest,
+        ] {
+            assert_eq!(
+                found(&[range(1000..1500), parts.clone()]),
+                (11, None),
+                "{parts:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn compacted_beginning_is_reported() {
+        let rest = marked(0..256, 128).split_off(1);
+        assert!(matches!(search(&[rest], 9), LastDeletion::Compacted(10)));
     }
 }

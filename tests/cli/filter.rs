@@ -175,9 +175,7 @@ fn del_with_a_filter_names_the_command_that_undoes_it() {
     let line = format!("del undo/a undo/c --range --grep ^failed {endpoints}");
     let deleted = run(server, &line).expect(0);
     run(server, "del undo/b/state").expect(0);
-    let command = deleted
-        .stderr_text()
-        .strip_prefix("to undo this: etcdtool ");
+    let command = deleted.stderr_text().strip_prefix("undo: etcdtool ");
     let command = command.unwrap().trim_end().replace('\'', "");
     assert!(command.starts_with(&endpoints), "{deleted}");
     offline_line(&command).run().expect(0);

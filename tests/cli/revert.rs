@@ -227,6 +227,24 @@ fn undelete_restores_all_transactions_of_a_deletion() {
     });
 }
 
+#[test]
+fn undelete_restores_a_deletion_of_small_transactions() {
+    let server = Cluster::start(
+        &crate::support::newest(),
+        1,
+        &["--etcd-arg=--max-txn-ops=16"],
+    );
+    let keys = (0..100).map(|number| format!("small/{number}").into_bytes());
+    write_keys(&server, keys, b"v");
+    let deleted = run(&server, "del small/ --prefix --grep v -o json").expect(0);
+    assert!(
+        deleted.stderr_text().starts_with(r#"{"undo":"etcdtool "#),
+        "{deleted}"
+    );
+    run(&server, "undelete small/ --prefix").expect(0);
+    assert_eq!(count_keys(&server, "small/"), 100);
+}
+
 /// The first search covers a part of the deletion, and then nothing of it.
 #[test]
 fn undelete_finds_a_deletion_behind_many_revisions() {

@@ -85,6 +85,9 @@ fn class(rest: &mut Chars<'_>) -> Result<String, &'static str> {
     let is_negated = skip(rest, '!') || skip(rest, '^');
     let mut members = String::new();
     while members.is_empty() || !skip(rest, ']') {
+        if rest.as_str().starts_with("[:") {
+            return Err("classes such as [:upper:] are not supported: use a range such as [A-Z]");
+        }
         let first = unescaped(rest.next().ok_or(OPEN)?, rest)?;
         let mut last = first;
         if !rest.as_str().starts_with("-]") && skip(rest, '-') {
@@ -175,7 +178,16 @@ mod tests {
 
     #[test]
     fn incomplete_globs_are_refused() {
-        for wrong in ["app/[", "{a", "[a", r"[a\]", "[]", "[z-a]", r"a\"] {
+        for wrong in [
+            "app/[",
+            "{a",
+            "[a",
+            r"[a\]",
+            "[]",
+            "[z-a]",
+            "[[:upper:]]",
+            r"a\",
+        ] {
             assert!(Glob::parse(wrong.into()).is_err(), "{wrong}");
         }
     }

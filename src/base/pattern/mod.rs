@@ -26,7 +26,8 @@ pub struct Pattern {
 impl Pattern {
     /// An expression that names a byte above `\x7f`, or turns Unicode off, matches bytes.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let mut escapes = text.split(r"\x").skip(1);
+        let unpaired = text.replace(r"\\", "");
+        let mut escapes = unpaired.split(r"\x").skip(1);
         let has_byte = escapes.any(|hex| hex.starts_with(|it: char| it.to_digit(16) >= Some(8)));
         let regex = RegexBuilder::new(text)
             .unicode(!has_byte)
@@ -93,6 +94,7 @@ mod tests {
             (r"[^\x00-\x7f]", b"\xff", true),
             (r"^\xff\x00", b"\xff\x00", true),
             (r"\xc3\xbc", "ü".as_bytes(), true),
+            (r"(?i)ä|\\xff", "Ä".as_bytes(), true),
             ("^(?-u:.)$", b"\xff", true),
         ] {
             let found = Pattern::parse(pattern).unwrap().matches(value);

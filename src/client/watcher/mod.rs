@@ -67,7 +67,6 @@ pub struct Watcher {
     was_connected: bool,
     /// Whether a message can end inside a revision.
     divides_revisions: bool,
-    is_shared: bool,
     reconnects: Arc<AtomicU64>,
 }
 
@@ -115,7 +114,6 @@ impl Watcher {
             last_response: Instant::now(),
             was_connected: false,
             divides_revisions: false,
-            is_shared: false,
             reconnects: Arc::default(),
         }
     }
@@ -145,11 +143,6 @@ impl Watcher {
     /// Returns revisions of any size in constant memory: all parts of a server's message but the last one have `fragment` set.
     pub fn divide_revisions(&mut self) {
         self.divides_revisions = true;
-    }
-
-    /// Whether etcd's gRPC proxy has attached a watch to that of another client.
-    pub fn is_shared(&self) -> bool {
-        self.is_shared
     }
 
     pub fn count_reconnects(&mut self, counter: Arc<AtomicU64>) {

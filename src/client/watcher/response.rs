@@ -68,7 +68,6 @@ impl Watcher {
         let header = response.header.unwrap_or_default();
         // The gRPC proxy makes up the confirmation of a watch that it shares: the header has no facts about the cluster.
         let is_shared = header.cluster_id == 0;
-        self.is_shared |= is_shared;
         // Revisions of another cluster are unrelated to those that were seen.
         if !is_shared && self.policy.is_native() {
             let cluster = *self.cluster.get_or_insert(header.cluster_id);

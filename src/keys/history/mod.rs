@@ -15,6 +15,7 @@ use std::time::Duration;
 
 use etcd_client::proto::PbResponseHeader;
 use etcd_client::{SortOrder, SortTarget};
+use tokio::time::{sleep, timeout};
 
 pub use self::saved::SavedHistory;
 use self::silence::Silence;
@@ -23,7 +24,7 @@ use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::no_response_within;
 use crate::client::request::{GetRequest, KeyRange, Sort, WatchRequest};
 use crate::client::watcher::{self, Message, RetryPolicy, WatchNumber, Watcher};
-use crate::client::{Connection, Event, refusal};
+use crate::client::{Connection, Event, list_members, refusal};
 
 const FAILED: &str = "reading the history failed";
 /// The revisions of a full batch, without the first one, which the watcher may have removed.
@@ -142,7 +143,7 @@ impl History {
                 return Ok(None);
             }
             let limit = ScanOptions::relaxed(&self.connection).timeout;
-            let message = tokio::time::timeout(limit, Box::pin(self.next_message())).await;
+            let message = timeout(limit, Box::pin(self.next_message())).await;
             match message.map_err(|_| self.timed_out(limit))?? {
                 None => self.next_revision = i64::MAX,
                 Some(message) if message.response.canceled => self.restart(&message).await?,
@@ -158,38 +159,53 @@ impl History {
 
     /// The next message for the range; none if there is no more change.
     async fn next_message(&mut self) -> Result<Option<Message>> {
-        while self.batch.revisions == 0 {
-            let revisions = self.next_revision..=self.header.revision;
-            let silence = async {
-                tokio::time::sleep(PAUSE).await;
-                silence::explain(&self.connection, &self.range, revisions).await
-            };
-            let silence = tokio::select! {
-                biased;
-                message = self.watcher.next() => return message.map(Some),
-                silence = silence => silence?,
-            };
-            match silence {
-                Silence::NoChanges => return Ok(None),
-                // The proxy also attaches a watch to one that a compaction has ended.
-                Silence::Changes if self.watcher.is_shared() => self.watch(self.next_revision),
-                Silence::Changes => break,
-                Silence::Unknown(marker) => {
-                    for marker in [marker.clone(), marker] {
-                        let number = self.watcher.add(marker);
-                        let message = self.message_of(number).await?;
-                        if message.watch == RANGE {
-                            return Ok(Some(message));
-                        }
-                        if message.response.canceled {
-                            self.compaction_of(&message)?;
-                        }
+        if self.batch.revisions > 0 {
+            return self.message_of(RANGE).await.map(Some);
+        }
+        let revisions = self.next_revision..=self.header.revision;
+        let silence = async {
+            sleep(PAUSE).await;
+            let is_proxy = is_proxy(&self.connection).await?;
+            let silence = silence::explain(&self.connection, &self.range, revisions, !is_proxy);
+            Ok::<_, Error>((silence.await?, is_proxy))
+        };
+        let (silence, is_proxy) = tokio::select! {
+            biased;
+            message = self.watcher.next() => return message.map(Some),
+            silence = silence => silence?,
+        };
+        match silence {
+            Silence::NoChanges => Ok(None),
+            Silence::Changes if is_proxy => self.message_through_proxy().await.map(Some),
+            Silence::Changes => self.message_of(RANGE).await.map(Some),
+            Silence::Unknown(marker) => {
+                for marker in [marker.clone(), marker] {
+                    let number = self.watcher.add(marker);
+                    let message = self.message_of(number).await?;
+                    if message.watch == RANGE {
+                        return Ok(Some(message));
                     }
-                    return Ok(None);
+                    if message.response.canceled {
+                        self.compaction_of(&message)?;
+                    }
                 }
+                Ok(None)
             }
         }
-        self.message_of(RANGE).await.map(Some)
+    }
+
+    /// The proxy may have merged the watch with one of another client that a compaction has ended. That one lasts while any
+    /// client is attached to it, so the watch is left for a random time.
+    async fn message_through_proxy(&mut self) -> Result<Message> {
+        let mut patience = PAUSE;
+        loop {
+            if let Ok(message) = timeout(patience, self.watcher.next()).await {
+                return message;
+            }
+            self.watch(self.next_revision);
+            sleep(PAUSE.mul_f64(10.0 * fastrand::f64())).await;
+            patience = patience.mul_f64(1.5);
+        }
     }
 
     /// The next message for this watch or for the range.
@@ -266,6 +282,12 @@ impl History {
             .cause(Stage::Timeout, self.watcher.endpoint(), reason)
             .hint("begin at a later --rev, or increase --command-timeout")
     }
+}
+
+/// The list of members that the gRPC proxy makes up has no header.
+async fn is_proxy(connection: &Connection) -> Result<bool> {
+    let members = list_members(&connection.with_command_timeout(), false).await?;
+    Ok(members.header.is_none_or(|header| header.cluster_id == 0))
 }
 
 fn new_watcher(connection: &Connection) -> Watcher {

@@ -5,7 +5,8 @@
 //!
 //! Where counting takes too long, markers rule out such keys. A marker is a watch that certainly gets a response. A member serves
 //! all watches of past revisions in rounds, and a stream keeps the order of its responses. So the events of an earlier watch
-//! arrive before the response to a marker that was requested after the response to another marker.
+//! arrive before the response to a marker that was requested after the response to another marker. That does not hold for
+//! etcd's gRPC proxy.
 
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -33,20 +34,28 @@ pub(super) async fn explain(
     connection: &Connection,
     range: &KeyRange,
     revisions: RangeInclusive<i64>,
+    has_markers: bool,
 ) -> Result<Silence> {
-    match read(connection, range, revisions).await {
-        // A watch from the first revision on is refused, and that is a response.
-        Err(error) if error.is(ServerError::Compacted) => Ok(marker(range.key(), 1)),
-        silence => silence,
+    let first = *revisions.start();
+    // A watch can begin at the compacted revision, before which nothing can be read.
+    for counted_from in [first - 1, first] {
+        match read(connection, range, &revisions, counted_from, has_markers).await {
+            Err(error) if error.is(ServerError::Compacted) => {}
+            silence => return silence,
+        }
     }
+    // The member is going to refuse the watch.
+    Ok(Silence::Changes)
 }
 
 async fn read(
     connection: &Connection,
     range: &KeyRange,
-    revisions: RangeInclusive<i64>,
+    revisions: &RangeInclusive<i64>,
+    counted_from: i64,
+    has_markers: bool,
 ) -> Result<Silence> {
-    let (first, last) = revisions.into_inner();
+    let (first, last) = (*revisions.start(), *revisions.end());
     let mut scan = keys_at(connection, range.clone(), last, 0).await?;
     while let Some(piece) = scan.next().await? {
         for pair in piece.pairs() {
@@ -55,9 +64,9 @@ async fn read(
             }
         }
     }
-    let mut switch = Some(Instant::now() + COUNTING);
+    let mut switch = has_markers.then(|| Instant::now() + COUNTING);
     // A count can be slow, so the transactions start small.
-    let (mut next, mut size, mut max_size) = (first - 1, 1, OPERATIONS as i64);
+    let (mut next, mut size, mut max_size) = (counted_from, 1, OPERATIONS as i64);
     while next < last {
         let end = last.min(next + size);
         match connection
@@ -75,7 +84,7 @@ async fn read(
             // The user may have no permission for all keys.
             for range in [range.clone(), KeyRange::prefix("")] {
                 if let Ok(Some(marker)) = marker_in(connection, range, last).await {
-                    return Ok(marker);
+                    return Ok(Silence::Unknown(marker));
                 }
             }
         }
@@ -104,17 +113,13 @@ async fn marker_in(
     connection: &Connection,
     range: KeyRange,
     revision: i64,
-) -> Result<Option<Silence>> {
+) -> Result<Option<WatchRequest>> {
     let mut scan = keys_at(connection, range, revision, 1).await?;
     let found = scan.gather().await?.kvs;
-    Ok(found.first().map(|kv| marker(&kv.key, kv.mod_revision)))
-}
-
-fn marker(key: &[u8], revision: i64) -> Silence {
-    Silence::Unknown(WatchRequest {
-        range: KeyRange::single(key),
-        revision,
+    Ok(found.into_iter().next().map(|kv| WatchRequest {
+        range: KeyRange::single(kv.key),
+        revision: kv.mod_revision,
         prev_kv: false,
         progress_notify: false,
-    })
+    }))
 }

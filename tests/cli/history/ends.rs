@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use super::{SERVERS, compact};
 use crate::support::{
-    Action, Cluster, Proxy, deployments, installed, measure_memory, put, run, stdout_of,
-    successful_calls, tool, words, write_keys, write_revisions,
+    Action, Cluster, Proxy, deployments, in_parallel, installed, measure_memory, put, run,
+    stdout_of, successful_calls, tool, words, write_keys, write_revisions,
 };
 
 #[test]
@@ -34,7 +34,9 @@ fn silent_range_ends_after_many_other_revisions() {
         put(&server, "quiet/kept", "1");
         let first = put(&server, "other", "1");
         write_revisions(&server, "other", 900);
-        let slow = Proxy::slow(&server.endpoints[0], Duration::from_millis(50)).url();
+        // The proxy has no markers.
+        let delay = if deployment.has_proxy { 0 } else { 50 };
+        let slow = Proxy::slow(&server.endpoints[0], Duration::from_millis(delay)).url();
         let changes = |what: &str| {
             let line = format!("history {what} -o jsonl --endpoints {slow}");
             stdout_of(&server, &line).lines().count()
@@ -124,4 +126,23 @@ fn history_needs_only_the_permission_for_its_keys() {
     assert_eq!(as_user("history app/none"), "");
     assert!(as_user("undelete app/a").starts_with("written 1"));
     assert_eq!(calls(), before);
+}
+
+/// The proxy merges the watches of a range, also with those that a compaction has ended.
+#[test]
+fn several_clients_of_a_proxy_get_the_whole_history() {
+    let server = Cluster::deploy(&deployments().pop().unwrap(), &[]);
+    put(&server, "other", "1");
+    compact(&server, put(&server, "other", "2"));
+    put(&server, "merged/a", "1");
+    run(&server, "del merged/a").expect(0);
+    let lines = [
+        "history merged/ --prefix",
+        "undelete merged/ --prefix --dry-run",
+    ];
+    for line in lines.repeat(3) {
+        put(&server, "other", "3");
+        let shown = in_parallel(&[(); 3], |()| stdout_of(&server, line));
+        assert!(shown.iter().all(|it| it.contains("merged/a")), "{shown:?}");
+    }
 }

@@ -8,7 +8,7 @@ use crate::base::{Unit, counted, shell_bytes};
 use crate::client::Write;
 use crate::client::request::{Compare, CompareOperator, CompareTarget, GetRequest};
 use crate::keys::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
-use crate::keys::deletion::in_order_of_deletion;
+use crate::keys::deletion::arrange_for_deletion;
 use crate::keys::{Scan, ScanOptions};
 use crate::output::kv::DelOutput;
 use crate::settings::context::Context;
@@ -45,28 +45,32 @@ pub(super) async fn run(args: &DelArgs, cx: &Context) -> Result<DelOutput> {
         ))?;
     }
     let mut header = *scan.header();
-    let undo = undo_command(args, &selected, header.revision, cx);
+    if !selected.is_empty() {
+        // Before the first write, which a signal may follow.
+        let undo = undo_command(args, &selected, header.revision, cx);
+        cx.reporter().labelled("undo", &undo);
+    }
+    arrange_for_deletion(&mut selected);
     let progress = cx
         .reporter()
         .progress("deleting", Some(selected.len() as u64), Unit::Items);
     let mut writer = BulkWriter::new(connection, BulkOptions::default());
-    let written = async {
-        for group in in_order_of_deletion(&mut selected) {
-            for unchanged in group {
-                let entry = Entry {
-                    conditions: std::slice::from_ref(unchanged),
-                    writes: &[Write::Delete {
-                        key: &unchanged.key,
-                    }],
-                };
-                writer.write(entry, ()).await?;
-                progress.advance(1);
-            }
-            writer.finish().await?;
+    let mut written = Ok(());
+    // The writer sends its first transaction alone.
+    for unchanged in &selected {
+        let entry = Entry {
+            conditions: std::slice::from_ref(unchanged),
+            writes: &[Write::Delete {
+                key: &unchanged.key,
+            }],
+        };
+        written = writer.write(entry, ()).await;
+        if written.is_err() {
+            break;
         }
-        Ok(())
-    };
-    let written = written.await.and(writer.finish().await);
+        progress.advance(1);
+    }
+    let written = written.and(writer.finish().await);
     drop(progress);
     let (mut deleted, mut changed, mut refused) = (0, 0_usize, Ok(()));
     for ((), result) in writer.results() {
@@ -78,9 +82,6 @@ pub(super) async fn run(args: &DelArgs, cx: &Context) -> Result<DelOutput> {
             WriteResult::Unmet { .. } => changed += 1,
             WriteResult::Refused(error) => refused = refused.and(Err(*error)),
         }
-    }
-    if deleted > 0 || writer.has_unknown_results() {
-        cx.reporter().status(&format!("to undo this: {undo}"));
     }
     refused
         .and(written)

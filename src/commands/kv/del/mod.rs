@@ -83,7 +83,7 @@ impl DelArgs {
     }
 
     /// Refuses probable mistakes. A dry run shows their effect.
-    fn check(&self, request: &DeleteRequest) -> Result<()> {
+    fn check(&self, request: &DeleteRequest, cx: &Context) -> Result<()> {
         let is_conditional = !self.conditions.compares(request.range.key()).is_empty();
         if is_conditional && !request.range.is_single() {
             let message = "--if-value and --if-mod-rev are for a single key";
@@ -103,13 +103,12 @@ impl DelArgs {
             return Err(Error::usage("two keys are a range, which needs --range")
                 .hint("to remove two keys, call del twice; to remove all keys in between, add --range"));
         }
-        if self.guard.dry_run {
-            return Ok(());
-        }
         if request.range.is_whole_keyspace() && !self.all && self.filter.accepts_all() {
-            return Err(Error::usage(
-                "this is every key in the store, which needs --all",
-            ));
+            let message = "this is every key in the store, which needs --all";
+            if !self.guard.dry_run {
+                return Err(Error::usage(message));
+            }
+            cx.reporter().warn(message);
         }
         Ok(())
     }
@@ -117,7 +116,7 @@ impl DelArgs {
 
 pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let request = args.request();
-    args.check(&request)?;
+    args.check(&request, cx)?;
     if args.guard.dry_run {
         return dry_run(args, &request, cx, printer).await;
     }

@@ -159,7 +159,13 @@ fn without_additions(edited: &str, before: &str) -> String {
         let without_cr = line.strip_suffix('\r').filter(|_| !before.ends_with('\r'));
         text = without_cr.unwrap_or(line);
     }
-    if has_only_crlf && !before.contains("\r\n") {
+    // A value with both kinds of line breaks, of which the editor has made one.
+    if has_only_crlf
+        && text.replace('\r', "") == before.replace('\r', "")
+        && text.len() > before.len()
+    {
+        before.to_owned()
+    } else if has_only_crlf && !before.contains("\r\n") {
         text.replace("\r\n", "\n")
     } else {
         text.to_owned()

@@ -7,7 +7,7 @@ use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
 use tokio::sync::watch;
 
-use crate::base::error::{Error, Result};
+use crate::base::error::{Error, Result, ServerError};
 use crate::base::{Outcome, Unit, counted};
 use crate::client::request::KeyRange;
 use crate::commands::kv::import::{report_restored, start_undo_log};
@@ -68,7 +68,14 @@ impl RestoreOptions {
         let source = self.source(cx);
         let (range, timeout) = (self.range(), cx.command_timeout());
         let progress = cx.reporter().progress("comparing", None, Unit::Items);
-        changes_since(source, revision, &cluster, &range, timeout, &progress).await
+        let changes = changes_since(source, revision, &cluster, &range, timeout, &progress).await;
+        changes.map_err(|error| {
+            if error.is(ServerError::Compacted) {
+                error.hint("--from FILE takes the earlier state from a backup")
+            } else {
+                error
+            }
+        })
     }
 }
 

@@ -71,7 +71,9 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
         _ => false,
     });
     if differences.is_empty() {
-        cx.reporter().status("no key of that state is missing");
+        let selected = if filter.is_empty() { "" } else { "selected " };
+        let message = format!("no {selected}key of that state is missing");
+        cx.reporter().status(&message);
     }
     if deletion.is_some() && !range.is_single() {
         leave_out_leases(&mut differences, revision, cx);
@@ -134,6 +136,14 @@ async fn find_deletion(range: &KeyRange, cx: &Context) -> Result<Deletion> {
                 last - 1
             ),
         ),
+        LastDeletion::Compacted(first) => (
+            Kind::ConditionNotMet,
+            "nothing was restored: the beginning of the last deletion is compacted".to_owned(),
+            format!(
+                "--from FILE restores all keys from a backup, and --rev {} the remaining ones",
+                first - 1
+            ),
+        ),
         LastDeletion::OnlyWithLease(revision) => (
             Kind::NotFound,
             format!(
@@ -161,7 +171,8 @@ fn report(deletion: &Deletion, cx: &Context) {
     };
     if let Some((first, last)) = deletion.previous {
         let before = first - 1;
-        message += &format!("; the one before is revision {last}: use --rev {before} for both");
+        message +=
+            &format!("; the one before is revision {last}: --rev {before} also restores that");
     }
     cx.reporter().status(&message);
 }

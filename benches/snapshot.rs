@@ -71,7 +71,10 @@ fn row(
 /// Writes values of 1 MB.
 fn load(cluster: &Cluster, megabytes: usize) {
     block_on(async {
-        let mut bulk = BulkWriter::new(connection(cluster, Duration::MAX), BulkOptions::default());
+        let mut bulk = BulkWriter::new(
+            connection(cluster, Duration::from_secs(3600)),
+            BulkOptions::default(),
+        );
         for number in 0..megabytes {
             let (key, value) = (format!("bench/{number}"), vec![number as u8; VALUE - 1000]);
             let writes = [Write::Put {

@@ -25,7 +25,7 @@ pub(crate) fn load_singly(cluster: &Cluster, prefix: &str, keys: usize) {
 fn write(cluster: &Cluster, prefix: &str, keys: usize, plan: BulkOptions) {
     let value = [b'v'; 200];
     block_on(async {
-        let mut bulk = BulkWriter::new(connection(cluster, Duration::MAX), plan);
+        let mut bulk = BulkWriter::new(connection(cluster, Duration::from_secs(3600)), plan);
         for number in 0..keys {
             let key = format!("{prefix}{number:09}").into_bytes();
             let (key, value, lease) = (&key[..], &value[..], 0);

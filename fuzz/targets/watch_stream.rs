@@ -7,7 +7,7 @@ use etcdtool::client::WatchResponse;
 use etcdtool::client::request::{KeyRange, WatchRequest};
 use etcdtool::client::watcher::{RetryPolicy, Watcher};
 use etcdtool::commands::watch;
-use etcdtool::output::watch::WatchOutput;
+use etcdtool::commands::watch::output::WatchOutput;
 use etcdtool::settings::context::Context;
 use prost::Message;
 

@@ -13,34 +13,26 @@ use crate::commands::auth::AuthCommand;
 use crate::commands::auth::role::RoleCommand;
 use crate::commands::auth::user::UserCommand;
 use crate::commands::cluster::downgrade::DowngradeCommand;
-use crate::commands::cluster::{MemberCommand, move_leader};
-use crate::commands::concurrency::{elect, lock};
-use crate::commands::config::ConfigCommand;
-use crate::commands::diff;
-use crate::commands::files::{hashkv, migrate};
-use crate::commands::keyspace::{browse, count, du, ls, tree};
+use crate::commands::cluster::member::MemberCommand;
+use crate::commands::cluster::move_leader;
+use crate::commands::cluster::upgrade::UpgradeCommand;
 use crate::commands::kube::KubeCommand;
 use crate::commands::kv::{
-    compaction, copy, del, edit, export, get, history, import, put, rename, revert, txn, wait,
+    browse, compaction, copy, count, del, diff, du, edit, export, get, history, import, ls,
+    make_mirror, mirror, put, rename, revert, tree, txn, undelete,
 };
-use crate::commands::lease::LeaseCommand;
+use crate::commands::lease::{LeaseCommand, elect, lock};
+use crate::commands::local::config::ConfigCommand;
 use crate::commands::local::{
     bound_to_parent, completion, help as help_command, man, options, playground, version,
 };
 use crate::commands::maintenance::alarm::AlarmCommand;
+use crate::commands::maintenance::backup::BackupCommand;
 use crate::commands::maintenance::bench::BenchCommand;
 use crate::commands::maintenance::check::CheckCommand;
-use crate::commands::maintenance::defrag;
-use crate::commands::maintenance::endpoint;
-use crate::commands::maintenance::ping;
 use crate::commands::maintenance::snapshot::SnapshotCommand;
-use crate::commands::mirror::{self, make_mirror};
-use crate::commands::operations::backup::BackupCommand;
-use crate::commands::operations::health;
-use crate::commands::operations::space;
-use crate::commands::operations::top;
-use crate::commands::operations::upgrade::UpgradeCommand;
-use crate::commands::watch;
+use crate::commands::maintenance::{defrag, endpoint, hashkv, health, migrate, ping, space, top};
+use crate::commands::watch::{self, wait};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -68,7 +60,7 @@ pub enum Command {
     Diff(diff::DiffArgs),
     History(history::HistoryArgs),
     Revert(revert::RevertArgs),
-    Undelete(revert::undelete::UndeleteArgs),
+    Undelete(undelete::UndeleteArgs),
     Watch(watch::WatchArgs),
     Wait(wait::WaitArgs),
     #[command(subcommand)]
@@ -201,7 +193,7 @@ impl Command {
             Self::Diff(args) => Box::pin(diff::run(args, cx, printer)),
             Self::History(args) => Box::pin(history::run(args, cx, printer)),
             Self::Revert(args) => Box::pin(revert::run(args, cx, printer)),
-            Self::Undelete(args) => Box::pin(revert::undelete::run(args, cx, printer)),
+            Self::Undelete(args) => Box::pin(undelete::run(args, cx, printer)),
             Self::Watch(args) => Box::pin(watch::run(args, cx, printer)),
             Self::Wait(args) => Box::pin(printer.run(wait::run(args, cx))),
             Self::Lease(command) => Box::pin(command.run(cx, printer)),

@@ -8,8 +8,9 @@ use crate::base::mode::Mode;
 use crate::commands::auth::AuthCommand;
 use crate::commands::auth::role::RoleCommand;
 use crate::commands::auth::user::UserCommand;
-use crate::commands::cluster::MemberCommand;
+use crate::commands::cluster::member::MemberCommand;
 use crate::commands::lease::LeaseCommand;
+use crate::commands::local::version::VersionOutput;
 use crate::commands::maintenance::check::CheckCommand;
 use crate::commands::maintenance::endpoint::EndpointCommand;
 use crate::commands::maintenance::snapshot::SnapshotCommand;
@@ -18,7 +19,6 @@ use crate::etcdctl::{
     snapshot, txn, watch,
 };
 use crate::output::Printer;
-use crate::output::local::VersionOutput;
 use crate::settings::context::Context;
 
 /// Runs the command. Those without a line here work as in etcdtool.

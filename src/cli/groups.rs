@@ -6,34 +6,26 @@ use crate::commands::auth::AuthCommand;
 use crate::commands::auth::role::RoleCommand;
 use crate::commands::auth::user::UserCommand;
 use crate::commands::cluster::downgrade::DowngradeCommand;
-use crate::commands::cluster::{MemberCommand, move_leader};
-use crate::commands::concurrency::{elect, lock};
-use crate::commands::config::ConfigCommand;
-use crate::commands::diff;
-use crate::commands::files::{hashkv, migrate};
-use crate::commands::keyspace::{browse, count, du, ls, tree};
+use crate::commands::cluster::member::MemberCommand;
+use crate::commands::cluster::move_leader;
+use crate::commands::cluster::upgrade::UpgradeCommand;
 use crate::commands::kube::KubeCommand;
 use crate::commands::kv::{
-    compaction, copy, del, edit, export, get, history, import, put, rename, revert, txn, wait,
+    browse, compaction, copy, count, del, diff, du, edit, export, get, history, import, ls,
+    make_mirror, mirror, put, rename, revert, tree, txn, undelete,
 };
-use crate::commands::lease::LeaseCommand;
+use crate::commands::lease::{LeaseCommand, elect, lock};
+use crate::commands::local::config::ConfigCommand;
 use crate::commands::local::{
     bound_to_parent, completion, help, man, options, playground, version,
 };
 use crate::commands::maintenance::alarm::AlarmCommand;
+use crate::commands::maintenance::backup::BackupCommand;
 use crate::commands::maintenance::bench::BenchCommand;
 use crate::commands::maintenance::check::CheckCommand;
-use crate::commands::maintenance::defrag;
-use crate::commands::maintenance::endpoint;
-use crate::commands::maintenance::ping;
 use crate::commands::maintenance::snapshot::SnapshotCommand;
-use crate::commands::mirror::{self, make_mirror};
-use crate::commands::operations::backup::BackupCommand;
-use crate::commands::operations::health;
-use crate::commands::operations::space;
-use crate::commands::operations::top;
-use crate::commands::operations::upgrade::UpgradeCommand;
-use crate::commands::watch;
+use crate::commands::maintenance::{defrag, endpoint, hashkv, health, migrate, ping, space, top};
+use crate::commands::watch::{self, wait};
 
 /// The name of a command, and the function that adds its arguments, its subcommands and its help.
 pub(super) type Entry = (&'static str, fn(clap::Command) -> clap::Command);
@@ -61,7 +53,7 @@ pub(super) const GROUPS: &[(&str, &[Entry])] = &[
             ("diff", diff::DiffArgs::augment_args),
             ("history", history::HistoryArgs::augment_args),
             ("revert", revert::RevertArgs::augment_args),
-            ("undelete", revert::undelete::UndeleteArgs::augment_args),
+            ("undelete", undelete::UndeleteArgs::augment_args),
             ("watch", watch::WatchArgs::augment_args),
             ("wait", wait::WaitArgs::augment_args),
         ],

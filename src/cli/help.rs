@@ -9,7 +9,7 @@ use super::grammar::{grammar_for, is_available, root, whole};
 use super::groups::GROUPS;
 use super::placement::subcommand;
 use crate::base::mode::Mode;
-use crate::output::local::version_of_original;
+use crate::commands::local::version::version_of_original;
 
 /// The options that the root's `-h` shows; `--help` shows all of them.
 const MOST_USED: &[&str] = &["endpoints", "context", "output", "version"];

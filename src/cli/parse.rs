@@ -12,7 +12,7 @@ use super::placement::command_first;
 use super::{Cli, Command};
 use crate::base::error::Error;
 use crate::base::mode::Mode;
-use crate::commands::line::{
+use crate::commands::shared::line::{
     explain, ignoring, is_superfluous, like_cobra, mark, nothing_after_separator, text, turned_off,
 };
 use crate::settings::options::GlobalOptions;

@@ -4,12 +4,12 @@ use std::ffi::OsString;
 
 use clap::FromArgMatches;
 
+use super::grammar::root;
+use super::placement::command_first;
+use super::process::{Process, show_text};
 use crate::base::Reporter;
 use crate::base::mode::Mode;
-use crate::cli::grammar::root;
-use crate::cli::placement::command_first;
-use crate::cli::process::{Process, show_text};
-use crate::commands::line::{explain, like_cobra};
+use crate::commands::shared::line::{explain, like_cobra};
 use crate::etcdctl;
 use crate::etcdutl::{self, Line};
 use crate::settings::options::GlobalOptions;

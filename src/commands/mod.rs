@@ -1,27 +1,18 @@
-//! The subcommands, in folders by the modules of an etcd client.
+//! The subcommands. The folders are the groups of the help: `etcdtool a b` is `GROUP/a/b.rs`.
+
+#![allow(
+    refining_impl_trait,
+    reason = "an output's own methods use the fields of its document"
+)]
 
 pub mod auth;
 pub mod cluster;
-pub mod concurrency;
-pub mod config;
-pub mod diff;
-pub mod files;
-pub mod keyspace;
-mod known_times;
 pub mod kube;
 pub mod kv;
 pub mod lease;
-pub mod line;
 pub mod local;
-pub mod lost_response;
 pub mod maintenance;
-pub mod mirror;
-mod missing;
-pub mod operations;
-mod overwrite;
-mod reading;
-mod screen;
-mod stoppable;
+pub mod shared;
 pub mod watch;
 
 use crate::base::process::{Signal, Signals};

@@ -5,7 +5,7 @@ use secrecy::{ExposeSecret, SecretString};
 
 use super::{Failure, Result};
 use crate::base::error::{Error, ServerError};
-use crate::commands::auth::permission::{
+use crate::commands::auth::role::permission::{
     self, GrantPermissionArgs, PermissionOptions, RevokePermissionArgs,
 };
 use crate::commands::auth::user::{self, AddArgs, PasswdArgs};

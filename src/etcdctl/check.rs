@@ -7,11 +7,10 @@ use crate::base::process::Signal;
 use crate::base::{Outcome, exit};
 use crate::cluster::load::{Keys, Load};
 use crate::commands::maintenance::check::datascale::{
-    DatascaleArgs, KEY_SIZE, MEMORY, VALUE_SIZE, memory,
+    CheckDatascaleOutput, DatascaleArgs, KEY_SIZE, MEMORY, VALUE_SIZE, memory,
 };
-use crate::commands::maintenance::check::perf::PerfArgs;
+use crate::commands::maintenance::check::perf::{CheckPerfOutput, PerfArgs};
 use crate::output::Printer;
-use crate::output::maintenance::{CheckDatascaleOutput, CheckPerfOutput};
 use crate::settings::context::Context;
 
 pub async fn perf(args: &PerfArgs, cx: &Context, printer: &mut Printer) -> Result {

@@ -1,9 +1,9 @@
 //! `downgrade`: sends the request, and does not wait for the members.
 
 use super::{Failure, Result};
+use crate::commands::cluster::downgrade::output::DowngradeOutput;
 use crate::commands::cluster::downgrade::{DowngradeCommand, request};
 use crate::output::Printer;
-use crate::output::cluster::DowngradeOutput;
 use crate::settings::context::Context;
 
 pub async fn run(command: &DowngradeCommand, cx: &Context, printer: &mut Printer) -> Result {

@@ -7,12 +7,15 @@ use crate::base::{Outcome, exit};
 use crate::client::{self, Connection, Endpoint};
 use crate::cluster::comparison::{self, Hashes};
 use crate::commands::maintenance::defrag::DefragArgs;
+use crate::commands::maintenance::defrag::output::DefragOutput;
 use crate::commands::maintenance::endpoint::hashkv::HashkvArgs;
 use crate::commands::maintenance::endpoint::health::check;
-use crate::commands::maintenance::endpoint::{EndpointArgs, client_urls};
-use crate::output::maintenance::{
-    DefragOutput, EndpointHealth, EndpointHealthOutput, EndpointStatusOutput, Names,
+use crate::commands::maintenance::endpoint::health::output::{
+    EndpointHealth, EndpointHealthOutput,
 };
+use crate::commands::maintenance::endpoint::status::output::EndpointStatusOutput;
+use crate::commands::maintenance::endpoint::{EndpointArgs, client_urls};
+use crate::commands::maintenance::shared::names::Names;
 use crate::output::{Printer, go_duration};
 use crate::settings::Format;
 use crate::settings::context::Context;

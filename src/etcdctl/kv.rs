@@ -6,11 +6,12 @@ use super::{Failure, Result};
 use crate::base::golang::quote::quote;
 use crate::base::{Outcome, exit};
 use crate::commands::kv::del::{self, DelArgs};
+use crate::commands::kv::get::output::GetOutput;
 use crate::commands::kv::get::{self, GetArgs};
+use crate::commands::kv::put::output::PutOutput;
 use crate::commands::kv::put::{self, PutArgs};
 use crate::keys::{ReadMode, Scan, ScanOptions};
 use crate::output::Printer;
-use crate::output::kv::{GetOutput, PutOutput};
 use crate::settings::context::Context;
 use crate::settings::options::bytes_of;
 

@@ -6,11 +6,11 @@ use crate::base::{Outcome, exit};
 use crate::client;
 use crate::commands::lease::grant::GrantArgs;
 use crate::commands::lease::keep_alive::{KeepAliveArgs, print_end, renew, renew_until_lost};
-use crate::commands::lease::revoke::RevokeArgs;
-use crate::commands::lease::timetolive::TimetoliveArgs;
-use crate::output::lease::{
+use crate::commands::lease::output::{
     LeaseGrantOutput, LeaseKeepAliveOutput, LeaseRevokeOutput, LeaseTimetoliveOutput,
 };
+use crate::commands::lease::revoke::RevokeArgs;
+use crate::commands::lease::timetolive::TimetoliveArgs;
 use crate::output::{Printer, reader_gone};
 use crate::settings::context::Context;
 

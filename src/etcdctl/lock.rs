@@ -10,10 +10,9 @@ use crate::base::golang::ended;
 use crate::base::process::{self, Signal, Signals};
 use crate::base::{Outcome, env};
 use crate::client::concurrency::{self, DEFAULT_TTL, Place, Session};
-use crate::commands::concurrency::elect::ElectArgs;
-use crate::commands::concurrency::lock::LockArgs;
-use crate::commands::concurrency::observe;
-use crate::output::kv::GetOutput;
+use crate::commands::kv::get::output::GetOutput;
+use crate::commands::lease::elect::{ElectArgs, observe};
+use crate::commands::lease::lock::LockArgs;
 use crate::output::{Printer, reader_gone};
 use crate::settings::context::Context;
 use crate::settings::options::{bytes_of, os_string};
@@ -64,10 +63,10 @@ async fn listen(name: &[u8], cx: &Context, printer: &mut Printer) -> Result {
 
 /// A lock or, with a proposal as its value, a leadership.
 struct Claim<'a> {
-    name: Vec<u8>,
-    value: Vec<u8>,
-    ttl: i64,
-    command: &'a [OsString],
+    pub(crate) name: Vec<u8>,
+    pub(crate) value: Vec<u8>,
+    pub(crate) ttl: i64,
+    pub(crate) command: &'a [OsString],
     /// The error if the lease is lost.
     expired: &'static str,
 }

@@ -8,11 +8,11 @@ use tokio::time::{Instant, interval_at};
 use super::Result;
 use crate::base::Outcome;
 use crate::client::watcher::RetryPolicy;
-use crate::commands::mirror::destination::connect;
-use crate::commands::mirror::make_mirror::MakeMirrorArgs;
+use crate::commands::kv::make_mirror::MakeMirrorArgs;
+use crate::commands::kv::mirror::destination::connect;
+use crate::commands::kv::mirror::output::MirrorOutput;
 use crate::keys::mirror::{MakeMirror, SharedStats};
 use crate::output::Printer;
-use crate::output::mirror::MirrorOutput;
 use crate::settings::context::Context;
 
 /// Between two outputs.

@@ -5,12 +5,12 @@ use etcd_client::{ClusterClient, MemberAddOptions};
 use super::{Failure, Result};
 use crate::base::error::Error;
 use crate::cluster::peer_urls;
-use crate::commands::cluster::add::AddArgs;
-use crate::commands::cluster::promote::PromoteArgs;
-use crate::commands::cluster::remove::RemoveArgs;
-use crate::commands::cluster::update::UpdateArgs;
+use crate::commands::cluster::member::add::{AddArgs, MemberAddOutput};
+use crate::commands::cluster::member::output::{MemberChange, MemberChangeOutput};
+use crate::commands::cluster::member::promote::PromoteArgs;
+use crate::commands::cluster::member::remove::RemoveArgs;
+use crate::commands::cluster::member::update::UpdateArgs;
 use crate::output::Printer;
-use crate::output::cluster::{MemberAddOutput, MemberChange, MemberChangeOutput};
 use crate::settings::context::Context;
 use crate::settings::options::member_id;
 

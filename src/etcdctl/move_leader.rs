@@ -2,8 +2,9 @@
 
 use super::{Failure, Result};
 use crate::client::{self, Endpoint};
-use crate::commands::cluster::move_leader::{MoveLeaderArgs, move_leader};
-use crate::output::cluster::{Leader, MoveLeaderOutput};
+use crate::commands::cluster::move_leader::{
+    Leader, MoveLeaderArgs, MoveLeaderOutput, move_leader,
+};
 use crate::output::{Id, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::member_id;

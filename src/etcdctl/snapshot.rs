@@ -8,9 +8,9 @@ use crate::base::process::Signals;
 use crate::base::{Outcome, exit};
 use crate::client::{Deadline, Endpoint};
 use crate::cluster::snapshot;
-use crate::commands::maintenance::snapshot::SaveArgs;
+use crate::commands::maintenance::snapshot::save::SaveArgs;
+use crate::commands::maintenance::snapshot::save::output::SnapshotSaveOutput;
 use crate::output::Printer;
-use crate::output::maintenance::SnapshotSaveOutput;
 use crate::settings::context::Context;
 
 pub async fn save(args: &SaveArgs, cx: &Context, printer: &mut Printer) -> Result {

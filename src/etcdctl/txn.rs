@@ -5,12 +5,12 @@ use super::{Failure, Result};
 use crate::base::exit;
 use crate::base::mode::Mode;
 use crate::client::request::{Operation, TxnRequest};
+use crate::commands::kv::txn::output::TxnOutput;
 use crate::commands::kv::txn::{Request, TxnArgs};
-use crate::commands::line;
+use crate::commands::shared::line;
 use crate::keys::txn::compare;
 use crate::keys::txn::script::{Line, Reader, Source, Step};
 use crate::output::Printer;
-use crate::output::kv::TxnOutput;
 use crate::settings::context::Context;
 
 pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result {

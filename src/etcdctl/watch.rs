@@ -11,14 +11,14 @@ use crate::base::mode::Mode;
 use crate::base::{Outcome, env, exit};
 use crate::client::request::{KeyRange, WatchRequest};
 use crate::client::watcher::RetryPolicy;
-use crate::commands::line;
+use crate::commands::shared::line;
 use crate::commands::watch::exec::FailedCommand;
+use crate::commands::watch::output::WatchOutput;
 use crate::commands::watch::range::{self, range_of};
 use crate::commands::watch::watches::{Canceled, End, Watches};
 use crate::commands::watch::{OneWatchArgs, WatchArgs};
 use crate::keys::txn::words;
 use crate::output::Printer;
-use crate::output::watch::WatchOutput;
 use crate::settings::context::Context;
 use crate::settings::options::{WriteOut, bytes_of, os_string};
 

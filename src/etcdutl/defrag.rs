@@ -11,7 +11,7 @@ use crate::base::Outcome;
 use crate::base::error::{Error, Result};
 use crate::base::golang::{duration, humanize};
 use crate::base::runtime::block_on;
-use crate::commands::files;
+use crate::commands::maintenance::defrag::data_dir;
 use crate::output::Printer;
 
 pub(super) fn run(data_dir: &Path, printer: &mut Printer, log: &Log<'_>) -> Result<Outcome> {
@@ -27,7 +27,7 @@ pub(super) fn run(data_dir: &Path, printer: &mut Printer, log: &Log<'_>) -> Resu
     let (start, before) = (Instant::now(), size());
     let [bytes, readable] = size_fields(before);
     log.info("defragmenting", &[path.clone(), bytes, readable]);
-    let outcome = block_on(files::defrag::run(data_dir, printer)).map_err(failed)?;
+    let outcome = block_on(data_dir::run(data_dir, printer)).map_err(failed)?;
     if outcome == Outcome::DONE {
         let after = size();
         let [bytes, readable] = size_fields(after);

@@ -10,7 +10,7 @@ use super::check_exists;
 use super::log::Log;
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
-use crate::commands::files::migrate::explain;
+use crate::commands::maintenance::migrate::explain;
 
 #[derive(Args, Debug)]
 pub(super) struct MigrateArgs {

@@ -19,22 +19,22 @@ use std::time::{Duration, Instant};
 use clap::error::ContextKind;
 use clap::{ArgMatches, CommandFactory, FromArgMatches, Subcommand, ValueEnum};
 
-use crate::base::Outcome;
-use crate::base::Reporter;
+use self::grammar::{Command, SnapshotCommand};
+use self::log::Log;
 use crate::base::error::{Error, Kind, Result, system_reason};
 use crate::base::exit::etcdctl;
 use crate::base::mode::Mode;
-use crate::commands::files::hashkv;
-use crate::commands::line::{explain, like_cobra, text};
-use crate::commands::maintenance::snapshot_file;
+use crate::base::{Outcome, Reporter};
+use crate::commands::local::version::version_of_original;
+use crate::commands::maintenance::hashkv;
+use crate::commands::maintenance::snapshot::status::status;
+use crate::commands::shared::line::{explain, like_cobra, text};
 use crate::keys::snapshot_file::database_path;
 use crate::output::Printer;
-use crate::output::local::version_of_original;
 use crate::settings::Format;
 use crate::settings::options::WriteOut;
-pub use grammar::Line;
-use grammar::{Command, SnapshotCommand};
-use log::Log;
+
+pub use self::grammar::Line;
 
 pub fn grammar() -> clap::Command {
     like_cobra(Line::command(), Mode::Etcdutl)
@@ -97,7 +97,7 @@ impl Line {
                     let file = args.only("status")?;
                     check_exists(file)?;
                     format.map_err(unsupported)?;
-                    let shown = snapshot_file::status(file, &silent, &mut printer);
+                    let shown = status(file, &silent, &mut printer);
                     shown.map_err(with_reason).map_err(without_bad_args)
                 }
                 Some(SnapshotCommand::Restore(args)) => args.run(log),

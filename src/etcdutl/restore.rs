@@ -17,7 +17,7 @@ use crate::base::golang::integer;
 use crate::base::runtime::block_on;
 use crate::base::{Outcome, Reporter};
 use crate::cluster::new_members;
-use crate::commands::maintenance::restore::{cancellable, explain};
+use crate::commands::maintenance::snapshot::restore::{cancellable, explain};
 use crate::keys::snapshot_source;
 
 #[derive(Args, Clone, Debug)]

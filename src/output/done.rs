@@ -36,7 +36,7 @@ impl DoneOutput {
     }
 }
 
-pub(super) fn text<S: Serializer>(message: &[u8], serializer: S) -> Result<S::Ok, S::Error> {
+pub(crate) fn text<S: Serializer>(message: &[u8], serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(&String::from_utf8_lossy(message))
 }
 

@@ -1,44 +1,29 @@
-//! The output of commands: their JSON, plain text and tables, and etcdctl's formats.
+//! What the outputs of commands have in common: the formats, headers, IDs, keys and values, and differences.
 
 #![allow(
     refining_impl_trait,
-    reason = "an answer's own methods use the fields of its document"
+    reason = "an output's own methods use the fields of its document"
 )]
 
-pub mod auth;
-pub mod cluster;
-pub mod config;
-pub mod copy_rename;
-mod detached_lock;
 pub mod diff;
-mod done;
-mod etcdctl;
+pub(crate) mod done;
+pub(crate) mod etcdctl;
 mod format;
 mod header;
-pub mod import;
-
-pub mod keyspace;
-pub mod kube;
-pub mod kv;
-pub mod lease;
-pub mod local;
-pub mod maintenance;
-pub mod mirror;
-pub mod operations;
-pub mod schema;
+pub mod key_value;
 mod strings;
-pub mod watch;
 
 use std::time::Duration;
+
+use serde::Serializer;
 
 use crate::base::golang::{duration, humanize};
 use crate::base::rounded;
 
-pub use detached_lock::DetachedLockOutput;
-pub use done::{DoneOutput, DoneTextOutput};
-pub use format::*;
-pub use header::Header;
-pub use strings::{FilePath, Id, LeaseId};
+pub use self::done::{DoneOutput, DoneTextOutput};
+pub use self::format::*;
+pub use self::header::Header;
+pub use self::strings::{FilePath, Id, LeaseId};
 
 /// A duration as Go prints it, for example `1.5s`.
 pub(crate) fn go_duration(duration: Duration) -> String {
@@ -53,4 +38,9 @@ pub(crate) fn readable_duration(duration: Duration) -> String {
 /// A size with a unit, for example `2.1 GB`.
 pub(crate) fn readable_size(bytes: u64) -> String {
     humanize::bytes(i64::try_from(bytes).unwrap_or(i64::MAX))
+}
+
+/// Writes a duration as a number of seconds.
+pub(crate) fn seconds<S: Serializer>(took: &Duration, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_f64(took.as_secs_f64())
 }

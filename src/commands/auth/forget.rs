@@ -1,14 +1,16 @@
 //! `auth forget`: deletes stored tokens.
 
+use std::io::{self, Write};
 use std::path::PathBuf;
 
 use clap::Args;
+use schemars::JsonSchema;
+use serde::Serialize;
 
-use crate::base::Outcome;
 use crate::base::error::{Error, Result, Stage};
+use crate::base::{Outcome, counted};
 use crate::client::token_cache::{TokenCache, Unusable};
-use crate::output::Printer;
-use crate::output::auth::{AuthForgetOutput, ForgottenIn};
+use crate::output::{Lines, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
 
 /// Delete the tokens stored by --token-cache, of all users and clusters
@@ -39,4 +41,44 @@ fn forget(folder: PathBuf) -> Result<ForgottenIn> {
     };
     let tokens = TokenCache::new(folder.clone()).forget().map_err(failed)?;
     Ok(ForgottenIn { folder, tokens })
+}
+
+/// The output of `auth forget`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct AuthForgetOutput {
+    /// The folders of the token cache.
+    pub folders: Vec<ForgottenIn>,
+}
+
+/// The tokens removed from one folder.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct ForgottenIn {
+    /// The folder.
+    pub folder: PathBuf,
+    /// Number of removed tokens.
+    pub tokens: usize,
+}
+
+impl Output for AuthForgetOutput {
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        match self.folders.iter().map(|folder| folder.tokens).sum() {
+            0 => writeln!(out, "There was no token"),
+            tokens => writeln!(out, "{} removed", counted(tokens, "token", "tokens")),
+        }
+    }
+
+    fn table(&self) -> Table {
+        table!(&self.folders, |folder| {
+            "FOLDER" => folder.folder.display(),
+            "TOKENS REMOVED" => folder.tokens,
+        })
+    }
+
+    fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
+        out.all(&self.folders)
+    }
 }

@@ -1,10 +1,10 @@
 //! Commands for authentication, users and roles.
 
-mod forget;
-pub(crate) mod new_password;
-pub(crate) mod permission;
+pub mod disable;
+mod enable;
+pub mod forget;
 pub mod role;
-mod switch;
+pub mod status;
 pub mod user;
 
 use clap::Subcommand;
@@ -18,9 +18,9 @@ use crate::settings::context::Context;
 /// Turn authentication on or off
 #[derive(Clone, Debug, Subcommand)]
 pub enum AuthCommand {
-    Enable(switch::EnableArgs),
-    Disable(switch::DisableArgs),
-    Status(switch::StatusArgs),
+    Enable(enable::EnableArgs),
+    Disable(disable::DisableArgs),
+    Status(status::StatusArgs),
     Forget(forget::ForgetArgs),
 }
 
@@ -32,9 +32,9 @@ impl AuthCommand {
 
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
         match self {
-            Self::Enable(_) => printer.run(switch::enable(cx)).await,
-            Self::Disable(args) => switch::disable(args, cx, printer).await,
-            Self::Status(_) => printer.run(switch::status(cx)).await,
+            Self::Enable(_) => printer.run(enable::enable(cx)).await,
+            Self::Disable(args) => disable::disable(args, cx, printer).await,
+            Self::Status(_) => printer.run(status::status(cx)).await,
             Self::Forget(_) => forget::run(cx, printer),
         }
     }

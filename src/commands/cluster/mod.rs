@@ -1,45 +1,6 @@
-//! Commands that change the members of the cluster.
+//! Commands for the members and the version of the cluster.
 
-pub mod add;
-mod change;
 pub mod downgrade;
-mod list;
+pub mod member;
 pub mod move_leader;
-pub mod promote;
-pub mod remove;
-mod replace;
-pub mod update;
-mod waiting;
-
-use clap::Subcommand;
-
-use crate::base::Outcome;
-use crate::base::error::Result;
-use crate::output::Printer;
-use crate::settings::context::Context;
-
-/// List, add, remove, replace, update and promote members
-#[derive(Clone, Debug, Subcommand)]
-pub enum MemberCommand {
-    Add(add::AddArgs),
-    // They were unambiguous before `replace` existed.
-    #[command(aliases = ["r", "re"])]
-    Remove(remove::RemoveArgs),
-    Replace(replace::ReplaceArgs),
-    Update(update::UpdateArgs),
-    List(list::ListArgs),
-    Promote(promote::PromoteArgs),
-}
-
-impl MemberCommand {
-    pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-        match self {
-            Self::Add(args) => Box::pin(add::run(args, cx, printer)).await,
-            Self::Remove(args) => Box::pin(remove::run(args, cx, printer)).await,
-            Self::Replace(args) => Box::pin(replace::run(args, cx, printer)).await,
-            Self::Update(args) => Box::pin(update::run(args, cx, printer)).await,
-            Self::List(args) => list::run(args, cx, printer).await,
-            Self::Promote(args) => Box::pin(promote::run(args, cx, printer)).await,
-        }
-    }
-}
+pub mod upgrade;

@@ -5,14 +5,14 @@ use std::sync::Arc;
 use clap::Args;
 use kube_objects::{Manifest, changes};
 
+use super::changes::{KubeDiffOutput, ObjectChange};
 use super::options::ReaderOptions;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
-use crate::commands::diff::{Source, source};
+use crate::commands::kv::diff::{Source, source};
 use crate::keys::diff::{DiffOptions, DiffSource, KeyDiff, KeyDifference};
 use crate::kubernetes::{ObjectRange, ObjectReader, StoredObject};
 use crate::output::Printer;
-use crate::output::kube::{KubeDiffOutput, ObjectChange};
 use crate::settings::context::Context;
 
 const EXAMPLES: &str = "\

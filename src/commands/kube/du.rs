@@ -2,16 +2,19 @@
 
 use std::cmp::Reverse;
 use std::collections::HashMap;
+use std::io::{self, Write};
 
 use clap::{Args, ValueEnum};
 use kube_objects::managers;
+use schemars::JsonSchema;
+use serde::Serialize;
 use serde_json::Value;
 
 use super::options::ReaderOptions;
 use crate::base::error::Result;
 use crate::keys::KeySource;
 use crate::kubernetes::{ObjectRange, StoredObject};
-use crate::output::kube::{KubeDuOutput, UsedByObjects};
+use crate::output::{Auto, Lines, Output, Table, Text, readable_size, table};
 use crate::settings::context::Context;
 use crate::settings::options::SourceOptions;
 
@@ -103,4 +106,61 @@ fn release(object: &Value) -> Option<String> {
         .pointer("/metadata/labels/name")
         .filter(|_| is_history);
     annotation.or(label)?.as_str().map(str::to_owned)
+}
+
+/// The objects of a group.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
+pub struct UsedByObjects {
+    /// Name of the kind, namespace, manager or Helm release.
+    pub name: String,
+    /// Number of objects.
+    pub objects: u64,
+    /// Size of their keys and values, in bytes.
+    pub bytes: u64,
+    /// Number of writes since the objects were created.
+    pub writes: u64,
+}
+
+/// The output of `kube du`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct KubeDuOutput {
+    /// The groups, the largest first.
+    pub groups: Vec<UsedByObjects>,
+}
+
+impl Output for KubeDuOutput {
+    const AUTO: Auto = Auto::Table;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        self.groups.iter().try_for_each(|group| {
+            let UsedByObjects {
+                name,
+                objects,
+                bytes,
+                writes,
+            } = group;
+            writeln!(
+                out,
+                "{objects:>9} {:>9} {writes:>9} {name}",
+                readable_size(*bytes)
+            )
+        })
+    }
+
+    fn table(&self) -> Table {
+        table!(&self.groups, |group| {
+            "NAME" => &group.name,
+            "OBJECTS" => group.objects,
+            "SIZE" => readable_size(group.bytes),
+            "WRITES" => group.writes,
+        })
+    }
+
+    fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
+        out.all(&self.groups)
+    }
 }

@@ -3,6 +3,7 @@
 use clap::Args;
 use serde_json::Value;
 
+use super::objects::{KubeObject, ShowObjects};
 use super::options::{FilterOptions, ReaderOptions};
 use super::problems::Problems;
 use crate::base::Outcome;
@@ -10,7 +11,6 @@ use crate::base::error::{Error, Kind, Result};
 use crate::keys::KeySource;
 use crate::kubernetes::StoredObject;
 use crate::output::Printer;
-use crate::output::kube::{KubeObject, ShowObjects};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, SourceOptions};
 

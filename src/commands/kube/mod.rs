@@ -1,11 +1,14 @@
 //! Kubernetes objects in etcd.
 
-mod check;
+pub mod age;
+pub mod changes;
+pub mod check;
 mod diff;
-mod du;
-mod encryption;
+pub mod du;
+pub mod encryption;
 mod get;
 mod log;
+pub mod objects;
 mod options;
 mod problems;
 mod renewal;

@@ -6,16 +6,15 @@ use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
 use kube_objects::{LeftOut, Manifest, ObjectName};
 
+use super::objects::{KubeObject, ShowObjects};
 use super::options::{FilterOptions, ReaderOptions};
 use super::problems::Problems;
-use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{counted, printable, shell_word};
+use crate::base::{Outcome, counted, printable, shell_word};
 use crate::keys::KeySource;
 use crate::kubernetes::conflicts::{self, Conflicts};
 use crate::kubernetes::{ObjectRange, ObjectReader, Selected};
 use crate::output::Printer;
-use crate::output::kube::{KubeObject, ShowObjects};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, revision};
 

@@ -1,20 +1,21 @@
 //! `compaction`: drops the history before a revision.
 
+use std::io::{self, Write};
 use std::num::{IntErrorKind, ParseIntError};
 
 use clap::Args;
 use etcd_client::{CompactionOptions, GetOptions};
+use schemars::JsonSchema;
+use serde::Serialize;
 
-use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result, ServerError};
-use crate::base::exit;
+use crate::base::{Outcome, exit};
 use crate::client::Connection;
 use crate::client::request::CompactRequest;
-use crate::commands::lost_response;
-use crate::output::Printer;
-use crate::output::kv::CompactionOutput;
+use crate::commands::shared::lost_response;
+use crate::output::{Output, Printer, Table, Text, etcdctl, table};
 use crate::settings::context::Context;
-use crate::settings::options::GuardOptions;
+use crate::settings::options::{GuardOptions, WriteOut};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -143,4 +144,37 @@ pub(in crate::commands) async fn compact(
     };
     let answer = answer.map(drop).map_err(Error::from);
     lost_response::recover(cx, connection, answer, find_applied).await
+}
+
+/// The output of `compaction`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct CompactionOutput {
+    /// Revision of the compaction: older history is gone.
+    pub revision: i64,
+    /// Whether this command compacted the history; false if there was nothing to compact.
+    pub compacted: bool,
+}
+
+impl Output for CompactionOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        if self.compacted {
+            writeln!(out, "compacted revision {}", self.revision)
+        } else {
+            writeln!(out, "nothing to compact")
+        }
+    }
+
+    fn table(&self) -> Table {
+        if self.compacted {
+            table!("COMPACTED REVISION" => self.revision)
+        } else {
+            table!("COMPACTED REVISION" => "none")
+        }
+    }
 }

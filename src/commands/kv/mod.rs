@@ -1,20 +1,24 @@
 //! Keys: read, write, delete, copy, export and import.
 
+pub mod browse;
 pub mod compaction;
-mod condition;
 pub mod copy;
-mod copy_source;
+pub mod count;
 pub mod del;
+pub mod diff;
+pub mod du;
 pub mod edit;
 pub mod export;
-mod fence;
 pub mod get;
 pub mod history;
 pub mod import;
-mod kubernetes;
+pub mod ls;
+pub mod make_mirror;
+pub mod mirror;
 pub mod put;
-pub(in crate::commands) mod readable;
 pub mod rename;
 pub mod revert;
+pub mod shared;
+pub mod tree;
 pub mod txn;
-pub mod wait;
+pub mod undelete;

@@ -6,12 +6,12 @@ use clap::Args;
 use tokio::sync::watch;
 
 use super::copy::check_refused;
-use super::copy_source::{check_names, select};
-use super::kubernetes;
-use crate::base::Outcome;
+use super::copy::output::{CopyOutput, Relocation};
+use super::copy::source::{check_names, select};
+use super::shared::kubernetes;
+use super::shared::stoppable::{report_interruption, run_until_signal};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Unit, counted, printable};
-use crate::commands::stoppable::{report_interruption, run_until_signal};
+use crate::base::{Outcome, Unit, counted, printable};
 use crate::keys::PrefixRewrite;
 use crate::keys::bulk::Stop;
 use crate::keys::copy_rename::{
@@ -19,7 +19,6 @@ use crate::keys::copy_rename::{
     rename_atomically, rename_one_by_one,
 };
 use crate::output::Printer;
-use crate::output::copy_rename::{CopyOutput, Relocation};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions, bytes_of};
 

@@ -3,12 +3,11 @@
 use clap::Args;
 use etcd_client::proto::PbLeaseGrantResponse;
 
+use super::output::LeaseGrantOutput;
 use crate::base::error::Result;
-use crate::client::lease::lease_id;
-use crate::client::lease::new_id;
+use crate::client::lease::{lease_id, new_id};
 use crate::client::{self, Connection};
-use crate::commands::lost_response;
-use crate::output::lease::LeaseGrantOutput;
+use crate::commands::shared::lost_response;
 use crate::settings::context::Context;
 use crate::settings::options::Ttl;
 

@@ -4,12 +4,11 @@ use std::convert::Infallible;
 
 use clap::Args;
 
+use super::output::LeaseKeepAliveOutput;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::process::Signals;
-use crate::client::lease::lease_id;
-use crate::client::lease::{self, Keeper};
-use crate::output::lease::LeaseKeepAliveOutput;
+use crate::client::lease::{self, Keeper, lease_id};
 use crate::output::{Printer, Show, reader_gone};
 use crate::settings::Format;
 use crate::settings::context::Context;

@@ -5,13 +5,11 @@ use std::pin::pin;
 use clap::Args;
 use futures_util::{StreamExt, stream};
 
-use crate::base::Outcome;
-use crate::base::Unit;
+use super::output::{Lease, LeaseListOutput};
 use crate::base::error::Result;
-use crate::base::exit;
+use crate::base::{Outcome, Unit, exit};
 use crate::client::{self, Connection};
 use crate::output::Printer;
-use crate::output::lease::{Lease, LeaseListOutput};
 use crate::settings::context::Context;
 
 const EXAMPLES: &str = "\

@@ -1,8 +1,11 @@
-//! Leases.
+//! `lease`, and the locks and elections that are built on leases.
 
+pub mod elect;
 pub mod grant;
 pub mod keep_alive;
 pub mod list;
+pub mod lock;
+pub mod output;
 pub mod revoke;
 pub mod timetolive;
 

@@ -3,15 +3,13 @@
 use clap::Args;
 use etcd_client::proto::PbLeaseRevokeResponse;
 
-use crate::base::Outcome;
-use crate::base::counted;
+use super::output::{LeaseRevokeOutput, LeaseTimetoliveOutput};
 use crate::base::error::Result;
-use crate::client::lease::lease_id;
-use crate::client::lease::{hex_id, no_such_lease};
+use crate::base::{Outcome, counted};
+use crate::client::lease::{hex_id, lease_id, no_such_lease};
 use crate::client::{self, Connection};
-use crate::commands::lost_response;
+use crate::commands::shared::lost_response;
 use crate::output::Printer;
-use crate::output::lease::{LeaseRevokeOutput, LeaseTimetoliveOutput};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions};
 

@@ -2,11 +2,10 @@
 
 use clap::Args;
 
+use super::output::LeaseTimetoliveOutput;
 use crate::base::error::Result;
 use crate::client;
-use crate::client::lease::lease_id;
-use crate::client::lease::no_such_lease;
-use crate::output::lease::LeaseTimetoliveOutput;
+use crate::client::lease::{lease_id, no_such_lease};
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;
 

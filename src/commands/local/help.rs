@@ -4,7 +4,7 @@ use clap::Args;
 
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
-use crate::commands::line::suggestion;
+use crate::commands::shared::line::suggestion;
 use crate::output::Printer;
 
 const EXAMPLES: &str = "\

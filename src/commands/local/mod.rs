@@ -2,6 +2,7 @@
 
 pub mod bound_to_parent;
 pub mod completion;
+pub mod config;
 pub mod help;
 pub mod man;
 pub mod options;

@@ -1,20 +1,23 @@
 //! `playground`: a local cluster to try things or for tests.
 
+use std::collections::BTreeMap;
 use std::ffi::OsString;
+use std::io::{self, Write};
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use clap::{Args, ValueHint};
+use schemars::JsonSchema;
+use serde::Serialize;
 
-use crate::base::Outcome;
-use crate::base::Reporter;
 use crate::base::env::Environment;
 use crate::base::error::{Error, Result};
 use crate::base::mode::Mode;
 use crate::base::process::{self, Signals};
+use crate::base::{Outcome, Reporter, shell_word};
 use crate::client::{Connection, Deadline};
-use crate::output::Printer;
-use crate::output::local::PlaygroundOutput;
-use crate::playground::{self, Cluster, Spec};
+use crate::output::{Output, Printer, Table, Text, table};
+use crate::playground::{self, Cluster, Member, Spec};
 use crate::settings::Settings;
 use crate::settings::context::Context;
 use crate::settings::options::GlobalOptions;
@@ -122,4 +125,84 @@ async fn run_until_signal(
 /// Uses the error for the user, if there is one in the chain.
 pub(in crate::commands) fn explain(error: anyhow::Error) -> Error {
     error.downcast().unwrap_or_else(Error::from)
+}
+
+/// The output of `playground`: the cluster that it has started.
+// No Debug: a variable may hold the password.
+#[derive(Serialize, JsonSchema)]
+pub struct PlaygroundOutput {
+    /// Client URLs of the members.
+    pub endpoints: Vec<String>,
+    /// The members.
+    pub members: Vec<StartedMember>,
+    /// Environment variables for etcdtool and etcdctl.
+    pub environment: BTreeMap<String, String>,
+}
+
+/// A member of the cluster.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct StartedMember {
+    /// Member name.
+    pub name: String,
+    /// URL for clients.
+    pub client_url: String,
+    /// URL for other members.
+    pub peer_url: String,
+    /// Process ID.
+    pub pid: u32,
+    /// Data directory.
+    pub data_dir: PathBuf,
+    /// Log file.
+    pub log_file: PathBuf,
+}
+
+impl From<&Cluster> for PlaygroundOutput {
+    fn from(cluster: &Cluster) -> Self {
+        let member = |member: &Member| StartedMember {
+            name: member.name.clone(),
+            client_url: member.client_url.clone(),
+            peer_url: member.peer_url.clone(),
+            pid: member.pid,
+            data_dir: member.data_dir.clone(),
+            log_file: member.log_file.clone(),
+        };
+        Self {
+            endpoints: cluster.endpoints(),
+            members: cluster.members().iter().map(member).collect(),
+            environment: cluster.environment().into_iter().collect(),
+        }
+    }
+}
+
+impl Output for PlaygroundOutput {
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        for StartedMember {
+            name,
+            client_url,
+            pid,
+            ..
+        } in &self.members
+        {
+            writeln!(out, "# {name} at {client_url}, process {pid}")?;
+        }
+        for (name, value) in &self.environment {
+            writeln!(out, "export {name}={}", shell_word(value))?;
+        }
+        writeln!(out, "# Ctrl-C ends the cluster.")
+    }
+
+    fn table(&self) -> Table {
+        let table = table!(&self.members, |member| {
+            "NAME" => &member.name,
+            "CLIENT URL" => &member.client_url,
+            "PEER URL" => &member.peer_url,
+            "PROCESS" => member.pid,
+            "DATA" => member.data_dir.display(),
+        });
+        table.expendable(["PROCESS", "PEER URL"])
+    }
 }

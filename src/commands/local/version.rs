@@ -1,11 +1,16 @@
 //! `version`
 
+use std::io::{self, Write};
+
 use clap::Args;
+use schemars::JsonSchema;
+use serde::Serialize;
 
 use crate::base::error::Result;
 use crate::client;
-use crate::output::local::{ServerVersion, VersionOutput};
+use crate::output::{Output, Table, Text, etcdctl, table};
 use crate::settings::context::Context;
+use crate::settings::options::WriteOut;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -30,4 +35,76 @@ async fn server(cx: &Context) -> Result<ServerVersion> {
         endpoint: connection.endpoint().unwrap_or_default(),
         version: status.version,
     })
+}
+
+/// The version of etcdctl and etcdutl that the drop-in is compatible with.
+const ETCDCTL_VERSION: &str = "3.7.3";
+
+/// The output of `version` of etcdctl or etcdutl.
+pub fn version_of_original(program: &str) -> String {
+    format!("{program} version: {ETCDCTL_VERSION}\nAPI version: 3.7\n")
+}
+
+/// The output of `version`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct VersionOutput {
+    /// Version of etcdtool.
+    pub version: &'static str,
+    /// The compatible version of etcdctl.
+    pub etcdctl: &'static str,
+    /// Version of the server; null if none responded.
+    pub server: Option<ServerVersion>,
+}
+
+/// The version of a server.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct ServerVersion {
+    /// The endpoint that responded.
+    pub endpoint: String,
+    /// Its version.
+    pub version: String,
+}
+
+impl VersionOutput {
+    pub fn with_server(server: Option<ServerVersion>) -> Self {
+        Self {
+            version: env!("CARGO_PKG_VERSION"),
+            etcdctl: ETCDCTL_VERSION,
+            server,
+        }
+    }
+}
+
+impl Output for VersionOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        writeln!(out, "etcdtool version: {}", self.version)?;
+        writeln!(out, "etcdctl version: {}", self.etcdctl)?;
+        match &self.server {
+            Some(ServerVersion { endpoint, version }) => {
+                writeln!(out, "server version: {version} at {endpoint}")
+            }
+            None => writeln!(out, "server version: unknown, none answered"),
+        }
+    }
+
+    fn table(&self) -> Table {
+        let server = self.server.as_ref();
+        let server = server.map_or("unknown", |server| &server.version);
+        let programs = [
+            ("etcdtool", self.version),
+            ("etcdctl", self.etcdctl),
+            ("server", server),
+        ];
+        table!(programs, |(program, version)| { "PROGRAM" => program, "VERSION" => version })
+    }
+
+    fn write_out(&self, _: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        out.write_all(version_of_original("etcdctl").as_bytes())
+    }
 }

@@ -1,14 +1,16 @@
 //! Commands that query and maintain members.
 
 pub mod alarm;
+pub mod backup;
 pub mod bench;
 pub mod check;
 pub mod defrag;
 pub mod endpoint;
-mod members;
+pub mod hashkv;
+pub mod health;
+pub mod migrate;
 pub mod ping;
-pub mod restore;
-mod salvage;
+pub mod shared;
 pub mod snapshot;
-mod snapshot_boot;
-pub mod snapshot_file;
+pub mod space;
+pub mod top;

@@ -7,11 +7,11 @@ use std::process::{ExitStatus, Stdio};
 use tokio::io::AsyncWriteExt;
 use tokio::process::{Child, Command};
 
+use super::output::{WatchOutput, event_type};
 use crate::base::error::{Error, Result, Stage};
 use crate::base::golang::quote::quote;
 use crate::base::{Outcome, Reporter, process};
 use crate::client::Event;
-use crate::output::watch::{WatchOutput, event_type};
 use crate::settings::context::Context;
 
 /// The first run of a command that failed.

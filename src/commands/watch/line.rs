@@ -5,12 +5,11 @@ use std::ffi::OsString;
 use clap::Parser;
 
 use super::OneWatchArgs;
-use crate::base::env;
 use crate::base::error::{Error, Result, Stage};
 use crate::base::mode::Mode;
-use crate::base::process;
+use crate::base::{env, process};
 use crate::client::request::WatchRequest;
-use crate::commands::line;
+use crate::commands::shared::line;
 use crate::keys::txn::words;
 use crate::settings::context::Context;
 use crate::settings::options::os_string;

@@ -5,9 +5,11 @@ pub(crate) mod exec;
 mod interactive;
 mod known_keys;
 mod line;
+pub mod output;
 pub(crate) mod range;
 mod resync;
 mod tracker;
+pub mod wait;
 pub(crate) mod watches;
 
 use std::ffi::OsString;
@@ -16,21 +18,21 @@ use std::time::Duration;
 
 use clap::Args;
 
-use crate::base::Outcome;
+use self::cursor::CursorFile;
+use self::output::WatchOutput;
+use self::tracker::Tracker;
+use self::watches::Watches;
 use crate::base::error::{Error, Result};
 use crate::base::golang::{duration, integer};
-use crate::base::process;
+use crate::base::{Outcome, process};
 use crate::client::request::{KeyRange, WatchRequest};
 use crate::client::watcher::RetryPolicy;
 use crate::output::Printer;
-use crate::output::watch::WatchOutput;
 use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, FilterOptions};
-use cursor::CursorFile;
-pub use exec::variables;
-use tracker::Tracker;
-use watches::Watches;
+
+pub use self::exec::variables;
 
 const EXAMPLES: &str = "\
 Examples:

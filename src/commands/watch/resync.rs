@@ -4,6 +4,7 @@ use std::ffi::OsString;
 
 use super::exec::{self, FailedCommand};
 use super::known_keys::Keys;
+use super::output::{Gap, WatchOutput};
 use super::tracker::Tracker;
 use crate::base::error::{Result, ServerError};
 use crate::client::request::GetRequest;
@@ -11,7 +12,6 @@ use crate::client::watcher::RetryPolicy;
 use crate::client::{DELETE, Event, KeyValue, WatchResponse};
 use crate::keys::{Scan, ScanOptions};
 use crate::output::Show;
-use crate::output::watch::{Gap, WatchOutput};
 use crate::settings::context::Context;
 
 /// Revisions that the watch did not get.

@@ -12,18 +12,17 @@ use futures_util::stream::FuturesUnordered;
 use tokio::time::{Interval, MissedTickBehavior, interval};
 
 use super::exec::{self, FailedCommand};
+use super::output::WatchOutput;
 use super::resync::{Missing, Resync};
 use super::tracker::Tracker;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result, ServerError, Stage};
 use crate::base::process::Signals;
-use crate::client::identify;
 use crate::client::request::WatchRequest;
 use crate::client::watcher::{Message, RetryPolicy, WatchNumber, Watcher};
-use crate::client::{Pair, WatchResponse, denied_keys, refusal};
+use crate::client::{Pair, WatchResponse, denied_keys, identify, refusal};
 use crate::commands::next_signal;
 use crate::keys::KeyFilter;
-use crate::output::watch::WatchOutput;
 use crate::output::{Show, reader_gone};
 use crate::settings::context::Context;
 

@@ -13,14 +13,14 @@ use std::time::{Duration, Instant};
 use clap::Subcommand;
 use etcd_files::{Damage, Database, MappedFile};
 
+use self::bytes::{ByteFormat, KeyFormat};
 use super::LOCK_INTERVAL;
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
 use crate::base::golang::integer;
-use crate::commands::maintenance::snapshot_file::FileArg;
+use crate::commands::maintenance::snapshot::file::FileArg;
 use crate::keys::snapshot_error::{self, cannot_read, in_use};
 use crate::output::Printer;
-use bytes::{ByteFormat, KeyFormat};
 
 #[derive(Debug, Subcommand)]
 pub(super) enum BboltCommand {

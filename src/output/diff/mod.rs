@@ -1,4 +1,4 @@
-//! The output of `diff`.
+//! A key that differs, as `diff` and the previews of other commands show it.
 
 mod values;
 
@@ -8,11 +8,12 @@ use etcd_client::proto::PbKeyValue;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-pub(super) use self::values::{write_value, write_values};
-use super::kv::{Key, lease_id, text_or_base64};
+use super::key_value::{Key, lease_id, text_or_base64};
+use super::{Output, Table, Text, Tone, table};
 use crate::base::printable;
-use crate::keys::diff::{DiffStats, KeyDifference};
-use crate::output::{Output, Table, Text, Tone, table};
+use crate::keys::diff::KeyDifference;
+
+pub(crate) use self::values::{write_value, write_values};
 
 #[derive(Debug)]
 pub struct DiffOutput {
@@ -112,7 +113,7 @@ impl<'a> From<&'a KeyDifference> for DiffDocument<'a> {
 }
 
 /// Writes the sign and the key, and below them the values.
-pub(super) fn write_difference(
+pub(crate) fn write_difference(
     difference: &KeyDifference,
     with_values: bool,
     out: &mut Text<'_>,
@@ -145,41 +146,5 @@ impl Output for DiffOutput {
 
     fn table(&self) -> Table {
         table!("CHANGE" => format!("{:?}", Change::of(&self.difference)), "KEY" => printable(self.difference.key()))
-    }
-}
-
-/// The output of `diff --summary`.
-#[derive(Debug, Serialize, JsonSchema)]
-pub struct DiffSummaryOutput {
-    #[serde(flatten)]
-    pub stats: DiffStats,
-    /// Revision of the old source.
-    pub old_revision: i64,
-    /// Revision of the new source.
-    pub new_revision: i64,
-}
-
-impl Output for DiffSummaryOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
-    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let stats = &self.stats;
-        let (added, removed, changed) = (stats.added, stats.removed, stats.changed);
-        let equal = stats.equal;
-        writeln!(
-            out,
-            "{added} added, {removed} removed, {changed} changed, {equal} equal"
-        )
-    }
-
-    fn table(&self) -> Table {
-        table!(
-            "ADDED" => self.stats.added,
-            "REMOVED" => self.stats.removed,
-            "CHANGED" => self.stats.changed,
-            "EQUAL" => self.stats.equal,
-        )
     }
 }

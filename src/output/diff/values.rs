@@ -11,7 +11,7 @@ use similar::{ChangeTag, TextDiff};
 
 use crate::client::lease::hex_id;
 use crate::keys::diff::KeyDifference;
-use crate::output::kube::object_as_yaml;
+use crate::output::key_value::object_as_yaml;
 use crate::output::{Text, Tone, readable_size};
 
 const INDENT: &[u8] = b"    ";
@@ -21,7 +21,7 @@ const CONTEXT: usize = 3;
 const TIMEOUT: Duration = Duration::from_millis(200);
 
 /// Writes the lines of a text, or the size of a binary value.
-pub(in crate::output) fn write_value(value: &[u8], out: &mut Text<'_>) -> io::Result<()> {
+pub(crate) fn write_value(value: &[u8], out: &mut Text<'_>) -> io::Result<()> {
     let Ok(text) = std::str::from_utf8(value) else {
         out.write_all(INDENT)?;
         return writeln!(out, "binary value: {}", readable_size(value.len() as u64));
@@ -33,10 +33,7 @@ pub(in crate::output) fn write_value(value: &[u8], out: &mut Text<'_>) -> io::Re
 }
 
 /// Writes how the values differ.
-pub(in crate::output) fn write_values(
-    difference: &KeyDifference,
-    out: &mut Text<'_>,
-) -> io::Result<()> {
+pub(crate) fn write_values(difference: &KeyDifference, out: &mut Text<'_>) -> io::Result<()> {
     let KeyDifference { old, new } = difference;
     if let (Some(old), Some(new)) = (old, new)
         && old.value == new.value

@@ -8,20 +8,16 @@ use crate::client::Pair;
 use crate::client::lease::hex_id;
 use crate::output::{Header, Text};
 
-pub(in crate::output) fn bare(
-    out: &mut Text<'_>,
-    name: &str,
-    value: impl Display,
-) -> io::Result<()> {
+pub(crate) fn bare(out: &mut Text<'_>, name: &str, value: impl Display) -> io::Result<()> {
     writeln!(out, "\"{name}\" : {value}")
 }
 
-pub(in crate::output) fn quoted(out: &mut Text<'_>, name: &str, value: &[u8]) -> io::Result<()> {
+pub(crate) fn quoted(out: &mut Text<'_>, name: &str, value: &[u8]) -> io::Result<()> {
     writeln!(out, "\"{name}\" : {}", quote(value))
 }
 
 /// The ID of a member or cluster.
-pub(in crate::output) fn id(out: &mut Text<'_>, name: &str, id: u64) -> io::Result<()> {
+pub(crate) fn id(out: &mut Text<'_>, name: &str, id: u64) -> io::Result<()> {
     if out.hex {
         writeln!(out, "\"{name}\" : {id:x}")
     } else {
@@ -29,7 +25,7 @@ pub(in crate::output) fn id(out: &mut Text<'_>, name: &str, id: u64) -> io::Resu
     }
 }
 
-pub(in crate::output) fn lease(out: &mut Text<'_>, name: &str, lease: i64) -> io::Result<()> {
+pub(crate) fn lease(out: &mut Text<'_>, name: &str, lease: i64) -> io::Result<()> {
     if out.hex {
         bare(out, name, hex_id(lease))
     } else {
@@ -38,7 +34,7 @@ pub(in crate::output) fn lease(out: &mut Text<'_>, name: &str, lease: i64) -> io
 }
 
 /// The response header; without its revision if that is 0.
-pub(in crate::output) fn header(out: &mut Text<'_>, header: impl Into<Header>) -> io::Result<()> {
+pub(crate) fn header(out: &mut Text<'_>, header: impl Into<Header>) -> io::Result<()> {
     let header = header.into();
     id(out, "ClusterID", header.cluster_id.0)?;
     id(out, "MemberID", header.member_id.0)?;
@@ -49,7 +45,7 @@ pub(in crate::output) fn header(out: &mut Text<'_>, header: impl Into<Header>) -
 }
 
 /// A key, its value and its metadata. `prefix` is "Prev" for the previous value.
-pub(in crate::output) fn key_value<'a>(
+pub(crate) fn key_value<'a>(
     out: &mut Text<'_>,
     prefix: &str,
     kv: impl Into<Pair<'a>>,

@@ -7,32 +7,28 @@ use serde_json::ser::Formatter;
 
 use super::base64;
 use crate::output::Text;
-use crate::output::kv::Key;
+use crate::output::key_value::Key;
 
 /// Writes a document and a line break.
-pub(in crate::output) fn write(out: &mut Text<'_>, value: &impl GoValue) -> io::Result<()> {
+pub(crate) fn write(out: &mut Text<'_>, value: &impl GoValue) -> io::Result<()> {
     part(out, value, false)?;
     out.write_all(b"\n")
 }
 
 /// The same with the IDs of members and clusters in hex if `--hex` is set, which etcdctl does for members only.
-pub(in crate::output) fn write_members(out: &mut Text<'_>, value: &impl GoValue) -> io::Result<()> {
+pub(crate) fn write_members(out: &mut Text<'_>, value: &impl GoValue) -> io::Result<()> {
     part(out, value, out.hex)?;
     out.write_all(b"\n")
 }
 
 /// Writes a part of a document.
-pub(in crate::output) fn part(
-    out: &mut Text<'_>,
-    value: &impl GoValue,
-    hex: bool,
-) -> io::Result<()> {
+pub(crate) fn part(out: &mut Text<'_>, value: &impl GoValue, hex: bool) -> io::Result<()> {
     let mut serializer = serde_json::Serializer::with_formatter(out, GoFormatter);
     Ok(Go { value, hex }.serialize(&mut serializer)?)
 }
 
 /// A value that Go's encoder can write.
-pub(in crate::output) trait GoValue {
+pub(crate) trait GoValue {
     /// Whether `omitempty` leaves out a field with this value. `hex` is whether IDs are strings of hex digits.
     fn is_empty(&self, hex: bool) -> bool;
 
@@ -40,7 +36,7 @@ pub(in crate::output) trait GoValue {
 }
 
 /// A Go structure: see `go_structs!`.
-pub(in crate::output) trait GoStruct {
+pub(crate) trait GoStruct {
     fn fields<S: SerializeStruct>(&self, hex: bool, object: &mut S) -> Result<(), S::Error>;
 }
 
@@ -78,9 +74,9 @@ macro_rules! go_structs {
         }
     )*};
 }
-pub(in crate::output) use go_structs;
+pub(crate) use go_structs;
 
-pub(in crate::output) fn field<S: SerializeStruct>(
+pub(crate) fn field<S: SerializeStruct>(
     object: &mut S,
     name: &'static str,
     value: &impl GoValue,
@@ -135,7 +131,7 @@ go_values! {
 }
 
 /// The ID of a member or cluster.
-pub(in crate::output) struct Id(pub(in crate::output) u64);
+pub(crate) struct Id(pub(crate) u64);
 
 impl GoValue for Id {
     fn is_empty(&self, hex: bool) -> bool {
@@ -180,7 +176,7 @@ impl<T: GoValue> GoValue for Vec<T> {
 }
 
 /// A field without `omitempty`.
-pub(in crate::output) struct Always<'a, T>(pub(in crate::output) &'a T);
+pub(crate) struct Always<'a, T>(pub(crate) &'a T);
 
 impl<T: GoValue> GoValue for Always<'_, T> {
     fn is_empty(&self, _: bool) -> bool {
@@ -193,7 +189,7 @@ impl<T: GoValue> GoValue for Always<'_, T> {
 }
 
 /// A list without `omitempty` that is `[]`, not null, when it's empty.
-pub(in crate::output) struct EmptyList<'a, T>(pub(in crate::output) &'a [T]);
+pub(crate) struct EmptyList<'a, T>(pub(crate) &'a [T]);
 
 impl<T: GoValue> GoValue for EmptyList<'_, T> {
     fn is_empty(&self, _: bool) -> bool {

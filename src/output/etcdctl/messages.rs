@@ -13,8 +13,7 @@ use serde::ser::SerializeStruct;
 
 use super::json::{Always, EmptyList, GoStruct, Id, field, go_structs};
 use crate::client::{AuthStatusResponse, Event, KeyValue, Pair, WatchResponse};
-use crate::output::maintenance::EndpointHealth;
-use crate::output::{Header, go_duration};
+use crate::output::Header;
 
 go_structs! {
     PbResponseHeader as header { ..Header::from(Some(*header)), }
@@ -144,12 +143,6 @@ go_structs! {
     (&str, &PbHashKvResponse) as endpoint {
         "Endpoint": Always(&endpoint.0),
         "HashKV": Always(endpoint.1),
-    }
-    EndpointHealth as endpoint {
-        "endpoint": Always(&endpoint.endpoint),
-        "health": Always(&endpoint.healthy),
-        "took": Always(&go_duration(endpoint.took)),
-        "error": endpoint.etcdctl_problem(),
     }
 }
 

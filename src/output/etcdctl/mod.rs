@@ -1,10 +1,10 @@
 //! etcdctl's formats (`-w`), identical to the byte.
 
 mod base64;
-pub(super) mod fields;
-pub(super) mod json;
+pub(crate) mod fields;
+pub(crate) mod json;
 mod messages;
-pub(super) mod table;
+pub(crate) mod table;
 
 use std::io::{self, Write};
 
@@ -14,7 +14,7 @@ use self::json::GoValue;
 use super::Text;
 use crate::settings::options::WriteOut;
 
-pub(super) const ALL: &[WriteOut] = &[
+pub(crate) const ALL: &[WriteOut] = &[
     WriteOut::Simple,
     WriteOut::Fields,
     WriteOut::Json,
@@ -23,18 +23,18 @@ pub(super) const ALL: &[WriteOut] = &[
 ];
 
 /// The formats for single messages; etcdctl has tables for lists only.
-pub(super) const NO_TABLE: &[WriteOut] = &[
+pub(crate) const NO_TABLE: &[WriteOut] = &[
     WriteOut::Simple,
     WriteOut::Fields,
     WriteOut::Json,
     WriteOut::Protobuf,
 ];
 
-pub(super) const SIMPLE_JSON_PROTOBUF: &[WriteOut] =
+pub(crate) const SIMPLE_JSON_PROTOBUF: &[WriteOut] =
     &[WriteOut::Simple, WriteOut::Json, WriteOut::Protobuf];
 
 /// The formats for answers that combine several messages.
-pub(super) const NO_PROTOBUF: &[WriteOut] = &[
+pub(crate) const NO_PROTOBUF: &[WriteOut] = &[
     WriteOut::Simple,
     WriteOut::Fields,
     WriteOut::Json,
@@ -42,7 +42,7 @@ pub(super) const NO_PROTOBUF: &[WriteOut] = &[
 ];
 
 /// Writes a response in `format`: its bytes for `protobuf`, else JSON.
-pub(super) fn response<M: Message + GoValue>(
+pub(crate) fn response<M: Message + GoValue>(
     format: WriteOut,
     out: &mut Text<'_>,
     response: &M,

@@ -6,7 +6,7 @@ use crate::output::Text;
 use crate::settings::options::WriteOut;
 
 /// Writes rows as a table, or as lines of cells separated by commas for the format `simple`.
-pub(in crate::output) fn write(
+pub(crate) fn write(
     format: WriteOut,
     out: &mut Text<'_>,
     header: &[&str],

@@ -21,5 +21,5 @@ pub use printer::{Printer, Show};
 pub use reader::reader_gone;
 pub use report::{Style, report, requested_color, wants_structure};
 pub(crate) use sink::Sink;
-pub(in crate::output) use table::table;
+pub(crate) use table::table;
 pub use table::{Cell, Table, Tone};

@@ -15,7 +15,7 @@ pub struct Text<'a> {
 }
 
 impl<'a> Text<'a> {
-    pub(in crate::output) fn new(out: &'a mut Sink, hex: bool) -> Self {
+    pub(crate) fn new(out: &'a mut Sink, hex: bool) -> Self {
         Self {
             out,
             hex,

@@ -14,7 +14,7 @@ pub(crate) struct Sink {
 }
 
 impl Sink {
-    pub(in crate::output) fn new(out: Box<dyn Write + Send>, is_terminal: bool) -> Self {
+    pub(crate) fn new(out: Box<dyn Write + Send>, is_terminal: bool) -> Self {
         Self {
             out: BufWriter::with_capacity(BUFFER_SIZE, out),
             escapes_controls: is_terminal,
@@ -31,7 +31,7 @@ impl Sink {
     }
 
     #[cfg(test)]
-    pub(in crate::output) fn buffer(&self) -> &[u8] {
+    pub(crate) fn buffer(&self) -> &[u8] {
         self.out.buffer()
     }
 

@@ -88,7 +88,7 @@ macro_rules! table {
         table
     }};
 }
-pub(in crate::output) use table;
+pub(crate) use table;
 
 /// The content of a table.
 #[derive(Clone, Debug)]

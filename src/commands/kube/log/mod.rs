@@ -9,6 +9,7 @@ use kube_objects::{ObjectName, author, changes, managers};
 use serde_json::Value;
 
 use self::overview::overview;
+use super::changes::{KubeLogOutput, Logged, LoggedChange, ObjectNames};
 use super::options::{FilterOptions, ReaderOptions};
 use super::problems::Problems;
 use crate::base::error::{Error, Kind, Result};
@@ -17,7 +18,6 @@ use crate::keys::KeySource;
 use crate::kubernetes::history::{self, History};
 use crate::kubernetes::{ObjectReader, Selection};
 use crate::output::Printer;
-use crate::output::kube::{KubeLogOutput, Logged, LoggedChange, ObjectNames};
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;
 

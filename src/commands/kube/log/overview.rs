@@ -5,13 +5,13 @@ use std::collections::HashSet;
 use kube_objects::{Manifest, ObjectName, managers};
 use serde_json::Value;
 
-use super::super::problems::Problems;
 use super::KubeLogArgs;
 use crate::base::error::{Error, Result};
+use crate::commands::kube::changes::{LoggedChange, ObjectNames};
+use crate::commands::kube::problems::Problems;
 use crate::keys::KeySource;
 use crate::kubernetes::history::{self, Change};
 use crate::kubernetes::{Selection, StoredObject};
-use crate::output::kube::{LoggedChange, ObjectNames};
 use crate::settings::context::Context;
 
 /// Changes with the time by which they are sorted.

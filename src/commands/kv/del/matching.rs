@@ -3,6 +3,7 @@
 use etcd_client::proto::PbDeleteResponse;
 
 use super::DelArgs;
+use super::output::DelOutput;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Unit, counted, shell_bytes};
 use crate::client::Write;
@@ -10,7 +11,6 @@ use crate::client::request::{Compare, CompareOperator, CompareTarget, GetRequest
 use crate::keys::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use crate::keys::deletion::arrange_for_deletion;
 use crate::keys::{Scan, ScanOptions};
-use crate::output::kv::DelOutput;
 use crate::settings::context::Context;
 use crate::settings::options::bytes_of;
 

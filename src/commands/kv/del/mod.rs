@@ -1,23 +1,25 @@
 //! `del`: deletes keys, after checks and questions that prevent accidents.
 
 mod matching;
+pub mod output;
 
 use clap::Args;
 use etcd_client::proto::{PbDeleteResponse, PbRangeResponse, PbTxnOpResponse, PbTxnResponse};
 use etcd_client::{CompareOp, TxnOp};
 
-use crate::base::Outcome;
+use self::output::DelOutput;
+use super::get::output::{GetOutput, GetStyle};
+use super::get::show_list;
+use super::shared::condition::{self, ConditionOptions, Conditional, run_if};
+use super::shared::fence::FenceOptions;
+use super::shared::missing;
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{MAX_LISTED_KEYS, counted};
+use crate::base::{MAX_LISTED_KEYS, Outcome, counted};
 use crate::client::Connection;
 use crate::client::request::{Compare, CompareTarget, DeleteRequest, GetRequest, KeyRange};
-use crate::commands::kv::condition::{self, ConditionOptions, Conditional, run_if};
-use crate::commands::kv::fence::FenceOptions;
-use crate::commands::kv::get::show_list;
-use crate::commands::{lost_response, missing};
+use crate::commands::shared::lost_response;
 use crate::keys::{Scan, ScanOptions};
 use crate::output::Printer;
-use crate::output::kv::{DelOutput, GetOutput, GetStyle};
 use crate::settings::context::Context;
 use crate::settings::options::{FilterOptions, GuardOptions, KeyRangeOptions};
 

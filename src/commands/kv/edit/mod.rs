@@ -10,14 +10,15 @@ use std::io;
 
 use clap::Args;
 
-pub(crate) use self::step::{Edit, QUESTION, SAME};
+use super::put::output::PutOutput;
 use crate::base::Outcome;
 use crate::base::error::Result;
 use crate::output::Printer;
-use crate::output::kv::PutOutput;
 use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions, OutputChoice, bytes_of};
+
+pub(crate) use self::step::{Edit, QUESTION, SAME};
 
 const EXAMPLES: &str = "\
 Examples:

@@ -8,14 +8,15 @@ use crate::base::error::{Error, Kind, Result};
 use crate::base::printable;
 use crate::client::Connection;
 use crate::client::request::{CompareTarget, PutRequest};
-use crate::commands::kv::condition;
-use crate::commands::kv::fence::FenceOptions;
+use crate::commands::kv::put::output::PutOutput;
 use crate::commands::kv::put::put_if;
+use crate::commands::kv::shared::condition;
+use crate::commands::kv::shared::fence::FenceOptions;
 use crate::keys::diff::KeyDifference;
 use crate::keys::kubernetes::is_object;
 use crate::keys::syntax::Syntax;
 use crate::output::diff::DiffOutput;
-use crate::output::kv::{OwnedKeyValue, PutOutput};
+use crate::output::key_value::OwnedKeyValue;
 
 pub(crate) const QUESTION: &str = "Write this value?";
 pub(crate) const SAME: &str = "the value is the same: nothing was written";

@@ -5,15 +5,15 @@ use std::path::{Path, PathBuf};
 
 use futures_util::future::try_join_all;
 
+use super::output::{ExportJobsOutput, ExportOutput};
 use super::{ExportArgs, Work};
 use crate::base::error::{Error, Result};
 use crate::base::files::Draft;
 use crate::base::{Progress, Unit};
-use crate::commands::overwrite::OverwriteOptions;
+use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::keys;
 use crate::keys::records::FilePart;
 use crate::output::Printer;
-use crate::output::kv::{ExportJobsOutput, ExportOutput};
 use crate::settings::context::Context;
 
 pub(super) async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Result<()> {

@@ -1,6 +1,7 @@
 //! `export`: writes keys to a file.
 
 mod jobs;
+pub mod output;
 mod swapped;
 
 use std::path::{Path, PathBuf, is_separator};
@@ -8,19 +9,18 @@ use std::path::{Path, PathBuf, is_separator};
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
 
-use crate::base::Outcome;
+use self::output::ExportOutput;
+use super::shared::reading;
 use crate::base::error::{Error, Result};
 use crate::base::files::is_stdout;
 use crate::base::golang::humanize;
 use crate::base::process::Signals;
-use crate::base::{Progress, counted};
+use crate::base::{Outcome, Progress, counted};
 use crate::client::request::GetRequest;
-use crate::commands::overwrite::OverwriteOptions;
-use crate::commands::reading;
+use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::keys::records::{FilePart, Header, unsupported_export_name};
 use crate::keys::{self, Exported, KeySource, Scan, ScanOptions};
 use crate::output::Printer;
-use crate::output::kv::ExportOutput;
 use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::{

@@ -9,7 +9,7 @@ use crate::base::counted;
 use crate::base::error::Result;
 use crate::client::request::KeyRange;
 use crate::client::watcher;
-use crate::commands::kv::kubernetes;
+use crate::commands::kv::shared::kubernetes;
 use crate::keys::bulk::Stop;
 use crate::keys::diff::KeyDifference;
 use crate::keys::import::{ImportOptions, Inspected, WriteIf};

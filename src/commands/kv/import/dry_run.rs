@@ -5,7 +5,7 @@ use super::report::{check_end, check_tally, report_problems};
 use super::source::{Source, progress, total_keys};
 use super::{ImportArgs, parts};
 use crate::base::error::Result;
-use crate::commands::kv::kubernetes;
+use crate::commands::kv::shared::kubernetes;
 use crate::keys::bulk::Stop;
 use crate::keys::import::{ImportOptions, ImportPreview, Importer};
 use crate::output::Printer;

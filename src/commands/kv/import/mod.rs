@@ -3,6 +3,7 @@
 mod cluster;
 mod confirm;
 mod dry_run;
+pub mod output;
 mod parts;
 mod plan;
 mod report;
@@ -18,9 +19,7 @@ use clap::builder::{OsStringValueParser, TypedValueParser};
 use tokio::sync::watch;
 
 use self::plan::LeaseChoice;
-pub(super) use self::report::report_restored;
 use self::source::Source;
-pub(super) use self::write::start_undo_log;
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
 use crate::keys::import::UndoFile;
@@ -28,6 +27,9 @@ use crate::keys::records::{ColumnNames, Lists, NamedEncoding, RecordFormat};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, Ttl};
+
+pub(super) use self::report::report_restored;
+pub(super) use self::write::start_undo_log;
 
 const EXAMPLES: &str = "\
 Examples:

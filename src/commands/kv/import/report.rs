@@ -1,13 +1,13 @@
 //! Problems of an import: the messages, and the error at the end.
 
 use super::ImportArgs;
+use super::output::ImportOutput;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{counted, printable};
-use crate::commands::stoppable::report_interruption;
+use crate::commands::kv::shared::stoppable::report_interruption;
 use crate::keys::import::{ImportStats, LineProblem, RepeatedKey, RepeatedKeys};
 use crate::keys::records::{RecordError, RecordFormat};
 use crate::output::Printer;
-use crate::output::import::ImportOutput;
 use crate::settings::context::Context;
 
 /// Reports the lines that were not written, also with `--quiet`.

@@ -6,15 +6,15 @@ use tokio::sync::watch;
 
 use super::ImportArgs;
 use super::cluster::cluster_id;
+use super::output::ImportOutput;
 use super::report::report_restored;
 use super::source::progress;
 use crate::base::Outcome;
 use crate::base::error::Result;
-use crate::commands::stoppable::run_until_signal;
+use crate::commands::kv::shared::stoppable::run_until_signal;
 use crate::keys::bulk::Stop;
 use crate::keys::import::{Revert, UndoFile};
 use crate::output::Printer;
-use crate::output::import::ImportOutput;
 use crate::settings::context::Context;
 
 pub(super) async fn run(

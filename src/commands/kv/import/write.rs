@@ -6,16 +6,16 @@ use tokio::sync::watch;
 
 use super::cluster::{check_cluster, cluster_id};
 use super::confirm::confirm;
+use super::output::ImportOutput;
 use super::report::{check_end, check_tally, report_formats, report_problems};
 use super::source::{Source, progress, total_keys};
 use super::{ImportArgs, parts};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, counted};
-use crate::commands::stoppable::{report_interruption, run_until_signal};
+use crate::commands::kv::shared::stoppable::{report_interruption, run_until_signal};
 use crate::keys::bulk::Stop;
 use crate::keys::import::{ImportOptions, Importer, Inspected, UndoLog};
 use crate::output::Printer;
-use crate::output::import::ImportOutput;
 use crate::settings::context::Context;
 
 pub(super) async fn run(

@@ -1,17 +1,16 @@
 //! `revert`: writes the earlier state of keys again.
 
-mod restore;
-pub mod undelete;
+pub(crate) mod restore;
 
 use clap::Args;
 
 use self::restore::{RestoreOptions, restore};
+use super::import::output::ImportOutput;
+use super::shared::missing;
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
 use crate::client::request::GetRequest;
-use crate::commands::missing;
 use crate::output::Printer;
-use crate::output::import::ImportOutput;
 use crate::settings::context::Context;
 use crate::settings::options::revision;
 

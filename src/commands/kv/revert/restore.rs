@@ -11,7 +11,7 @@ use crate::base::error::{Error, Result, ServerError};
 use crate::base::{Outcome, Unit, counted};
 use crate::client::request::KeyRange;
 use crate::commands::kv::import::{report_restored, start_undo_log};
-use crate::commands::stoppable::run_until_signal;
+use crate::commands::kv::shared::stoppable::run_until_signal;
 use crate::keys::KeySource;
 use crate::keys::bulk::{BulkOptions, Stop};
 use crate::keys::diff::KeyDifference;
@@ -24,7 +24,7 @@ use crate::settings::options::{Candidates, GuardOptions, bytes_of};
 
 /// Options of commands that restore keys.
 #[derive(Args, Clone, Debug)]
-pub(super) struct RestoreOptions {
+pub(crate) struct RestoreOptions {
     /// Key
     #[arg(add = Candidates::Keys)]
     key: OsString,
@@ -34,7 +34,7 @@ pub(super) struct RestoreOptions {
     /// Take the earlier state from a backup instead of the history
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath,
         value_parser = OsStringValueParser::new().map(PathBuf::from))]
-    pub(super) from: Option<PathBuf>,
+    pub(crate) from: Option<PathBuf>,
     /// Save the current state of the keys to FILE; importing FILE undoes the command
     #[arg(long, value_name = "FILE", value_parser = OsStringValueParser::new().map(PathBuf::from))]
     undo: Option<PathBuf>,
@@ -43,7 +43,7 @@ pub(super) struct RestoreOptions {
 }
 
 impl RestoreOptions {
-    pub(super) fn range(&self) -> KeyRange {
+    pub(crate) fn range(&self) -> KeyRange {
         let key = bytes_of(&self.key);
         if self.prefix {
             KeyRange::prefix(key)
@@ -53,12 +53,12 @@ impl RestoreOptions {
     }
 
     /// The source of the earlier state.
-    pub(super) fn source(&self, cx: &Context) -> KeySource {
+    pub(crate) fn source(&self, cx: &Context) -> KeySource {
         KeySource::verified(self.from.as_deref(), cx.endless_connection())
     }
 
     /// The keys whose state at the revision differs from the current one.
-    pub(super) async fn changes(&self, revision: i64, cx: &Context) -> Result<Changes> {
+    pub(crate) async fn changes(&self, revision: i64, cx: &Context) -> Result<Changes> {
         if revision == 0 && self.from.is_none() {
             return Err(Error::usage(
                 "--rev 0 is the current state: revisions count from 1",
@@ -80,7 +80,7 @@ impl RestoreOptions {
 }
 
 /// Restores the old states, or shows what would change.
-pub(super) async fn restore(
+pub(crate) async fn restore(
     options: &RestoreOptions,
     mut differences: Vec<KeyDifference>,
     cx: &Context,

@@ -2,6 +2,7 @@
 
 mod lease;
 mod lock;
+pub mod output;
 mod requests;
 mod session;
 mod watch;

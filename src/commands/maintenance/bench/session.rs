@@ -4,14 +4,13 @@ use std::time::Duration;
 
 use clap::Args;
 
-use crate::base::Outcome;
-use crate::base::counted;
+use super::output::{BenchOutput, Watching};
 use crate::base::error::{Error, Kind, Result};
+use crate::base::{Outcome, counted};
 use crate::cluster::load::{
     self, Cleaned, Distribution, Keys, Load, LoadResult, Measured, Part, Plan, Stop, Until,
 };
 use crate::output::Printer;
-use crate::output::maintenance::{BenchOutput, Watching};
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, positive};
 

@@ -7,6 +7,7 @@ use etcd_client::{GetOptions, KvClient};
 use futures_util::future::try_join_all;
 use futures_util::{TryStreamExt, stream};
 
+use super::output::Watching;
 use super::session::{KeyOptions, LoadOptions, Report, Session};
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result, Stage};
@@ -14,7 +15,6 @@ use crate::client::request::{KeyRange, WatchRequest};
 use crate::client::watcher::{RetryPolicy, Watcher};
 use crate::cluster::load::{Events, Keys, LoadResult};
 use crate::output::Printer;
-use crate::output::maintenance::Watching;
 use crate::settings::context::Context;
 
 const EXAMPLES: &str = "\

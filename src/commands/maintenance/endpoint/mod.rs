@@ -2,7 +2,7 @@
 
 pub mod hashkv;
 pub mod health;
-mod status;
+pub mod status;
 
 use std::collections::BTreeSet;
 

@@ -1,0 +1,175 @@
+//! `role`: the roles of the cluster.
+
+pub mod output;
+pub mod permission;
+
+use clap::{Args, Subcommand};
+use etcd_client::AuthClient;
+use etcd_client::proto::PbAuthUserListResponse;
+
+use self::output::{RoleGetOutput, RoleListOutput};
+use self::permission::{GrantPermissionArgs, RevokePermissionArgs};
+use super::connect;
+use super::user::output::UserListOutput;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::{Outcome, printable};
+use crate::output::{DoneOutput, Printer};
+use crate::settings::context::Context;
+use crate::settings::options::{Candidates, GuardOptions};
+
+/// Maximum number of users that are named in a question.
+const MAX_NAMED: usize = 10;
+
+/// Add, change and list roles and their permissions
+#[derive(Clone, Debug, Subcommand)]
+pub enum RoleCommand {
+    Add(AddArgs),
+    Delete(DeleteArgs),
+    Get(GetArgs),
+    List(ListArgs),
+    GrantPermission(GrantPermissionArgs),
+    RevokePermission(RevokePermissionArgs),
+}
+
+/// Add a role without permissions
+#[derive(Args, Clone, Debug)]
+#[command(after_help = "\
+Examples:
+  etcdtool role add readers")]
+pub struct AddArgs {
+    /// Name of the role
+    #[arg(value_name = "NAME")]
+    role: String,
+}
+
+/// Delete a role and revoke it from all users
+///
+/// Asks for confirmation on a terminal.
+#[derive(Args, Clone, Debug)]
+#[command(after_help = "\
+Examples:
+  etcdtool role delete readers
+  etcdtool role delete readers --dry-run     # show who has it, delete nothing
+  etcdtool role delete readers --yes         # without confirmation")]
+pub struct DeleteArgs {
+    /// Name of the role
+    #[arg(value_name = "NAME", add = Candidates::Roles)]
+    role: String,
+    #[command(flatten)]
+    guard: GuardOptions,
+}
+
+/// Show the permissions of a role
+#[derive(Args, Clone, Debug)]
+#[command(after_help = "\
+Examples:
+  etcdtool role get readers
+  etcdtool role get readers -o json |
+    jq '.permissions[] | select(.scope == \"prefix\") | .key'")]
+pub struct GetArgs {
+    /// Name of the role
+    #[arg(value_name = "NAME", add = Candidates::Roles)]
+    role: String,
+}
+
+/// List the roles
+#[derive(Args, Clone, Debug)]
+#[command(after_help = "\
+Examples:
+  etcdtool role list
+  etcdtool role list -o jsonl")]
+pub struct ListArgs {}
+
+impl RoleCommand {
+    pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+        match self {
+            Self::Add(args) => add(args, cx, printer).await,
+            Self::Delete(args) => delete(args, cx, printer).await,
+            Self::Get(args) => get(args, cx, printer).await,
+            Self::List(_) => list(cx, printer).await,
+            Self::GrantPermission(args) => printer.run(permission::grant(args, cx)).await,
+            Self::RevokePermission(args) => printer.run(permission::revoke(args, cx)).await,
+        }
+    }
+}
+
+async fn add(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<DoneOutput>()?;
+    let response = connect(cx).await?.role_add(&*args.role).await?;
+    let message = format!("Role {} created", args.role);
+    printer.print(&DoneOutput::new(response.0.header, message))?;
+    Ok(Outcome::DONE)
+}
+
+async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    let role = args.role.as_str();
+    if args.guard.dry_run {
+        printer.check::<UserListOutput>()?;
+        let response = holders(role, &mut connect(cx).await?).await?;
+        super::enable::check_deletion(role, cx).await?;
+        cx.reporter().status(if response.users.is_empty() {
+            "this role would be deleted; no user has it"
+        } else {
+            "this role would be deleted, and revoked from these users"
+        });
+        printer.print(&UserListOutput::from(response))?;
+        return Ok(Outcome::DONE);
+    }
+    printer.check::<DoneOutput>()?;
+    let mut auth = connect(cx).await?;
+    if cx.must_ask(args.guard) {
+        cx.agree(&question(role, &holders(role, &mut auth).await?.users))?;
+        auth = cx.connection_after_question().client().await?.auth_client();
+    }
+    let response = auth.role_delete(role).await?;
+    let message = format!("Role {role} deleted");
+    printer.print(&DoneOutput::new(response.0.header, message))?;
+    Ok(Outcome::DONE)
+}
+
+/// The users who have the role; an error if the role doesn't exist.
+async fn holders(role: &str, auth: &mut AuthClient) -> Result<PbAuthUserListResponse> {
+    auth.role_get(role).await?;
+    let all = auth.user_list().await?.0;
+    let mut users = Vec::new();
+    for user in all.users {
+        let roles = match auth.user_get(user.as_str()).await.map_err(Error::from) {
+            Ok(roles) => roles,
+            // It was deleted after the users were listed.
+            Err(error) if error.kind() == Kind::NotFound => continue,
+            Err(error) => return Err(error),
+        };
+        if roles.roles().iter().any(|held| held == role) {
+            users.push(user);
+        }
+    }
+    Ok(PbAuthUserListResponse { users, ..all })
+}
+
+fn question(role: &str, users: &[String]) -> String {
+    let named: Vec<_> = users.iter().take(MAX_NAMED).map(String::as_str).collect();
+    let named = named.join(", ");
+    let question = match users.len() {
+        0 => format!("Delete the role {role}, which no user has?"),
+        1..=MAX_NAMED => format!("Delete the role {role}, and revoke it from {named}?"),
+        all => {
+            let more = all - MAX_NAMED;
+            format!("Delete the role {role}, and revoke it from {named} and {more} more?")
+        }
+    };
+    printable(question.as_bytes()).into_owned()
+}
+
+async fn get(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<RoleGetOutput>()?;
+    let response = connect(cx).await?.role_get(&*args.role).await?.0;
+    printer.print(&RoleGetOutput::new(&args.role, response))?;
+    Ok(Outcome::DONE)
+}
+
+async fn list(cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<RoleListOutput>()?;
+    let response = connect(cx).await?.role_list().await?.0;
+    printer.print(&RoleListOutput::from(response))?;
+    Ok(Outcome::DONE)
+}

@@ -1,0 +1,322 @@
+//! The output of `role get` and `role list`.
+
+use std::io::{self, Write};
+
+use etcd_client::PermissionType;
+use etcd_client::proto::{PbAuthRoleGetResponse, PbAuthRoleListResponse};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::golang::quote::quote;
+use crate::base::printable;
+use crate::client::request::KeyRange;
+use crate::output::etcdctl::{self, fields};
+use crate::output::key_value::text_or_base64;
+use crate::output::{Auto, Header, Lines, Output, Table, Text, table};
+use crate::settings::options::WriteOut;
+
+/// The output of `role get`. With jsonl each permission is a line.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct RoleGetOutput {
+    /// Response header.
+    header: Header,
+    /// Role name.
+    role: String,
+    /// The permissions of the role. The root role has all permissions, which etcd does not list.
+    permissions: Vec<Permission>,
+    #[serde(skip)]
+    response: PbAuthRoleGetResponse,
+}
+
+/// A permission of a role. Keys are text if they are UTF-8, else base64.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+pub(crate) struct Permission {
+    /// `read`, `write` or `readwrite`.
+    r#type: &'static str,
+    /// Meaning of `key` and `range_end`.
+    scope: Scope,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    key: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    key_base64: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    range_end: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    range_end_base64: Option<String>,
+    /// The keys in words.
+    #[serde(skip)]
+    keys: String,
+}
+
+/// The keys of a permission.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+enum Scope {
+    /// Only `key`; `range_end` is empty.
+    Key,
+    /// All keys with the prefix `key`.
+    Prefix,
+    /// `key` and all later keys; `range_end` is a NUL.
+    FromKey,
+    /// All keys: `key` is a NUL or, for the root role, empty; `range_end` is a NUL.
+    All,
+    /// From `key` up to, but not including, `range_end`.
+    Range,
+}
+
+impl Scope {
+    fn of(key: &[u8], range_end: &[u8]) -> Self {
+        if range_end.is_empty() {
+            return Self::Key;
+        }
+        // The range of the root role starts at the empty key.
+        let first = if key.is_empty() { b"\0" } else { key };
+        let range = KeyRange::between(first, range_end);
+        if range.is_whole_keyspace() {
+            Self::All
+        } else if KeyRange::prefix(key) == range {
+            Self::Prefix
+        } else if KeyRange::from_key(key) == range {
+            Self::FromKey
+        } else {
+            Self::Range
+        }
+    }
+
+    fn describe(self, key: &[u8], end: &[u8]) -> String {
+        let (key, end) = (printable(key), printable(end));
+        match self {
+            Self::Key => key.into_owned(),
+            Self::Prefix => format!("{key}* (prefix)"),
+            Self::FromKey => format!("from {key} on"),
+            Self::All => "all keys".to_owned(),
+            Self::Range => format!("from {key} up to {end}"),
+        }
+    }
+}
+
+impl Permission {
+    fn new(perm_type: i32, key: &[u8], end: &[u8]) -> Self {
+        let (text, base64) = text_or_base64(key);
+        let (end_text, end_base64) = text_or_base64(end);
+        let scope = Scope::of(key, end);
+        Self {
+            r#type: match PermissionType::try_from(perm_type) {
+                Ok(PermissionType::Read) => "read",
+                Ok(PermissionType::Write) => "write",
+                Ok(PermissionType::Readwrite) => "readwrite",
+                Err(_) => "unknown",
+            },
+            scope,
+            key: text.map(str::to_owned),
+            key_base64: base64,
+            range_end: end_text.map(str::to_owned),
+            range_end_base64: end_base64,
+            keys: scope.describe(key, end),
+        }
+    }
+}
+
+impl RoleGetOutput {
+    pub fn new(role: &str, response: PbAuthRoleGetResponse) -> Self {
+        let permissions = if is_root(role, &response) {
+            vec![Permission::new(
+                PermissionType::Readwrite.into(),
+                b"",
+                b"\0",
+            )]
+        } else {
+            let permissions = response.perm.iter();
+            permissions
+                .map(|perm| Permission::new(perm.perm_type, &perm.key, &perm.range_end))
+                .collect()
+        };
+        Self {
+            header: response.header.into(),
+            role: role.to_owned(),
+            permissions,
+            response,
+        }
+    }
+
+    /// The permissions with the name of the role.
+    pub(crate) fn permissions(&self) -> impl Iterator<Item = (&str, &Permission)> {
+        let permissions = self.permissions.iter();
+        permissions.map(|permission| (self.role.as_str(), permission))
+    }
+}
+
+/// Whether this is the root role, whose permissions etcd does not list.
+fn is_root(role: &str, response: &PbAuthRoleGetResponse) -> bool {
+    role == "root" && response.perm.is_empty()
+}
+
+/// A table of the roles' permissions.
+pub(crate) fn permission_table<'a>(roles: impl IntoIterator<Item = &'a RoleGetOutput>) -> Table {
+    let permissions = roles.into_iter().flat_map(RoleGetOutput::permissions);
+    table!(permissions, |(role, permission)| {
+        "ROLE" => role,
+        "MAY" => permission.r#type,
+        "KEYS" => &permission.keys,
+    })
+}
+
+impl Output for RoleGetOutput {
+    const AUTO: Auto = Auto::Table;
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        writeln!(out, "Role {}", self.role)?;
+        for (title, wanted) in [
+            ("KV Read:", PermissionType::Read),
+            ("KV Write:", PermissionType::Write),
+        ] {
+            writeln!(out, "{title}")?;
+            if is_root(&self.role, &self.response) {
+                writeln!(out, "\t[, <open ended>")?;
+            }
+            for perm in &self.response.perm {
+                if [wanted, PermissionType::Readwrite]
+                    .map(i32::from)
+                    .contains(&perm.perm_type)
+                {
+                    write_keys(out, &perm.key, &perm.range_end)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn table(&self) -> Table {
+        permission_table([self])
+    }
+
+    fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
+        out.all(&self.permissions)
+    }
+
+    fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        match format {
+            WriteOut::Simple => self.plain(out),
+            WriteOut::Fields => {
+                fields::header(out, self.response.header)?;
+                for perm in &self.response.perm {
+                    let name = match PermissionType::try_from(perm.perm_type) {
+                        Ok(known) => known.as_str_name().to_owned(),
+                        Err(_) => perm.perm_type.to_string(),
+                    };
+                    // etcdctl writes two spaces here.
+                    writeln!(out, "\"PermType\" :  {name}")?;
+                    fields::quoted(out, "Key", &perm.key)?;
+                    fields::quoted(out, "RangeEnd", &perm.range_end)?;
+                }
+                Ok(())
+            }
+            _ => etcdctl::response(format, out, &self.response),
+        }
+    }
+}
+
+/// Writes the key or the range of a permission.
+fn write_keys(out: &mut Text<'_>, key: &[u8], end: &[u8]) -> io::Result<()> {
+    out.write_all(b"\t")?;
+    if end.is_empty() {
+        out.write_all(key)?
+    } else {
+        out.write_all(&key_range(key, end))?
+    }
+    if !key.is_empty() && KeyRange::prefix(key).end() == Some(end) {
+        out.write_all(&[b" (prefix ", key, b")"].concat())?;
+    }
+    out.write_all(b"\n")
+}
+
+/// `[key, end)` or `[key, <open ended>`, as etcdctl writes a range.
+pub(crate) fn key_range(key: &[u8], end: &[u8]) -> Vec<u8> {
+    match end {
+        b"\0" => [b"[", key, b", <open ended>"].concat(),
+        end => [b"[", key, b", ", end, b")"].concat(),
+    }
+}
+
+/// The output of `role list`. With jsonl each name is a line.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct RoleListOutput {
+    /// Response header.
+    header: Header,
+    /// Role names.
+    roles: Vec<String>,
+}
+
+impl From<PbAuthRoleListResponse> for RoleListOutput {
+    fn from(response: PbAuthRoleListResponse) -> Self {
+        Self {
+            header: response.header.into(),
+            roles: response.roles,
+        }
+    }
+}
+
+impl Output for RoleListOutput {
+    const AUTO: Auto = Auto::Table;
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let mut roles = self.roles.iter();
+        roles.try_for_each(|role| writeln!(out, "{role}"))
+    }
+
+    fn table(&self) -> Table {
+        table!(&self.roles, |role| { "ROLE" => role })
+    }
+
+    fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
+        out.all(&self.roles)
+    }
+
+    fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        match format {
+            WriteOut::Simple => self.plain(out),
+            WriteOut::Fields => {
+                fields::header(out, self.header)?;
+                out.write_all(b"\"Roles\" :")?;
+                for role in &self.roles {
+                    write!(out, " {}", quote(role.as_bytes()))?;
+                }
+                writeln!(out)
+            }
+            _ => {
+                let response = PbAuthRoleListResponse {
+                    header: Some(self.header.into()),
+                    roles: self.roles.clone(),
+                };
+                etcdctl::response(format, out, &response)
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn scope_describes_key_and_range_end() {
+        assert_eq!(Scope::of(b"k", b""), Scope::Key);
+        assert_eq!(Scope::of(b"\0", b""), Scope::Key);
+        assert_eq!(Scope::of(b"p/", b"p0"), Scope::Prefix);
+        assert_eq!(Scope::of(b"\xff\xff", b"\0"), Scope::Prefix);
+        assert_eq!(Scope::of(b"k", b"\0"), Scope::FromKey);
+        assert_eq!(Scope::of(b"\0", b"\0"), Scope::All);
+        assert_eq!(Scope::of(b"", b"\0"), Scope::All);
+        assert_eq!(Scope::of(b"a", b"c"), Scope::Range);
+    }
+}

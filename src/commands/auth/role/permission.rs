@@ -1,0 +1,243 @@
+//! `role grant-permission` and `role revoke-permission`.
+
+use std::ffi::OsString;
+
+use clap::Args;
+use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
+use etcd_client::{AuthClient, Permission, PermissionType, RoleRevokePermissionOptions};
+
+use super::output::key_range;
+use crate::base::error::{Error, Result};
+use crate::client::request::KeyRange;
+use crate::commands::auth::connect;
+use crate::output::DoneOutput;
+use crate::settings::context::Context;
+use crate::settings::options::{Candidates, bytes_of};
+
+/// The empty key, which can't be stored; as the end of a range, no end.
+const NUL: &[u8] = b"\0";
+
+/// This role has all permissions, whatever is granted to it.
+const ROOT: &str = "root";
+
+/// Grant a role read or write access to a key or a range of keys
+#[derive(Args, Clone, Debug)]
+#[command(after_help = "\
+Examples:
+  etcdtool role grant-permission readers read greeting
+  etcdtool role grant-permission readers read app/ --prefix
+  etcdtool role grant-permission writers readwrite a f   # from a up to f
+  etcdtool role grant-permission admins readwrite '' --prefix # every key")]
+pub struct GrantPermissionArgs {
+    /// Name of the role
+    #[arg(value_name = "ROLE", add = Candidates::Roles)]
+    role: String,
+    /// Type of access: read, write or readwrite
+    #[arg(value_name = "TYPE", add = ArgValueCandidates::new(permission_types))]
+    permission: String,
+    #[command(flatten)]
+    pub(crate) keys: PermissionOptions,
+}
+
+/// Revoke a permission from a role
+///
+/// The key or range has to be the one that was granted: a part of a range cannot be revoked.
+#[derive(Args, Clone, Debug)]
+#[command(after_help = "\
+Examples:
+  etcdtool role revoke-permission readers greeting
+  etcdtool role revoke-permission readers app/ --prefix")]
+pub struct RevokePermissionArgs {
+    /// Name of the role
+    #[arg(value_name = "ROLE", add = Candidates::Roles)]
+    role: String,
+    #[command(flatten)]
+    pub(crate) keys: PermissionOptions,
+}
+
+fn permission_types() -> Vec<CompletionCandidate> {
+    ["read", "write", "readwrite"]
+        .map(CompletionCandidate::new)
+        .into()
+}
+
+impl GrantPermissionArgs {
+    pub(crate) fn permission_type(&self) -> Result<PermissionType> {
+        let name = &self.permission;
+        PermissionType::from_str_name(&name.to_uppercase()).ok_or_else(|| {
+            Error::usage(format!("invalid permission type: {name}"))
+                .hint("use read, write or readwrite")
+        })
+    }
+}
+
+pub(crate) async fn grant(args: &GrantPermissionArgs, cx: &Context) -> Result<DoneOutput> {
+    let permission = args.permission_type()?;
+    let (key, end) = args.keys.range()?;
+    let permission = Permission::new(permission, key).with_range_end(end);
+    let role = args.role.as_str();
+    warn_of_root(role, cx);
+    let mut auth = connect(cx).await?;
+    if cx.reporter().shows_status()
+        && role != ROOT
+        && let Some(remark) = compare(&mut auth, role, &permission).await
+    {
+        cx.reporter().status(&remark);
+    }
+    let response = auth.role_grant_permission(role, permission).await?;
+    Ok(DoneOutput::new(
+        response.0.header,
+        format!("Role {role} updated"),
+    ))
+}
+
+/// Describes the effect on a permission for the same keys, if the role has one: etcd replaces it silently.
+async fn compare(auth: &mut AuthClient, role: &str, new: &Permission) -> Option<String> {
+    let granted = auth.role_get(role).await.ok()?.permissions();
+    let same = |old: &&Permission| (old.key(), old.range_end()) == (new.key(), new.range_end());
+    let old = granted.iter().find(same)?.get_type();
+    if old == new.get_type() {
+        return Some(format!("the role {role} already has this permission"));
+    }
+    let name = PermissionType::try_from(old).ok()?.as_str_name();
+    let name = name.to_lowercase();
+    Some(format!(
+        "this replaces the {name} permission of the role {role} for the same keys"
+    ))
+}
+
+pub(crate) async fn revoke(args: &RevokePermissionArgs, cx: &Context) -> Result<DoneOutput> {
+    let (key, end) = args.keys.range()?;
+    let written_key = bytes_of(&args.keys.key);
+    let keys = if end.is_empty() {
+        [b"key ", &*written_key].concat()
+    } else {
+        [b"range ", &*key_range(&written_key, &end)].concat()
+    };
+    let role = args.role.as_str();
+    let revoked = format!(" is revoked from role {role}");
+    let message = [b"Permission of ", &*keys, revoked.as_bytes()].concat();
+    warn_of_root(role, cx);
+    let options = RoleRevokePermissionOptions::new().with_range_end(end);
+    let mut auth = connect(cx).await?;
+    let response = auth
+        .role_revoke_permission(role, key, Some(options))
+        .await?;
+    Ok(DoneOutput::new(response.0.header, message))
+}
+
+fn warn_of_root(role: &str, cx: &Context) {
+    if role == ROOT {
+        let message = "the role root always has all permissions: this changes nothing";
+        cx.reporter().status(message);
+    }
+}
+
+/// A key or a range of keys.
+#[derive(Args, Clone, Debug)]
+pub(crate) struct PermissionOptions {
+    /// Key, or first key of the range
+    #[arg(add = Candidates::Keys)]
+    pub(crate) key: OsString,
+    /// End of the range, not included
+    #[arg(add = Candidates::Keys)]
+    pub(crate) range_end: Option<OsString>,
+    /// All keys with the prefix KEY
+    #[arg(long)]
+    pub(crate) prefix: bool,
+    /// All keys from KEY on, in byte order
+    #[arg(long)]
+    pub(crate) from_key: bool,
+}
+
+impl PermissionOptions {
+    /// The key and the end of the range for etcd; an empty end stands for the key alone.
+    fn range(&self) -> Result<(Vec<u8>, Vec<u8>)> {
+        let key = bytes_of(&self.key);
+        let end = self.range_end.as_ref().map(bytes_of);
+        match end {
+            Some(_) if self.prefix => Err(Error::usage("RANGE_END cannot be used with --prefix")),
+            Some(_) if self.from_key => {
+                Err(Error::usage("RANGE_END cannot be used with --from-key"))
+            }
+            Some(_) if key.is_empty() => {
+                Err(Error::usage("a range cannot begin with the empty key")
+                    .hint("all keys are '' --from-key; all keys before one begin with '\\x00'"))
+            }
+            _ if key.is_empty() => self.of_empty(),
+            Some(end) => Ok((key, end)),
+            None => self.of_one(key),
+        }
+    }
+
+    fn of_empty(&self) -> Result<(Vec<u8>, Vec<u8>)> {
+        let (key, end) = self.of_one(NUL.to_vec())?;
+        let whole = self.prefix || self.from_key;
+        Ok((key, if whole { NUL.to_vec() } else { end }))
+    }
+
+    fn of_one(&self, key: Vec<u8>) -> Result<(Vec<u8>, Vec<u8>)> {
+        let range = match (self.prefix, self.from_key) {
+            (true, true) => {
+                return Err(Error::usage("--prefix cannot be used with --from-key"));
+            }
+            (true, false) => KeyRange::prefix(key),
+            (false, true) => KeyRange::from_key(key),
+            (false, false) => KeyRange::single(key),
+        };
+        Ok((
+            range.key().to_vec(),
+            range.end().unwrap_or_default().to_vec(),
+        ))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn range(words: &str) -> Option<(Vec<u8>, Vec<u8>)> {
+        let has = |flag| words.split(' ').any(|word| word == flag);
+        let mut keys = words.split(' ').filter(|word| !word.starts_with("--"));
+        let mut key = || {
+            keys.next()
+                .map(|key| OsString::from(key.trim_matches('\'')))
+        };
+        let options = PermissionOptions {
+            key: key().unwrap(),
+            range_end: key(),
+            prefix: has("--prefix"),
+            from_key: has("--from-key"),
+        };
+        options.range().ok()
+    }
+
+    #[test]
+    fn ranges_are_those_of_etcdctl() {
+        let of = |words, key: &[u8], end: &[u8]| {
+            let expected = Some((key.to_vec(), end.to_vec()));
+            assert_eq!(range(words), expected, "{words}");
+        };
+        of("k", b"k", b"");
+        of("k ''", b"k", b"");
+        of("a b", b"a", b"b");
+        of("p/ --prefix", b"p/", b"p0");
+        of("k --from-key", b"k", b"\0");
+        of("''", b"\0", b"");
+        of("'' --prefix", b"\0", b"\0");
+        of("'' --from-key", b"\0", b"\0");
+    }
+
+    #[test]
+    fn contradictions_are_refused() {
+        for words in [
+            "k --prefix --from-key",
+            "'' --prefix --from-key",
+            "a b --prefix",
+            "a b --from-key",
+        ] {
+            assert_eq!(range(words), None, "{words}");
+        }
+        assert_eq!(range("'' z"), None);
+    }
+}

@@ -1,0 +1,240 @@
+//! `downgrade`: prepares the cluster for members of the previous minor version.
+
+pub mod output;
+
+use std::time::Duration;
+
+use clap::{Args, Subcommand};
+use tokio::time::{Instant, sleep};
+
+use self::output::{DowngradeAction, DowngradeOutput};
+use crate::base::error::{Error, Kind, Result};
+use crate::base::{Outcome, printable};
+use crate::client::{self, Connection};
+use crate::cluster::upgrade::Minor;
+use crate::cluster::{MemberStatus, Survey, naming};
+use crate::output::Printer;
+use crate::settings::context::Context;
+use crate::settings::options::GuardOptions;
+
+/// Downgrade the cluster to the previous minor version
+#[derive(Clone, Debug, Subcommand)]
+pub enum DowngradeCommand {
+    Validate(ValidateArgs),
+    Enable(EnableArgs),
+    Cancel(CancelArgs),
+}
+
+const VALIDATE_EXAMPLES: &str = "\
+Examples:
+  etcdtool downgrade validate 3.6
+  etcdtool downgrade validate 3.6 -o json | jq '.members[].version'
+
+A cluster can be downgraded by one minor version at a time. This changes nothing. Needs etcd 3.5
+or later.";
+
+/// Check whether the cluster can be downgraded to a version
+#[derive(Args, Clone, Debug)]
+#[command(after_help = VALIDATE_EXAMPLES)]
+pub struct ValidateArgs {
+    /// Target version, such as 3.6
+    #[arg(value_name = "TARGET_VERSION")]
+    version: String,
+}
+
+const ENABLE_EXAMPLES: &str = "\
+Examples:
+  etcdtool downgrade enable 3.6
+  etcdtool downgrade enable 3.6 --dry-run    # as 'downgrade validate'
+
+It waits until all members have converted their data for the target version. Then replace the etcd
+program of one member after the other. 'downgrade cancel' cancels it. Save a snapshot first. Needs
+etcd 3.6 or later. Exit code 5 if a member has not converted its data within a minute.";
+
+/// Start a downgrade, so that members of the previous minor version can join
+#[derive(Args, Clone, Debug)]
+#[command(after_help = ENABLE_EXAMPLES)]
+pub struct EnableArgs {
+    /// Target version, such as 3.6
+    #[arg(value_name = "TARGET_VERSION")]
+    version: String,
+    #[command(flatten)]
+    guard: GuardOptions,
+}
+
+const CANCEL_EXAMPLES: &str = "\
+Examples:
+  etcdtool downgrade cancel
+
+Needs etcd 3.5 or later; 3.5 reports an error if no downgrade is enabled (exit code 5).";
+
+/// Cancel a downgrade
+#[derive(Args, Clone, Debug)]
+#[command(after_help = CANCEL_EXAMPLES)]
+pub struct CancelArgs {}
+
+impl DowngradeCommand {
+    /// The action, and the target version.
+    pub(crate) fn action(&self) -> (DowngradeAction, Option<&str>) {
+        match self {
+            Self::Validate(args) => (DowngradeAction::Validate, Some(&args.version)),
+            Self::Enable(args) => (DowngradeAction::Enable, Some(&args.version)),
+            Self::Cancel(_) => (DowngradeAction::Cancel, None),
+        }
+    }
+
+    pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+        let (mut action, target) = self.action();
+        if target == Some("") {
+            return Err(Error::usage("target version not provided"));
+        }
+        printer.check::<DowngradeOutput>()?;
+        let survey = show_versions(cx).await?;
+        if let Some(target) = target {
+            refuse_repeated(&survey, target)?;
+        }
+        if matches!(self, Self::Enable(_)) {
+            refuse_missing_members(&survey)?;
+            if target.is_some_and(|it| it.parse::<Minor>().is_ok()) {
+                refuse_without_conversion(&survey)?;
+            }
+        }
+        let mut connection = cx.connection();
+        if let (Self::Enable(args), Some(target)) = (self, target) {
+            if args.guard.dry_run {
+                action = DowngradeAction::Validate;
+            } else if cx.must_ask(args.guard) {
+                // Checks first: a downgrade that is refused needs no confirmation.
+                let valid = client::validate_downgrade(&connection, target).await?;
+                let present = valid.version;
+                cx.agree(&format!(
+                    "Downgrade the cluster from {present} to {target}?"
+                ))?;
+                connection = cx.connection_after_question();
+            }
+        }
+        let response = request(action, target.unwrap_or_default(), &connection).await?;
+        let downgrade = DowngradeOutput::new(action, target, response, &survey.members);
+        printer.print(&downgrade)?;
+        if let (DowngradeAction::Enable, Some(target)) = (action, target) {
+            // The server has accepted this version.
+            let target = target.parse().map_err(Error::usage)?;
+            wait_for_conversion(target, cx).await?;
+            let message = "now replace the etcd program of each member, one after the other";
+            cx.reporter().status(message);
+        }
+        Ok(Outcome::DONE)
+    }
+}
+
+pub(crate) async fn request(
+    action: DowngradeAction,
+    target: &str,
+    connection: &Connection,
+) -> Result<etcd_client::proto::PbDowngradeResponse> {
+    match action {
+        DowngradeAction::Validate => client::validate_downgrade(connection, target).await,
+        DowngradeAction::Enable => client::enable_downgrade(connection, target).await,
+        DowngradeAction::Cancel => client::cancel_downgrade(connection).await,
+    }
+}
+
+/// The server would call the target version invalid, since the cluster has it already.
+fn refuse_repeated(survey: &Survey, target: &str) -> Result<()> {
+    let statuses = survey.members.iter().filter_map(MemberStatus::status);
+    let mut downgrades = statuses.filter_map(|it| it.downgrade_info.as_ref());
+    let is_same = |version: &str| matches!((version.parse::<Minor>(), target.parse()), (Ok(one), Ok(other)) if one == other);
+    if !downgrades.any(|it| it.enabled && is_same(&it.target_version)) {
+        return Ok(());
+    }
+    let message = format!("the downgrade to {target} is enabled already");
+    Err(Error::new(Kind::ConditionNotMet, message).hint(
+        "replace the etcd program of each member, one after the other; `etcdtool downgrade cancel` ends it",
+    ))
+}
+
+/// etcd 3.5 accepts a downgrade without converting its data. Then no member starts again, whatever its version.
+fn refuse_without_conversion(survey: &Survey) -> Result<()> {
+    let mut statuses = survey.members.iter().filter_map(MemberStatus::status);
+    let is_3_5 = |version: &str| version.parse() == Ok(Minor::new(3, 5));
+    let Some(old) = statuses.find(|it| is_3_5(&it.version)) else {
+        return Ok(());
+    };
+    let message = format!(
+        "etcd {} cannot be downgraded: its members would not start again",
+        old.version
+    );
+    Err(Error::new(Kind::ConditionNotMet, message)
+        .hint("to go back, restore a snapshot that the earlier version has made"))
+}
+
+/// The others convert their data only once all members have agreed.
+fn refuse_missing_members(survey: &Survey) -> Result<()> {
+    let missing = survey.members.iter().filter(|it| it.status().is_none());
+    let missing: Vec<_> = missing.map(|it| naming::name(&it.member)).collect();
+    if missing.is_empty() {
+        return Ok(());
+    }
+    let message = format!("no response from {}", missing.join(", "));
+    let hint = "a downgrade needs all members: start or remove those that are down";
+    Err(Error::new(Kind::ConditionNotMet, message).hint(hint))
+}
+
+/// How long members may take to convert their data, which they usually do within 10 seconds.
+const CONVERSION_TIME: Duration = Duration::from_secs(60);
+const PAUSE: Duration = Duration::from_millis(250);
+
+/// Waits until all members have converted their data. An older etcd does not start on other data.
+async fn wait_for_conversion(target: Minor, cx: &Context) -> Result<()> {
+    let reporter = cx.reporter();
+    reporter.status("waiting until all members have converted their data");
+    let start = Instant::now();
+    loop {
+        let survey = Survey::of(cx.connector(), cx.connector().fresh_deadline()).await;
+        let problem = match survey {
+            Ok(survey) => {
+                let members = survey.members.iter();
+                let left = members.filter(|it| !has_converted(it, target));
+                let left: Vec<_> = left.map(|it| naming::name(&it.member)).collect();
+                if left.is_empty() {
+                    return Ok(());
+                }
+                format!("{} has not converted its data", left.join(", "))
+            }
+            Err(error) => error.reason(),
+        };
+        if start.elapsed() >= CONVERSION_TIME {
+            let message = format!("the downgrade is enabled, but {problem}");
+            let hint = format!(
+                "replace the etcd program of a member only when `etcdtool endpoint status --cluster -o table` shows storage version {target}"
+            );
+            return Err(Error::new(Kind::ConditionNotMet, message).hint(hint));
+        }
+        sleep(PAUSE).await;
+    }
+}
+
+fn has_converted(member: &MemberStatus, target: Minor) -> bool {
+    let is_reached = |version: &str| {
+        version
+            .parse()
+            .is_ok_and(|version: Minor| version <= target)
+    };
+    let status = member.status();
+    status.is_some_and(|it| is_reached(&it.storage_version) || is_reached(&it.version))
+}
+
+/// Prints the versions of the members on stderr.
+async fn show_versions(cx: &Context) -> Result<Survey> {
+    let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
+    for it in &survey.members {
+        let state = match it.status() {
+            Some(status) if status.storage_version.is_empty() => status.version.clone(),
+            Some(status) => format!("{}, storage {}", status.version, status.storage_version),
+            None => it.problem().unwrap_or_default(),
+        };
+        let (name, state) = (naming::name(&it.member), printable(state.as_bytes()));
+        cx.reporter().status(&format!("  {name}: {state}"));
+    }
+    Ok(survey)
+}

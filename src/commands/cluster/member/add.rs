@@ -1,0 +1,225 @@
+//! `member add`: adds a member, and prints the variables to start it with.
+
+use std::io::{self, Write};
+
+use clap::Args;
+use etcd_client::MemberAddOptions;
+use etcd_client::proto::{PbMember, PbMemberAddResponse};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::change::ChangeOptions;
+use super::output::Member;
+use super::waiting::{Waiting, is_unsettled};
+use crate::base::error::{Error, Result};
+use crate::base::golang::quote::quote;
+use crate::base::{Outcome, printable, unix_word};
+use crate::client::Connection;
+use crate::cluster::plan::Plan;
+use crate::cluster::{Survey, peer_urls};
+use crate::commands::shared::lost_response;
+use crate::output::etcdctl::{self, json};
+use crate::output::{Header, Output, Printer, Table, Text, table};
+use crate::settings::context::Context;
+use crate::settings::options::WriteOut;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool member add m4 --peer-urls http://10.0.0.4:2380 --learner
+  etcdtool member add m4 --peer-urls http://10.0.0.4:2380 --dry-run
+  etcdtool member add m4 --peer-urls http://10.0.0.4:2380 > m4.env
+  set -a; . ./m4.env             # on the new member's machine
+  etcd --listen-peer-urls http://10.0.0.4:2380 ...
+
+Prints the environment variables for starting the new member; everything else goes to stderr.
+A learner has no vote, so adding it is safe; 'member promote --wait' makes it a voter. A voter
+counts as down until it has started: exit code 5 if the cluster would lose its quorum until then.";
+
+/// Add a member to the cluster, before it is started
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct AddArgs {
+    /// Name of the new member
+    pub(crate) name: String,
+    /// Peer URLs of the member, separated by commas
+    #[arg(
+        long,
+        value_name = "URLS",
+        default_value = "",
+        hide_default_value = true
+    )]
+    pub(crate) peer_urls: String,
+    /// Add it as a learner, which has no vote until it is promoted
+    #[arg(long)]
+    pub(crate) learner: bool,
+    #[command(flatten)]
+    change: ChangeOptions,
+}
+
+pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    let urls = peer_urls::parse(&args.peer_urls)?;
+    args.change.check_format::<MemberAddOutput>(printer)?;
+    let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
+    let before = Vec::from_iter(survey.members.iter().map(|it| it.member.id));
+    let plan = Plan::add(survey, &args.name, &urls, args.learner);
+    let Some(deadline) = args.change.confirm(&plan, cx, printer)? else {
+        return Ok(Outcome::DONE);
+    };
+    let connection = cx.connector().connection_within(deadline);
+    let add =
+        async |connection: &Connection| add(&urls, args.learner, &before, connection, cx).await;
+    let response = Waiting::for_change(&plan, cx)
+        .repeat(&connection, cx, is_unsettled, add)
+        .await?;
+    let added = MemberAddOutput::new(&args.name, &args.peer_urls, response);
+    cx.reporter().status(&added.sentence());
+    printer.print(&added)?;
+    Ok(Outcome::DONE)
+}
+
+/// Adds a member. `before` are the IDs of the members before.
+pub(super) async fn add(
+    urls: &[String],
+    is_learner: bool,
+    before: &[u64],
+    connection: &Connection,
+    cx: &Context,
+) -> Result<PbMemberAddResponse> {
+    let mut options = MemberAddOptions::new();
+    if is_learner {
+        options = options.with_is_learner();
+    }
+    let mut cluster = connection.client().await?.cluster_client();
+    let answer = cluster.member_add(urls.to_vec(), Some(options)).await;
+    let answer = answer.map(|answer| answer.0).map_err(Error::from);
+    let look =
+        async |reading: &Connection| lost_response::added(reading, urls, is_learner, before).await;
+    lost_response::recover(cx, connection, answer, look).await
+}
+
+/// The output of `member add`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct MemberAddOutput {
+    /// Response header.
+    header: Header,
+    /// The new member; its name is empty until it starts.
+    member: Option<Member>,
+    /// All members, in etcd's order.
+    members: Vec<Member>,
+    /// Environment variables for the new member.
+    environment: Environment,
+}
+
+/// Environment variables of etcd.
+#[derive(Debug, Serialize, JsonSchema)]
+#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
+struct Environment {
+    /// Name of the new member.
+    etcd_name: String,
+    /// All members, each as NAME=URL.
+    etcd_initial_cluster: String,
+    /// Peer URLs of the new member.
+    etcd_initial_advertise_peer_urls: String,
+    /// `existing`: the new member joins a cluster.
+    etcd_initial_cluster_state: &'static str,
+}
+
+impl MemberAddOutput {
+    /// `name` and `peer_urls` are those of the command line: etcd does not know the name until the member starts.
+    pub fn new(name: &str, peer_urls: &str, response: PbMemberAddResponse) -> Self {
+        let new = response.member.as_ref().map(|member| member.id);
+        let members = response.members.iter();
+        let urls = members.flat_map(|member| {
+            let is_new = Some(member.id) == new;
+            let name = if is_new { name } else { &member.name };
+            let urls = member.peer_ur_ls.iter();
+            urls.map(move |url| format!("{name}={url}"))
+        });
+        let environment = Environment {
+            etcd_name: name.to_owned(),
+            etcd_initial_cluster: urls.collect::<Vec<_>>().join(","),
+            etcd_initial_advertise_peer_urls: peer_urls.to_owned(),
+            etcd_initial_cluster_state: "existing",
+        };
+        Self {
+            header: response.header.into(),
+            member: response.member.map(Member::from),
+            members: response.members.into_iter().map(Member::from).collect(),
+            environment,
+        }
+    }
+
+    /// A message about the new member.
+    pub fn sentence(&self) -> String {
+        let (member, learner) = self.new_member(" as a learner");
+        let name = printable(self.environment.etcd_name.as_bytes());
+        let cluster = self.header.cluster_id;
+        format!("added member {name} ({member:x}) to cluster {cluster}{learner}")
+    }
+
+    /// The ID of the new member, and `learner` if it is one.
+    fn new_member(&self, learner: &'static str) -> (u64, &'static str) {
+        let member = self.member.as_ref();
+        let is_learner = member.is_some_and(|member| member.is_learner);
+        let id = member.map_or(0, |member| member.id.0);
+        (id, if is_learner { learner } else { "" })
+    }
+
+    /// The names and values of the variables, in etcdctl's order.
+    fn variables(&self) -> [(&'static str, &str); 4] {
+        let variables = &self.environment;
+        let urls = &variables.etcd_initial_advertise_peer_urls;
+        let state = variables.etcd_initial_cluster_state;
+        [
+            ("ETCD_NAME", &variables.etcd_name),
+            ("ETCD_INITIAL_CLUSTER", &variables.etcd_initial_cluster),
+            ("ETCD_INITIAL_ADVERTISE_PEER_URLS", urls),
+            ("ETCD_INITIAL_CLUSTER_STATE", state),
+        ]
+    }
+}
+
+impl Output for MemberAddOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::SIMPLE_JSON_PROTOBUF;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    /// Writes only the variables, so that a shell can read the output.
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let mut variables = self.variables().into_iter();
+        variables.try_for_each(|(name, value)| writeln!(out, "{name}={}", unix_word(value)))
+    }
+
+    fn table(&self) -> Table {
+        let member = self.member.iter();
+        let member = member.map(|member| ("MEMBER ID", member.id.to_string()));
+        let variables = self.variables().into_iter();
+        let variables = variables.map(|(name, value)| (name, value.to_owned()));
+        table!(member.chain(variables), |(name, value)| { "NAME" => name, "VALUE" => value })
+    }
+
+    fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        if format == WriteOut::Simple {
+            let ((id, learner), cluster) =
+                (self.new_member(" as learner"), self.header.cluster_id.0);
+            writeln!(
+                out,
+                "Member {id:16x} added{learner} to cluster {cluster:16x}\n"
+            )?;
+            let mut variables = self.variables().into_iter();
+            return variables
+                .try_for_each(|(name, value)| writeln!(out, "{name}={}", quote(value.as_bytes())));
+        }
+        let response = PbMemberAddResponse {
+            header: Some(self.header.into()),
+            member: self.member.as_ref().map(PbMember::from),
+            members: self.members.iter().map(PbMember::from).collect(),
+        };
+        match format {
+            WriteOut::Json => json::write_members(out, &response),
+            _ => etcdctl::response(format, out, &response),
+        }
+    }
+}

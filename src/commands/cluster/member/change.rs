@@ -1,0 +1,160 @@
+//! Changes of members: shows the plan, refuses it if the cluster would lose its quorum, and asks for confirmation.
+
+use clap::Args;
+use etcd_client::proto::{PbMember, PbMemberListResponse};
+
+use super::output::{MemberChange, MemberChangeOutput};
+use super::waiting::Waiting;
+use crate::base::Outcome;
+use crate::base::error::{Error, Kind, Result};
+use crate::client::{Connection, Deadline, Endpoint};
+use crate::cluster::Survey;
+use crate::cluster::plan::Plan;
+use crate::commands::shared::lost_response;
+use crate::output::{Output, Printer};
+use crate::settings::context::Context;
+use crate::settings::options::GuardOptions;
+
+/// The guards of a change.
+#[derive(Args, Clone, Copy, Debug)]
+pub(super) struct ChangeOptions {
+    #[command(flatten)]
+    guard: GuardOptions,
+    /// Make the change even if the cluster could lose its quorum
+    #[arg(long)]
+    force: bool,
+}
+
+/// A change of a member that may be made.
+pub(super) struct Confirmed {
+    pub(super) id: u64,
+    /// To other members, since this one may stop before it responds.
+    pub(super) connection: Connection,
+    pub(super) waiting: Waiting,
+}
+
+impl ChangeOptions {
+    /// Refuses an output format that can't show the answer or the plan, before anything is sent.
+    pub(super) fn check_format<A: Output>(self, printer: &mut Printer) -> Result<()> {
+        if self.guard.dry_run {
+            printer.check::<Plan>()
+        } else {
+            printer.check::<A>()
+        }
+    }
+
+    /// The same options for another step of a change that has been confirmed.
+    pub(super) fn confirmed(mut self) -> Self {
+        self.guard.yes = true;
+        self
+    }
+
+    pub(super) fn is_dry_run(self) -> bool {
+        self.guard.dry_run
+    }
+
+    /// Finds the member that `name` stands for, and confirms the change. Returns nothing with --dry-run.
+    pub(super) async fn confirm_member(
+        self,
+        name: &str,
+        plan: impl AsyncFnOnce(Survey, PbMember) -> Plan,
+        cx: &Context,
+        printer: &mut Printer,
+    ) -> Result<Option<Confirmed>> {
+        self.check_format::<MemberChangeOutput>(printer)?;
+        let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
+        let member = survey.find(name)?.member.clone();
+        let id = member.id;
+        let others = endpoints_without(id, &survey, cx);
+        let plan = plan(survey, member).await;
+        let deadline = self.confirm(&plan, cx, printer)?;
+        Ok(deadline.map(|deadline| Confirmed {
+            id,
+            connection: cx.connector().connect_to(others, deadline),
+            waiting: Waiting::for_change(&plan, cx),
+        }))
+    }
+
+    /// Shows the plan, and asks for confirmation on a terminal. Returns the time limit for the change, or nothing with
+    /// --dry-run.
+    pub(super) fn confirm(
+        self,
+        plan: &Plan,
+        cx: &Context,
+        printer: &mut Printer,
+    ) -> Result<Option<Deadline>> {
+        let refusal = plan.refusal();
+        let asks = !self.guard.dry_run && cx.must_ask(self.guard);
+        match plan.name_conflict() {
+            Some(warning) if asks => cx.reporter().warn_always(&warning),
+            Some(warning) => cx.reporter().warn(&warning),
+            None => {}
+        }
+        if self.guard.dry_run {
+            plan.check_peer_urls()?;
+            printer.print(plan)?;
+            return match refusal {
+                Some(_) if !self.force => Err(Error::already_reported(Kind::ConditionNotMet)),
+                _ => Ok(None),
+            };
+        }
+        let mut lines = plan.summary();
+        if let (true, Some(refusal)) = (self.force, &refusal) {
+            lines.push(format!("with --force, though {refusal}"));
+        }
+        for line in lines {
+            if asks {
+                // Also with --quiet: it explains the question.
+                cx.reporter().line(&line)
+            } else {
+                cx.reporter().status(&line)
+            }
+        }
+        if let (false, Some(refusal)) = (self.force, refusal) {
+            let message = format!("refused to {}: {refusal}", plan.headline());
+            return Err(Error::new(Kind::ConditionNotMet, message).hint(plan.advice()));
+        }
+        if asks {
+            cx.agree(&plan.question())?;
+            return Ok(Some(cx.connector().fresh_deadline()));
+        }
+        Ok(Some(cx.connector().deadline()))
+    }
+}
+
+/// Endpoints for a change of a member, which may stop before it responds.
+pub(super) fn endpoints_without(id: u64, survey: &Survey, cx: &Context) -> Vec<Endpoint> {
+    let others = survey.others(id);
+    if others.is_empty() {
+        cx.settings().connection.endpoints.clone()
+    } else {
+        others
+    }
+}
+
+/// Shows the members after a change. If the response was lost, `is_applied` checks them for the change.
+pub(super) async fn finish(
+    change: MemberChange,
+    id: u64,
+    answer: Result<PbMemberListResponse>,
+    is_applied: impl Fn(&[PbMember]) -> bool,
+    connection: &Connection,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    let PbMemberListResponse { header, members } =
+        applied(answer, is_applied, connection, cx).await?;
+    printer.print(&MemberChangeOutput::new(change, id, header, members))?;
+    Ok(Outcome::DONE)
+}
+
+/// The members after a change. If the response was lost, `is_applied` checks them for the change.
+pub(super) async fn applied(
+    answer: Result<PbMemberListResponse>,
+    is_applied: impl Fn(&[PbMember]) -> bool,
+    connection: &Connection,
+    cx: &Context,
+) -> Result<PbMemberListResponse> {
+    let read = async |reading: &Connection| lost_response::changed(reading, &is_applied).await;
+    lost_response::recover(cx, connection, answer, read).await
+}

@@ -1,0 +1,250 @@
+//! The output of `member list`, and of `member remove`, `update` and `promote`, which show the members as well.
+
+use std::io::{self, Write};
+
+use etcd_client::proto::{PbMember, PbMemberListResponse, PbResponseHeader};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::output::etcdctl::{self, fields, json};
+use crate::output::{Auto, Cell, Header, Id, Lines, Output, Table, Text, table};
+use crate::settings::options::WriteOut;
+
+/// The output of `member list`. With jsonl each member is a line.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct MemberListOutput {
+    /// Response header.
+    header: Header,
+    /// The members, in etcd's order.
+    members: Vec<Member>,
+}
+
+/// A member.
+#[derive(Debug, Serialize, JsonSchema)]
+pub(super) struct Member {
+    /// Member ID in hex.
+    pub(super) id: Id,
+    /// Member name; empty until the member has started for the first time.
+    pub(super) name: String,
+    /// Whether the member has ever started.
+    started: bool,
+    /// URLs for other members.
+    pub(super) peer_urls: Vec<String>,
+    /// URLs for clients; none until the member has started.
+    client_urls: Vec<String>,
+    /// Whether the member is a learner, which has no vote.
+    pub(super) is_learner: bool,
+}
+
+impl From<PbMemberListResponse> for MemberListOutput {
+    fn from(response: PbMemberListResponse) -> Self {
+        Self {
+            header: response.header.into(),
+            members: response.members.into_iter().map(Member::from).collect(),
+        }
+    }
+}
+
+impl From<PbMember> for Member {
+    fn from(member: PbMember) -> Self {
+        Self {
+            id: Id(member.id),
+            // A member reports its name when it starts.
+            started: !member.name.is_empty(),
+            name: member.name,
+            peer_urls: member.peer_ur_ls,
+            client_urls: member.client_ur_ls,
+            is_learner: member.is_learner,
+        }
+    }
+}
+
+impl From<&Member> for PbMember {
+    fn from(member: &Member) -> Self {
+        Self {
+            id: member.id.0,
+            name: member.name.clone(),
+            peer_ur_ls: member.peer_urls.clone(),
+            client_ur_ls: member.client_urls.clone(),
+            is_learner: member.is_learner,
+        }
+    }
+}
+
+impl Member {
+    fn state(&self) -> &'static str {
+        if self.started { "started" } else { "unstarted" }
+    }
+}
+
+fn table(members: &[Member]) -> Table {
+    let table = table!(members, |member| {
+        "ID" => member.id,
+        "STATUS" => Cell::verdict(member.state(), member.started),
+        "NAME" => &member.name,
+        "PEER URLS" => member.peer_urls.join("\n"),
+        "CLIENT URLS" => member.client_urls.join("\n"),
+        "LEARNER" => member.is_learner,
+    });
+    table.expendable(["PEER URLS", "STATUS"])
+}
+
+fn etcdctl_row(member: &Member) -> Vec<String> {
+    vec![
+        member.id.to_string(),
+        member.state().to_owned(),
+        member.name.clone(),
+        member.peer_urls.join(","),
+        member.client_urls.join(","),
+        member.is_learner.to_string(),
+    ]
+}
+
+const ETCDCTL_COLUMNS: &[&str] = &[
+    "ID",
+    "Status",
+    "Name",
+    "Peer Addrs",
+    "Client Addrs",
+    "Is Learner",
+];
+
+/// Writes a response with members as JSON or, for `protobuf`, its bytes.
+fn write_response(
+    format: WriteOut,
+    out: &mut Text<'_>,
+    header: Header,
+    members: &[Member],
+) -> io::Result<()> {
+    // The responses to all requests for members have the fields of this one.
+    let response = PbMemberListResponse {
+        header: Some(header.into()),
+        members: members.iter().map(PbMember::from).collect(),
+    };
+    match format {
+        WriteOut::Json => json::write_members(out, &response),
+        _ => etcdctl::response(format, out, &response),
+    }
+}
+
+impl Output for MemberListOutput {
+    const AUTO: Auto = Auto::Table;
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        self.write_out(WriteOut::Simple, out)
+    }
+
+    fn table(&self) -> Table {
+        table(&self.members)
+    }
+
+    fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
+        out.all(&self.members)
+    }
+
+    fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        let mut members = self.members.iter();
+        match format {
+            WriteOut::Simple | WriteOut::Table => {
+                let rows = members.map(etcdctl_row).collect();
+                etcdctl::table::write(format, out, ETCDCTL_COLUMNS, rows)
+            }
+            WriteOut::Fields => {
+                fields::header(out, self.header)?;
+                members.try_for_each(|member| write_fields(member, out))
+            }
+            _ => write_response(format, out, self.header, &self.members),
+        }
+    }
+}
+
+fn write_fields(member: &Member, out: &mut Text<'_>) -> io::Result<()> {
+    fields::id(out, "ID", member.id.0)?;
+    fields::quoted(out, "Name", member.name.as_bytes())?;
+    for url in &member.peer_urls {
+        fields::quoted(out, "PeerURL", url.as_bytes())?;
+    }
+    for url in &member.client_urls {
+        fields::quoted(out, "ClientURL", url.as_bytes())?;
+    }
+    fields::bare(out, "IsLearner", member.is_learner)?;
+    writeln!(out)
+}
+
+/// The change of a member.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum MemberChange {
+    /// Removed from the cluster.
+    Removed,
+    /// New peer URLs.
+    Updated,
+    /// Promoted from learner to voter.
+    Promoted,
+    /// No change, since the member was a voter already.
+    VotedAlready,
+}
+
+/// The output of `member remove`, `member update` and `member promote`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct MemberChangeOutput {
+    /// Response header.
+    header: Header,
+    /// The change.
+    change: MemberChange,
+    /// Member ID in hex.
+    id: Id,
+    /// The members after the change, in etcd's order.
+    members: Vec<Member>,
+}
+
+impl MemberChangeOutput {
+    pub fn new(
+        change: MemberChange,
+        id: u64,
+        header: Option<PbResponseHeader>,
+        members: Vec<PbMember>,
+    ) -> Self {
+        Self {
+            header: header.into(),
+            change,
+            id: Id(id),
+            members: members.into_iter().map(Member::from).collect(),
+        }
+    }
+}
+
+impl Output for MemberChangeOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::SIMPLE_JSON_PROTOBUF;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let change = match self.change {
+            MemberChange::Removed => "removed from",
+            MemberChange::Updated => "updated in",
+            MemberChange::Promoted => "promoted in",
+            MemberChange::VotedAlready => "is a voter already in",
+        };
+        let (Id(id), Id(cluster)) = (self.id, self.header.cluster_id);
+        writeln!(out, "Member {id:16x} {change} cluster {cluster:16x}")
+    }
+
+    fn table(&self) -> Table {
+        table(&self.members)
+    }
+
+    fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        match format {
+            WriteOut::Simple => self.plain(out),
+            _ => write_response(format, out, self.header, &self.members),
+        }
+    }
+}

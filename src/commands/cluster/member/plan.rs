@@ -1,0 +1,356 @@
+//! The sentences for a planned change of a member: the output of `--dry-run`, and the text before a prompt.
+
+use std::io::{self, Write};
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::error::Error;
+use crate::base::{counted, printable};
+use crate::client::MAJORITY;
+use crate::cluster::naming;
+use crate::cluster::plan::Plan;
+use crate::cluster::quorum::{Change, Quorum, Refusal, Warning};
+use crate::output::{Cell, Id, Output, Table, Text, table};
+
+impl Plan {
+    pub fn name_conflict(&self) -> Option<String> {
+        self.has_name_in_use().then(|| {
+            let name = printable(self.member.name.as_bytes());
+            format!("another member has the name {name}, so etcd will not start with the printed variables; choose another name, or use 'member replace' for a dead member")
+        })
+    }
+
+    /// Why the change needs `--force`.
+    pub fn refusal(&self) -> Option<String> {
+        let (before, after) = (self.assessment.before, self.assessment.after);
+        Some(match self.assessment.refusal? {
+            Refusal::NoQuorum => format!(
+                "only {} are known to be healthy, and {} are needed",
+                of_voters(before),
+                before.needed()
+            ),
+            Refusal::LastVoter => "it is the last voter".to_owned(),
+            Refusal::Responds => "it still responds, and its data would be lost".to_owned(),
+            Refusal::OtherVoterDown => {
+                "another voter is down, and etcd could then refuse to add the new member".to_owned()
+            }
+            Refusal::OtherLearner => {
+                "there is another learner, and etcd could then refuse to add the new member"
+                    .to_owned()
+            }
+            Refusal::ListedAsVoter => format!(
+                "etcd {} would list the learner as a voter from then on, though it would never vote and could not be promoted",
+                self.survey.forgets_learners().unwrap_or_default()
+            ),
+            Refusal::PeerUnreachable(id) => {
+                let mut members = self.survey.members.iter().map(|it| &it.member);
+                let name = members.find(|it| it.id == id).map(naming::name);
+                format!(
+                    "the quorum would need {}, which cannot be reached at its peer URLs",
+                    name.unwrap_or_default()
+                )
+            }
+            Refusal::NotStarted => "it has not started yet".to_owned(),
+            Refusal::QuorumLost => format!(
+                "the cluster would lose its quorum: {} would be healthy, and {} are needed",
+                of_voters(after),
+                after.needed()
+            ),
+        })
+    }
+
+    /// The hint for a refusal.
+    pub fn advice(&self) -> String {
+        let problems = self.survey.members.iter();
+        let mut problems = problems.filter_map(|it| it.answer.as_ref().err());
+        // A member that the settings keep from being asked may be healthy.
+        if let Some(hint) = problems
+            .find(|it| it.is_untried())
+            .and_then(Error::hint_text)
+        {
+            return hint.to_owned();
+        }
+        let advice = match (self.change, self.assessment.refusal) {
+            (_, Some(Refusal::NoQuorum)) => MAJORITY,
+            (Change::AddVoter, Some(Refusal::QuorumLost)) => {
+                "add it with --learner, start it, then promote it; or start the members that are down first; --force adds it anyway"
+            }
+            (Change::Update(_), Some(Refusal::QuorumLost)) => {
+                "start the members that are down first; --force updates it anyway, which is safe if the new URLs are right"
+            }
+            (_, Some(Refusal::ListedAsVoter)) => {
+                "remove the learner and add it again with the new URLs; etcd 3.5.31, 3.6.12 and later do not have this fault; --force updates it anyway"
+            }
+            (Change::Replace(_), Some(Refusal::LastVoter)) => {
+                "the other members have no data: restore a backup with `etcdtool snapshot restore`"
+            }
+            (_, Some(Refusal::PeerUnreachable(_))) => {
+                "first restart the unreachable member with the address and scheme of its peer URLs in --listen-peer-urls, or correct its URLs with 'member update'; --force skips this check"
+            }
+            (_, Some(Refusal::NotStarted)) => {
+                "start the learner, then run this command with --wait"
+            }
+            (_, Some(Refusal::Responds)) => {
+                "stop it first; 'member update' changes only its peer URLs; --force replaces it anyway"
+            }
+            (_, Some(Refusal::OtherVoterDown)) => {
+                "first start the other voter, or remove it with 'member remove'; --force does it anyway"
+            }
+            (_, Some(Refusal::OtherLearner)) => {
+                "first promote the other learner, or remove it; --force does it anyway, for a cluster with a higher --max-learners"
+            }
+            (_, Some(Refusal::LastVoter)) => "to end the cluster, stop its members",
+            _ => "start the members that are down first; --force does it anyway",
+        };
+        advice.to_owned()
+    }
+
+    /// The question of the prompt.
+    pub fn question(&self) -> String {
+        let headline = self.headline();
+        let mut letters = headline.chars();
+        let first = letters.next().map(|first| first.to_ascii_uppercase());
+        first.into_iter().chain(letters).chain(['?']).collect()
+    }
+
+    /// The change in a few words.
+    pub fn headline(&self) -> String {
+        let name = naming::name(&self.member);
+        let new = printable(self.member.name.as_bytes());
+        let urls = |urls: &[String]| printable(urls.join(",").as_bytes()).into_owned();
+        let old = urls(&self.member.peer_ur_ls);
+        match self.change {
+            Change::AddVoter => format!("add member {new} at {old}"),
+            Change::AddLearner => format!("add member {new} at {old} as a learner"),
+            Change::Remove(_) => format!("remove member {name}"),
+            Change::Promote(_) => format!("promote learner {name}"),
+            Change::Replace(_) => {
+                let new = self.new_urls.as_deref().unwrap_or_default();
+                format!("replace member {name} with a new one at {}", urls(new))
+            }
+            Change::Update(_) => {
+                let new = self.new_urls.as_deref().unwrap_or_default();
+                format!("update member {name} from {old} to {}", urls(new))
+            }
+        }
+    }
+
+    /// The change, the members, the quorum before and after, and warnings.
+    pub fn summary(&self) -> Vec<String> {
+        let mut lines = vec![self.headline()];
+        for member in &self.survey.members {
+            let (name, role) = (naming::name(&member.member), self.role(member.member.id));
+            let unreachable = Some(Refusal::PeerUnreachable(member.member.id));
+            lines.push(match member.problem() {
+                None if self.assessment.refusal == unreachable => {
+                    format!("  {name}: {role}, unreachable at its peer URLs")
+                }
+                None => format!("  {name}: {role}"),
+                Some(problem) => format!("  {name}: {role}, down: {problem}"),
+            });
+        }
+        lines.push(format!("before: {}", counts(self.assessment.before)));
+        lines.push(format!("after:  {}", counts(self.assessment.after)));
+        lines.extend(self.warnings().map(|warning| format!("note: {warning}")));
+        lines
+    }
+
+    fn role(&self, id: u64) -> &'static str {
+        let mut peers = self.survey.peers().into_iter();
+        match peers.find(|peer| peer.id == id) {
+            Some(peer) if peer.leads => "leader",
+            Some(peer) if !peer.votes => "learner",
+            _ => "voter",
+        }
+    }
+
+    fn warnings(&self) -> impl Iterator<Item = String> {
+        let is_replaced = matches!(self.change, Change::Replace(_));
+        let stopped = is_replaced.then(|| {
+            "check on its machine that etcd has stopped: a running member that cannot be reached from here is removed as well"
+                .to_owned()
+        });
+        let warnings = self.assessment.warnings.iter();
+        let warnings = warnings.map(|warning| match warning {
+            Warning::LessTolerance => match self.assessment.after.fault_tolerance() {
+                0 => "one more failure would stop the cluster".to_owned(),
+                left => format!(
+                    "only {} may fail",
+                    counted(left, "more voter", "more voters")
+                ),
+            },
+            Warning::DownUntilStarted => "it counts as down until it has started".to_owned(),
+            Warning::DownUntilReached => {
+                "it counts as down until its peers reach it at the new URLs".to_owned()
+            }
+            Warning::LeaderGoes => {
+                "it is the leader: the other members will elect a new one".to_owned()
+            }
+            Warning::LearnerDown => "it does not respond".to_owned(),
+            Warning::VotesLater => "the new member gets a vote once it has caught up".to_owned(),
+        });
+        stopped.into_iter().chain(warnings)
+    }
+}
+
+fn of_voters(quorum: Quorum) -> String {
+    format!("{} of {} voters", quorum.healthy, quorum.voters)
+}
+
+fn counts(quorum: Quorum) -> String {
+    let members = counted(quorum.members, "member", "members");
+    let voters = counted(quorum.voters, "voter", "voters");
+    let healthy = quorum.healthy;
+    let state = if quorum.holds() {
+        format!("{} more may fail", quorum.fault_tolerance())
+    } else {
+        format!("no quorum, which needs {}", quorum.needed())
+    };
+    format!("{members}, {voters} ({healthy} healthy), {state}")
+}
+
+/// The output of a `member` command with `--dry-run`.
+#[derive(Serialize, JsonSchema)]
+pub struct PlanDocument<'a> {
+    /// The planned change.
+    change: ChangeName,
+    /// Member ID in hex; null for a new member.
+    id: Option<String>,
+    /// Member name; empty if the member has never started.
+    name: &'a str,
+    /// Peer URLs: the current ones, or those of the new member.
+    peer_urls: &'a [String],
+    /// New peer URLs of an update or a replacement; null for other changes.
+    new_peer_urls: Option<&'a [String]>,
+    /// The current members.
+    members: Vec<PlannedMember<'a>>,
+    /// Quorum before the change.
+    before: QuorumView,
+    /// Quorum right after the change, when a new member still counts as down.
+    after: QuorumView,
+    /// Why the change needs `--force`; null if it does not.
+    refusal: Option<String>,
+    /// Warnings.
+    notes: Vec<String>,
+}
+
+/// The kind of a change.
+#[derive(Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+enum ChangeName {
+    AddVoter,
+    AddLearner,
+    Remove,
+    Replace,
+    Update,
+    Promote,
+}
+
+/// A member and its health.
+#[derive(Serialize, JsonSchema)]
+struct PlannedMember<'a> {
+    /// Member ID in hex.
+    id: String,
+    /// Member name; empty if the member has never started.
+    name: &'a str,
+    /// `leader`, `voter` or `learner`.
+    role: &'static str,
+    /// Whether the member responds and has a leader.
+    healthy: bool,
+    /// Why the member is not healthy; null if it is.
+    problem: Option<String>,
+}
+
+/// Numbers of members.
+#[derive(Serialize, JsonSchema)]
+struct QuorumView {
+    /// Members.
+    members: usize,
+    /// Members with a vote.
+    voters: usize,
+    /// Members without a vote.
+    learners: usize,
+    /// Healthy voters.
+    healthy_voters: usize,
+    /// Voters needed for a quorum.
+    quorum: usize,
+    /// Whether the healthy voters are a quorum.
+    has_quorum: bool,
+    /// Healthy voters that may fail without losing the quorum.
+    fault_tolerance: usize,
+}
+
+impl From<Quorum> for QuorumView {
+    fn from(quorum: Quorum) -> Self {
+        Self {
+            members: quorum.members,
+            voters: quorum.voters,
+            learners: quorum.learners(),
+            healthy_voters: quorum.healthy,
+            quorum: quorum.needed(),
+            has_quorum: quorum.holds(),
+            fault_tolerance: quorum.fault_tolerance(),
+        }
+    }
+}
+
+impl Output for Plan {
+    fn view(&self) -> PlanDocument<'_> {
+        let members = self.survey.members.iter().map(|member| PlannedMember {
+            id: Id(member.member.id).to_string(),
+            name: &member.member.name,
+            role: self.role(member.member.id),
+            healthy: member.is_healthy(),
+            problem: member.problem(),
+        });
+        PlanDocument {
+            change: match self.change {
+                Change::AddVoter => ChangeName::AddVoter,
+                Change::AddLearner => ChangeName::AddLearner,
+                Change::Remove(_) => ChangeName::Remove,
+                Change::Replace(_) => ChangeName::Replace,
+                Change::Update(_) => ChangeName::Update,
+                Change::Promote(_) => ChangeName::Promote,
+            },
+            id: (self.member.id != 0).then(|| Id(self.member.id).to_string()),
+            name: &self.member.name,
+            peer_urls: &self.member.peer_ur_ls,
+            new_peer_urls: self.new_urls.as_deref(),
+            members: members.collect(),
+            before: self.assessment.before.into(),
+            after: self.assessment.after.into(),
+            refusal: self.refusal(),
+            notes: self.warnings().collect(),
+        }
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        for line in self.summary() {
+            writeln!(out, "{line}")?;
+        }
+        match self.refusal() {
+            Some(refusal) => writeln!(out, "refused without --force: {refusal}"),
+            None => Ok(()),
+        }
+    }
+
+    fn table(&self) -> Table {
+        let (before, after) = (self.assessment.before, self.assessment.after);
+        let mut table = table!([
+            ("members", before.members, after.members),
+            ("voters", before.voters, after.voters),
+            ("healthy voters", before.healthy, after.healthy),
+            ("quorum", before.needed(), after.needed()),
+            ("more may fail", before.fault_tolerance(), after.fault_tolerance()),
+        ], |(name, before, after)| { "WHAT" => name, "BEFORE" => before, "AFTER" => after });
+        let is_allowed = self.assessment.refusal.is_none();
+        let verdict = if is_allowed { "allowed" } else { "refused" };
+        table.row([
+            Cell::from(self.headline()),
+            Cell::from(""),
+            Cell::verdict(verdict, is_allowed),
+        ]);
+        table
+    }
+}

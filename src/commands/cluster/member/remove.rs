@@ -1,0 +1,75 @@
+//! `member remove`
+
+use clap::Args;
+use etcd_client::proto::{PbMember, PbMemberListResponse};
+
+use super::change::{ChangeOptions, Confirmed, applied};
+use super::output::{MemberChange, MemberChangeOutput};
+use super::waiting::is_unsettled;
+use crate::base::Outcome;
+use crate::base::error::{Error, Result};
+use crate::client::Connection;
+use crate::cluster::plan::Plan;
+use crate::output::Printer;
+use crate::settings::context::Context;
+use crate::settings::options::Candidates;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool member remove m3
+  etcdtool member remove 8211f1d0f64f3269 --yes
+  etcdtool member remove m3 --dry-run -o json | jq .after.fault_tolerance
+
+Exit code 5 if the remaining healthy members would have no quorum.
+A removed member stops, and can only join again as a new member with an empty data directory.";
+
+/// Remove a member from the cluster
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct RemoveArgs {
+    /// Member (name, or ID in hex)
+    #[arg(value_name = "ID|NAME", add = Candidates::Members)]
+    pub(crate) member: String,
+    #[command(flatten)]
+    change: ChangeOptions,
+}
+
+pub(super) async fn run(args: &RemoveArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    let plan = async |survey, member| Plan::remove(survey, member);
+    let confirmed = args.change.confirm_member(&args.member, plan, cx, printer);
+    let Some(confirmed) = confirmed.await? else {
+        return Ok(Outcome::DONE);
+    };
+    let Confirmed {
+        id,
+        connection,
+        mut waiting,
+    } = confirmed;
+    let remove = async |connection: &Connection| remove(id, connection, cx).await;
+    let response = waiting
+        .repeat(&connection, cx, is_unsettled, remove)
+        .await?;
+    printer.print(&MemberChangeOutput::new(
+        MemberChange::Removed,
+        id,
+        response.header,
+        response.members,
+    ))?;
+    Ok(Outcome::DONE)
+}
+
+/// Removes a member, and returns the others.
+pub(super) async fn remove(
+    id: u64,
+    connection: &Connection,
+    cx: &Context,
+) -> Result<PbMemberListResponse> {
+    let mut cluster = connection.client().await?.cluster_client();
+    let answer = cluster.member_remove(id).await.map_err(Error::from);
+    let answer = answer.map(|answer| PbMemberListResponse {
+        header: answer.0.header,
+        members: answer.0.members,
+    });
+    let is_removed = |members: &[PbMember]| members.iter().all(|member| member.id != id);
+    applied(answer, is_removed, connection, cx).await
+}

@@ -1,0 +1,275 @@
+//! `member replace`: removes a dead member and adds a new one, which gets a vote once it has caught up.
+//!
+//! Each run continues from the state of the cluster. Between the removal and the addition, the cluster has neither member:
+//! then the environment file shows that the old one was removed by an earlier run.
+
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use clap::Args;
+use etcd_client::proto::PbMember;
+
+use super::add::add;
+use super::change::{ChangeOptions, endpoints_without};
+use super::output::MemberChangeOutput;
+use super::promote::{self, PromoteArgs};
+use super::remove::remove;
+use super::waiting::{Waiting, is_unsettled};
+use crate::base::error::{Error, Kind, Result};
+use crate::base::files::Draft;
+use crate::base::{Outcome, printable, shell_word};
+use crate::client::Connection;
+use crate::cluster::joining_member::JoiningMember;
+use crate::cluster::plan::Plan;
+use crate::cluster::{Survey, naming, peer_urls};
+use crate::commands::shared::lost_response::is_at;
+use crate::output::Printer;
+use crate::settings::context::Context;
+use crate::settings::options::{Candidates, not_negative};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool member replace m3 --peer-urls http://10.0.0.4:2380 --dry-run
+  etcdtool member replace m3 --peer-urls http://10.0.0.4:2380
+
+It removes the member, adds a learner with the same name, writes the environment variables for
+starting it, waits until it has started and caught up, and promotes it. It can be interrupted at
+any time: the same command continues. The URLs can be those of the old member.
+
+Exit code 5 if the member still responds, if the cluster would lose its quorum, or if etcd could
+refuse the new member: because of another learner or, in older versions, of another voter that is
+down.";
+
+const CONTINUE: &str = "run the same command again to continue";
+
+/// Replace a dead member with a new one
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct ReplaceArgs {
+    /// Dead member (name, or ID in hex)
+    #[arg(value_name = "ID|NAME", add = Candidates::Members)]
+    member: String,
+    /// Peer URLs of the new member, separated by commas
+    #[arg(long, value_name = "URLS")]
+    peer_urls: String,
+    /// File for the variables that start the new member [default: NAME.env]
+    #[arg(long, value_name = "FILE")]
+    env: Option<PathBuf>,
+    /// Wait at most DURATION for the new member [default: no limit]
+    #[arg(long, value_name = "DURATION", value_parser = not_negative)]
+    wait: Option<Duration>,
+    #[command(flatten)]
+    change: ChangeOptions,
+}
+
+/// The two members, as far as they are in the cluster.
+struct Progress {
+    old: Option<PbMember>,
+    new: Option<PbMember>,
+    /// All except these two.
+    others: Vec<PbMember>,
+}
+
+pub(super) async fn run(
+    args: &ReplaceArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    let urls = peer_urls::parse(&args.peer_urls)?;
+    args.change.check_format::<MemberChangeOutput>(printer)?;
+    let is_dry_run = args.change.is_dry_run();
+    let default = || PathBuf::from(format!("{}.env", args.member));
+    let path = args.env.clone().unwrap_or_else(default);
+    let earlier = JoiningMember::read(&path);
+    if earlier.is_none() && path.exists() {
+        let message = format!(
+            "{} exists, and has no variables of a member",
+            path.display()
+        );
+        return Err(Error::usage(message).hint("--env FILE names another file"));
+    }
+    let other_urls = earlier.as_ref().map(|it| it.peer_urls.join(","));
+    let earlier = earlier.filter(|it| it.peer_urls == urls);
+    // Fails before any change if the file cannot be written.
+    let file = (!is_dry_run).then(|| Draft::beside(&path)).transpose()?;
+
+    let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
+    let progress = Progress::find(&survey, args, &urls, earlier.as_ref());
+    let Progress { old, new, others } = progress.map_err(|error| match &other_urls {
+        Some(urls) if error.kind() == Kind::NotFound => {
+            let path = path.display();
+            error.hint(format!(
+                "{path} is of an earlier run with --peer-urls {urls}: use them to continue"
+            ))
+        }
+        _ => error,
+    })?;
+    if new.as_ref().is_some_and(|new| new.name.is_empty()) && earlier.is_none() {
+        cx.reporter().status(&format!(
+            "note: {} of the earlier run was not found: check the client URLs in the new one",
+            path.display()
+        ));
+    }
+    let is_complete = |it: &JoiningMember| old.is_none() && !it.client_urls.is_empty();
+    let joining = earlier.filter(is_complete).unwrap_or_else(|| {
+        let members = old.iter().chain(&others);
+        let model = members.flat_map(|it| &it.client_ur_ls).next();
+        let name = old.as_ref().map_or("", |old| &old.name);
+        let name = if name.is_empty() { &args.member } else { name };
+        JoiningMember::like(model.map_or("", String::as_str), name, &urls)
+    });
+    let is_lost = |new: &PbMember| {
+        let mut members = survey.members.iter();
+        !new.name.is_empty() && members.any(|it| it.member.id == new.id && !it.is_healthy())
+    };
+    if new.as_ref().is_some_and(is_lost) {
+        cx.reporter().status(&format!(
+            "note: the new member was running before: start it again with its data; if that is lost, delete {}, then run the same command again",
+            path.display()
+        ));
+    }
+    let endpoints = endpoints_without(old.as_ref().map_or(0, |old| old.id), &survey, cx);
+    if new.is_none() {
+        let plan = match &old {
+            Some(old) => Plan::replace(survey, old.clone(), &urls),
+            None => Plan::add(survey, &joining.name, &urls, true),
+        };
+        if args.change.confirm(&plan, cx, printer)?.is_none() {
+            return Ok(Outcome::DONE);
+        }
+    }
+    let is_started = new.as_ref().is_some_and(|new| !new.name.is_empty());
+    if let Some(mut file) = file
+        && !is_started
+    {
+        file.write(joining.environment(&others).as_bytes())?;
+        file.finish()?;
+    }
+    let mut waiting = Waiting::new(Some(args.wait));
+    let new = match new {
+        Some(new) => new,
+        None => {
+            let connection = cx
+                .connector()
+                .connect_to(endpoints, cx.connector().fresh_deadline());
+            let replaced = replace(old.as_ref(), &others, &urls, &connection, &mut waiting, cx);
+            replaced.await.map_err(|error| error.hint(CONTINUE))?
+        }
+    };
+    if !is_started && !is_dry_run {
+        explain_start(&path, &urls, cx);
+    }
+    let promote = PromoteArgs {
+        member: format!("{:x}", new.id),
+        wait: (!is_dry_run).then_some(args.wait),
+        is_added: true,
+        change: args.change.confirmed(),
+    };
+    let promoted = promote::run(&promote, cx, printer).await;
+    promoted.map_err(|error| {
+        if is_dry_run {
+            error
+        } else {
+            error.hint(CONTINUE)
+        }
+    })
+}
+
+impl Progress {
+    fn find(
+        survey: &Survey,
+        args: &ReplaceArgs,
+        urls: &[String],
+        earlier: Option<&JoiningMember>,
+    ) -> Result<Self> {
+        let name = earlier.map_or(&args.member, |it| &it.name);
+        // A dead member at these URLs is the old one, unless an earlier run has added it.
+        let new = survey.members.iter().find(|it| {
+            let is_added = if it.member.is_learner {
+                earlier.is_some() || it.member.name.is_empty() || it.is_healthy()
+            } else {
+                earlier.is_some() && it.member.name == *name && it.is_healthy()
+            };
+            is_added && is_at(&it.member, urls)
+        });
+        let new = new.map(|it| it.member.clone());
+        let mut others: Vec<_> = survey.members.iter().map(|it| it.member.clone()).collect();
+        others.retain(|it| Some(it.id) != new.as_ref().map(|new| new.id));
+        let old = match naming::find(&others, &args.member) {
+            Ok(old) => Some(old.clone()),
+            Err(error) if error.kind() == Kind::NotFound => {
+                if new.is_some() || earlier.is_some() {
+                    None
+                } else {
+                    return Err(error);
+                }
+            }
+            Err(error) => return Err(error),
+        };
+        others.retain(|it| Some(it.id) != old.as_ref().map(|old| old.id));
+        peer_urls::check_unused(urls, others.iter())?;
+        if let (Some(old), Some(new)) = (&old, &new) {
+            let (old, new) = (naming::name(old), naming::name(new));
+            let message = format!("the new member {new} was added before {old} was removed");
+            let error = Error::new(Kind::ConditionNotMet, message);
+            return Err(error.hint("remove the old one with `etcdtool member remove` first"));
+        }
+        Ok(Self { old, new, others })
+    }
+}
+
+/// Removes the old member, if it is still there, and adds the new one.
+async fn replace(
+    old: Option<&PbMember>,
+    others: &[PbMember],
+    urls: &[String],
+    connection: &Connection,
+    waiting: &mut Waiting,
+    cx: &Context,
+) -> Result<PbMember> {
+    if let Some(old) = old {
+        let remove = async |connection: &Connection| remove(old.id, connection, cx).await;
+        waiting.repeat(connection, cx, is_unsettled, remove).await?;
+        cx.reporter()
+            .status(&format!("removed member {}", naming::name(old)));
+    }
+    let before: Vec<_> = others.iter().map(|it| it.id).collect();
+    let add = async |connection: &Connection| add(urls, true, &before, connection, cx).await;
+    let connection = connection.with_command_timeout();
+    let added = waiting.repeat(&connection, cx, is_refused_for_now, add);
+    let new = added.await?.member.unwrap_or_default();
+    cx.reporter()
+        .status(&format!("added learner {}", naming::name(&new)));
+    Ok(new)
+}
+
+/// Whether etcd may add the member later. Right after the removal of another one, etcd 3.7 can answer that the member was not
+/// found.
+fn is_refused_for_now(error: &Error) -> bool {
+    error.kind() == Kind::NotFound || is_unsettled(error)
+}
+
+fn explain_start(path: &Path, urls: &[String], cx: &Context) {
+    let file = path.file_name().unwrap_or_default().to_string_lossy();
+    let tls = if urls.iter().any(|url| url.starts_with("https:")) {
+        ", and add the TLS flags of the other members"
+    } else {
+        ""
+    };
+    let lines = [
+        format!(
+            "copy {} to the new machine, and start etcd there{tls}:",
+            printable(path.as_os_str().as_encoded_bytes())
+        ),
+        "  mv /var/lib/etcd /var/lib/etcd.old   # if there is an old data directory".to_owned(),
+        format!(
+            "  set -a; . ./{}; etcd --data-dir /var/lib/etcd",
+            shell_word(&file)
+        ),
+    ];
+    for line in lines {
+        cx.reporter().status(&line);
+    }
+    cx.reporter()
+        .status("after an interruption, run the same command again in this directory");
+}

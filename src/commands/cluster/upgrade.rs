@@ -1,0 +1,237 @@
+//! `upgrade check`: whether a cluster can be upgraded to the next minor version, and how.
+
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use clap::{Args, Subcommand};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::Outcome;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::files::read_small;
+use crate::client;
+use crate::cluster::health::{Finding, Level, Member, Observation, Scope, collect};
+use crate::cluster::upgrade::{
+    LocalMember, Minor, Source, Step, Upgrade, gates, local_members, removed_flags, steps, v2_data,
+};
+use crate::commands::maintenance::health::output::{CheckResult, finding_rows};
+use crate::output::{Cell, Output, Printer, Table, Text};
+use crate::settings::context::Context;
+
+/// Prepare an upgrade of etcd
+#[derive(Clone, Debug, Subcommand)]
+pub enum UpgradeCommand {
+    Check(CheckArgs),
+}
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool upgrade check                    # to the next minor version
+  etcdtool upgrade check --to 3.7 --flags-from /etc/systemd/system/etcd.service
+
+It checks versions and health, and searches the settings of members on this machine for flags
+that the new version does not have. Then it prints the steps with their commands. Run it again
+after each restarted member. Exit code 5 if the upgrade must not start or continue.";
+
+/// Check whether the cluster can be upgraded, and print the steps
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct CheckArgs {
+    /// Minor version to upgrade to; by default the next one
+    #[arg(long, value_name = "VERSION")]
+    to: Option<Minor>,
+    /// Also search FILE for removed flags: a systemd unit, a manifest, a config file
+    #[arg(long, value_name = "FILE")]
+    flags_from: Vec<PathBuf>,
+    /// Also check the age of the newest backup in DIR, made by 'backup create'
+    #[arg(long, value_name = "DIR")]
+    backups: Option<PathBuf>,
+}
+
+impl UpgradeCommand {
+    pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+        match self {
+            Self::Check(args) => check(args, cx, printer).await,
+        }
+    }
+}
+
+async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<UpgradeCheckOutput>()?;
+    let sources = args.flags_from.iter().map(|file| read(file));
+    let mut sources = sources.collect::<Result<Vec<_>>>()?;
+    // Rates do not matter here.
+    let scope = Scope {
+        sample: Duration::ZERO,
+        backups: args.backups.clone(),
+        ..Scope::default()
+    };
+    let seen = collect(&scope, cx.connector()).await?;
+    let upgrade = Upgrade::new(&seen, args.to);
+    let mut findings = gates(&seen, upgrade);
+    if let Some(upgrade) = upgrade {
+        let local = local_members(&seen);
+        if sources.is_empty() {
+            findings.extend(unknown_flags(&seen, &local));
+        }
+        sources.extend(local.iter().map(LocalMember::source));
+        findings.extend(removed_flags(&sources, upgrade.to));
+        findings.extend(v2_data(&seen, &local, upgrade));
+        findings.extend(authentication(upgrade, cx).await);
+        findings.sort_by_key(|it| std::cmp::Reverse(it.level));
+    }
+    let (steps, flags) = (
+        |upgrade| steps(&seen, upgrade),
+        cx.settings().cluster_flags(),
+    );
+    let checked = UpgradeCheckOutput::new(upgrade, findings, steps, &flags);
+    let failure = (!checked.allowed).then_some(Kind::ConditionNotMet);
+    Outcome::of_verdict(printer.print(&checked), failure)
+}
+
+/// The members that run elsewhere, so that their flags were not searched.
+fn unknown_flags(seen: &Observation, local: &[LocalMember]) -> Option<Finding> {
+    let members = seen.members.as_deref().unwrap_or_default().iter();
+    let names = members.map(Member::shown_name);
+    let others = names.filter(|name| !local.iter().any(|it| it.name == *name));
+    let others: Vec<_> = others.collect();
+    (!others.is_empty()).then(|| {
+        let message = format!(
+            "the flags of {} were not searched: run this on their machines, or use --flags-from",
+            others.join(", ")
+        );
+        Finding::new(Level::Unknown, "flags", message)
+    })
+}
+
+fn read(file: &Path) -> Result<Source> {
+    Ok(Source {
+        name: file.display().to_string(),
+        text: String::from_utf8_lossy(&read_small(file)?).into_owned(),
+    })
+}
+
+/// etcd 3.5 writes log entries about authentication that 3.4 cannot read.
+async fn authentication(upgrade: Upgrade, cx: &Context) -> Option<Finding> {
+    if upgrade.from != Minor::new(3, 4) {
+        return None;
+    }
+    let connection = cx.silent_connection();
+    let mut kv = connection.kv().await.ok()?;
+    let read = kv.get(client::HEALTH_KEY, None).await.map_err(Error::from);
+    let is_on = read.is_err_and(|error| error.kind() == Kind::Refused);
+    is_on.then(|| {
+        let message = "authentication is on, so that members of 3.4 and 3.5 cannot run together: stop all members, then start them with 3.5";
+        Finding::new(Level::Critical, "authentication", message)
+    })
+}
+
+/// The output of `upgrade check`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct UpgradeCheckOutput {
+    /// Whether the upgrade can start, or continue.
+    pub allowed: bool,
+    /// The lowest minor version of a member; null if it is not known.
+    from: Option<String>,
+    /// The minor version to upgrade to; null if it is not known.
+    to: Option<String>,
+    /// What needs attention; a `critical` finding prevents the upgrade.
+    findings: Vec<CheckResult>,
+    /// The steps that are left; empty if the upgrade is not allowed or complete.
+    steps: Vec<UpgradeStep>,
+}
+
+/// A step of an upgrade.
+#[derive(Debug, Serialize, JsonSchema)]
+struct UpgradeStep {
+    /// What to do.
+    action: String,
+    /// Name of the member to restart; null for a command that can run anywhere.
+    member: Option<String>,
+    /// The command for it.
+    command: String,
+}
+
+impl UpgradeCheckOutput {
+    /// `upgrade` is none if no member has returned its version. `steps` is called if the upgrade can start. `flags` select
+    /// the cluster, for the commands in the output.
+    pub fn new(
+        upgrade: Option<Upgrade>,
+        findings: Vec<Finding>,
+        steps: impl FnOnce(Upgrade) -> Vec<Step>,
+        flags: &str,
+    ) -> Self {
+        let is_critical = |finding: &Finding| finding.level == Level::Critical;
+        let allowed = upgrade.filter(|_| !findings.iter().any(is_critical));
+        let steps = allowed.map(steps).into_iter().flatten();
+        let steps = steps.map(|step| UpgradeStep {
+            command: match step.member {
+                Some(_) => step.command,
+                None => format!("etcdtool {flags}{}", step.command),
+            },
+            action: step.action,
+            member: step.member,
+        });
+        let findings = findings.into_iter();
+        Self {
+            allowed: allowed.is_some(),
+            from: upgrade.map(|upgrade| upgrade.from.to_string()),
+            to: upgrade.map(|upgrade| upgrade.to.to_string()),
+            findings: findings.map(|it| CheckResult::new(it, flags)).collect(),
+            steps: steps.collect(),
+        }
+    }
+
+    fn headline(&self) -> String {
+        let (Some(from), Some(to)) = (&self.from, &self.to) else {
+            return "the versions of the members are unknown: do not upgrade".to_owned();
+        };
+        match (from == to, self.allowed) {
+            (true, true) => format!("all members have etcd {to}"),
+            (true, false) => format!("all members that respond have etcd {to}"),
+            (false, true) => format!("from etcd {from} to {to}: the upgrade can start"),
+            (false, false) => format!("from etcd {from} to {to}: do not upgrade"),
+        }
+    }
+}
+
+impl Output for UpgradeCheckOutput {
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        writeln!(out, "{}", self.headline())?;
+        for finding in &self.findings {
+            writeln!(out, "{}", finding.line())?;
+        }
+        for (number, step) in (1..).zip(&self.steps) {
+            writeln!(out, "{number}. {}: `{}`", step.action, step.command)?;
+        }
+        Ok(())
+    }
+
+    fn table(&self) -> Table {
+        let mut table = finding_rows(&self.findings);
+        for (number, step) in (1..).zip(&self.steps) {
+            let cells = [
+                format!("step {number}"),
+                String::new(),
+                step.action.clone(),
+                String::new(),
+                step.command.clone(),
+            ];
+            table.row(cells.map(Cell::from));
+        }
+        let verdict = if self.allowed { "allowed" } else { "refused" };
+        let cells = ["", &self.headline(), "", ""].map(Cell::from);
+        table.row(
+            [Cell::verdict(verdict, self.allowed)]
+                .into_iter()
+                .chain(cells),
+        );
+        table
+    }
+}

@@ -1,0 +1,182 @@
+//! Replaces gaps by the rows of loaded pages, and distant rows by gaps.
+
+use std::ops::Range;
+
+use super::row::{end_of, range_before, range_from};
+use super::{Gap, Kind, Row, Tree, Wanted, gap};
+use crate::client::request::KeyRange;
+use crate::keys::keyspace::Levels;
+
+/// The maximum number of keys in a page.
+const MAX_PAGE: i64 = 5_000;
+/// The maximum number of rows in memory, apart from those of many small directories.
+const MAX_ROWS: usize = 20_000;
+/// The number of rows on both sides of the selection that stay.
+const KEPT: usize = 5_000;
+/// The number of rows that become one gap.
+const REMOVED: usize = 1_000;
+
+/// The loaded part of a gap.
+#[derive(Clone, Debug)]
+pub(in crate::commands::kv::browse) struct Page {
+    pub wanted: Wanted,
+    pub found: Vec<Found>,
+    /// The parts of the gap before and after the found rows.
+    pub before: Option<KeyRange>,
+    pub after: Option<KeyRange>,
+    /// The number of keys to load next.
+    pub next: i64,
+    pub revision: i64,
+}
+
+impl Page {
+    /// The page for the first keys of a gap, or its last ones. `has_more` is whether other keys follow them in the gap.
+    pub(in crate::commands::kv::browse) fn new<'k>(
+        wanted: Wanted,
+        levels: &Levels,
+        keys: impl Iterator<Item = &'k [u8]>,
+        has_more: bool,
+        revision: i64,
+    ) -> Self {
+        let mut found: Vec<Found> = Vec::new();
+        for key in keys {
+            let directory = levels.below(key, wanted.known);
+            let name = directory.unwrap_or(key);
+            let is_directory = directory.is_some();
+            let is_same = |last: &Found| last.is_directory && last.name == name;
+            if !found.last().is_some_and(is_same) {
+                let name = name.to_vec();
+                found.push(Found { name, is_directory });
+            }
+        }
+        let Gap { range, page } = &wanted.gap;
+        let first = found.first().filter(|_| wanted.from_end);
+        let last = found.last().filter(|_| has_more);
+        // Large directories are skipped one by one, small ones with many keys at a time.
+        let next = if found.len() > 1 { page * 4 } else { *page };
+        Self {
+            before: first.and_then(|first| range_before(range, &first.name)),
+            after: last.and_then(|last| range_from(range, &end_of(&last.name, last.is_directory))),
+            next: next.min(MAX_PAGE),
+            revision,
+            found,
+            wanted,
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(in crate::commands::kv::browse) struct Found {
+    pub name: Vec<u8>,
+    pub is_directory: bool,
+}
+
+impl Tree {
+    /// Changes are kept from now on until [`Tree::fill`], since the page can be older.
+    pub(in crate::commands::kv::browse) fn expect_page(&mut self) {
+        self.recent = Some(Vec::new());
+    }
+
+    pub(in crate::commands::kv::browse) fn fill(&mut self, page: Page) {
+        let Page { wanted, found, .. } = page;
+        let recent = self.recent.take().unwrap_or_default();
+        let Some(place) = self.place_of(&wanted.gap) else {
+            // Its directory was closed.
+            return;
+        };
+        let depth = self.rows.get(place).map_or(0, |row| row.depth);
+        let rest = |range: KeyRange| {
+            let mut rest = gap(range, wanted.known, depth);
+            if let Kind::Gap(gap) = &mut rest.kind {
+                gap.page = page.next;
+            }
+            rest
+        };
+        let found = found.into_iter().map(|found| Row {
+            name: found.name,
+            known: wanted.known,
+            depth,
+            kind: if found.is_directory {
+                Kind::Directory { is_open: false }
+            } else {
+                Kind::Key
+            },
+        });
+        let before = page.before.map(rest);
+        let rows = before.into_iter().chain(found).chain(page.after.map(rest));
+        let rows = Vec::from_iter(rows);
+        if rows.is_empty() {
+            self.remove(place);
+        } else {
+            // The user goes on in the direction of the last step.
+            if self.selected > place || self.selected == place && self.is_upward {
+                self.selected += rows.len() - 1;
+            }
+            self.rows.splice(place..=place, rows);
+        }
+        for change in recent {
+            if change.revision > page.revision {
+                self.change(&change);
+            }
+        }
+        self.shrink();
+    }
+
+    fn place_of(&self, gap: &Gap) -> Option<usize> {
+        let is_it = |row: &Row| matches!(&row.kind, Kind::Gap(it) if it.range == gap.range);
+        let start = gap.range.key();
+        let first = self.rows.partition_point(|row| row.name.as_slice() < start);
+        let rest = self.rows.get(first..)?;
+        let same = rest.iter().take_while(|row| row.name == start);
+        let offset = same.into_iter().position(is_it)?;
+        Some(first + offset)
+    }
+
+    fn shrink(&mut self) {
+        while self.rows.len() > MAX_ROWS {
+            let Some(run) = self.distant_run() else {
+                return;
+            };
+            let rows = self.rows.get(run.clone()).unwrap_or_default();
+            let (Some(first), Some(last)) = (rows.first(), rows.last()) else {
+                return;
+            };
+            let range = KeyRange::between(&*first.name, last.end());
+            let mut removed = gap(range, first.known, first.depth);
+            if let Kind::Gap(gap) = &mut removed.kind {
+                gap.page = REMOVED as i64;
+            }
+            if run.end <= self.selected {
+                self.selected -= run.len() - 1;
+            }
+            self.rows.splice(run, [removed]);
+        }
+    }
+
+    /// The first rows of the longest run of keys and closed directories in one directory, far from the selection.
+    fn distant_run(&self) -> Option<Range<usize>> {
+        let near = self.selected.saturating_sub(KEPT)..=self.selected.saturating_add(KEPT);
+        let can_go = |place: &usize, row: &Row| {
+            let is_closed = matches!(row.kind, Kind::Key | Kind::Directory { is_open: false });
+            is_closed && !near.contains(place)
+        };
+        let (mut longest, mut current) = (0..0, 0..0);
+        let mut known = 0;
+        for (place, row) in self.rows.iter().enumerate() {
+            if !can_go(&place, row) {
+                current = place + 1..place + 1;
+                continue;
+            }
+            if row.known != known || current.end != place {
+                current = place..place;
+                known = row.known;
+            }
+            current.end = place + 1;
+            if current.len() > longest.len() {
+                longest = current.clone();
+            }
+        }
+        let end = longest.end.min(longest.start + REMOVED);
+        (longest.len() > 1).then_some(longest.start..end)
+    }
+}

@@ -1,0 +1,320 @@
+//! The tree that the user sees: the rows of open directories in one sorted list, and the selected one.
+//!
+//! A gap is a row for keys that are not loaded. Loading replaces it by rows and smaller gaps. If there are too many rows, distant
+//! ones become gaps again, so that the memory is bounded for any number of keys.
+
+mod changes;
+mod fill;
+mod row;
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use self::row::{DIRECTORY, KEY, range_before};
+use crate::client::request::KeyRange;
+use crate::keys::keyspace::Levels;
+
+pub(super) use self::changes::Change;
+pub(super) use self::fill::{Found, Page};
+pub(super) use self::row::{Gap, Kind, Row, end_of, range_from};
+
+/// The number of keys in the first page of a level.
+const FIRST_PAGE: i64 = 200;
+
+pub(super) struct Tree {
+    levels: Levels,
+    /// All keys that can be read.
+    ranges: Vec<KeyRange>,
+    rows: Vec<Row>,
+    selected: usize,
+    /// Whether the selection was moved towards the first row last.
+    is_upward: bool,
+    /// The changes since the current page was requested; none if no page is.
+    recent: Option<Vec<Change>>,
+    /// Closed directories that have lost keys, and can be empty.
+    doubtful: BTreeSet<Vec<u8>>,
+}
+
+/// A gap to load.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Wanted {
+    pub gap: Gap,
+    /// The length of the name of the directory around it.
+    pub known: usize,
+    /// Whether its last keys are needed, not its first ones.
+    pub from_end: bool,
+}
+
+/// Where a key is in the tree.
+enum Place {
+    /// Its row, or a closed directory that contains it.
+    Row(usize),
+    Gap(usize),
+    /// There is no row yet. The position of the new one.
+    Missing(usize, Row),
+}
+
+impl Tree {
+    /// A tree of the keys in these ranges, which all have the prefix of the levels.
+    pub(super) fn new(levels: Levels, ranges: &[KeyRange]) -> Self {
+        let known = levels.prefix.len();
+        let rows = ranges.iter().map(|range| gap(range.clone(), known, 0));
+        Self {
+            rows: rows.collect(),
+            ranges: ranges.to_vec(),
+            levels,
+            selected: 0,
+            is_upward: false,
+            recent: None,
+            doubtful: BTreeSet::new(),
+        }
+    }
+
+    pub(super) fn rows(&self) -> &[Row] {
+        &self.rows
+    }
+
+    pub(super) fn selected(&self) -> usize {
+        self.selected
+    }
+
+    pub(super) fn selected_row(&self) -> Option<&Row> {
+        self.rows.get(self.selected)
+    }
+
+    pub(super) fn select(&mut self, row: usize) {
+        let row = row.min(self.rows.len().saturating_sub(1));
+        if row != self.selected {
+            self.is_upward = row < self.selected;
+        }
+        self.selected = row;
+    }
+
+    /// Moves the selection by this number of rows, but not beyond a gap. Returns the number of steps that are left there.
+    pub(super) fn step(&mut self, mut rows: isize) -> isize {
+        let is_upward = rows < 0;
+        let waits = self.selected_row().is_some_and(Row::is_gap) && self.is_upward == is_upward;
+        while rows != 0 && !waits {
+            let before = self.selected;
+            self.select(before.saturating_add_signed(rows.signum()));
+            if self.selected == before {
+                return 0;
+            }
+            rows -= rows.signum();
+            if self.selected_row().is_some_and(Row::is_gap) {
+                break;
+            }
+        }
+        rows
+    }
+
+    /// Selects the last row. Its gap is loaded from the end.
+    pub(super) fn select_last(&mut self) {
+        self.select(usize::MAX);
+        self.is_upward = true;
+    }
+
+    /// Opens the selected directory. Returns false if no closed directory is selected.
+    pub(super) fn open(&mut self) -> bool {
+        self.open_at(self.selected)
+    }
+
+    fn open_at(&mut self, place: usize) -> bool {
+        let Some(row) = self.rows.get_mut(place) else {
+            return false;
+        };
+        let Kind::Directory { is_open } = &mut row.kind else {
+            return false;
+        };
+        if std::mem::replace(is_open, true) {
+            return false;
+        }
+        let (known, depth) = (row.name.len(), row.depth + 1);
+        let all = KeyRange::prefix(&*row.name);
+        let readable = self.ranges.iter().filter_map(|it| it.common(&all));
+        let content = Vec::from_iter(readable.map(|range| gap(range, known, depth)));
+        self.insert(place + 1, content);
+        true
+    }
+
+    /// Closes the selected directory, or selects the directory around the row.
+    pub(super) fn close(&mut self) {
+        let Some(row) = self.rows.get_mut(self.selected) else {
+            return;
+        };
+        if let Kind::Directory { is_open } = &mut row.kind
+            && std::mem::take(is_open)
+        {
+            // Its rows would have been removed with the last key.
+            self.doubtful.insert(row.name.clone());
+            let content = self.content(self.selected);
+            self.rows.drain(content);
+            return;
+        }
+        if let Some(around) = self.around(self.selected) {
+            self.select(around);
+        }
+    }
+
+    /// The directory around a row.
+    fn around(&self, place: usize) -> Option<usize> {
+        let depth = self.rows.get(place)?.depth;
+        let before = self.rows.get(..place)?;
+        before.iter().rposition(|row| row.depth < depth)
+    }
+
+    /// The rows in an open directory.
+    fn content(&self, directory: usize) -> Range<usize> {
+        let start = directory + 1;
+        let depth = self.rows.get(directory).map_or(0, |row| row.depth);
+        let rest = self.rows.get(start..).unwrap_or_default();
+        let length = rest.iter().position(|row| row.depth <= depth);
+        start..start + length.unwrap_or(rest.len())
+    }
+
+    /// The gap that is the nearest one to the selection, among these rows.
+    pub(super) fn wanted(&self, rows: Range<usize>) -> Option<Wanted> {
+        let places = rows.start..rows.end.min(self.rows.len());
+        let gaps = places.filter_map(|place| {
+            let row = self.rows.get(place)?;
+            let Kind::Gap(gap) = &row.kind else {
+                return None;
+            };
+            Some((place, row.known, gap))
+        });
+        let nearest = gaps.min_by_key(|(place, ..)| place.abs_diff(self.selected));
+        nearest.map(|(place, known, gap)| Wanted {
+            gap: gap.clone(),
+            known,
+            from_end: place < self.selected || place == self.selected && self.is_upward,
+        })
+    }
+
+    /// Selects this key or directory, which exists, and opens the directories around it.
+    pub(super) fn reveal(&mut self, name: &[u8], is_directory: bool) {
+        loop {
+            if let Some(place) = self.place(name, is_directory) {
+                return self.select(place);
+            }
+            match self.locate(name) {
+                Place::Row(directory) => {
+                    if !self.open_at(directory) {
+                        return;
+                    }
+                }
+                Place::Gap(place) => self.split(place, name),
+                Place::Missing(place, row) => self.insert(place, [row]),
+            }
+        }
+    }
+
+    /// Replaces the part of a gap that has this key by a row.
+    fn split(&mut self, place: usize, key: &[u8]) {
+        let Some(row) = self.rows.get(place).cloned() else {
+            return;
+        };
+        let Kind::Gap(Gap { range, .. }) = &row.kind else {
+            return;
+        };
+        let new = self.row_of(key, row.known, row.depth);
+        let part = |range| gap(range, row.known, row.depth);
+        let before = range_before(range, &new.name).map(part);
+        let after = range_from(range, &new.end()).map(part);
+        let rows = before.into_iter().chain([new]).chain(after);
+        self.rows.splice(place..=place, rows);
+    }
+
+    /// The row for a key on the level of the directory whose name has `known` bytes.
+    fn row_of(&self, key: &[u8], known: usize, depth: usize) -> Row {
+        let directory = self.levels.below(key, known);
+        Row {
+            name: directory.unwrap_or(key).to_vec(),
+            known,
+            depth,
+            kind: match directory {
+                Some(_) => Kind::Directory { is_open: false },
+                None => Kind::Key,
+            },
+        }
+    }
+
+    fn locate(&self, key: &[u8]) -> Place {
+        let (mut known, mut depth) = (self.levels.prefix.len(), 0);
+        loop {
+            let new = self.row_of(key, known, depth);
+            let found = self
+                .rows
+                .binary_search_by(|row| row.order().cmp(&new.order()));
+            let place = match found {
+                Ok(place) => place,
+                Err(place) => {
+                    // A gap can begin with the name of the new row.
+                    let mut near = [place.checked_sub(1), Some(place)].into_iter().flatten();
+                    let covers = |place: &usize| match self.rows.get(*place).map(|row| &row.kind) {
+                        Some(Kind::Gap(gap)) => gap.range.contains(&new.name),
+                        _ => false,
+                    };
+                    return match near.rfind(covers) {
+                        Some(gap) => Place::Gap(gap),
+                        None => Place::Missing(place, new),
+                    };
+                }
+            };
+            match self.rows.get(place) {
+                Some(Row { name, kind, .. }) if *kind == (Kind::Directory { is_open: true }) => {
+                    known = name.len();
+                    depth += 1;
+                }
+                _ => return Place::Row(place),
+            }
+        }
+    }
+
+    /// Inserts rows; the selected row stays selected.
+    fn insert(&mut self, place: usize, rows: impl IntoIterator<Item = Row>) {
+        let before = self.rows.len();
+        self.rows.splice(place..place, rows);
+        if place <= self.selected && before > 0 {
+            self.selected += self.rows.len() - before;
+        }
+    }
+
+    /// Removes a row, and the directories around it that become empty. If it is selected, the next one is selected.
+    fn remove(&mut self, mut place: usize) {
+        loop {
+            let around = self.around(place);
+            self.rows.remove(place);
+            if place < self.selected || self.selected >= self.rows.len() {
+                self.selected = self.selected.saturating_sub(1);
+            }
+            match around {
+                Some(directory) if self.content(directory).is_empty() => place = directory,
+                _ => return,
+            }
+        }
+    }
+
+    /// The place of a row.
+    fn place(&self, name: &[u8], is_directory: bool) -> Option<usize> {
+        let rank = if is_directory { DIRECTORY } else { KEY };
+        let found = self
+            .rows
+            .binary_search_by(|row| row.order().cmp(&(name, rank)));
+        found.ok()
+    }
+}
+
+fn gap(range: KeyRange, known: usize, depth: usize) -> Row {
+    Row {
+        name: range.key().to_vec(),
+        known,
+        depth,
+        kind: Kind::Gap(Gap {
+            range,
+            page: FIRST_PAGE,
+        }),
+    }
+}
+
+#[cfg(test)]
+mod tests;

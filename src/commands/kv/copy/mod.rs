@@ -1,0 +1,209 @@
+//! `copy`: copies keys to another prefix or cluster.
+
+pub mod output;
+pub mod source;
+
+use std::ffi::OsString;
+
+use clap::Args;
+use tokio::sync::watch;
+
+use self::output::{CopyOutput, Relocation};
+use self::source::{Selection, check_names, select};
+use super::mirror::{connect, is_same_cluster};
+use super::shared::kubernetes;
+use super::shared::stoppable::{report_interruption, run_until_signal};
+use crate::base::error::{Error, Kind, Result};
+use crate::base::{Outcome, Unit, counted};
+use crate::client::watcher;
+use crate::keys::PrefixRewrite;
+use crate::keys::bulk::Stop;
+use crate::keys::copy_rename::{CopyOptions, CopyRequest, CopyStats, copy};
+use crate::output::Printer;
+use crate::settings::context::Context;
+use crate::settings::options::{Candidates, DestinationOptions, GuardOptions, bytes_of};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool copy jobs/ old-jobs/
+  etcdtool copy jobs/ jobs/ --to staging --dry-run   # a context or endpoints
+  etcdtool copy jobs/ backup/jobs/ --if-absent
+  etcdtool copy config config.bak --exact            # one key
+
+All keys are as of one revision. Keys that have the same value and lease at the destination
+already are skipped, so an interrupted copy is completed by running it again. Other keys at the
+destination stay. In another cluster the keys have no leases. After exit code 8 the last writes
+are unknown: --dry-run counts the keys that are left. Keys that other clients write during the
+confirmation prompt are kept: exit code 5.";
+
+/// Copy keys to another prefix or cluster
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct CopyArgs {
+    /// Prefix of the keys
+    #[arg(value_name = "SRC_PREFIX", add = Candidates::Keys)]
+    source: OsString,
+    /// Prefix of the copies
+    #[arg(value_name = "DST_PREFIX", add = Candidates::Keys)]
+    destination: OsString,
+    /// Destination: a context, or endpoints separated by commas [default: this cluster]
+    #[arg(long, value_name = "CONTEXT|ENDPOINTS", add = Candidates::Contexts)]
+    to: Option<String>,
+    /// Copy only the key SRC_PREFIX, not the keys that begin with it
+    #[arg(long)]
+    exact: bool,
+    /// Skip keys that exist
+    #[arg(long)]
+    if_absent: bool,
+    #[command(flatten)]
+    guard: GuardOptions,
+    #[command(flatten)]
+    destination_options: DestinationOptions,
+}
+
+impl CopyArgs {
+    fn rewrite(&self) -> PrefixRewrite {
+        PrefixRewrite::new(bytes_of(&self.source), bytes_of(&self.destination))
+    }
+
+    async fn request(&self, cx: &Context) -> Result<CopyRequest> {
+        let rewrite = self.rewrite();
+        let source = cx.endless_connection();
+        let (destination, is_one_cluster) = match &self.to {
+            Some(to) => {
+                let (settings, flags) = (cx.settings(), &self.destination_options);
+                let settings = settings.named_destination(to, flags, cx.environment())?;
+                let destination = connect(settings, cx).await?;
+                let is_one = is_same_cluster(&source, &destination, &rewrite).await?;
+                (destination, is_one)
+            }
+            None => (source.clone(), true),
+        };
+        check_names(&rewrite, self.exact, is_one_cluster)
+            .map_err(|error| error.hint("--to names the source cluster"))?;
+        Ok(CopyRequest {
+            source,
+            destination,
+            is_one_cluster,
+            rewrite,
+            is_exact: self.exact,
+            patience: cx.command_timeout(),
+        })
+    }
+}
+
+pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<CopyOutput>()?;
+    check_names(&args.rewrite(), args.exact, args.to.is_none())?;
+    let mut request = args.request(cx).await?;
+    let is_dry = args.guard.dry_run;
+    let asks = !is_dry && cx.must_ask(args.guard);
+    let Selection {
+        keys: total,
+        is_ambiguous,
+    } = select(&mut request, asks, cx).await?;
+    if asks && is_ambiguous {
+        cx.agree(&format!("Copy {total} keys?"))?;
+    }
+    let (stopper, stop) = watch::channel(false);
+    let mut confirmed_at = None;
+    if !is_dry {
+        request.destination.confirm("copying").await?;
+        if !args.if_absent && asks {
+            confirmed_at = ask(&request, total, &stop, cx).await?;
+        }
+    }
+    let work = async {
+        let copied = copy_or_count(
+            &request,
+            args.if_absent,
+            confirmed_at,
+            is_dry,
+            total,
+            &stop,
+            cx,
+        );
+        let (revision, counts) = copied.await?;
+        kubernetes::warn(&counts.broken_objects, cx);
+        if counts.leases_dropped > 0 {
+            let dropped = counts.leases_dropped;
+            let message = format!("keys without their lease in the other cluster: {dropped}");
+            cx.reporter().warn(&message);
+        }
+        let is_complete = !*stop.borrow();
+        let answer = CopyOutput {
+            what: Relocation::Copy,
+            dry_run: is_dry,
+            complete: is_complete,
+            revision,
+            counts,
+        };
+        printer.print(&answer)?;
+        if !is_complete {
+            report_interruption(answer.counts.done(), Some(total), "copied", cx);
+        }
+        check_refused(&answer.counts)?;
+        if confirmed_at.is_some() && answer.counts.unmet > 0 {
+            return Err(written_meanwhile(answer.counts.unmet));
+        }
+        Ok(())
+    };
+    if is_dry {
+        return work.await.map(|()| Outcome::DONE);
+    }
+    run_until_signal(Box::pin(work), stopper, cx).await
+}
+
+/// Asks before it overwrites more than one key, or a Kubernetes object with other data. If it has asked, it returns the
+/// revision of the destination before the keys were counted.
+async fn ask(request: &CopyRequest, total: u64, stop: &Stop, cx: &Context) -> Result<Option<i64>> {
+    let range = request.destination_keys();
+    let before = watcher::now(&request.destination.with_command_timeout(), &range).await?;
+    let (_, counts) = copy_or_count(request, false, None, true, total, stop, cx).await?;
+    kubernetes::warn(&counts.broken_objects, cx);
+    if counts.changed <= 1 && counts.broken_objects.count() == 0 {
+        return Ok(None);
+    }
+    let keys = counted(counts.changed, "key", "keys");
+    cx.agree(&format!("Overwrite {keys}?"))?;
+    Ok(Some(before.revision))
+}
+
+fn written_meanwhile(keys: u64) -> Error {
+    let keys = counted(keys, "key", "keys");
+    let message = format!("kept {keys} that another client wrote after the comparison began");
+    Error::new(Kind::ConditionNotMet, message).hint("run the command again to overwrite all keys")
+}
+
+async fn copy_or_count(
+    request: &CopyRequest,
+    if_absent: bool,
+    confirmed_at: Option<i64>,
+    is_dry_run: bool,
+    total: u64,
+    stop: &Stop,
+    cx: &Context,
+) -> Result<(i64, CopyStats)> {
+    let action = if is_dry_run { "comparing" } else { "copying" };
+    let progress = cx.reporter().progress(action, Some(total), Unit::Items);
+    let options = CopyOptions {
+        if_absent,
+        confirmed_at,
+        is_dry_run,
+        stop,
+        progress: &progress,
+    };
+    copy(request, options).await
+}
+
+/// Fails if the cluster refused keys.
+pub(super) fn check_refused(counts: &CopyStats) -> Result<()> {
+    match &counts.refusal {
+        None => Ok(()),
+        Some(first) => {
+            let refused = counts.refused;
+            let message = format!("refused keys: {refused}; the others were written");
+            Err(Error::new(first.kind(), message).because(first))
+        }
+    }
+}

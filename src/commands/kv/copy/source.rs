@@ -1,0 +1,91 @@
+//! Decides whether the source of `copy` and `rename` is one key or a prefix.
+
+use crate::base::error::{Error, Kind, Result};
+use crate::base::{counted, printable};
+use crate::client::request::KeyRange;
+use crate::keys::PrefixRewrite;
+use crate::keys::copy_rename::CopyRequest;
+use crate::settings::context::Context;
+
+/// The keys that a command reads.
+pub(crate) struct Selection {
+    pub(crate) keys: u64,
+    /// Whether the source is a key, and also the prefix of other keys.
+    pub(super) is_ambiguous: bool,
+}
+
+/// Refuses the names that are wrong whatever keys exist.
+pub(crate) fn check_names(
+    rewrite: &PrefixRewrite,
+    is_exact: bool,
+    is_one_cluster: bool,
+) -> Result<()> {
+    let (from, to) = (rewrite.from(), rewrite.to());
+    if is_exact && (from.is_empty() || to.is_empty()) {
+        return Err(Error::usage("--exact: a key cannot be empty"));
+    }
+    if is_one_cluster && from == to {
+        return Err(Error::usage(
+            "the destination is the source: use another name or another cluster",
+        ));
+    }
+    if is_one_cluster && !is_exact && rewrite.overlaps() && (is_folder(from) || is_folder(to)) {
+        return Err(overlapping_prefixes());
+    }
+    Ok(())
+}
+
+/// Counts the keys, and warns if the source is ambiguous.
+///
+/// Names that overlap, such as `config` and `config.bak`, cannot be prefixes. The request becomes exact if no other key
+/// could be meant.
+pub(crate) async fn select(
+    request: &mut CopyRequest,
+    asks: bool,
+    cx: &Context,
+) -> Result<Selection> {
+    let rewrite = request.rewrite.clone();
+    let (from, to) = (rewrite.from(), rewrite.to());
+    let name = printable(from);
+    let mut keys = request.count(request.source_keys()).await?;
+    if request.is_exact && keys == 0 {
+        return Err(Error::new(Kind::NotFound, format!("no such key: '{name}'")));
+    }
+    let exists = async |key: &[u8]| Ok::<_, Error>(request.count(KeyRange::single(key)).await? > 0);
+    let is_key = request.is_exact || !is_folder(from) && keys > 0 && exists(from).await?;
+    if !request.is_exact && request.is_one_cluster && rewrite.overlaps() {
+        let has_copy = to.starts_with(from) && exists(to).await?;
+        if !is_key || keys != 1 + u64::from(has_copy) {
+            return Err(overlapping_prefixes());
+        }
+        (request.is_exact, keys) = (true, 1);
+    }
+    let is_ambiguous = is_key && keys > 1;
+    if is_ambiguous {
+        let others = counted(keys - 1, "other key", "other keys");
+        let warning = format!(
+            "'{name}' also selects {others} with this prefix; --exact selects only '{name}'"
+        );
+        if asks {
+            // It explains the question.
+            cx.reporter().warn_always(&warning);
+        } else {
+            cx.reporter().warn(&warning);
+        }
+    } else if keys == 0 {
+        cx.reporter().status("the source has none of these keys");
+    }
+    Ok(Selection { keys, is_ambiguous })
+}
+
+/// Whether the name is certainly meant as a prefix.
+fn is_folder(name: &[u8]) -> bool {
+    name.is_empty() || name.ends_with(b"/")
+}
+
+/// The copies would be copied again, or overwrite keys that are not copied yet.
+fn overlapping_prefixes() -> Error {
+    Error::usage("within one cluster, neither prefix may begin with the other").hint(
+        "--exact selects a single key; for all keys with the prefix, use a third prefix in between",
+    )
+}

@@ -1,0 +1,86 @@
+//! The output of `del`.
+
+use std::io::{self, Write};
+
+use etcd_client::proto::PbDeleteResponse;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::output::etcdctl::{self, fields};
+use crate::output::key_value::{self, OwnedKeyValue, write_key_value};
+use crate::output::{Header, Output, Table, Text, table};
+use crate::settings::options::WriteOut;
+
+/// The output of `del`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct DelOutput {
+    /// Response header.
+    header: Header,
+    /// Number of deleted keys.
+    pub deleted: i64,
+    /// The deleted keys and their values, with `--prev-kv`.
+    prev_kvs: Vec<OwnedKeyValue>,
+}
+
+impl From<PbDeleteResponse> for DelOutput {
+    fn from(response: PbDeleteResponse) -> Self {
+        let prev_kvs = response.prev_kvs.into_iter();
+        Self {
+            header: response.header.into(),
+            deleted: response.deleted,
+            prev_kvs: prev_kvs.map(OwnedKeyValue).collect(),
+        }
+    }
+}
+
+impl DelOutput {
+    fn response(&self) -> PbDeleteResponse {
+        let prev_kvs = self.prev_kvs.iter();
+        PbDeleteResponse {
+            header: Some(self.header.into()),
+            deleted: self.deleted,
+            prev_kvs: prev_kvs.map(|kv| kv.0.clone()).collect(),
+        }
+    }
+}
+
+impl Output for DelOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        write_text(&self.response(), out)
+    }
+
+    fn table(&self) -> Table {
+        if self.prev_kvs.is_empty() {
+            table!("DELETED" => self.deleted)
+        } else {
+            key_value::table(self.prev_kvs.iter().map(|kv| &kv.0), true)
+        }
+    }
+
+    fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        match format {
+            WriteOut::Simple => self.plain(out),
+            WriteOut::Fields => write_fields(&self.response(), out),
+            _ => etcdctl::response(format, out, &self.response()),
+        }
+    }
+}
+
+pub(crate) fn write_text(response: &PbDeleteResponse, out: &mut Text<'_>) -> io::Result<()> {
+    writeln!(out, "{}", response.deleted)?;
+    let mut deleted = response.prev_kvs.iter();
+    deleted.try_for_each(|kv| write_key_value(out, kv, false))
+}
+
+pub(crate) fn write_fields(response: &PbDeleteResponse, out: &mut Text<'_>) -> io::Result<()> {
+    fields::header(out, response.header)?;
+    fields::bare(out, "Deleted", response.deleted)?;
+    let mut deleted = response.prev_kvs.iter();
+    deleted.try_for_each(|kv| fields::key_value(out, "Prev", kv))
+}

@@ -1,0 +1,236 @@
+//! `diff`: shows the keys that differ between two sources.
+
+mod source;
+
+use std::ffi::OsString;
+use std::io::{self, Write};
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use clap::Args;
+use clap::builder::{OsStringValueParser, TypedValueParser};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::shared::known_times::{EarlierState, KnownTimes};
+use super::shared::reading;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::{Outcome, time};
+use crate::keys::diff::{DiffOptions, DiffSource, DiffStats, KeyDiff, align_members};
+use crate::output::diff::DiffOutput;
+use crate::output::{Output, Printer, Table, Text, table};
+use crate::settings::context::Context;
+use crate::settings::options::{Candidates, bytes_of, revision};
+
+pub(crate) use self::source::Source;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool diff backup.db                     # changes since the backup
+  etcdtool diff rev=4711 --values             # changes since a revision
+  etcdtool diff --at '1 day ago' --backups /var/backups/etcd
+  etcdtool diff @staging @prod --prefix app/  # two contexts
+  etcdtool diff 10.0.0.1:2379 10.0.0.2:2379   # two members of a cluster
+  etcdtool diff --prefix jobs/ --new-prefix old-jobs/
+  etcdtool diff backup.db --limit 1 > /dev/null || echo changed
+
+OLD and NEW are the current cluster if omitted, or one of these:
+  FILE          a backup, or the data directory of a member
+  @NAME         a context
+  HOST:PORT     endpoints, separated by commas
+  rev=REVISION  the current cluster as of REVISION
+A path that looks like one of the others needs ./ in front.
+
+The output has a line for each key that differs:
+  + KEY         only NEW has it
+  - KEY         only OLD has it
+  ~ KEY         the values differ
+
+Leases and revisions are compared only between members of one cluster. Exit code 0 if there is no
+difference, 5 if there is one.";
+
+/// Show the keys that differ between clusters, backups, revisions or members
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct DiffArgs {
+    /// Old keys: FILE, @CONTEXT, HOST:PORT or rev=REVISION
+    #[arg(required_unless_present_any = ["new_prefix", "at"], value_parser = source())]
+    old: Option<Source>,
+    /// New keys, in the same notation [default: the current cluster]
+    #[arg(value_parser = source())]
+    new: Option<Source>,
+    /// Compare only keys with PREFIX [default: all keys]
+    #[arg(long, value_name = "PREFIX", default_value = "", hide_default_value = true, add = Candidates::Keys)]
+    prefix: OsString,
+    /// Prefix of the new keys, instead of --prefix
+    #[arg(long, value_name = "PREFIX", add = Candidates::Keys)]
+    new_prefix: Option<OsString>,
+    /// Ignore new and old keys with PREFIX; can be repeated
+    #[arg(long, value_name = "PREFIX", add = Candidates::Keys)]
+    exclude: Vec<OsString>,
+    /// Read both sources as of REVISION
+    #[arg(long, value_name = "REVISION", value_parser = revision, default_value_t = 0, hide_default_value = true)]
+    rev: i64,
+    /// Compare the last known state before TIME (UTC by default) with the current one
+    #[arg(long, value_name = "TIME", value_parser = time::parse, requires = "backups", conflicts_with_all = ["old", "rev"])]
+    at: Option<i64>,
+    /// Directory of `backup create`, for --at
+    #[arg(long, value_name = "DIR", value_hint = clap::ValueHint::DirPath, requires = "at")]
+    backups: Option<PathBuf>,
+    /// Show the changed lines of text values, and the sizes of others
+    #[arg(long, conflicts_with = "summary")]
+    values: bool,
+    /// Show only the number of keys by difference
+    #[arg(long)]
+    summary: bool,
+    /// Stop after N differences
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
+    limit: Option<u64>,
+}
+
+pub(crate) fn source() -> impl TypedValueParser<Value = Source> {
+    OsStringValueParser::new().try_map(Source::parse)
+}
+
+impl DiffArgs {
+    fn sources(&self) -> [Source; 2] {
+        [&self.old, &self.new].map(|source| source.clone().unwrap_or(Source::Revision(0)))
+    }
+
+    /// Whether the current cluster and its settings are not used.
+    pub fn is_local(&self) -> bool {
+        !self.sources().iter().any(Source::needs_cluster)
+    }
+
+    pub fn reads_only_files(&self) -> bool {
+        self.sources().iter().all(Source::is_file)
+    }
+}
+
+pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    // With a variable that is not set, any two sources would be equal.
+    if args.exclude.iter().any(|prefix| prefix.is_empty()) {
+        return Err(Error::usage("--exclude: an empty prefix excludes all keys"));
+    }
+    // Refuses a wrong format before anything is sent.
+    printer.check::<DiffSummaryOutput>()?;
+    let mut show = if args.summary {
+        None
+    } else {
+        Some(printer.stream::<DiffOutput>()?)
+    };
+    let mut diff = start(args, cx).await?;
+    while let Some(difference) = diff.next().await? {
+        if let Some(show) = &mut show {
+            let shown = show.add(&DiffOutput {
+                difference,
+                with_values: args.values,
+            });
+            if shown.is_err() {
+                return Outcome::of_verdict(shown, Some(Kind::ConditionNotMet));
+            }
+        }
+        if Some(diff.stats().different()) == args.limit {
+            break;
+        }
+    }
+    let (stats, (old_revision, new_revision)) = (diff.stats(), diff.revisions());
+    // Removes the progress bar.
+    drop(diff);
+    if !args.prefix.is_empty() && stats.different() + stats.equal == 0 {
+        cx.reporter()
+            .status("note: neither source has keys with this prefix");
+    }
+    let shown = match show {
+        Some(show) => show.end(),
+        None => printer.print(&DiffSummaryOutput {
+            stats,
+            old_revision,
+            new_revision,
+        }),
+    };
+    let failure = (stats.different() > 0).then_some(Kind::ConditionNotMet);
+    Outcome::of_verdict(shown, failure)
+}
+
+async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
+    let prefix = bytes_of(&args.prefix);
+    let new_prefix = args.new_prefix.as_ref().map(bytes_of);
+    let new_prefix = new_prefix.unwrap_or_else(|| prefix.clone());
+    let [old, new] = args.sources();
+    let may_be_members = old.is_endpoint() && new.is_endpoint();
+    let mut old = match (args.at, &args.backups) {
+        (Some(at), Some(directory)) => {
+            let EarlierState { keys, revision } = KnownTimes::state(directory, at, cx).await?;
+            DiffSource {
+                keys,
+                prefix,
+                revision,
+            }
+        }
+        _ => old.open(prefix, cx).await?,
+    };
+    let mut new = new.open(new_prefix, cx).await?;
+    if args.rev > 0 {
+        if old.revision.max(new.revision) > 0 {
+            return Err(Error::usage(
+                "--rev and rev=REVISION cannot be used together",
+            ));
+        }
+        (old.revision, new.revision) = (args.rev, args.rev);
+    }
+    let timeout = cx.command_timeout();
+    let are_members = may_be_members && align_members(&mut old, &mut new, timeout).await?;
+    if are_members {
+        let revision = old.revision;
+        cx.reporter().status(&format!(
+            "the endpoints are members of one cluster: comparing both as of revision {revision}"
+        ));
+    }
+    let options = DiffOptions {
+        are_members,
+        excluded: args.exclude.iter().map(bytes_of).collect::<Arc<_>>(),
+        timeout,
+    };
+    let ranges = [&old, &new].map(|source| (&source.keys, source.request(are_members)));
+    let progress = reading::progress("comparing", ranges, cx).await?;
+    Ok(KeyDiff::start(&old, &new, &options)
+        .await?
+        .with_progress(progress))
+}
+
+/// The output of `diff --summary`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct DiffSummaryOutput {
+    #[serde(flatten)]
+    pub stats: DiffStats,
+    /// Revision of the old source.
+    pub old_revision: i64,
+    /// Revision of the new source.
+    pub new_revision: i64,
+}
+
+impl Output for DiffSummaryOutput {
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let stats = &self.stats;
+        let (added, removed, changed) = (stats.added, stats.removed, stats.changed);
+        let equal = stats.equal;
+        writeln!(
+            out,
+            "{added} added, {removed} removed, {changed} changed, {equal} equal"
+        )
+    }
+
+    fn table(&self) -> Table {
+        table!(
+            "ADDED" => self.stats.added,
+            "REMOVED" => self.stats.removed,
+            "CHANGED" => self.stats.changed,
+            "EQUAL" => self.stats.equal,
+        )
+    }
+}

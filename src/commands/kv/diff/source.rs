@@ -1,0 +1,150 @@
+//! The notation of the sources that `diff` compares. It depends on the text alone, not on existing files or contexts.
+
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use crate::base::error::{Error, Result};
+use crate::client::ConnectionSettings;
+use crate::commands::kv::mirror::connect_with;
+use crate::keys::diff::DiffSource;
+use crate::keys::{KeyFile, KeySource};
+use crate::settings::context::Context;
+use crate::settings::options::{DestinationOptions, revision};
+
+const REVISION: &str = "rev=";
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Source {
+    /// The current cluster as of a revision; 0 for the current one.
+    Revision(i64),
+    /// The name with the `@`.
+    Context(String),
+    Endpoints(String),
+    File(PathBuf),
+}
+
+impl Source {
+    pub(crate) fn parse(word: OsString) -> std::result::Result<Self, String> {
+        let path = Path::new(&word);
+        let is_path = path.is_absolute() || word.as_encoded_bytes().starts_with(b".");
+        let Some(text) = word.to_str().filter(|_| !is_path) else {
+            return Ok(Self::File(word.into()));
+        };
+        Ok(match text.strip_prefix(REVISION) {
+            Some(number) => match revision(number)? {
+                0 => return Err("revisions count from 1".to_owned()),
+                revision => Self::Revision(revision),
+            },
+            None if text.starts_with('@') => Self::Context(text.to_owned()),
+            None if text.contains(':') => Self::Endpoints(text.to_owned()),
+            None if text.is_empty() => return Err("it is empty".to_owned()),
+            None => Self::File(word.into()),
+        })
+    }
+
+    /// Whether the settings of the current cluster apply.
+    pub(crate) fn needs_cluster(&self) -> bool {
+        matches!(self, Self::Revision(_) | Self::Endpoints(_))
+    }
+
+    /// Whether it is a single endpoint, and so perhaps a certain member.
+    pub(crate) fn is_endpoint(&self) -> bool {
+        matches!(self, Self::Endpoints(list) if !list.contains(','))
+    }
+
+    pub(crate) fn is_file(&self) -> bool {
+        matches!(self, Self::File(_))
+    }
+
+    pub(crate) async fn open(&self, prefix: Vec<u8>, cx: &Context) -> Result<DiffSource> {
+        let keys = match self {
+            Self::Revision(_) => KeySource::Cluster(cx.endless_connection()),
+            Self::Context(name) => connect(of_context(name, cx)?, cx).await?,
+            Self::Endpoints(list) => connect(of_endpoints(list, cx)?, cx).await?,
+            Self::File(path) => {
+                if !path.exists() {
+                    let message = format!("there is no file {}", path.display());
+                    let hint = "a context is written @NAME, and an endpoint HOST:PORT";
+                    return Err(Error::usage(message).hint(hint));
+                }
+                KeySource::File(Arc::new(KeyFile::new(path, cx.reporter())))
+            }
+        };
+        let revision = match self {
+            Self::Revision(revision) => *revision,
+            _ => 0,
+        };
+        Ok(DiffSource {
+            keys,
+            prefix,
+            revision,
+        })
+    }
+}
+
+async fn connect(settings: ConnectionSettings, cx: &Context) -> Result<KeySource> {
+    let ask = |name: &str| {
+        let instead = "set password-file in the context";
+        cx.ask_secret(&format!("Password of {name}: "), instead)
+    };
+    Ok(KeySource::Cluster(connect_with(settings, ask, cx).await?))
+}
+
+fn of_context(name: &str, cx: &Context) -> Result<ConnectionSettings> {
+    // The variables of the current cluster and of a destination don't apply.
+    let environment = cx.environment().clone().without_cluster();
+    let flags = DestinationOptions::default();
+    cx.settings().named_destination(name, &flags, &environment)
+}
+
+/// The settings with the same certificates and user as for `--endpoints`.
+fn of_endpoints(list: &str, cx: &Context) -> Result<ConnectionSettings> {
+    let settings = cx.settings().with_endpoints(list, cx.environment())?;
+    for warning in &settings.warnings {
+        if !cx.settings().warnings.contains(warning) {
+            cx.reporter().warn(warning);
+        }
+    }
+    let mut connection = settings.connection;
+    if connection.identity.is_some() {
+        connection.identity = cx.connector().settings().identity.clone();
+    }
+    Ok(connection)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_notation_has_one_meaning() {
+        let parse = |text: &str| Source::parse(text.into());
+        let file = |text: &str| Ok(Source::File(text.into()));
+        let endpoints = |text: &str| Ok(Source::Endpoints(text.into()));
+        for text in [
+            "backup.db",
+            "./rev=5",
+            "./a:b",
+            "../@x",
+            "/var/lib/etcd",
+            ".",
+        ] {
+            assert_eq!(parse(text), file(text));
+        }
+        for text in [
+            "host:2379",
+            "https://host",
+            "[::1]:2379",
+            "a:1,b:2",
+            "unix:///s",
+        ] {
+            assert_eq!(parse(text), endpoints(text));
+        }
+        assert_eq!(parse("@prod"), Ok(Source::Context("@prod".into())));
+        assert_eq!(parse("rev=12"), Ok(Source::Revision(12)));
+        for wrong in ["", "rev=", "rev=x", "rev=-1", "rev=0"] {
+            assert!(parse(wrong).is_err(), "{wrong}");
+        }
+    }
+}

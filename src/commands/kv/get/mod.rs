@@ -1,0 +1,370 @@
+//! `get`: reads keys.
+
+pub mod output;
+
+use clap::Args;
+
+use self::output::{GetOutput, GetStyle};
+use super::shared::known_times::{AtOptions, EarlierState};
+use super::shared::missing;
+use super::shared::readable::readable;
+use crate::base::Outcome;
+use crate::base::error::{Error, Kind, Result, ServerError};
+use crate::base::golang::{boolean, integer};
+use crate::client::Pair;
+use crate::client::request::GetRequest;
+use crate::keys::{KeySource, ReadMode, Scan, ScanOptions};
+use crate::output::{Printer, ShowList};
+use crate::settings::Format;
+use crate::settings::context::Context;
+use crate::settings::options::{
+    FilterOptions, OrderOptions, OutputChoice, ReadRangeOptions, SourceOptions, WriteOut,
+};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool get greeting
+  etcdtool get config --raw > app.toml          # the value, byte for byte
+  etcdtool get /registry/ --prefix --keys-only
+  etcdtool get jobs/ --prefix -o jsonl | jq .key
+  etcdtool get jobs/ --prefix --match 'jobs/**/state' --grep '^fail'
+  etcdtool get greeting --from backup.db        # needs no server
+  etcdtool get greeting --at '2 hours ago' --backups /var/backups/etcd";
+
+/// For a compaction during the read.
+const COMPACTED_HINT: &str =
+    "keep more history on the servers, or continue at later revisions with --consistent=false";
+
+/// Read a key or a range of keys
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct GetArgs {
+    #[command(flatten)]
+    keys: ReadRangeOptions,
+    #[command(flatten)]
+    filter: FilterOptions,
+    #[command(flatten)]
+    source: SourceOptions,
+    /// Read at most N keys
+    #[arg(long, value_name = "N", value_parser = integer::parse, default_value_t = 0, hide_default_value = true)]
+    limit: i64,
+    /// Read the keys as of REVISION
+    #[arg(long, value_name = "REVISION", value_parser = integer::parse)]
+    rev: Option<i64>,
+    #[command(flatten)]
+    at: AtOptions,
+    #[command(flatten)]
+    order: OrderOptions,
+    /// Print only the keys
+    #[arg(long, conflicts_with = "count_only")]
+    keys_only: bool,
+    /// Print only the number of keys
+    #[arg(long)]
+    count_only: bool,
+    /// Print only the values, one per line
+    #[arg(long)]
+    print_value_only: bool,
+    /// Read only keys created at revision N or later
+    #[arg(long, value_name = "N", value_parser = integer::parse)]
+    pub(crate) min_create_rev: Option<i64>,
+    /// Read only keys created at revision N or earlier
+    #[arg(long, value_name = "N", value_parser = integer::parse)]
+    pub(crate) max_create_rev: Option<i64>,
+    /// Read only keys last changed at revision N or later
+    #[arg(long, value_name = "N", value_parser = integer::parse)]
+    pub(crate) min_mod_rev: Option<i64>,
+    /// Read only keys last changed at revision N or earlier
+    #[arg(long, value_name = "N", value_parser = integer::parse)]
+    pub(crate) max_mod_rev: Option<i64>,
+    /// Require the streaming call of etcd 3.7
+    #[arg(long, conflicts_with = "from")]
+    pub(crate) stream: bool,
+    /// Read all keys as of one revision; =false continues after a compaction
+    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_value = "true",
+        default_missing_value = "true", hide_default_value = true, action = clap::ArgAction::Set,
+        value_parser = boolean::switch)]
+    consistent: bool,
+    /// Print the values byte for byte, without separators
+    #[arg(long, conflicts_with_all = ["keys_only", "count_only", "null"])]
+    raw: bool,
+    /// Print Kubernetes objects as YAML, as on a terminal
+    #[arg(long, conflicts_with_all = ["raw", "null", "keys_only", "count_only"])]
+    decode: bool,
+    /// End keys and values with a NUL byte, not a newline
+    #[arg(short = '0', long, conflicts_with = "count_only")]
+    null: bool,
+    /// Exit with code 4 if no key was found
+    #[arg(long)]
+    exit_code: bool,
+}
+
+impl GetArgs {
+    pub fn source(&self) -> &SourceOptions {
+        &self.source
+    }
+
+    /// The request as etcdctl sends it.
+    pub fn request(&self) -> Result<GetRequest> {
+        let bounds = |name: &str, min: Option<i64>, max: Option<i64>| {
+            let (min, max) = (min.unwrap_or(0), max.unwrap_or(0));
+            if max > 0 && min > max {
+                let message = format!("--min-{name}-rev {min} is above --max-{name}-rev {max}");
+                return Err(Error::usage(message));
+            }
+            Ok((min.max(0), max.max(0)))
+        };
+        Ok(GetRequest {
+            limit: self.limit,
+            revision: self.rev.unwrap_or(0).max(0),
+            sort: self.order.sort(),
+            serializable: self.source.is_serializable(),
+            keys_only: self.keys_only,
+            count_only: self.count_only,
+            create_revision: bounds("create", self.min_create_rev, self.max_create_rev)?,
+            mod_revision: bounds("mod", self.min_mod_rev, self.max_mod_rev)?,
+            ..GetRequest::of(self.keys.range())
+        })
+    }
+
+    /// The request for what the output needs. `shows_fields`: the output has the lease of each key.
+    fn native_request(&self, shows_fields: bool) -> Result<GetRequest> {
+        let request = self.request()?;
+        let is_filtered = !self.filter.is_empty();
+        // The server's count ignores bounds on revisions.
+        let counts_here = self.count_only && (is_filtered || request.has_bounds());
+        // etcd 3.7 returns leases only with the values.
+        let needs_values = self.filter.needs_values() || self.keys_only && shows_fields;
+        Ok(GetRequest {
+            limit: if is_filtered || counts_here {
+                0
+            } else {
+                request.limit
+            },
+            sort: request.sort.explicit(),
+            keys_only: (self.keys_only || counts_here) && !needs_values,
+            count_only: self.count_only && !counts_here,
+            ..request
+        })
+    }
+
+    fn read_mode(&self, request: &GetRequest) -> Result<ReadMode> {
+        if self.stream && !request.is_streamable() {
+            return Err(Error::usage(
+                "--stream is for keys in their own order, without bounds on revisions",
+            ));
+        }
+        let is_short = request.range.is_single() || request.count_only;
+        Ok(if self.stream {
+            ReadMode::Stream
+        } else if is_short || !request.is_streamable() {
+            ReadMode::SingleCall
+        } else {
+            ReadMode::Pages
+        })
+    }
+
+    fn style(&self) -> GetStyle {
+        GetStyle {
+            keys_only: self.keys_only,
+            value_only: self.print_value_only,
+            count_only: self.count_only,
+        }
+    }
+
+    /// A flag that has no effect inside a transaction.
+    pub fn flag_without_effect_in_txn(&self) -> Option<&'static str> {
+        let flags = [
+            (self.raw, "--raw"),
+            (self.null, "--null"),
+            (self.decode, "--decode"),
+            (self.exit_code, "--exit-code"),
+            (!self.filter.is_empty(), "--match and --grep"),
+            (self.source.file().is_some(), "--from"),
+            (self.keys.readable, "--readable"),
+            (self.at.is_given(), "--at"),
+        ];
+        flags
+            .into_iter()
+            .find_map(|(given, flag)| given.then_some(flag))
+    }
+
+    pub(crate) fn check_format(&self, format: Format) -> Result<()> {
+        let plain = matches!(
+            format,
+            Format::Etcdctl(WriteOut::Simple)
+                | Format::Ours(OutputChoice::Auto | OutputChoice::Plain)
+        );
+        if let Format::Etcdctl(format) = format
+            && self.count_only
+            && format != WriteOut::Fields
+        {
+            return Err(Error::usage(
+                "--count-only is only for `--write-out=fields`",
+            ));
+        }
+        if self.print_value_only && !plain {
+            return Err(Error::usage(
+                "print-value-only is only for `--write-out=simple`",
+            ));
+        }
+        if self.decode && !plain {
+            return Err(Error::usage("--decode is for plain output")
+                .hint("`etcdtool kube get` has objects as JSON"));
+        }
+        if (self.raw || self.null) && !plain {
+            return Err(Error::usage(
+                "--raw and --null are for plain output: remove -o and -w",
+            ));
+        }
+        Ok(())
+    }
+}
+
+pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    let is_plain = args.print_value_only || args.decode || args.raw || args.null;
+    let format = if is_plain {
+        printer.requested_format()
+    } else {
+        printer.format()
+    };
+    args.check_format(format)?;
+    let request = args.native_request(printer.shows_fields())?;
+    args.filter.check_range(&request.range)?;
+    let read_mode = args.read_mode(&request)?;
+    let options = ScanOptions {
+        is_consistent: args.consistent,
+        ..ScanOptions::new(cx.command_timeout()).with_mode(read_mode)
+    };
+    printer.check::<GetOutput>()?;
+    if args.decode {
+        printer.decode_objects();
+    }
+    let present = EarlierState {
+        keys: KeySource::new(args.source.file(), cx.endless_connection()),
+        revision: request.revision,
+    };
+    let EarlierState { keys, revision } = args.at.open(present, cx).await?;
+    let (source, request) = (
+        keys,
+        GetRequest {
+            revision,
+            ..request
+        },
+    );
+    let mut parts = if args.keys.readable {
+        readable(&request, cx).await?
+    } else {
+        vec![request.clone()]
+    };
+    let rest = parts.split_off(1);
+    let first = parts.into_iter().next().unwrap_or_default();
+    let scan = Scan::start(source.clone(), first, options).await?;
+    let scan = scan.followed_by(source.clone(), rest, options);
+    let mut scan = scan.filtered(&args.filter.patterns(), args.limit);
+    // The bar would erase a last line that has no line break yet.
+    if !(printer.is_terminal() && (args.raw || args.null)) {
+        scan = scan.with_progress(cx.reporter());
+    }
+    let printed = print(args, &request, &mut scan, printer).await;
+    printed.map_err(|error| {
+        if error.is(ServerError::Compacted) {
+            error.hint(COMPACTED_HINT)
+        } else {
+            error
+        }
+    })?;
+    let none = found(&request, &scan) == 0;
+    if none && args.exit_code {
+        return Err(Error::new(
+            Kind::NotFound,
+            missing::nothing_in(&request.range),
+        ));
+    }
+    if none && printer.is_terminal() {
+        cx.reporter().status(&missing::nothing_in(&request.range));
+        missing::mention_prefix(source, &request, cx).await;
+    }
+    Ok(Outcome::DONE)
+}
+
+/// The number of keys that a complete scan for this request has found.
+fn found(request: &GetRequest, scan: &Scan) -> i64 {
+    if request.count_only {
+        scan.count()
+    } else {
+        i64::try_from(scan.keys()).unwrap_or(i64::MAX)
+    }
+}
+
+pub(crate) async fn print(
+    args: &GetArgs,
+    request: &GetRequest,
+    scan: &mut Scan,
+    printer: &mut Printer,
+) -> Result<()> {
+    if args.raw || args.null {
+        return show_bytes(args, scan, printer).await;
+    }
+    if args.count_only {
+        while scan.next().await?.is_some() {}
+        let counted = scan.gather().await?;
+        return printer.print(&GetOutput {
+            count: found(request, scan),
+            style: args.style(),
+            ..counted.into()
+        });
+    }
+    show_list(args.style(), scan, printer.list()?).await
+}
+
+/// Shows keys as they arrive.
+pub(super) async fn show_list(
+    style: GetStyle,
+    scan: &mut Scan,
+    mut show: ShowList<'_, GetOutput>,
+) -> Result<()> {
+    let mut listed = GetOutput {
+        header: Some(*scan.header()).into(),
+        style,
+        ..GetOutput::default()
+    };
+    // If the first read fails, nothing is printed.
+    let mut next = scan.next().await?;
+    show.begin(&listed)?;
+    while let Some(piece) = next {
+        for pair in piece.pairs() {
+            show.item(&listed, pair?)?;
+        }
+        next = scan.next().await?;
+    }
+    (listed.count, listed.more) = (scan.count(), scan.more());
+    show.end(&listed)
+}
+
+/// For --raw and --null.
+async fn show_bytes(args: &GetArgs, scan: &mut Scan, printer: &mut Printer) -> Result<()> {
+    printer.allow_controls();
+    while let Some(piece) = scan.next().await? {
+        let mut bytes = Vec::with_capacity(piece.wire().len());
+        for pair in piece.pairs() {
+            add_bytes(args, pair?, &mut bytes);
+        }
+        printer.piece(&bytes)?;
+    }
+    Ok(())
+}
+
+fn add_bytes(args: &GetArgs, pair: Pair<'_>, bytes: &mut Vec<u8>) {
+    if args.raw {
+        bytes.extend_from_slice(pair.value);
+        return;
+    }
+    if !args.print_value_only {
+        bytes.extend_from_slice(pair.key);
+        bytes.push(0);
+    }
+    if !args.keys_only {
+        bytes.extend_from_slice(pair.value);
+        bytes.push(0);
+    }
+}

@@ -1,0 +1,159 @@
+//! `history`: shows the changes of keys that the cluster still has.
+
+pub mod output;
+
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+
+use self::output::HistoryOutput;
+use super::shared::known_times::{CurrentCluster, KnownTimes};
+use super::shared::missing;
+use crate::base::error::Result;
+use crate::base::{Outcome, Unit, time};
+use crate::client::request::KeyRange;
+use crate::keys::{History, SavedHistory};
+use crate::output::{Printer, ShowList};
+use crate::settings::context::Context;
+use crate::settings::options::{Candidates, bytes_of, revision};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool history config
+  etcdtool history config --diff              # only the changed lines
+  etcdtool history app/ --prefix --rev 4711   # from that revision on
+  etcdtool history config --backups /var/backups/etcd --at '1 day ago'
+  etcdtool history app/ --prefix -o jsonl | jq 'select(.type == \"delete\")'
+
+After a compaction, only the last earlier write of each key is left. The member reads all its
+revisions since then, and delays writes meanwhile: in a large database, begin at a later --rev.
+
+The files of `backup create` have earlier changes, and times. With --backups, all changes are kept
+in memory.";
+
+/// Show the changes of keys, the newest one last
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct HistoryArgs {
+    /// Key
+    #[arg(add = Candidates::Keys)]
+    key: OsString,
+    /// All keys with the prefix KEY
+    #[arg(long)]
+    prefix: bool,
+    /// Show the changes from REVISION on
+    #[arg(long, value_name = "REVISION", value_parser = revision, default_value_t = 0, hide_default_value = true)]
+    rev: i64,
+    /// Add the changes in the backups of DIR, and the times around each change
+    #[arg(long, value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
+    backups: Option<PathBuf>,
+    /// Show the changes since the last known time before TIME (UTC by default)
+    #[arg(long, value_name = "TIME", value_parser = time::parse, requires = "backups", conflicts_with = "rev")]
+    at: Option<i64>,
+    /// Show the changed lines instead of the values
+    #[arg(long)]
+    diff: bool,
+}
+
+pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    let mut show = printer.list::<HistoryOutput>()?;
+    let key = bytes_of(&args.key);
+    let range = if args.prefix {
+        KeyRange::prefix(key)
+    } else {
+        KeyRange::single(key)
+    };
+    if let Some(directory) = &args.backups {
+        return with_backups(args, range, directory, cx, show).await;
+    }
+    let connection = cx.endless_connection();
+    let mut history = History::start(connection, range.clone(), args.rev, args.diff).await?;
+    let mut list = HistoryOutput::new(history.header(), args.diff, Vec::new());
+    let progress = cx.reporter().progress("reading", None, Unit::Items);
+    // If the first read fails, nothing is printed.
+    let mut next = history.next().await?;
+    if next.is_none() {
+        explain_nothing(&range, args.rev, history.header().revision, cx);
+    }
+    show.begin(&list)?;
+    loop {
+        let compacted = history.compact_revision();
+        if compacted > list.compact_revision {
+            list.compact_revision = compacted;
+            cx.reporter().warn(&format!(
+                "changes before revision {compacted} were compacted, except for the last one of each key"
+            ));
+        }
+        let Some(events) = next else {
+            break;
+        };
+        progress.advance(events.len() as u64);
+        for event in &events {
+            show.item(&list, event)?;
+        }
+        next = history.next().await?;
+    }
+    drop(progress);
+    list.warnings = cx.reporter().warnings();
+    show.end(&list)?;
+    Ok(Outcome::DONE)
+}
+
+/// Explains a history without changes from `first` on.
+fn explain_nothing(range: &KeyRange, first: i64, current: i64, cx: &Context) {
+    let reporter = cx.reporter();
+    // A script that polls asks for the next revision.
+    if first > current.saturating_add(1) {
+        reporter.warn(&format!(
+            "revision {first} is in the future: the cluster is at revision {current}"
+        ));
+    } else if first > 1 {
+        reporter.status(&format!("no changes from revision {first} on"));
+    } else {
+        reporter.status(&missing::nothing_in(range));
+    }
+}
+
+/// Shows the changes that the backups and the cluster have together.
+async fn with_backups(
+    args: &HistoryArgs,
+    range: KeyRange,
+    directory: &Path,
+    cx: &Context,
+    mut show: ShowList<'_, HistoryOutput>,
+) -> Result<Outcome> {
+    let mut known = KnownTimes::read(directory, cx).await?;
+    known.check_cluster(&CurrentCluster::ask(&cx.connection()).await?)?;
+    let mut history = History::start(cx.endless_connection(), range.clone(), 0, false).await?;
+    let mut saved = SavedHistory::of_cluster(&mut history).await?;
+    known.keep_this_history(cx, |time| match &time.snapshot {
+        Some(snapshot) => saved.add_snapshot(snapshot, cx.reporter()),
+        None => Ok(time.revision <= saved.oldest_revision()),
+    })?;
+    let first = match args.at {
+        Some(at) => known.before(at, cx)?.revision + 1,
+        None => args.rev,
+    };
+    let times = known.into_times().into_iter();
+    let times = times.map(|time| (time.revision, time.name.timestamp()));
+    let mut list = HistoryOutput::new(history.header(), args.diff, times.collect());
+    list.compact_revision = history.compact_revision();
+    if list.compact_revision > first {
+        cx.reporter().warn(&format!(
+            "changes before revision {} were compacted, except for those in the backups",
+            list.compact_revision
+        ));
+    }
+    let mut changes = saved.since(first).peekable();
+    if changes.peek().is_none() {
+        explain_nothing(&range, first, history.header().revision, cx);
+    }
+    list.warnings = cx.reporter().warnings();
+    show.begin(&list)?;
+    for change in changes {
+        show.item(&list, &change)?;
+    }
+    show.end(&list)?;
+    Ok(Outcome::DONE)
+}

@@ -1,0 +1,173 @@
+//! The output of `history`.
+
+use std::io::{self, Write};
+
+use etcd_client::proto::PbResponseHeader;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::printable;
+use crate::client::{DELETE, Event, Pair};
+use crate::keys::diff::KeyDifference;
+use crate::output::diff::{write_value, write_values};
+use crate::output::key_value::KeyValue;
+use crate::output::{Header, List, Table, Text, Tone, table};
+
+/// The output of `history`. With jsonl each change is a line.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct HistoryOutput {
+    /// Response header. The history ends at its revision.
+    header: Header,
+    /// The changes, the newest one last.
+    // They are written as they arrive.
+    changes: Vec<Change<'static>>,
+    /// Revision of the last compaction that has removed changes; 0 if none has.
+    pub compact_revision: i64,
+    /// The warnings on standard error.
+    pub warnings: Vec<String>,
+    /// Whether to show how each change differs from the previous value.
+    #[serde(skip)]
+    with_diff: bool,
+    /// Revisions with their times, the oldest one first.
+    #[serde(skip)]
+    times: Vec<(i64, String)>,
+}
+
+#[derive(Clone, Copy, Debug, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+enum ChangeType {
+    Put,
+    Delete,
+}
+
+/// A change.
+#[derive(Debug, Serialize, JsonSchema)]
+struct Change<'a> {
+    r#type: ChangeType,
+    /// The key and its new value. Its `mod_revision` is that of the change.
+    kv: KeyValue<'a>,
+    /// The previous key and value, with `--diff` and if they are not compacted.
+    prev_kv: Option<KeyValue<'a>>,
+    /// The last known time before the change, with `--backups`; null if there is none.
+    after: Option<String>,
+    /// The first known time after the change, with `--backups`; null if there is none.
+    before: Option<String>,
+}
+
+impl ChangeType {
+    fn of(event: &Event) -> Self {
+        if event.r#type == DELETE {
+            Self::Delete
+        } else {
+            Self::Put
+        }
+    }
+
+    fn name(self) -> &'static str {
+        match self {
+            Self::Put => "put",
+            Self::Delete => "delete",
+        }
+    }
+}
+
+fn pair(event: &Event) -> Pair<'_> {
+    event.kv.as_ref().map_or_else(Pair::default, Pair::from)
+}
+
+impl HistoryOutput {
+    /// `times` are those of revisions, the oldest one first.
+    pub fn new(header: PbResponseHeader, with_diff: bool, times: Vec<(i64, String)>) -> Self {
+        Self {
+            header: Some(header).into(),
+            changes: Vec::new(),
+            compact_revision: 0,
+            warnings: Vec::new(),
+            with_diff,
+            times,
+        }
+    }
+
+    /// The known times between which this revision was made.
+    fn times_around(&self, revision: i64) -> (Option<&str>, Option<&str>) {
+        let next = self.times.partition_point(|(known, _)| *known < revision);
+        let time = |place: usize| self.times.get(place).map(|(_, time)| time.as_str());
+        (next.checked_sub(1).and_then(time), time(next))
+    }
+
+    /// When this revision was made; empty without `--backups`.
+    fn time(&self, revision: i64) -> String {
+        match self.times_around(revision) {
+            (Some(after), Some(before)) => format!("between {after} and {before}"),
+            (Some(after), None) => format!("after {after}"),
+            (None, Some(before)) => format!("before {before}"),
+            (None, None) => String::new(),
+        }
+    }
+}
+
+impl List for HistoryOutput {
+    const ITEMS: &'static str = "changes";
+    type Item<'i> = &'i Event;
+
+    fn view(&self, event: Self::Item<'_>) -> impl Serialize {
+        let (after, before) = self.times_around(pair(event).mod_revision);
+        Change {
+            r#type: ChangeType::of(event),
+            kv: KeyValue::new(pair(event), event.r#type != DELETE),
+            prev_kv: event
+                .prev_kv
+                .as_ref()
+                .filter(|_| self.with_diff)
+                .map(|kv| KeyValue::new(kv, true)),
+            after: after.map(str::to_owned),
+            before: before.map(str::to_owned),
+        }
+    }
+
+    fn plain(&self, event: &Event, out: &mut Text<'_>) -> io::Result<()> {
+        let (change, kv) = (ChangeType::of(event), pair(event));
+        let tone = match change {
+            ChangeType::Put => Tone::Plain,
+            ChangeType::Delete => Tone::Bad,
+        };
+        write!(out, "{} ", kv.mod_revision)?;
+        out.in_tone(tone, |out| {
+            write!(out, "{} ", change.name())?;
+            out.key(kv.key)
+        })?;
+        if !self.times.is_empty() {
+            write!(out, " ({})", self.time(kv.mod_revision))?;
+        }
+        out.write_all(b"\n")?;
+        match change {
+            _ if self.with_diff => write_values(
+                &KeyDifference {
+                    old: event.prev_kv.as_ref().map(|kv| Pair::from(kv).into()),
+                    new: (event.r#type != DELETE).then(|| kv.into()),
+                },
+                out,
+            ),
+            ChangeType::Put => write_value(kv.value, out),
+            ChangeType::Delete => Ok(()),
+        }
+    }
+
+    fn table<'i>(&self, events: impl IntoIterator<Item = &'i Event>) -> Table {
+        if !self.times.is_empty() {
+            return table!(events, |event| {
+                "REVISION" => pair(event).mod_revision,
+                "TIME" => self.time(pair(event).mod_revision),
+                "CHANGE" => ChangeType::of(event).name(),
+                "KEY" => printable(pair(event).key),
+                "VALUE" => printable(pair(event).value),
+            });
+        }
+        table!(events, |event| {
+            "REVISION" => pair(event).mod_revision,
+            "CHANGE" => ChangeType::of(event).name(),
+            "KEY" => printable(pair(event).key),
+            "VALUE" => printable(pair(event).value),
+        })
+    }
+}

@@ -1,0 +1,223 @@
+//! The output of `import` and `import --dry-run`.
+
+use std::io::{self, Write};
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::keys::import::{ImportPreview, ImportStats, ProblemKind};
+use crate::keys::records::RecordFormat;
+use crate::output::diff::{DiffDocument, write_difference};
+use crate::output::key_value::Key;
+use crate::output::{Output, Table, Text, table};
+
+#[derive(Debug)]
+pub struct ImportOutput {
+    pub tally: ImportStats,
+    /// Whether all files were read to their end and no part of their export was missing.
+    pub is_complete: bool,
+    /// The format of each file.
+    pub formats: Vec<RecordFormat>,
+    pub warnings: Vec<String>,
+}
+
+/// The output of `import`.
+#[derive(Serialize, JsonSchema)]
+pub struct ImportDocument<'a> {
+    /// Whether all files were read to their end and no part of their export was missing.
+    complete: bool,
+    /// Number of keys written.
+    written: u64,
+    /// How many of the written keys were deleted, to restore a state without them.
+    deleted: u64,
+    /// Number of keys that had the value of the file already.
+    unchanged: u64,
+    /// How many of the unchanged keys this command may have written: a write was repeated after its response was lost.
+    perhaps_written: u64,
+    /// Number of existing keys skipped with `--if-absent`.
+    skipped: u64,
+    /// Number of keys left alone because another client changed them.
+    conflicts: u64,
+    /// Number of lines that could not be written.
+    failed: u64,
+    /// Revision of the first write; 0 without writes.
+    first_revision: i64,
+    /// Revision of the last write; 0 without writes.
+    last_revision: i64,
+    /// The first conflicts and failures, at most 20.
+    problems: Vec<ProblemView<'a>>,
+    /// The format of each file, as a value of `--format`.
+    formats: Vec<String>,
+    /// The warnings on standard error.
+    warnings: &'a [String],
+}
+
+/// Why a line was not written. The key is text if it is UTF-8, else base64; both fields are absent if it can't be read.
+#[derive(Serialize, JsonSchema)]
+struct ProblemView<'a> {
+    /// The file; null if there is only one.
+    file: Option<&'a str>,
+    /// Line number, from 1; 0 if there is no file.
+    line: u64,
+    #[serde(flatten)]
+    key: Option<Key<'a>>,
+    /// `failed` or `conflict`.
+    kind: &'static str,
+    /// The reason.
+    reason: &'a str,
+}
+
+fn problems(tally: &ImportStats) -> Vec<ProblemView<'_>> {
+    let problems = tally.problems().into_iter().map(|problem| ProblemView {
+        file: problem.file.as_deref(),
+        line: problem.line,
+        key: (!problem.key.is_empty()).then(|| Key::from(&problem.key)),
+        kind: match problem.kind {
+            ProblemKind::Failed => "failed",
+            ProblemKind::Conflict => "conflict",
+        },
+        reason: &problem.reason,
+    });
+    problems.collect()
+}
+
+fn names(formats: &[RecordFormat]) -> Vec<String> {
+    formats.iter().map(|format| format.name()).collect()
+}
+
+impl Output for ImportOutput {
+    fn view(&self) -> ImportDocument<'_> {
+        let tally = &self.tally;
+        ImportDocument {
+            complete: self.is_complete,
+            written: tally.written,
+            deleted: tally.deleted,
+            unchanged: tally.unchanged,
+            perhaps_written: tally.perhaps_written,
+            skipped: tally.skipped,
+            conflicts: tally.conflicts,
+            failed: tally.failed,
+            first_revision: tally.first_revision,
+            last_revision: tally.last_revision,
+            problems: problems(tally),
+            formats: names(&self.formats),
+            warnings: &self.warnings,
+        }
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let tally = &self.tally;
+        write!(out, "written {}", tally.written)?;
+        if tally.last_revision > 0 {
+            let (first, last) = (tally.first_revision, tally.last_revision);
+            write!(out, " (revisions {first} to {last})")?;
+        }
+        if tally.deleted > 0 {
+            write!(out, ", {} of them deleted", tally.deleted)?;
+        }
+        for (name, count) in [
+            ("unchanged", tally.unchanged),
+            ("skipped", tally.skipped),
+            ("conflicts", tally.conflicts),
+            ("failed", tally.failed),
+        ] {
+            if count > 0 {
+                write!(out, ", {name} {count}")?;
+            }
+        }
+        writeln!(out)
+    }
+
+    fn table(&self) -> Table {
+        table!(
+            "WRITTEN" => self.tally.written,
+            "UNCHANGED" => self.tally.unchanged,
+            "SKIPPED" => self.tally.skipped,
+            "CONFLICTS" => self.tally.conflicts,
+            "FAILED" => self.tally.failed,
+            "FIRST REVISION" => self.tally.first_revision,
+            "LAST REVISION" => self.tally.last_revision,
+        )
+    }
+}
+
+/// The output of `import --dry-run`.
+#[derive(Serialize, JsonSchema)]
+pub struct ImportDryRunDocument<'a> {
+    /// Number of keys that do not exist.
+    new: u64,
+    /// Number of keys with another value.
+    changed: u64,
+    /// Number of keys with the value of the file.
+    equal: u64,
+    /// Number of keys that `--if-absent` leaves alone, because they exist.
+    skipped: u64,
+    /// Number of keys that `--if-unchanged` leaves alone, because they have changed.
+    conflicts: u64,
+    /// Number of lines that could not be compared.
+    failed: u64,
+    /// The first failures, at most 20.
+    problems: Vec<ProblemView<'a>>,
+    /// The format of each file, as a value of `--format`.
+    formats: Vec<String>,
+    /// The first keys as they would be written, at most 5.
+    first_keys: Vec<Key<'a>>,
+    /// The first keys that would be overwritten, at most 5.
+    first_changes: Vec<DiffDocument<'a>>,
+}
+
+impl Output for ImportPreview {
+    fn view(&self) -> ImportDryRunDocument<'_> {
+        ImportDryRunDocument {
+            new: self.new,
+            changed: self.changed,
+            equal: self.equal,
+            skipped: self.skipped,
+            conflicts: self.failed.conflicts,
+            failed: self.failed.failed,
+            problems: problems(&self.failed),
+            formats: names(&self.formats),
+            first_keys: self.first_keys.iter().map(Key::from).collect(),
+            first_changes: self.first_changes.iter().map(DiffDocument::from).collect(),
+        }
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let (new, changed, equal) = (self.new, self.changed, self.equal);
+        write!(out, "new {new}, changed {changed}, equal {equal}")?;
+        if self.skipped > 0 {
+            write!(out, ", skipped {}", self.skipped)?;
+        }
+        if self.failed.conflicts > 0 {
+            write!(out, ", conflicts {}", self.failed.conflicts)?;
+        }
+        if self.failed.failed > 0 {
+            write!(out, ", failed {}", self.failed.failed)?;
+        }
+        let mut formats = names(&self.formats);
+        formats.dedup();
+        writeln!(out, "\nformat: {}", formats.join(", "))?;
+        if !self.first_keys.is_empty() {
+            writeln!(out, "first keys:")?;
+        }
+        for key in &self.first_keys {
+            out.write_all(b"  ")?;
+            out.key(key)?;
+            out.write_all(b"\n")?;
+        }
+        if !self.first_changes.is_empty() {
+            writeln!(out, "first changes:")?;
+        }
+        let mut changes = self.first_changes.iter();
+        changes.try_for_each(|change| write_difference(change, true, out))
+    }
+
+    fn table(&self) -> Table {
+        table!(
+            "NEW" => self.new,
+            "CHANGED" => self.changed,
+            "EQUAL" => self.equal,
+            "FAILED" => self.failed.failed,
+        )
+    }
+}

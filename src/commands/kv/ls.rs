@@ -1,0 +1,247 @@
+//! `ls`: lists keys and directories.
+
+use std::io::{self, Write};
+
+use clap::Args;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::shared::levels::LevelsOptions;
+use super::shared::rows::{Row, write_name};
+use super::shared::show::ShowRows;
+use crate::base::error::{Error, Result};
+use crate::base::{Outcome, printable};
+use crate::client::lease;
+use crate::keys::keyspace::{Cursor, Entry, Levels, Listed, Store, list};
+use crate::keys::{Scan, ScanOptions};
+use crate::kubernetes::KeyNames;
+use crate::output::key_value::Key;
+use crate::output::{Printer, Table, Text, table};
+use crate::settings::Format;
+use crate::settings::context::Context;
+use crate::settings::options::{FilterOptions, OutputChoice, SourceOptions};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool ls                          # the first level of all keys
+  etcdtool ls jobs/ -l
+  etcdtool ls jobs/ -r -0 | xargs -0 -n 1 etcdtool get
+  etcdtool ls app. --separator .
+  etcdtool ls -r --match '**/tls.*'
+  etcdtool ls jobs/ --at '2 hours ago' --backups /var/backups/etcd
+
+etcd has no directories: here, a directory is a common prefix of keys that ends with the separator.
+A key named jobs/ is listed in the directory jobs/. Large directories are not
+read completely. Exit code 0 also if no key has the PREFIX.";
+
+/// List the keys of one level
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct LsArgs {
+    #[command(flatten)]
+    levels: LevelsOptions,
+    #[command(flatten)]
+    filter: FilterOptions,
+    /// List the keys of all levels, without directories
+    #[arg(short, long)]
+    recursive: bool,
+    /// Show the last revision, version, lease and value size of each key
+    #[arg(short, long)]
+    long: bool,
+    /// End every line with a NUL byte instead of a newline
+    #[arg(short = '0', long)]
+    null: bool,
+}
+
+impl LsArgs {
+    pub fn source(&self) -> &SourceOptions {
+        &self.levels.source
+    }
+
+    fn has_sizes(&self) -> bool {
+        self.long || self.filter.needs_values()
+    }
+
+    fn check_format(&self, printer: &mut Printer) -> Result<()> {
+        let plain = [OutputChoice::Auto, OutputChoice::Plain].map(Format::Ours);
+        if self.null && !plain.contains(&printer.requested_format()) {
+            return Err(Error::usage("--null is for plain output: remove -o and -w"));
+        }
+        Ok(())
+    }
+}
+
+pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    args.check_format(printer)?;
+    if args.null {
+        printer.allow_controls();
+    }
+    let levels = args.levels.levels()?;
+    // etcd 3.7 returns leases only with the values.
+    let with_values = args.has_sizes() || printer.shows_fields();
+    let (source, request) = args.levels.open(with_values, cx).await?;
+    let names = if args.null {
+        None
+    } else {
+        args.levels.names(&source, printer, cx).await
+    };
+    let style = ListStyle {
+        long: args.long,
+        null: args.null,
+        names,
+    };
+    let show = ShowRows::new(style, printer)?;
+    let timeout = cx.command_timeout();
+    if args.recursive {
+        let scan = Scan::start(source, request, ScanOptions::new(timeout)).await?;
+        let scan = scan
+            .filtered(&args.filter.patterns(), 0)
+            .with_progress(cx.reporter());
+        all(args, scan, show).await?;
+    } else {
+        let store = Store::open(source, request, timeout).await?;
+        let store = store.filtered(&args.filter.patterns(), cx.reporter());
+        one_level(args, &levels, store, show).await?;
+    }
+    Ok(Outcome::DONE)
+}
+
+async fn one_level(
+    args: &LsArgs,
+    levels: &Levels,
+    store: Store,
+    mut show: ShowRows<'_, Listed>,
+) -> Result<()> {
+    show.begin(*store.header())?;
+    let mut cursor = Cursor::new(store);
+    let show_row = |mut listed| {
+        if let Listed::Key(entry) = &mut listed {
+            entry.size = entry.size.filter(|_| args.has_sizes());
+        }
+        show.row(listed)
+    };
+    list(&mut cursor, levels, show_row).await?;
+    show.end()
+}
+
+async fn all(args: &LsArgs, mut scan: Scan, mut show: ShowRows<'_, Listed>) -> Result<()> {
+    show.begin(*scan.header())?;
+    while let Some(piece) = scan.next().await? {
+        for pair in piece.pairs() {
+            show.row(Listed::Key(Entry::new(&pair?, args.has_sizes())))?;
+        }
+    }
+    show.end()
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub struct ListStyle {
+    /// `-l`: the key's metadata before the key.
+    pub long: bool,
+    /// `-0`: a NUL instead of a line break.
+    pub null: bool,
+    /// The names of Kubernetes objects, for a terminal.
+    pub names: Option<KeyNames>,
+}
+
+/// A key or a directory.
+#[derive(Serialize, JsonSchema)]
+pub struct LsDocument<'a> {
+    /// Kind of the entry.
+    kind: Kind,
+    #[serde(flatten)]
+    key: Key<'a>,
+    /// Revision of the key's last write; null for a directory.
+    mod_revision: Option<i64>,
+    /// Number of writes since the key was created; null for a directory.
+    version: Option<i64>,
+    /// ID of the attached lease, in hex.
+    lease: Option<String>,
+    /// Size of the value, in bytes; with `-l` or `--grep` only.
+    size: Option<u64>,
+}
+
+#[derive(Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+enum Kind {
+    /// A key.
+    Key,
+    /// The common prefix of several keys, up to and including the separator.
+    Directory,
+}
+
+impl Listed {
+    fn name(&self) -> &Vec<u8> {
+        match self {
+            Self::Key(entry) => &entry.key,
+            Self::Directory(name) => name,
+        }
+    }
+
+    /// Revision, version, lease and size, as far as they are known.
+    fn details(&self) -> [Option<String>; 4] {
+        let view = self.view();
+        [
+            view.mod_revision.map(|revision| revision.to_string()),
+            view.version.map(|version| version.to_string()),
+            view.lease,
+            view.size.map(|size| size.to_string()),
+        ]
+    }
+}
+
+impl Row for Listed {
+    type Style = ListStyle;
+
+    fn view(&self) -> LsDocument<'_> {
+        let (kind, entry) = match self {
+            Self::Key(entry) => (Kind::Key, Some(entry)),
+            Self::Directory(_) => (Kind::Directory, None),
+        };
+        let lease = entry.map(|entry| entry.lease).filter(|lease| *lease != 0);
+        LsDocument {
+            kind,
+            key: self.name().into(),
+            mod_revision: entry.map(|entry| entry.mod_revision),
+            version: entry.map(|entry| entry.version),
+            lease: lease.map(lease::hex_id),
+            size: entry.and_then(|entry| entry.size),
+        }
+    }
+
+    fn plain(&self, style: ListStyle, out: &mut Text<'_>) -> io::Result<()> {
+        if style.long {
+            let details = self.details();
+            let [revision, version, lease, size] =
+                details.each_ref().map(|it| it.as_deref().unwrap_or("-"));
+            write!(out, "{revision:>10} {version:>7} {lease:>16} {size:>10} ")?;
+        }
+        out.key(self.name())?;
+        write_name(out, self.name(), style.names)?;
+        out.write_all(if style.null { b"\0" } else { b"\n" })
+    }
+
+    fn heading(style: ListStyle) -> Option<String> {
+        let heading = || {
+            format!(
+                "{:>10} {:>7} {:>16} {:>10} KEY",
+                "MODIFIED", "VERSION", "LEASE", "SIZE"
+            )
+        };
+        (style.long && !style.null).then(heading)
+    }
+
+    fn table<'r>(rows: impl IntoIterator<Item = &'r Self>) -> Table {
+        let rows = rows.into_iter().map(|row| {
+            let details = row.details().map(Option::unwrap_or_default);
+            (printable(row.name()), details)
+        });
+        table!(rows, |(key, [revision, version, lease, size])| {
+            "KEY" => key,
+            "MODIFIED" => revision,
+            "VERSION" => version,
+            "LEASE" => lease,
+            "SIZE" => size,
+        })
+    }
+}

@@ -1,0 +1,86 @@
+//! The connection to the destination cluster.
+
+use std::sync::Arc;
+
+use etcd_client::proto::PbResponseHeader;
+use secrecy::SecretString;
+
+use crate::base::error::{Error, Result};
+use crate::client::request::KeyRange;
+use crate::client::{Connection, ConnectionSettings, Deadline, Identity, Password};
+use crate::keys::PrefixRewrite;
+use crate::settings::context::Context;
+
+/// Prompts for a missing password.
+pub(crate) async fn connect(settings: ConnectionSettings, cx: &Context) -> Result<Connection> {
+    let ask = |name: &str| {
+        let instead = format!("set ETCDTOOL_DEST_PASSWORD for the user {name}");
+        cx.ask_secret("Destination Password: ", &instead)
+    };
+    let settings = ConnectionSettings {
+        is_destination: true,
+        ..settings
+    };
+    connect_with(settings, ask, cx).await
+}
+
+/// Connects to another cluster than the current one. `ask` returns the password of a user if the settings lack it.
+pub(in crate::commands) async fn connect_with(
+    mut settings: ConnectionSettings,
+    ask: impl Fn(&str) -> Result<SecretString>,
+    cx: &Context,
+) -> Result<Connection> {
+    settings.discover(cx.reporter()).await?;
+    if let Some(Identity::User { name, password }) = &mut settings.identity
+        && password.known().is_none()
+    {
+        let found = match password {
+            Password::Command(command) => command.run()?,
+            _ => ask(name)?,
+        };
+        *password = Password::Known(found);
+    }
+    let (endpoints, reporter) = (settings.endpoints.clone(), cx.reporter().clone());
+    let settings = Arc::new(settings);
+    Ok(Connection::new(
+        endpoints,
+        settings,
+        Deadline::never(),
+        reporter,
+    ))
+}
+
+/// The error for a mirror that would read its own copies.
+pub(crate) fn loop_error() -> Error {
+    let message = "the destination is the source cluster: the copies would be mirrored again";
+    Error::usage(message)
+        .hint("within one cluster, neither --prefix nor --dest-prefix may begin with the other")
+}
+
+/// Clusters that were started with the same names and URLs have the same ID. Then the revisions decide: those of one cluster
+/// never go back.
+pub(in crate::commands) async fn is_same_cluster(
+    source: &Connection,
+    destination: &Connection,
+    rewrite: &PrefixRewrite,
+) -> Result<bool> {
+    let of_source = async || {
+        let header = header(source, rewrite.from()).await;
+        header.map_err(|error| error.about("querying the source"))
+    };
+    let before = of_source().await?;
+    let other = header(destination, rewrite.to()).await;
+    let other = other.map_err(|error| error.about("querying the destination"))?;
+    if before.cluster_id != other.cluster_id {
+        return Ok(false);
+    }
+    let after = of_source().await?;
+    Ok((before.revision..=after.revision).contains(&other.revision))
+}
+
+/// The header of a read. The user can be limited to keys with the prefix.
+async fn header(connection: &Connection, prefix: &[u8]) -> Result<PbResponseHeader> {
+    let key = KeyRange::single(prefix).for_reading();
+    let read = connection.kv().await?.get(key.key(), None).await?;
+    Ok(read.0.header.unwrap_or_default())
+}

@@ -1,0 +1,267 @@
+//! `mirror`: keeps a copy of keys in another cluster, across restarts.
+
+pub(crate) mod destination;
+pub mod output;
+pub(crate) mod progress;
+
+use std::ffi::OsString;
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
+
+use clap::Args;
+use clap::builder::{OsStringValueParser, TypedValueParser};
+use tokio::time::{Instant, sleep};
+
+use self::output::MirrorOutput;
+use self::progress::{Mirroring, show_until_end};
+use crate::base::error::{Error, Kind, Result};
+use crate::base::golang::duration;
+use crate::base::{Outcome, counted};
+use crate::client::watcher::RetryPolicy;
+use crate::client::{Connection, can_pass, list_members};
+use crate::keys::PrefixRewrite;
+use crate::keys::metrics::{Address, Server};
+use crate::keys::mirror::{
+    CHECKPOINT_PREFIX, CheckpointFile, CheckpointPlace, ContinuousMirror, Differences,
+    MirrorOptions, SharedStats, retry_unreachable,
+};
+use crate::output::Printer;
+use crate::settings::context::Context;
+use crate::settings::options::{Candidates, DestinationOptions, GuardOptions, bytes_of};
+
+pub(super) use self::destination::{connect, connect_with, is_same_cluster};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool mirror http://backup:2379   # all keys, continuously
+  etcdtool mirror --prefix app/ --dest-prefix copy/ b1:2379,b2:2379
+  etcdtool mirror --prefix app/ --prune --dry-run backup:2379   # count them
+  etcdtool mirror --prefix app/ --prune --once backup:2379   # copy, then exit
+  etcdtool mirror --metrics-addr :9090 backup:2379   # with Prometheus metrics
+
+It writes the keys that differ, then follows the source. The checkpoint is written at the
+destination, in the same transactions as the keys, so a restarted mirror resumes without repeating
+changes. It waits for unreachable clusters without a limit. Leases are not mirrored: a key is deleted
+when it is gone at the source.";
+
+/// Keep a copy of keys in another cluster, across restarts
+#[derive(Args, Clone, Debug)]
+// `mi` was unambiguous before `migrate` existed.
+#[command(after_help = EXAMPLES, alias = "mi")]
+pub struct MirrorArgs {
+    /// Destination cluster: a context, or endpoints separated by commas
+    #[arg(add = Candidates::Contexts)]
+    destination: String,
+    /// Mirror only keys with PREFIX [default: all keys]
+    #[arg(
+        long,
+        value_name = "PREFIX",
+        default_value = "",
+        hide_default_value = true,
+        add = Candidates::Keys
+    )]
+    prefix: OsString,
+    /// Prefix at the destination, instead of --prefix
+    #[arg(long, value_name = "PREFIX")]
+    dest_prefix: Option<OsString>,
+    /// Exit when the destination has the state that the source had at the start
+    #[arg(long)]
+    once: bool,
+    /// Delete keys that only the destination has; compares all keys at each start
+    #[arg(long)]
+    prune: bool,
+    /// Maximum number of changes per transaction [default: limit of the destination]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
+    max_changes: Option<u32>,
+    /// Checkpoint key at the destination [default: one below __etcdtool/mirror/]
+    #[arg(long, value_name = "KEY")]
+    checkpoint_key: Option<OsString>,
+    /// Local file for the checkpoint, instead of a key at the destination
+    #[arg(long, value_name = "FILE", conflicts_with = "checkpoint_key", value_parser = OsStringValueParser::new().map(PathBuf::from))]
+    checkpoint_file: Option<PathBuf>,
+    /// Exit after DURATION without any reachable member [default: never]
+    #[arg(long, value_name = "DURATION", value_parser = duration::parse_time)]
+    give_up_after: Option<Duration>,
+    /// Serve Prometheus metrics at this address; without a host, on 127.0.0.1
+    #[arg(long, value_name = "[HOST]:PORT", conflicts_with = "dry_run")]
+    metrics_addr: Option<Address>,
+    #[command(flatten)]
+    guard: GuardOptions,
+    #[command(flatten)]
+    destination_options: DestinationOptions,
+}
+
+impl MirrorArgs {
+    fn plan(&self) -> Result<MirrorOptions> {
+        let prefix = bytes_of(&self.prefix);
+        let to = self.dest_prefix.as_ref().map(bytes_of);
+        let to = to.unwrap_or_else(|| prefix.clone());
+        let checkpoint_key = self.checkpoint_key.as_ref().map(bytes_of);
+        let checkpoint = match (&checkpoint_key, &self.checkpoint_file) {
+            // It writes nothing.
+            _ if self.guard.dry_run => CheckpointPlace::DefaultKey,
+            (Some(key), _) => CheckpointPlace::Key(key.clone()),
+            (None, Some(file)) => CheckpointPlace::File(Arc::new(CheckpointFile::open(file)?)),
+            (None, None) => CheckpointPlace::DefaultKey,
+        };
+        if let Some(key) = &checkpoint_key
+            && (key.is_empty() || key.starts_with(&to) && !key.starts_with(CHECKPOINT_PREFIX))
+        {
+            return Err(
+                Error::usage("the checkpoint key is one of the mirrored keys")
+                    .hint("use a --checkpoint-key outside the prefix at the destination"),
+            );
+        }
+        Ok(MirrorOptions {
+            rewrite: PrefixRewrite::new(prefix, to),
+            prune: self.prune,
+            once: self.once,
+            checkpoint,
+            max_changes: self.max_changes.map(|most| most as usize),
+            retry_policy: RetryPolicy::Native {
+                give_up_after: self.give_up_after,
+            },
+        })
+    }
+}
+
+pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    let (flags, environment) = (&args.destination_options, cx.environment());
+    let settings = cx
+        .settings()
+        .named_destination(&args.destination, flags, environment)?;
+    let (counts, plan) = (Arc::new(SharedStats::default()), args.plan()?);
+    let metrics = match &args.metrics_addr {
+        Some(address) => Some(Server::bind(address).await?),
+        None => None,
+    };
+    let destination = connect(settings, cx).await?;
+    let source = cx.endless_connection();
+    check(&source, &destination, &plan, args.guard.dry_run, cx).await?;
+    let mirror = ContinuousMirror {
+        source,
+        destination: destination.clone(),
+        options: plan,
+        stats: Arc::clone(&counts),
+        reporter: cx.reporter().clone(),
+    };
+    if args.guard.dry_run {
+        printer.check::<Differences>()?;
+        let differences = mirror.preview().await?;
+        mirror.warn_of_leases(differences.leases_dropped);
+        printer.print(&differences)?;
+        return Ok(Outcome::DONE);
+    }
+    let is_plain_number = args.once && !printer.is_terminal();
+    let show = printer.stream::<MirrorOutput>()?;
+    destination.confirm("mirroring").await?;
+    if cx.must_ask(args.guard) {
+        ask(&mirror, cx).await?;
+    }
+    cx.reporter()
+        .status(&format!("mirroring to {}", args.destination));
+    let work = Box::pin(async {
+        tokio::select! {
+            ended = mirror.run() => ended,
+            error = lasting_tls_error(&mirror), if args.once => Err(error),
+        }
+    });
+    let shown = show_until_end(
+        work,
+        &counts,
+        show,
+        Mirroring::Continuous,
+        is_plain_number,
+        cx,
+    );
+    let Some(metrics) = metrics else {
+        return shown.await;
+    };
+    cx.reporter()
+        .status(&format!("metrics are at {}", metrics.url()));
+    let counts = Arc::clone(&counts);
+    tokio::select! {
+        outcome = shown => outcome,
+        never = metrics.serve(move || counts.metrics()) => match never {},
+    }
+}
+
+/// Asks before the first start overwrites more than one key, and before --prune deletes keys.
+async fn ask(mirror: &ContinuousMirror, cx: &Context) -> Result<()> {
+    let (prune, is_first_start) = (mirror.options.prune, !mirror.is_started().await?);
+    if !prune && !is_first_start {
+        return Ok(());
+    }
+    let Differences { changed, extra, .. } = mirror.preview().await?;
+    if is_first_start && changed > 1 {
+        cx.agree(&format!("Overwrite {changed} keys at the destination?"))?;
+    }
+    if prune && extra > 0 {
+        let keys = counted(extra, "key", "keys");
+        cx.agree(&format!("Delete {keys} that only the destination has?"))?;
+    }
+    Ok(())
+}
+
+/// Returns once TLS with one of the clusters has failed for some time. The mirror itself would wait for a new certificate.
+/// A single failure proves nothing: a load balancer also closes connections while its members restart.
+async fn lasting_tls_error(mirror: &ContinuousMirror) -> Error {
+    const INTERVAL: Duration = Duration::from_secs(2);
+    const LIMIT: Duration = Duration::from_secs(20);
+    let check = async |connection: &Connection| {
+        let mut since = None;
+        loop {
+            sleep(INTERVAL).await;
+            match list_members(&connection.with_command_timeout(), false).await {
+                Err(error) if error.kind() == Kind::Unreachable && !can_pass(&error) => {
+                    if since.get_or_insert_with(Instant::now).elapsed() >= LIMIT {
+                        return error;
+                    }
+                }
+                _ => since = None,
+            }
+        }
+    };
+    tokio::select! {
+        error = check(&mirror.source) => error.about("querying the source"),
+        error = check(&mirror.destination) => error.about("querying the destination"),
+    }
+}
+
+/// Waits for both clusters, and checks that the mirror would not read its own copies. An untrusted certificate is an error
+/// here; later, it is probably being renewed.
+async fn check(
+    source: &Connection,
+    destination: &Connection,
+    plan: &MirrorOptions,
+    is_dry_run: bool,
+    cx: &Context,
+) -> Result<()> {
+    let retry_policy = if is_dry_run {
+        RetryPolicy::NEVER
+    } else {
+        plan.retry_policy
+    };
+    let mut is_reported = false;
+    let checked = retry_unreachable(retry_policy, async || {
+        let (source, destination) = (
+            source.with_command_timeout(),
+            destination.with_command_timeout(),
+        );
+        match is_same_cluster(&source, &destination, &plan.rewrite).await {
+            Err(error) if can_pass(&error) => {
+                if !is_dry_run && !std::mem::replace(&mut is_reported, true) {
+                    cx.reporter()
+                        .status(&format!("waiting until both clusters respond: {error}"));
+                }
+                Err(error)
+            }
+            checked => Ok(checked),
+        }
+    });
+    if checked.await?? && plan.rewrite.overlaps() {
+        return Err(destination::loop_error());
+    }
+    Ok(())
+}

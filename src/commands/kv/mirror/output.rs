@@ -1,0 +1,94 @@
+//! The output of `make-mirror` and `mirror`.
+
+use std::io::{self, Write};
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::keys::mirror::{Differences, SharedStats};
+use crate::output::{Output, Table, Text, etcdctl, table};
+use crate::settings::options::WriteOut;
+
+/// The progress of `make-mirror` and `mirror`.
+#[derive(Debug, Serialize, JsonSchema)]
+#[schemars(rename = "MirroredView")]
+pub struct MirrorOutput {
+    /// Number of keys written at the destination since the start.
+    pub puts: u64,
+    /// Number of keys deleted at the destination since the start.
+    pub deletes: u64,
+    /// Last revision of the source that is complete at the destination; 0 during the first copy.
+    pub revision: i64,
+    /// Whether plain text is only the number of changes, as in etcdctl and for scripts.
+    #[serde(skip)]
+    pub is_plain_number: bool,
+}
+
+impl MirrorOutput {
+    /// As `make-mirror` shows it.
+    pub fn written(stats: &SharedStats) -> Self {
+        let stats = stats.get();
+        Self {
+            puts: stats.puts,
+            deletes: stats.deletes,
+            revision: stats.revision,
+            is_plain_number: true,
+        }
+    }
+}
+
+impl Output for MirrorOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let Self {
+            puts,
+            deletes,
+            revision,
+            is_plain_number,
+        } = self;
+        if *is_plain_number {
+            return writeln!(out, "{}", puts + deletes);
+        }
+        write!(out, "mirrored: {puts} written, {deletes} deleted")?;
+        match revision {
+            0 => writeln!(out, ", first copy incomplete"),
+            revision => writeln!(out, ", up to revision {revision}"),
+        }
+    }
+
+    fn write_out(&self, _format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        writeln!(out, "{}", self.puts + self.deletes)
+    }
+
+    fn table(&self) -> Table {
+        table!("PUTS" => self.puts, "DELETES" => self.deletes, "REVISION" => self.revision)
+    }
+}
+
+/// The output of `mirror --dry-run`.
+impl Output for Differences {
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let (new, changed, equal, extra) = (self.new, self.changed, self.equal, self.extra);
+        let extra = format!("{extra} at the destination only");
+        writeln!(out, "{new} new, {changed} changed, {equal} equal, {extra}")
+    }
+
+    fn table(&self) -> Table {
+        table!(
+            "REVISION" => self.revision,
+            "NEW" => self.new,
+            "CHANGED" => self.changed,
+            "EQUAL" => self.equal,
+            "EXTRA" => self.extra,
+        )
+    }
+}

@@ -1,0 +1,120 @@
+//! Shows the progress of a mirror until it ends.
+
+use std::time::Duration;
+
+use tokio::time::{Instant, MissedTickBehavior, interval_at};
+
+use super::output::MirrorOutput;
+use crate::base::error::Result;
+use crate::base::process::Signals;
+use crate::base::{Outcome, counted};
+use crate::keys::mirror::{Phase, SharedStats};
+use crate::output::Show;
+use crate::settings::context::Context;
+
+/// The interval between two updates of the line on a terminal.
+const TICK: Duration = Duration::from_secs(1);
+/// The number of ticks between two outputs.
+const TICKS_PER_OUTPUT: u64 = 30;
+
+/// The command whose progress is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Mirroring {
+    /// `mirror`, with a checkpoint.
+    Continuous,
+    /// `make-mirror`.
+    Simple,
+}
+
+/// Waits for the end of the work or a signal.
+pub(crate) async fn show_until_end<T>(
+    work: impl Future<Output = Result<T>>,
+    stats: &SharedStats,
+    mut show: Show<'_, MirrorOutput>,
+    mirroring: Mirroring,
+    is_plain_number: bool,
+    cx: &Context,
+) -> Result<Outcome> {
+    let mut work = std::pin::pin!(work);
+    let mut signals = Signals::for_command()?;
+    let mut ticks = interval_at(Instant::now() + TICK, TICK);
+    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let (reporter, mut rate) = (cx.reporter(), Rate::new());
+    let (mut count, mut live) = (0, None);
+    let mirrored = || MirrorOutput {
+        is_plain_number,
+        ..MirrorOutput::written(stats)
+    };
+    let ended = loop {
+        tokio::select! {
+            ended = &mut work => break ended.map(|_| Outcome::DONE),
+            signal = signals.next() => break Ok(Outcome::exit_code(signal.exit_code())),
+            _ = ticks.tick() => {}
+        }
+        count += 1;
+        let is_due = count % TICKS_PER_OUTPUT == 0;
+        if is_due {
+            show.next(&mirrored())?;
+        }
+        if stats.get().phase != Phase::Following {
+            // The comparison has a progress line of its own.
+            live = None;
+        } else if reporter.is_terminal() {
+            live.get_or_insert_with(|| reporter.live())
+                .say(rate.line(stats));
+        } else if is_due {
+            reporter.detail(&rate.line(stats));
+        }
+    };
+    drop(live);
+    if ended.is_ok() {
+        show.next(&mirrored())?;
+    }
+    show.end()?;
+    if ended
+        .as_ref()
+        .is_ok_and(|outcome| *outcome != Outcome::DONE)
+    {
+        let next = match (mirroring, stats.get().revision) {
+            (Mirroring::Simple, revision @ 1..) => format!("--rev {} continues", revision + 1),
+            _ => "run the same command again to continue".to_owned(),
+        };
+        reporter.status(&format!("interrupted; {next}"));
+    }
+    if stats.get().is_lower_bound {
+        let keys = counted(stats.get().puts + stats.get().deletes, "key", "keys");
+        reporter.status(&format!(
+            "at least {keys}: a response was lost, and the number of keys in it is unknown"
+        ));
+    }
+    ended
+}
+
+/// Keys per second since the last line.
+struct Rate {
+    keys: u64,
+    at: Instant,
+}
+
+impl Rate {
+    fn new() -> Self {
+        Self {
+            keys: 0,
+            at: Instant::now(),
+        }
+    }
+
+    fn line(&mut self, stats: &SharedStats) -> String {
+        let keys = stats.get().puts + stats.get().deletes;
+        let time = self.at.elapsed().max(Duration::from_millis(1));
+        let rate = keys.saturating_sub(self.keys) as f64 / time.as_secs_f64();
+        (self.keys, self.at) = (keys, Instant::now());
+        let (revision, (revisions, time)) = (stats.get().revision, stats.get().lag());
+        format!(
+            "following: {}, {rate:.0}/s, at revision {revision}, {} and {:.1} s behind",
+            counted(keys, "key", "keys"),
+            counted(revisions, "revision", "revisions"),
+            time.as_secs_f64()
+        )
+    }
+}

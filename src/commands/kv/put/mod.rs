@@ -1,0 +1,207 @@
+//! `put`: writes a key.
+
+pub mod output;
+
+use std::ffi::OsString;
+use std::fs::File;
+use std::path::PathBuf;
+
+use clap::Args;
+use etcd_client::TxnOp;
+use etcd_client::proto::{PbPutResponse, PbTxnOpResponse};
+
+use self::output::PutOutput;
+use super::shared::condition::{self, ConditionOptions, Conditional, run_if};
+use super::shared::fence::FenceOptions;
+use super::shared::kubernetes::connect_to_put;
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::{Outcome, files};
+use crate::client::lease::lease_id;
+use crate::client::request::{self, CompareTarget, PutRequest};
+use crate::client::{self, Connection};
+use crate::output::Printer;
+use crate::settings::Format;
+use crate::settings::context::Context;
+use crate::settings::options::{Candidates, Ttl, bytes_of};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool put greeting hello
+  etcdtool put config --file app.toml
+  date | etcdtool put now
+  etcdtool put tls/key \"$(cat key.pem)\"
+  etcdtool put leader me --if-absent     # exit code 5 if the key exists
+  etcdtool put maintenance on --ttl 30m  # deleted after half an hour
+  etcdtool put flags -- --verbose        # a value that looks like a flag";
+
+/// Write a key
+///
+/// Without VALUE and --file, the value is read from standard input.
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct PutArgs {
+    /// Key
+    #[arg(add = Candidates::Keys)]
+    pub key: OsString,
+    /// Value
+    #[arg(conflicts_with_all = ["file", "ignore_value"])]
+    pub value: Option<OsString>,
+    /// Read the value from PATH, byte for byte
+    #[arg(long, value_name = "PATH", conflicts_with = "ignore_value")]
+    pub file: Option<PathBuf>,
+    /// Attach the lease ID (hex)
+    #[arg(long, value_name = "ID", default_value = "0", value_parser = lease_id, hide_default_value = true, add = Candidates::Leases)]
+    pub lease: i64,
+    /// Attach a new lease: delete the key after TTL, in seconds or as a duration
+    #[arg(long, value_name = "TTL", conflicts_with_all = ["lease", "ignore_lease"])]
+    pub ttl: Option<Ttl>,
+    /// Show the previous value
+    #[arg(long)]
+    pub prev_kv: bool,
+    /// Keep the current value
+    #[arg(long)]
+    pub ignore_value: bool,
+    /// Keep the current lease
+    #[arg(long)]
+    pub ignore_lease: bool,
+    /// Only if the key does not exist
+    #[arg(long, help_heading = "Conditions")]
+    pub if_absent: bool,
+    #[command(flatten)]
+    pub conditions: ConditionOptions,
+}
+
+impl PutArgs {
+    /// `stdin` returns the value if the arguments have none.
+    pub fn request(&self, stdin: impl FnOnce() -> Result<Vec<u8>>) -> Result<PutRequest> {
+        let value = match (&self.value, &self.file) {
+            _ if self.ignore_value => Vec::new(),
+            (Some(value), _) => bytes_of(value),
+            (None, Some(file)) => read(file)?,
+            (None, None) => not_empty(stdin()?)?,
+        };
+        Ok(PutRequest {
+            key: bytes_of(&self.key),
+            value,
+            lease: self.lease,
+            prev_kv: self.prev_kv,
+            ignore_value: self.ignore_value,
+            ignore_lease: self.ignore_lease,
+        })
+    }
+
+    pub fn conditions(&self) -> Vec<request::Compare> {
+        let key = bytes_of(&self.key);
+        let absent = self.if_absent.then_some(CompareTarget::CreateRevision(0));
+        let absent = absent.map(|target| condition::equal(&key, target));
+        let others = self.conditions.compares(&key);
+        absent.into_iter().chain(others).collect()
+    }
+}
+
+fn read(file: &PathBuf) -> Result<Vec<u8>> {
+    let read = File::open(file).and_then(|file| files::read_at_most(files::REQUEST, file));
+    read.map_err(|error| {
+        Error::usage(format!("cannot read {}", file.display())).cause(
+            Stage::Local,
+            None,
+            error.to_string(),
+        )
+    })
+}
+
+/// An empty input is probably a mistake in a script.
+fn not_empty(value: Vec<u8>) -> Result<Vec<u8>> {
+    if value.is_empty() {
+        return Err(
+            Error::usage("no value on the command line or standard input")
+                .hint("for an empty value, use '' or --file /dev/null"),
+        );
+    }
+    Ok(value)
+}
+
+pub async fn run(args: &PutArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    let format = printer.format();
+    printer.check::<PutOutput>()?;
+    let request = args.request(|| {
+        cx.announce_stdin("the value");
+        cx.read_stdin()
+    })?;
+    let fence = &args.conditions.fence;
+    fence.check()?;
+    let ttl = args.ttl.as_ref().map(Ttl::seconds).transpose()?;
+    let replacing = [&request].into_iter().filter(|_| !args.if_absent);
+    let connection = connect_to_put(replacing, cx).await?;
+    let put = match ttl {
+        Some(ttl) => put_with_ttl(&connection, request, &args.conditions(), fence, ttl).await?,
+        None => put_if(&connection, &request, &args.conditions(), fence).await?,
+    };
+    if put.written {
+        printer.print(&put)?;
+        return Ok(Outcome::DONE);
+    }
+    // etcdctl's formats have no form for this.
+    if matches!(format, Format::Ours(_)) {
+        printer.print(&put)?;
+    }
+    Err(condition::not_met(
+        &bytes_of(&args.key),
+        put.present.as_ref().map(|kv| &kv.0),
+        "written",
+    ))
+}
+
+pub(crate) async fn put(connection: &Connection, request: &PutRequest) -> Result<PutOutput> {
+    let mut kv = connection.kv().await?;
+    let (key, value) = (request.key.as_slice(), request.value.as_slice());
+    let response = kv.put(key, value, Some(request.options())).await?.0;
+    Ok(response.into())
+}
+
+/// Writes the key with a new lease. Without the write, the lease is revoked.
+async fn put_with_ttl(
+    connection: &Connection,
+    request: PutRequest,
+    conditions: &[request::Compare],
+    fence: &FenceOptions,
+    ttl: i64,
+) -> Result<PutOutput> {
+    let lease = client::grant_lease(connection, ttl, 0).await?.id;
+    let request = PutRequest { lease, ..request };
+    let put = put_if(connection, &request, conditions, fence).await;
+    let is_unwritten = match &put {
+        Ok(put) => !put.written,
+        // The key may have the lease.
+        Err(error) => error.kind() != Kind::OutcomeUnknown,
+    };
+    if is_unwritten {
+        // It expires anyway.
+        let _ = client::revoke_lease(connection, lease).await;
+    }
+    put
+}
+
+/// Writes the key if the conditions hold.
+pub(super) async fn put_if(
+    connection: &Connection,
+    request: &PutRequest,
+    conditions: &[request::Compare],
+    fence: &FenceOptions,
+) -> Result<PutOutput> {
+    if conditions.is_empty() && !fence.is_given() {
+        return put(connection, request).await;
+    }
+    let (key, value) = (request.key.as_slice(), request.value.as_slice());
+    let operation = TxnOp::put(key, value, Some(request.options()));
+    let Conditional { header, result } =
+        run_if(connection, fence, key, conditions, operation).await?;
+    Ok(match result {
+        Ok(Some(PbTxnOpResponse::ResponsePut(put))) => PbPutResponse { header, ..put }.into(),
+        Ok(_) => PutOutput::from(PbPutResponse {
+            header,
+            prev_kv: None,
+        }),
+        Err(present) => PutOutput::refused(header, present),
+    })
+}

@@ -1,0 +1,98 @@
+//! The output of `put`.
+
+use std::io::{self, Write};
+
+use etcd_client::proto::{PbKeyValue, PbPutResponse, PbResponseHeader};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::output::etcdctl::{self, fields};
+use crate::output::key_value::{self, OwnedKeyValue, write_key_value};
+use crate::output::{Header, Output, Table, Text, table};
+use crate::settings::options::WriteOut;
+
+/// The output of `put`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct PutOutput {
+    /// Response header.
+    header: Header,
+    /// Whether the key was written; false if a condition was not met.
+    pub written: bool,
+    /// The previous key and value, with `--prev-kv`; null if the key did not exist.
+    prev_kv: Option<OwnedKeyValue>,
+    /// The current key and value, if a condition was not met.
+    pub present: Option<OwnedKeyValue>,
+}
+
+impl From<PbPutResponse> for PutOutput {
+    fn from(response: PbPutResponse) -> Self {
+        Self {
+            header: response.header.into(),
+            written: true,
+            prev_kv: response.prev_kv.map(OwnedKeyValue),
+            present: None,
+        }
+    }
+}
+
+impl PutOutput {
+    /// A condition was not met. `present` is the current key and value.
+    pub fn refused(header: Option<PbResponseHeader>, present: Option<PbKeyValue>) -> Self {
+        Self {
+            header: header.into(),
+            written: false,
+            prev_kv: None,
+            present: present.map(OwnedKeyValue),
+        }
+    }
+
+    fn response(&self) -> PbPutResponse {
+        PbPutResponse {
+            header: Some(self.header.into()),
+            prev_kv: self.prev_kv.as_ref().map(|kv| kv.0.clone()),
+        }
+    }
+}
+
+impl Output for PutOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        match &self.present {
+            Some(present) => write_key_value(out, &present.0, false),
+            None if self.written => write_text(&self.response(), out),
+            None => Ok(()),
+        }
+    }
+
+    fn table(&self) -> Table {
+        match self.present.as_ref().or(self.prev_kv.as_ref()) {
+            Some(kv) => key_value::table([&kv.0], true),
+            None => table!("WRITTEN" => self.written),
+        }
+    }
+
+    fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        match format {
+            WriteOut::Simple => write_text(&self.response(), out),
+            WriteOut::Fields => write_fields(&self.response(), out),
+            _ => etcdctl::response(format, out, &self.response()),
+        }
+    }
+}
+
+pub(crate) fn write_text(response: &PbPutResponse, out: &mut Text<'_>) -> io::Result<()> {
+    out.write_all(b"OK\n")?;
+    let mut previous = response.prev_kv.iter();
+    previous.try_for_each(|kv| write_key_value(out, kv, false))
+}
+
+pub(crate) fn write_fields(response: &PbPutResponse, out: &mut Text<'_>) -> io::Result<()> {
+    fields::header(out, response.header)?;
+    let mut previous = response.prev_kv.iter();
+    previous.try_for_each(|kv| fields::key_value(out, "Prev", kv))
+}

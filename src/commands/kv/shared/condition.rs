@@ -1,0 +1,99 @@
+//! Conditions on the key that a command writes.
+
+use std::ffi::OsString;
+
+use clap::Args;
+use etcd_client::proto::{PbKeyValue, PbResponseHeader, PbTxnOpResponse};
+use etcd_client::{Compare, TxnOp};
+
+use super::fence::FenceOptions;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::printable;
+use crate::client::Connection;
+use crate::client::request::{self, CompareOperator, CompareTarget};
+use crate::settings::context::Context;
+use crate::settings::options::bytes_of;
+
+#[derive(Args, Clone, Debug)]
+pub struct ConditionOptions {
+    /// Only if the key was last changed at REVISION
+    #[arg(long, value_name = "REVISION", help_heading = "Conditions")]
+    pub if_mod_rev: Option<i64>,
+    /// Only if the key has the value VALUE
+    #[arg(long, value_name = "VALUE", help_heading = "Conditions")]
+    pub if_value: Option<OsString>,
+    #[command(flatten)]
+    pub fence: FenceOptions,
+}
+
+impl ConditionOptions {
+    pub(crate) fn compares(&self, key: &[u8]) -> Vec<request::Compare> {
+        let revision = self.if_mod_rev.map(CompareTarget::ModRevision);
+        let value = self.if_value.as_ref().map(bytes_of);
+        let targets = [revision, value.map(CompareTarget::Value)];
+        let targets = targets.into_iter().flatten();
+        targets.map(|target| equal(key, target)).collect()
+    }
+
+    /// Fails as a write would if a condition does not hold. `done` is what that write does with the key.
+    pub(crate) async fn check(&self, key: &[u8], done: &str, cx: &Context) -> Result<()> {
+        let conditions = self.compares(key);
+        if conditions.is_empty() && !self.fence.is_given() {
+            return Ok(());
+        }
+        let checked = run_if(&cx.connection(), &self.fence, key, &conditions, None).await?;
+        let result = checked.result.map(drop);
+        result.map_err(|present| not_met(key, present.as_ref(), done))
+    }
+}
+
+pub(crate) fn equal(key: &[u8], target: CompareTarget) -> request::Compare {
+    request::Compare {
+        key: key.to_vec(),
+        operator: CompareOperator::Equal,
+        target,
+    }
+}
+
+/// The result of an operation under conditions.
+pub(crate) struct Conditional {
+    pub(crate) header: Option<PbResponseHeader>,
+    /// The response to the operation, or the current state of the key if a condition was not met.
+    pub(crate) result: std::result::Result<Option<PbTxnOpResponse>, Option<PbKeyValue>>,
+}
+
+/// Runs the operation if the conditions hold, else reads the key, in one transaction.
+pub(crate) async fn run_if(
+    connection: &Connection,
+    fence: &FenceOptions,
+    key: &[u8],
+    conditions: &[request::Compare],
+    operation: impl Into<Option<TxnOp>>,
+) -> Result<Conditional> {
+    // Without conditions, the user needs no permission to read the key.
+    let read = conditions.first().map(|_| TxnOp::get(key, None));
+    let conditions = conditions.iter().map(Compare::from).collect();
+    let (write, read) = (Vec::from_iter(operation.into()), Vec::from_iter(read));
+    let answer = fence.run(connection, conditions, write, read).await?;
+    let inner = answer.responses.into_iter().next();
+    let result = match inner.and_then(|operation| operation.response) {
+        Some(PbTxnOpResponse::ResponseRange(range)) => Err(range.kvs.into_iter().next()),
+        response => Ok(response),
+    };
+    let header = answer.header;
+    Ok(Conditional { header, result })
+}
+
+/// `done` is what the command would have done with the key.
+pub(crate) fn not_met(key: &[u8], present: Option<&PbKeyValue>, done: &str) -> Error {
+    let key = printable(key);
+    let why = match present {
+        Some(kv) => format!(
+            "'{key}' exists, last written by revision {}",
+            kv.mod_revision
+        ),
+        None => format!("'{key}' doesn't exist"),
+    };
+    let message = format!("not {done}, the condition did not hold: {why}");
+    Error::new(Kind::ConditionNotMet, message)
+}

@@ -1,0 +1,131 @@
+//! `--fence`: writes that need a lock.
+//!
+//! The lock is one more condition of the transaction. Nesting would be simpler, but many servers check no permissions inside a
+//! nested transaction.
+
+use std::ffi::OsString;
+
+use clap::Args;
+use etcd_client::proto::{PbKeyValue, PbResponseOp, PbTxnOpResponse, PbTxnResponse};
+use etcd_client::{Compare, CompareOp, Txn, TxnOp};
+
+use crate::base::error::{Error, Kind, Result};
+use crate::base::printable;
+use crate::client::Connection;
+use crate::client::concurrency::lease_of_key;
+use crate::client::request::{Operation, TxnRequest};
+use crate::settings::options::bytes_of;
+
+/// How often a transaction is tried while other clients change the keys of its conditions.
+const ATTEMPTS: usize = 20;
+
+#[derive(Args, Clone, Debug, Default)]
+pub struct FenceOptions {
+    /// Only while a lock is held: its key, as in $ETCD_LOCK_KEY, or its token
+    #[arg(long, value_name = "LOCK_KEY", help_heading = "Conditions")]
+    fence: Option<OsString>,
+}
+
+impl FenceOptions {
+    pub(crate) fn is_given(&self) -> bool {
+        self.fence.is_some()
+    }
+
+    /// Refuses the value of a variable that is not set, before anything is sent.
+    pub(crate) fn check(&self) -> Result<()> {
+        if self.fence.as_ref().is_some_and(|key| key.is_empty()) {
+            let error = Error::usage("--fence has no key of a lock");
+            return Err(error.hint("`etcdtool lock` sets ETCD_LOCK_KEY for COMMAND"));
+        }
+        Ok(())
+    }
+
+    /// Runs `writes` if the conditions hold, else `reads`. It is an error if the lock is not held.
+    pub(crate) async fn run(
+        &self,
+        connection: &Connection,
+        mut conditions: Vec<Compare>,
+        writes: Vec<TxnOp>,
+        mut reads: Vec<TxnOp>,
+    ) -> Result<PbTxnResponse> {
+        let lock = self.lock()?;
+        if let Some((key, lease)) = &lock {
+            connection.require_one_cluster().await?;
+            // The key alone can come back from a backup.
+            conditions.push(Compare::lease(key.as_slice(), CompareOp::Equal, *lease));
+            reads.push(TxnOp::get(key.as_slice(), None));
+        }
+        let txn = Txn::new().when(conditions).and_then(writes).or_else(reads);
+        let mut response = connection.kv().await?.txn(txn).await?.0;
+        if let Some((key, lease)) = lock.filter(|_| !response.succeeded)
+            && response
+                .responses
+                .pop()
+                .and_then(key_of)
+                .is_none_or(|kv| kv.lease != lease)
+        {
+            return Err(not_held(&key, "is no longer held"));
+        }
+        Ok(response)
+    }
+
+    /// Runs a transaction, but none of its parts without the lock.
+    pub(crate) async fn run_request(
+        &self,
+        connection: &Connection,
+        request: &TxnRequest,
+    ) -> Result<PbTxnResponse> {
+        let operations = |all: &[Operation]| all.iter().map(TxnOp::from).collect();
+        let first_part = |reads| {
+            let conditions = request.compares.iter().map(Compare::from).collect();
+            self.run(connection, conditions, operations(&request.success), reads)
+        };
+        let is_read = |operation: &Operation| matches!(operation, Operation::Get(_));
+        if !self.is_given() || request.failure.iter().all(is_read) {
+            return first_part(operations(&request.failure)).await;
+        }
+        // Writes of the last part need a transaction of their own, in which the conditions must still fail.
+        let keys = || request.compares.iter().map(|it| it.key.as_slice());
+        for _ in 0..ATTEMPTS {
+            let response = first_part(keys().map(|key| TxnOp::get(key, None)).collect()).await?;
+            if response.succeeded {
+                return Ok(response);
+            }
+            let unchanged = keys().zip(response.responses).map(|(key, read)| {
+                let revision = key_of(read).map_or(0, |kv| kv.mod_revision);
+                Compare::mod_revision(key, CompareOp::Equal, revision)
+            });
+            let writes = operations(&request.failure);
+            let response = self.run(connection, unchanged.collect(), writes, Vec::new());
+            let mut response = response.await?;
+            if std::mem::take(&mut response.succeeded) {
+                return Ok(response);
+            }
+        }
+        let message = "nothing was changed: other clients keep writing the keys of the conditions";
+        Err(Error::failed(message).hint("run the same command again"))
+    }
+
+    /// The key of the lock, and its lease.
+    fn lock(&self) -> Result<Option<(Vec<u8>, i64)>> {
+        let Some(key) = self.fence.as_ref().map(bytes_of) else {
+            return Ok(None);
+        };
+        let lease = lease_of_key(&key).ok_or_else(|| {
+            not_held(&key, "does not exist").hint("the key of a lock is NAME/LEASE_ID")
+        })?;
+        Ok(Some((key, lease)))
+    }
+}
+
+fn key_of(read: PbResponseOp) -> Option<PbKeyValue> {
+    match read.response? {
+        PbTxnOpResponse::ResponseRange(range) => range.kvs.into_iter().next(),
+        _ => None,
+    }
+}
+
+fn not_held(key: &[u8], state: &str) -> Error {
+    let message = format!("nothing was changed: the lock {} {state}", printable(key));
+    Error::new(Kind::ConditionNotMet, message)
+}

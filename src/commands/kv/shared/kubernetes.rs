@@ -1,0 +1,42 @@
+//! Protects Kubernetes objects: if one is unreadable, the API server fails to list its whole kind.
+
+use crate::base::error::Result;
+use crate::base::{counted, printable};
+use crate::client::Connection;
+use crate::client::request::PutRequest;
+use crate::keys::kubernetes::BrokenObjects;
+use crate::settings::context::Context;
+
+/// Warns about objects that are replaced by other data, also with `--quiet`.
+pub(crate) fn warn(broken: &BrokenObjects, cx: &Context) {
+    if broken.count() == 0 {
+        return;
+    }
+    let objects = counted(
+        broken.count(),
+        "Kubernetes object is",
+        "Kubernetes objects are",
+    );
+    let first = printable(broken.first_key());
+    cx.reporter().warn_always(&format!(
+        "{objects} replaced by other data, first '{first}': `kubectl get` fails for all objects of the same kind"
+    ));
+}
+
+/// Returns the connection for these writes. Before objects are replaced by other data, it asks on a terminal, and warns
+/// elsewhere.
+pub(crate) async fn connect_to_put<'a>(
+    puts: impl Iterator<Item = &'a PutRequest>,
+    cx: &Context,
+) -> Result<Connection> {
+    let connection = cx.connection();
+    let writes = puts.filter(|put| !put.ignore_value);
+    let writes = writes.map(|put| (put.key.as_slice(), put.value.as_slice()));
+    let broken = BrokenObjects::find(&connection, cx.command_timeout(), writes).await?;
+    warn(&broken, cx);
+    if broken.count() == 0 || !cx.is_interactive() {
+        return Ok(connection);
+    }
+    cx.agree("Write it anyway?")?;
+    Ok(cx.connection_after_question())
+}

@@ -1,0 +1,39 @@
+//! Remarks on stderr if no key was found.
+
+use crate::base::{counted, printable};
+use crate::client::request::{GetRequest, KeyRange};
+use crate::keys::{KeySource, count_keys};
+use crate::settings::context::Context;
+
+/// Mentions `--prefix` if a key does not exist, but others below it do, as in a directory. `request` is that for the key.
+pub(crate) async fn mention_prefix(source: KeySource, request: &GetRequest, cx: &Context) {
+    if !cx.reporter().shows_status() || !request.range.is_single() {
+        return;
+    }
+    let mut directory = request.range.key().to_vec();
+    if !directory.ends_with(b"/") {
+        directory.push(b'/');
+    }
+    let below = GetRequest {
+        range: KeyRange::prefix(directory.clone()),
+        ..request.clone()
+    };
+    // The command has succeeded: an error here is no failure.
+    let Ok(found) = count_keys(source, below, cx.command_timeout()).await else {
+        return;
+    };
+    if found.keys > 0 {
+        let (keys, directory) = (counted(found.keys, "key", "keys"), printable(&directory));
+        let message = format!("note: --prefix finds {keys} below '{directory}'");
+        cx.reporter().status(&message);
+    }
+}
+
+/// What was not found.
+pub(crate) fn nothing_in(range: &KeyRange) -> String {
+    if range.is_single() {
+        format!("no such key: '{}'", printable(range.key()))
+    } else {
+        "no such keys".to_owned()
+    }
+}

@@ -1,0 +1,13 @@
+//! What several commands for keys use.
+
+pub mod condition;
+pub mod fence;
+pub mod known_times;
+pub mod kubernetes;
+pub mod levels;
+pub mod missing;
+pub mod readable;
+pub mod reading;
+pub mod rows;
+pub mod show;
+pub mod stoppable;

@@ -1,0 +1,45 @@
+//! Long writes that a signal stops.
+
+use tokio::sync::watch;
+
+use crate::base::error::Result;
+use crate::base::process::Signals;
+use crate::base::{Outcome, grouped};
+use crate::settings::context::Context;
+
+/// Waits for the end of the writes. The first signal sets `stopper`, so that they end after those that are under way; the
+/// second one ends the command at once. Prompts come before: they would delay the signals.
+pub(crate) async fn run_until_signal(
+    writes: impl Future<Output = Result<()>>,
+    stopper: watch::Sender<bool>,
+    cx: &Context,
+) -> Result<Outcome> {
+    let mut signals = Signals::for_command()?;
+    let mut writes = std::pin::pin!(writes);
+    let mut first = None;
+    loop {
+        tokio::select! {
+            done = &mut writes => return match first {
+                Some(code) if done.is_ok() => Ok(Outcome::exit_code(code)),
+                _ => done.map(|()| Outcome::DONE),
+            },
+            signal = signals.next() => {
+                if first.replace(signal.exit_code()).is_some() {
+                    return Ok(Outcome::exit_code(signal.exit_code()));
+                }
+                cx.reporter().status("waiting for the writes that are under way");
+                // Fails only if the writes have ended.
+                let _ = stopper.send(true);
+            }
+        }
+    }
+}
+
+/// Reports how far the writes came, also with `--quiet`. `done` says what happened to the keys.
+pub(crate) fn report_interruption(keys: u64, total: Option<u64>, done: &str, cx: &Context) {
+    let total = total.map(|total| format!(" of {}", grouped(total)));
+    let (keys, total) = (grouped(keys), total.unwrap_or_default());
+    cx.reporter().problem(&format!(
+        "interrupted: {keys}{total} keys {done}; run the same command again to finish"
+    ));
+}

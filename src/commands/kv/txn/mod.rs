@@ -1,0 +1,289 @@
+//! `txn`: runs several requests as one transaction, under conditions.
+
+pub mod output;
+
+use std::ffi::OsString;
+use std::fs::File;
+use std::path::{Path, PathBuf};
+
+use clap::{Args, Parser, Subcommand};
+
+use self::output::TxnOutput;
+use super::del::DelArgs;
+use super::get::GetArgs;
+use super::put::PutArgs;
+use super::shared::fence::FenceOptions;
+use super::shared::kubernetes::connect_to_put;
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::mode::Mode;
+use crate::base::{Outcome, exit, files, printable};
+use crate::client::request::{Operation, TxnRequest};
+use crate::commands::shared::line;
+use crate::keys::txn::script::{self, Line, Reader, Script, Source, Step};
+use crate::keys::txn::{SyntaxError, duplicate_key, exact_reads, json};
+use crate::output::Printer;
+use crate::settings::context::Context;
+use crate::settings::options::os_string;
+
+const EXAMPLES: &str = r#"Examples:
+  etcdtool txn <<'END'
+  mod("lock") = "0"
+
+  put lock mine
+
+  get lock
+
+  END
+  etcdtool txn --file change.json     # exit code 5 if a compare failed
+
+The first part has the conditions: ver, create, mod, val or lease of a key, then =, !=, < or >, and
+a value. If all conditions hold, the requests of the second part are executed, otherwise those of
+the third. A blank line ends each part.
+
+The same in JSON:
+  {"compare": [{"key": "lock", "target": "mod_revision",
+                "operator": "=", "value": 0}],
+   "success": [{"put": {"key": "lock", "value": "mine"}}],
+   "failure": [{"get": {"key": "lock"}}]}"#;
+
+/// Run several requests as one transaction, under conditions
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct TxnArgs {
+    /// Prompt for each part while reading standard input
+    #[arg(short, long)]
+    pub(crate) interactive: bool,
+    /// Read the transaction from PATH, as lines or JSON
+    #[arg(long, value_name = "PATH", conflicts_with = "interactive")]
+    file: Option<PathBuf>,
+    /// Allow deleting every key in the store
+    #[arg(long)]
+    all: bool,
+    #[command(flatten)]
+    fence: FenceOptions,
+}
+
+/// A request, with the options of the command of that name.
+#[derive(Debug, Parser)]
+#[command(
+    no_binary_name = true,
+    disable_help_flag = true,
+    disable_help_subcommand = true,
+    infer_subcommands = true
+)]
+struct RequestLine {
+    #[command(subcommand)]
+    request: Request,
+}
+
+#[derive(Debug, Subcommand)]
+pub(crate) enum Request {
+    Put(PutArgs),
+    Get(GetArgs),
+    Del(DelArgs),
+}
+
+pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<TxnOutput>()?;
+    args.fence.check()?;
+    let request = match &args.file {
+        Some(file) => read_file(file)?,
+        None => read_stdin(args, cx)?,
+    };
+    if !args.all && deletes_everything(&request) {
+        return Err(Error::usage(
+            "a request deletes every key in the store: this needs --all",
+        ));
+    }
+    if let Some(key) = duplicate_key(&request) {
+        let key = printable(key);
+        return Err(Error::failed(format!(
+            "the transaction writes the key '{key}' more than once"
+        ))
+        .hint("each part may write a key once, either by a put or by a del"));
+    }
+    if request.compares.is_empty() && !request.failure.is_empty() {
+        let message = "the requests of the third part can never run: there is no condition";
+        return Err(Error::usage(message).hint("a blank line ends each part"));
+    }
+    if request.compares.is_empty() && request.success.is_empty() {
+        cx.reporter().warn("the transaction is empty");
+    }
+    let operations = request.success.iter().chain(&request.failure);
+    let puts = operations.filter_map(|operation| match operation {
+        Operation::Put(put) => Some(put),
+        _ => None,
+    });
+    let connection = connect_to_put(puts, cx).await?;
+    let sent = exact_reads::widened(&request, printer.shows_fields());
+    let mut response = args.fence.run_request(&connection, &sent).await?;
+    exact_reads::narrow(&mut response, &request);
+    let failed = !response.succeeded;
+    printer.print(&TxnOutput { response })?;
+    if failed {
+        // The output shows it. Under the name etcdctl, also with flags of etcdtool, it is a success.
+        return Err(Error::already_reported(Kind::ConditionNotMet).etcdctl_code(exit::OK));
+    }
+    Ok(Outcome::DONE)
+}
+
+fn deletes_everything(request: &TxnRequest) -> bool {
+    let mut operations = request.success.iter().chain(&request.failure);
+    operations.any(|operation| match operation {
+        Operation::Delete(delete) => delete.range.is_whole_keyspace(),
+        _ => false,
+    })
+}
+
+fn read_file(file: &Path) -> Result<TxnRequest> {
+    let name = file.display();
+    let bytes = File::open(file).and_then(|file| files::read_at_most(files::REQUEST, file));
+    let bytes = bytes.map_err(|error| {
+        Error::usage(format!("cannot read {name}")).cause(Stage::Local, None, error.to_string())
+    })?;
+    let text = files::decode(&bytes).map_err(|not_text| {
+        let error = Error::usage(format!("{name}:{}: {not_text}", not_text.line));
+        error.hint("save the file as UTF-8")
+    })?;
+    let parsed = if text.trim_start().starts_with('{') {
+        json::parse(&text).map_err(|error| syntax_error(&error))
+    } else {
+        let script = script::parse(&text, Source::File).map_err(|error| syntax_error(&error));
+        script.and_then(|script| requests(&script))
+    };
+    parsed.map_err(|error| error.cause(Stage::Settings, None, format!("in the file {name}")))
+}
+
+/// Prompts for each part.
+fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
+    let mut reader = Reader::new(Source::Stdin);
+    let mut prompted = None;
+    let typed = cx.is_interactive();
+    let mut is_wrong = false;
+    while reader.step() != Step::Done {
+        let prompt = reader
+            .step()
+            .prompt()
+            .filter(|_| prompted != Some(reader.step()));
+        prompted = Some(reader.step());
+        if let Some(prompt) = prompt
+            && (typed || args.interactive)
+        {
+            cx.reporter().line(prompt);
+        }
+        let line = cx.read_line()?;
+        if !line.ends_with(b"\n") {
+            break;
+        }
+        if is_wrong && line.trim_ascii().is_empty() {
+            // The transaction would lack the wrong line, which may be its only condition.
+            cx.reporter()
+                .line("the last line was wrong: type it again, or end with Ctrl-C");
+            continue;
+        }
+        match push(&mut reader, line) {
+            // At a terminal the line can be typed again.
+            Err(error) if typed => {
+                is_wrong = true;
+                cx.reporter().line(error.message());
+            }
+            pushed => {
+                is_wrong = false;
+                pushed?;
+            }
+        }
+    }
+    let script = reader.finish().map_err(|error| {
+        syntax_error(&error).hint("a blank line ends each of the three parts, also an empty one")
+    })?;
+    requests(&script)
+}
+
+fn push(reader: &mut Reader, line: Vec<u8>) -> Result<()> {
+    let line = String::from_utf8(line).map_err(|_| {
+        invalid("the transaction is not UTF-8").hint(r#"write other bytes as "\xff""#)
+    })?;
+    let pushed = reader.push(&line);
+    pushed.map(drop).map_err(|error| syntax_error(&error))
+}
+
+fn requests(script: &Script) -> Result<TxnRequest> {
+    let operations = |lines: &[Line]| lines.iter().map(operation).collect::<Result<_>>();
+    Ok(TxnRequest {
+        compares: script.compares.clone(),
+        success: operations(&script.success)?,
+        failure: operations(&script.failure)?,
+    })
+}
+
+fn operation(line: &Line) -> Result<Operation> {
+    let request = Request::parse(line, Mode::Native);
+    let request = request.map_err(|(_, error)| {
+        let reason = line::reason(&error);
+        invalid(&format!("line {}: {reason}", line.number))
+    })?;
+    request.check(line)?;
+    request.operation(line)
+}
+
+/// Parses all requests.
+pub fn check(script: &Script) -> Result<()> {
+    requests(script).map(drop)
+}
+
+impl Request {
+    /// Parses the line. An error has its words, too.
+    pub(crate) fn parse(
+        line: &Line,
+        mode: Mode,
+    ) -> std::result::Result<Self, (Vec<OsString>, clap::Error)> {
+        let words = line.words.iter();
+        let mut words = Vec::from_iter(words.map(|word| os_string(word).unwrap_or_default()));
+        match line::read_line::<RequestLine>(&mut words, mode) {
+            Ok(parsed) => Ok(parsed.request),
+            Err(error) => Err((words, error)),
+        }
+    }
+
+    /// Refuses options that have no effect inside a transaction: `del --dry-run` would delete.
+    pub(crate) fn check(&self, line: &Line) -> Result<()> {
+        let flag = match self {
+            Self::Put(put) if !put.conditions().is_empty() => {
+                return Err(invalid(&format!(
+                    "line {}: conditions belong in the first part",
+                    line.number
+                )));
+            }
+            Self::Put(put) if put.conditions.fence.is_given() => Some("--fence"),
+            Self::Put(put) => put.ttl.is_some().then_some("--ttl"),
+            Self::Get(get) => get.flag_without_effect_in_txn(),
+            Self::Del(del) => del.flag_without_effect_in_txn(),
+        };
+        if let Some(flag) = flag {
+            let number = line.number;
+            let message = format!("line {number}: {flag} has no effect inside a transaction");
+            return Err(invalid(&message));
+        }
+        Ok(())
+    }
+
+    pub(crate) fn operation(&self, line: &Line) -> Result<Operation> {
+        Ok(match self {
+            // The value cannot be on standard input, which has the transaction.
+            Self::Put(put) => Operation::Put(put.request(|| {
+                let message = format!("line {}: put has no value", line.number);
+                Err(Error::usage(message))
+            })?),
+            Self::Get(get) => Operation::Get(get.request()?),
+            Self::Del(del) => Operation::Delete(del.request()),
+        })
+    }
+}
+
+fn syntax_error(error: &SyntaxError) -> Error {
+    invalid(&error.to_string())
+}
+
+fn invalid(message: &str) -> Error {
+    Error::usage(message)
+}

@@ -1,0 +1,178 @@
+//! `undelete`: restores deleted keys.
+
+use clap::Args;
+
+use super::import::output::ImportOutput;
+use super::revert::restore::{RestoreOptions, restore};
+use super::shared::missing;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::{Outcome, Unit, counted, printable};
+use crate::client::Pair;
+use crate::client::request::{GetRequest, KeyRange};
+use crate::keys::deletion::{Deletion, LastDeletion, last_deletion};
+use crate::keys::diff::KeyDifference;
+use crate::output::Printer;
+use crate::settings::context::Context;
+use crate::settings::options::{FilterOptions, revision};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool undelete config
+  etcdtool undelete app/ --prefix --dry-run
+  etcdtool undelete app/ --prefix --rev 4711          # keys that existed then
+  etcdtool undelete app/ --prefix --from backup.db    # after a compaction
+
+By default it restores the keys that the last deletion has removed; exit code 5 if it is not clear
+where that began. To find it, the member reads its revisions back to there, and delays writes
+meanwhile. With --prefix, keys with a lease are left out: most of them have expired. Existing keys
+are not changed. Exit code 4 if the history, the revision or the backup does not have the keys.";
+
+/// Restore deleted keys
+///
+/// Asks for confirmation on a terminal before it writes more than one key.
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct UndeleteArgs {
+    #[command(flatten)]
+    options: RestoreOptions,
+    /// Restore missing keys as of REVISION [default: before the last deletion]
+    #[arg(long, value_name = "REVISION", value_parser = revision)]
+    rev: Option<i64>,
+    #[command(flatten)]
+    filter: FilterOptions,
+}
+
+pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<ImportOutput>()?;
+    let (options, range) = (&args.options, args.options.range());
+    args.filter.check_range(&range)?;
+    let deletion = match (args.rev, &options.from) {
+        (None, None) => Some(find_deletion(&range, cx).await?),
+        _ => None,
+    };
+    let before = deletion.as_ref().map(|it| it.revisions.0 - 1);
+    let revision = args.rev.or(before).unwrap_or(0);
+    let changes = options.changes(revision, cx).await?;
+    let (then, now) = changes.keys;
+    if then == 0 && (now == 0 || !range.is_single()) {
+        return Err(nothing_to_restore(options, revision, cx).await);
+    }
+    let (mut differences, filter) = (changes.differences, args.filter.patterns());
+    differences.retain(|difference| match difference {
+        KeyDifference {
+            old: Some(old),
+            new: None,
+        } => {
+            filter.accepts(&Pair::from(&*old))
+                && deletion
+                    .as_ref()
+                    .is_none_or(|it| it.keys.contains(&old.key))
+        }
+        _ => false,
+    });
+    if differences.is_empty() {
+        let selected = if filter.is_empty() { "" } else { "selected " };
+        let message = format!("no {selected}key of that state is missing");
+        cx.reporter().status(&message);
+    }
+    if deletion.is_some() && !range.is_single() {
+        leave_out_leases(&mut differences, revision, cx);
+    }
+    restore(options, differences, cx, printer).await
+}
+
+async fn nothing_to_restore(options: &RestoreOptions, revision: i64, cx: &Context) -> Error {
+    let state = match &options.from {
+        Some(file) => file.display().to_string(),
+        None => format!("revision {revision}"),
+    };
+    let read = GetRequest {
+        revision,
+        ..GetRequest::of(options.range())
+    };
+    missing::mention_prefix(options.source(cx), &read, cx).await;
+    let keys = describe(&read.range);
+    Error::new(Kind::NotFound, format!("{state} does not have {keys}"))
+}
+
+fn describe(range: &KeyRange) -> String {
+    let key = printable(range.key());
+    if range.is_single() {
+        format!("'{key}'")
+    } else {
+        format!("keys with the prefix '{key}'")
+    }
+}
+
+/// Such keys belong to a running process, such as the holder of a lock.
+fn leave_out_leases(differences: &mut Vec<KeyDifference>, revision: i64, cx: &Context) {
+    let all = differences.len();
+    differences.retain(|it| it.old.as_ref().is_none_or(|old| old.lease == 0));
+    if differences.len() < all {
+        let keys = counted(all - differences.len(), "key", "keys");
+        cx.reporter().warn(&format!(
+            "leaving out {keys} with a lease: --rev {revision} restores all keys"
+        ));
+    }
+}
+
+async fn find_deletion(range: &KeyRange, cx: &Context) -> Result<Deletion> {
+    let progress = cx.reporter().progress("searching", None, Unit::Items);
+    let found = last_deletion(&cx.endless_connection(), range, &progress).await?;
+    drop(progress);
+    let (kind, message, hint) = match found {
+        LastDeletion::Found(deletion) => {
+            report(&deletion, cx);
+            return Ok(deletion);
+        }
+        LastDeletion::Unclear { earliest, last } => (
+            Kind::ConditionNotMet,
+            format!(
+                "nothing was restored: the last deletion may have begun before revision {last}"
+            ),
+            format!(
+                "--rev {} restores all keys that are missing since revision {earliest}, and --rev {} only those of the last one; --dry-run shows them",
+                earliest - 1,
+                last - 1
+            ),
+        ),
+        LastDeletion::Compacted(first) => (
+            Kind::ConditionNotMet,
+            "nothing was restored: the beginning of the last deletion is compacted".to_owned(),
+            format!(
+                "--from FILE restores all keys from a backup, and --rev {} the remaining ones",
+                first - 1
+            ),
+        ),
+        LastDeletion::OnlyWithLease(revision) => (
+            Kind::NotFound,
+            format!(
+                "only keys with a lease were deleted with the prefix '{}', last in revision {revision}",
+                printable(range.key())
+            ),
+            format!(
+                "most of them have expired; --rev {} restores those of that revision",
+                revision - 1
+            ),
+        ),
+        LastDeletion::None => (
+            Kind::NotFound,
+            format!("the history has no deletion of {}", describe(range)),
+            "after a compaction, --from FILE restores keys from a backup".to_owned(),
+        ),
+    };
+    Err(Error::new(kind, message).hint(hint))
+}
+
+fn report(deletion: &Deletion, cx: &Context) {
+    let mut message = match deletion.revisions {
+        (first, last) if first < last => format!("last deletion: revisions {first} to {last}"),
+        (_, last) => format!("last deletion: revision {last}"),
+    };
+    if let Some((first, last)) = deletion.previous {
+        let before = first - 1;
+        message +=
+            &format!("; the one before is revision {last}: --rev {before} also restores that");
+    }
+    cx.reporter().status(&message);
+}

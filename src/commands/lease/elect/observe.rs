@@ -1,0 +1,132 @@
+//! `elect` without a candidacy: shows the leader, or changes its proposal.
+
+use std::pin::pin;
+use std::time::{Duration, Instant};
+
+use etcd_client::LeaderKey;
+use etcd_client::proto::{PbLeaderResponse, PbPutResponse, PbRangeResponse};
+use tokio::time;
+
+use crate::base::error::{Error, Kind, Result};
+use crate::base::process::Signals;
+use crate::base::{Outcome, env};
+use crate::client::concurrency;
+use crate::client::lease::lease_id;
+use crate::commands::kv::get::output::GetOutput;
+use crate::commands::kv::put::output::PutOutput;
+use crate::output::{Printer, Show, reader_gone};
+use crate::settings::context::Context;
+
+/// Between two attempts to reach a member.
+const PAUSE: Duration = Duration::from_millis(250);
+
+pub(super) async fn leader(name: &[u8], cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<GetOutput>()?;
+    let connection = cx.connection();
+    connection.require_one_cluster().await?;
+    let leader = concurrency::leader(&connection, name).await?;
+    printer.print(&got(leader))?;
+    Ok(Outcome::DONE)
+}
+
+/// Shows the leader and each new one, until a signal.
+pub(super) async fn listen(name: &[u8], cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    let mut show = printer.stream::<GetOutput>()?;
+    cx.endless_connection().require_one_cluster().await?;
+    let mut signals = Signals::for_command()?;
+    let gone = pin!(reader_gone());
+    let outcome = tokio::select! {
+        signal = signals.next() => Ok(Outcome::exit_code(signal.exit_code())),
+        () = gone => return Err(Error::already_reported(Kind::ClosedPipe)),
+        error = show_leaders(name, cx, &mut show) => Err(error),
+    };
+    show.end()?;
+    outcome
+}
+
+/// Continues at another member if one fails. Returns when none has responded within the command timeout.
+pub(crate) async fn show_leaders(
+    name: &[u8],
+    cx: &Context,
+    show: &mut Show<'_, GetOutput>,
+) -> Error {
+    let mut connection = cx.endless_connection();
+    let (mut last, mut was_connected) = (None, false);
+    let mut last_answer = Instant::now();
+    loop {
+        let begun = Instant::now();
+        let show_new = |leader: PbLeaderResponse| {
+            last_answer = Instant::now();
+            let this = leader
+                .kv
+                .as_ref()
+                .map(|kv| (kv.key.clone(), kv.mod_revision));
+            // A new member sends the current leader again.
+            if last == this {
+                return Ok(());
+            }
+            last = this;
+            show.next(&got(leader))
+        };
+        let error = match concurrency::observe(&connection, name, show_new).await {
+            Err(error) => error,
+            Ok(never) => match never {},
+        };
+        let failed = connection.endpoint();
+        was_connected |= failed.is_some();
+        if failed.is_some() && begun.elapsed() > PAUSE {
+            // The stream was open, although the leader did not change.
+            last_answer = Instant::now();
+        }
+        let is_over = last_answer.elapsed() > connection.command_timeout();
+        if error.kind() != Kind::Unreachable || !was_connected || is_over {
+            return error.etcdctl_message("elect: observer lost");
+        }
+        time::sleep(PAUSE).await;
+        connection = cx.endless_connection().elsewhere(failed.as_deref());
+    }
+}
+
+/// Changes the proposal of the leader, from within its command.
+pub(super) async fn proclaim(
+    name: &[u8],
+    proposal: &[u8],
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    printer.check::<PutOutput>()?;
+    let leader = leader_key(name, cx).ok_or_else(|| {
+        Error::usage("--proclaim works only in the command of 'elect --exec'")
+            .hint("ETCD_LOCK_KEY and ETCD_LOCK_REV are not set, or are of another election")
+    })?;
+    let connection = cx.connection();
+    connection.require_one_cluster().await?;
+    let header = concurrency::proclaim(&connection, leader, proposal).await?;
+    printer.print(&PutOutput::from(PbPutResponse {
+        header,
+        prev_kv: None,
+    }))?;
+    Ok(Outcome::DONE)
+}
+
+/// The leader key, from the variables that `elect --exec` sets.
+fn leader_key(name: &[u8], cx: &Context) -> Option<LeaderKey> {
+    let variable = |name| cx.environment().of_enclosing_lock(name);
+    let (key, revision) = (variable(env::LOCK_KEY)?, variable(env::LOCK_REV)?);
+    let lease = key.as_bytes().strip_prefix(name)?.strip_prefix(b"/")?;
+    let lease = std::str::from_utf8(lease).ok()?;
+    let leader = LeaderKey::new().with_name(name).with_key(key);
+    Some(
+        leader
+            .with_rev(revision.parse().ok()?)
+            .with_lease(lease_id(lease).ok()?),
+    )
+}
+
+fn got(leader: PbLeaderResponse) -> GetOutput {
+    GetOutput::from(PbRangeResponse {
+        header: leader.header,
+        kvs: leader.kv.into_iter().collect(),
+        ..PbRangeResponse::default()
+    })
+}

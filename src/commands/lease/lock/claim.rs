@@ -1,0 +1,247 @@
+//! The common part of `lock` and `elect`: acquires a claim, holds it while a command runs or until a signal, releases it.
+
+use std::ffi::OsString;
+use std::io;
+use std::time::Duration;
+
+use clap::Args;
+use tokio::process::Child;
+use tokio::time;
+
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::golang::duration;
+use crate::base::process::{self, Signals};
+use crate::base::{Outcome, env, printable};
+use crate::client::concurrency::{self, DEFAULT_TTL, Place, Session};
+use crate::commands::kv::get::output::GetOutput;
+use crate::output::Printer;
+use crate::settings::context::Context;
+use crate::settings::options::os_string;
+
+/// Time for the command to end once the claim is lost. Another client may already run its command.
+const TERMINATION_TIMEOUT: Duration = Duration::from_secs(3);
+const LOST_HINT: &str =
+    "another client may hold it by now: check the state of your work before you try again";
+
+#[derive(Args, Clone, Copy, Debug)]
+pub(crate) struct ClaimOptions {
+    /// Give up after DURATION with exit code 5; 0 tries once
+    #[arg(long, value_name = "DURATION", value_parser = duration::parse_time)]
+    pub(crate) wait: Option<Duration>,
+}
+
+pub(crate) struct Claim<'a> {
+    pub(crate) cx: &'a Context,
+    /// "lock" or "leadership", for messages.
+    pub(crate) kind: &'static str,
+    pub(crate) name: Vec<u8>,
+    /// The value of the key, which other candidates see.
+    pub(crate) value: Vec<u8>,
+    /// In seconds.
+    pub(crate) ttl: i64,
+    /// Maximum time to wait for the claim; None for no limit.
+    pub(crate) wait: Option<Duration>,
+    /// Runs while the claim is held. If it is empty, the claim is held until a signal.
+    pub(crate) command: &'a [OsString],
+    /// The revision that the command gets.
+    pub(crate) revision: fn(&Place) -> i64,
+}
+
+impl Claim<'_> {
+    pub(crate) async fn run(&self, printer: &mut Printer) -> Result<Outcome> {
+        if self.ttl <= 0 {
+            self.cx.reporter().status(&format!(
+                "--ttl {} is not positive: using {DEFAULT_TTL} seconds",
+                self.ttl
+            ));
+        }
+        match self.command {
+            [] => printer.check::<GetOutput>()?,
+            command => process::check_command(command)?,
+        }
+        let mut signals = Signals::for_command()?;
+        let mut session = Session::new(self.cx.endless_connection())?;
+        let acquired = tokio::select! {
+            acquired = self.acquire(&mut session) => acquired.map(Ok),
+            signal = signals.next() => Ok(Err(signal)),
+        };
+        let ended = match acquired {
+            Ok(Ok(place)) => self.hold(&place, &session, &mut signals, printer).await,
+            Ok(Err(signal)) => Ok(Outcome::exit_code(signal.exit_code())),
+            Err(error) => return Err(self.not_acquired(error, session.close().await)),
+        };
+        // Further signals do not interrupt the release: many senders send several.
+        match (ended, session.close().await) {
+            (Ok(Outcome::DONE), Ok(false)) => {
+                let message = format!("the {self} was lost before it was released");
+                Err(Error::new(Kind::OutcomeUnknown, message).hint(LOST_HINT))
+            }
+            (ended, Ok(_)) => ended,
+            (Ok(Outcome::DONE), Err(error)) => Err(self.not_released(&error)),
+            (ended, Err(error)) => {
+                let message = self.not_released(&error).to_string();
+                self.cx.reporter().status(&message);
+                ended
+            }
+        }
+    }
+
+    pub(super) async fn acquire(&self, session: &mut Session) -> Result<Place> {
+        let ttl = if self.ttl > 0 { self.ttl } else { DEFAULT_TTL };
+        session.connection().require_one_cluster().await?;
+        session.open(ttl).await?;
+        let session = &*session;
+        // A missing lease or key is that of this claim.
+        let explain = |error: Error| match error.kind() {
+            Kind::NotFound => self.lost_while_waiting(&error),
+            _ => error,
+        };
+        let joined = concurrency::join(session, &self.name, &self.value).await;
+        let mut place = joined.map_err(explain)?;
+        let Some(holder) = &place.holder else {
+            return Ok(place);
+        };
+        let holder = format!("{} holds it", printable(&holder.key));
+        let message = format!("waiting for the {self}: {holder}");
+        self.cx.reporter().status(&message);
+        let timeout = async {
+            match self.wait {
+                Some(limit) => time::sleep(limit).await,
+                None => std::future::pending().await,
+            }
+        };
+        tokio::select! {
+            biased;
+            waited = place.wait(session) => waited.map_err(explain)?,
+            why = session.lost() => return Err(self.lost_while_waiting(&why)),
+            () = timeout => {
+                let message = match self.wait {
+                    Some(limit) if !limit.is_zero() => {
+                        format!("the {self} is still held by another client after {limit:?}")
+                    }
+                    _ => format!("the {self} is held by another client"),
+                };
+                let error = Error::new(Kind::ConditionNotMet, message);
+                return Err(error.cause(Stage::ServerRefusal, None, holder));
+            }
+        }
+        Ok(place)
+    }
+
+    async fn hold(
+        &self,
+        place: &Place,
+        session: &Session,
+        signals: &mut Signals,
+        printer: &mut Printer,
+    ) -> Result<Outcome> {
+        if self.command.is_empty() {
+            let response = place.read(session).await?;
+            if response.kvs.is_empty() {
+                return Err(self.lost(&Error::new(Kind::NotFound, "its key was deleted")));
+            }
+            printer.print(&GetOutput::from(response))?;
+            return tokio::select! {
+                signal = signals.next() => Ok(Outcome::exit_code(signal.exit_code())),
+                why = wait_until_lost(place, session) => Err(self.lost(&why)),
+            };
+        }
+        let mut child = self.start_command(place)?;
+        tokio::select! {
+            code = process::wait(&mut child, signals) => {
+                code.map(Outcome::exit_code).map_err(|error| process_failed(&error))
+            }
+            why = wait_until_lost(place, session) => {
+                let ended = process::end(&mut child, TERMINATION_TIMEOUT).await;
+                ended.map_err(|error| process_failed(&error))?;
+                Err(self.lost(&why))
+            }
+        }
+    }
+
+    fn start_command(&self, place: &Place) -> Result<Child> {
+        let [program, arguments @ ..] = self.command else {
+            return Err(Error::usage("no command"));
+        };
+        let mut command = process::command(program, arguments);
+        let revision = (self.revision)(place).to_string();
+        let variables = [
+            (env::LOCK_KEY, os_string(&place.key)?),
+            (env::LOCK_REV, revision.into()),
+        ];
+        command.envs(variables);
+        command.spawn().map_err(|error| {
+            Error::failed(format!("cannot run {}", program.to_string_lossy()))
+                .because(&process_failed(&error))
+        })
+    }
+
+    fn lost(&self, why: &Error) -> Error {
+        let message = match self.command.first() {
+            Some(program) => {
+                let program = program.to_string_lossy();
+                format!("the {self} was lost, and {program} was terminated")
+            }
+            None => format!("the {self} was lost"),
+        };
+        because(Error::new(Kind::OutcomeUnknown, message), why).hint(LOST_HINT)
+    }
+
+    fn lost_while_waiting(&self, why: &Error) -> Error {
+        let message = format!("the lease was lost while waiting for the {self}");
+        let kind = match why.kind() {
+            Kind::Unreachable => Kind::Unreachable,
+            _ => Kind::Failed,
+        };
+        because(Error::new(kind, message), why)
+    }
+
+    /// `closed` is whether the lease was revoked: then the outcome is known.
+    pub(super) fn not_acquired(&self, error: Error, closed: Result<bool>) -> Error {
+        match closed {
+            Err(unrevoked) => self.not_released(&unrevoked).because(&error),
+            Ok(_) if error.kind() == Kind::OutcomeUnknown => {
+                let message = format!("cannot acquire the {self}; its lease was revoked");
+                Error::new(Kind::Unreachable, message).because(&error)
+            }
+            Ok(_) => error,
+        }
+    }
+
+    fn not_released(&self, unrevoked: &Error) -> Error {
+        let (reason, ttl) = (unrevoked.message(), self.ttl);
+        let message = format!("{reason}: the {self} may stay held for {ttl} s");
+        let error = Error::new(Kind::OutcomeUnknown, message).because(unrevoked);
+        match unrevoked.hint_text() {
+            Some(advice) => error.hint(advice),
+            None => error,
+        }
+    }
+}
+
+impl std::fmt::Display for Claim<'_> {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{} {}", self.kind, printable(&self.name))
+    }
+}
+
+async fn wait_until_lost(place: &Place, session: &Session) -> Error {
+    tokio::select! {
+        why = session.lost() => why,
+        () = place.gone(session) => {
+            Error::new(Kind::NotFound, "its key was deleted, or its lease is gone")
+        }
+    }
+}
+
+fn process_failed(error: &io::Error) -> Error {
+    Error::failed("running a process failed").cause(Stage::Local, None, error.to_string())
+}
+
+fn because(error: Error, why: &Error) -> Error {
+    let stage = match why.kind() {
+        Kind::Unreachable => Stage::Timeout,
+        _ => Stage::ServerRefusal,
+    };
+    error.cause(stage, None, why.message()).because(why)
+}

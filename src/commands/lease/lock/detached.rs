@@ -1,0 +1,138 @@
+//! `lock --detach`, `--renew` and `--release`: a lock that outlives the process.
+//!
+//! Its token is the key of the lock, `NAME/LEASE`, which other commands take as `--fence`.
+
+use std::io::{self, Write};
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::claim::Claim;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::process::Signals;
+use crate::base::{Outcome, printable};
+use crate::client::concurrency::{Session, lease_of_key};
+use crate::client::request::{GetRequest, KeyRange};
+use crate::client::{self, Connection, lease};
+use crate::output::done::text;
+use crate::output::{DoneOutput, LeaseId, Output, Printer, Table, Text, table};
+use crate::settings::context::Context;
+
+/// Acquires the lock, prints its token, and leaves it held for its TTL.
+pub(super) async fn detach(claim: &Claim<'_>, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<DetachedLockOutput>()?;
+    if claim.ttl <= 0 {
+        return Err(Error::usage("--detach needs a TTL of at least 1 second"));
+    }
+    let mut signals = Signals::for_command()?;
+    let mut session = Session::new(claim.cx.endless_connection())?;
+    let acquired = tokio::select! {
+        acquired = claim.acquire(&mut session) => acquired,
+        signal = signals.next() => {
+            session.close().await?;
+            return Ok(Outcome::exit_code(signal.exit_code()));
+        }
+    };
+    let place = match acquired {
+        Ok(place) => place,
+        Err(error) => return Err(claim.not_acquired(error, session.close().await)),
+    };
+    // The time to wait for the lock has used up a part of the TTL.
+    let renewed = lease::renew(&session.connection().with_command_timeout(), session.id()).await;
+    let printed = renewed.and_then(|renewed| {
+        printer.print(&DetachedLockOutput {
+            token: place.key.clone(),
+            revision: Some(place.revision),
+            lease: LeaseId(session.id()),
+            ttl: renewed.ttl,
+        })
+    });
+    if let Err(error) = printed {
+        // Without its token, the lock could not be released.
+        session.close().await?;
+        return Err(error);
+    }
+    Ok(Outcome::DONE)
+}
+
+pub(super) async fn renew(token: &[u8], cx: &Context) -> Result<DetachedLockOutput> {
+    let connection = cx.connection();
+    let lease = held(token, &connection).await?;
+    let renewed = lease::renew(&connection, lease).await;
+    let renewed = renewed.map_err(|error| explain(token, error))?;
+    Ok(DetachedLockOutput {
+        token: token.to_vec(),
+        revision: None,
+        lease: LeaseId(lease),
+        ttl: renewed.ttl,
+    })
+}
+
+pub(super) async fn release(token: &[u8], cx: &Context) -> Result<DoneOutput> {
+    let connection = cx.connection();
+    let lease = held(token, &connection).await?;
+    let revoked = client::revoke_lease(&connection, lease).await;
+    let revoked = revoked.map_err(|error| explain(token, error))?;
+    let message = [b"released ", token].concat();
+    Ok(DoneOutput::new(revoked.header, message))
+}
+
+/// The lease of the lock. Another key is refused: its lease may belong to other data.
+async fn held(token: &[u8], connection: &Connection) -> Result<i64> {
+    let Some(lease) = lease_of_key(token) else {
+        let message = format!("'{}' is no token of a lock", printable(token));
+        return Err(Error::usage(message).hint("`etcdtool lock --detach` prints one"));
+    };
+    connection.require_one_cluster().await?;
+    let request = GetRequest::of(KeyRange::single(token));
+    let mut kv = connection.kv().await?;
+    let found = kv.get(token, Some(request.options())).await?.0;
+    match found.kvs.first() {
+        // The key of a lock has no value.
+        Some(key) if key.lease == lease && key.value.is_empty() => Ok(lease),
+        _ => Err(not_held(token)),
+    }
+}
+
+fn explain(token: &[u8], error: Error) -> Error {
+    match error.kind() {
+        Kind::NotFound => not_held(token),
+        _ => error,
+    }
+}
+
+fn not_held(token: &[u8]) -> Error {
+    let message = format!("the lock {} is no longer held", printable(token));
+    Error::new(Kind::NotFound, message).hint("another client may hold it by now")
+}
+
+/// The output of `lock --detach` and `lock --renew`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct DetachedLockOutput {
+    /// Token for `--renew`, `--release` and `--fence`: the key of the lock.
+    #[serde(serialize_with = "text")]
+    #[schemars(with = "String")]
+    pub token: Vec<u8>,
+    /// Revision that increases with each holder; null after `--renew`.
+    pub revision: Option<i64>,
+    /// Lease ID in hex.
+    pub lease: LeaseId,
+    /// Time until the lock is released, in seconds.
+    pub ttl: i64,
+}
+
+impl Output for DetachedLockOutput {
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        out.key(&self.token)?;
+        out.write_all(b"\n")
+    }
+
+    fn table(&self) -> Table {
+        let token = printable(&self.token);
+        table!("TOKEN" => token, "LEASE" => self.lease, "TTL" => format!("{}s", self.ttl))
+    }
+}

@@ -1,0 +1,87 @@
+//! `lock`: holds a lock while a command runs, or until a signal.
+
+pub mod claim;
+pub mod detached;
+
+use std::ffi::OsString;
+
+use clap::{Args, ValueHint};
+
+use self::claim::{Claim, ClaimOptions};
+use crate::base::Outcome;
+use crate::base::error::Result;
+use crate::output::Printer;
+use crate::settings::context::Context;
+use crate::settings::options::{Candidates, bytes_of, ttl_seconds};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool lock backup -- pg_dump -f backup.sql shop   # exits with its code
+  etcdtool lock --wait 0 backup -- ./backup   # exit code 5 if it is held
+  etcdtool lock backup   # holds it until Ctrl-C
+  token=$(etcdtool lock deploy --detach --ttl 10m)
+  etcdtool lock --renew $token
+  etcdtool lock --release $token
+
+COMMAND gets ETCD_LOCK_KEY and ETCD_LOCK_REV in its environment. If the lock is lost, COMMAND is
+terminated and the exit code is 8: another client may hold the lock by then. `put`, `del` and `txn`
+write only while the lock is held with --fence $ETCD_LOCK_KEY.
+
+For work in several processes, --detach prints a token and leaves the lock held for its TTL. Exit
+code 4 if --renew or --release finds that the lock is no longer held.";
+
+/// etcdctl's default.
+const TTL: i64 = 10;
+
+/// Hold a lock while a command runs
+///
+/// Without a COMMAND it prints the key of the lock and holds the lock until a signal. Other clients
+/// that use etcd's lock recipe, such as etcdctl, compete for the same lock.
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct LockArgs {
+    /// Name of the lock; its token with --renew and --release
+    #[arg(value_name = "NAME", add = Candidates::Locks)]
+    pub(crate) name: OsString,
+    /// Run COMMAND while the lock is held; write -- before a command with flags
+    #[arg(value_name = "COMMAND", value_hint = ValueHint::AnyPath)]
+    pub(crate) command: Vec<OsString>,
+    /// Lease TTL in seconds, or as a duration such as 5m [default: 10]
+    #[arg(long, value_name = "TTL", value_parser = ttl_seconds, default_value_t = TTL, hide_default_value = true)]
+    pub(crate) ttl: i64,
+    #[command(flatten)]
+    options: ClaimOptions,
+    /// Print a token, and leave the lock held for --ttl, which is required
+    #[arg(long, requires = "ttl", conflicts_with = "command")]
+    detach: bool,
+    /// Renew the TTL of a detached lock
+    #[arg(long, conflicts_with_all = ["command", "ttl", "wait", "detach", "release"])]
+    renew: bool,
+    /// Release a detached lock
+    #[arg(long, conflicts_with_all = ["command", "ttl", "wait", "detach"])]
+    release: bool,
+}
+
+pub async fn run(args: &LockArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    let name = bytes_of(&args.name);
+    if args.renew {
+        return printer.run(detached::renew(&name, cx)).await;
+    }
+    if args.release {
+        return printer.run(detached::release(&name, cx)).await;
+    }
+    let claim = Claim {
+        cx,
+        kind: "lock",
+        name,
+        value: Vec::new(),
+        ttl: args.ttl,
+        wait: args.options.wait,
+        command: &args.command,
+        revision: |place| place.revision,
+    };
+    if args.detach {
+        return detached::detach(&claim, printer).await;
+    }
+    claim.run(printer).await
+}

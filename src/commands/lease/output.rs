@@ -1,0 +1,384 @@
+//! The output of the commands for leases.
+
+use std::io::{self, Write};
+
+use etcd_client::proto::{
+    PbLeaseGrantResponse, PbLeaseKeepAliveResponse, PbLeaseLeasesResponse, PbLeaseRevokeResponse,
+    PbLeaseTimeToLiveResponse, PbResponseHeader,
+};
+use prost::Message;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::printable;
+use crate::client::lease::hex_id;
+use crate::output::etcdctl::json::{self, Always, GoValue, go_structs};
+use crate::output::etcdctl::{self, fields};
+use crate::output::key_value::Key;
+use crate::output::{Auto, Header, LeaseId, List, ListPart, Output, Table, Text, table};
+use crate::settings::options::WriteOut;
+
+/// The output of `lease grant`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct LeaseGrantOutput {
+    /// Response header.
+    header: Header,
+    /// Lease ID in hex.
+    id: LeaseId,
+    /// TTL in seconds; not shorter than the cluster's minimum.
+    pub ttl: i64,
+}
+
+impl From<PbLeaseGrantResponse> for LeaseGrantOutput {
+    fn from(lease: PbLeaseGrantResponse) -> Self {
+        Self {
+            header: lease.header.into(),
+            id: LeaseId(lease.id),
+            ttl: lease.ttl,
+        }
+    }
+}
+
+impl Output for LeaseGrantOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let Self { id, ttl, .. } = self;
+        writeln!(out, "lease {id} granted with TTL({ttl}s)")
+    }
+
+    fn table(&self) -> Table {
+        table!("LEASE" => self.id, "TTL" => seconds(self.ttl))
+    }
+
+    fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        match format {
+            WriteOut::Simple => self.plain(out),
+            WriteOut::Fields => write_fields(out, self.header, self.id, self.ttl),
+            _ => json_or_header(format, out, self, self.header),
+        }
+    }
+}
+
+/// The output of `lease keep-alive`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct LeaseKeepAliveOutput {
+    /// Response header.
+    header: Header,
+    /// Lease ID in hex.
+    id: LeaseId,
+    /// New TTL in seconds.
+    ttl: i64,
+}
+
+impl From<PbLeaseKeepAliveResponse> for LeaseKeepAliveOutput {
+    fn from(lease: PbLeaseKeepAliveResponse) -> Self {
+        Self {
+            header: lease.header.into(),
+            id: LeaseId(lease.id),
+            ttl: lease.ttl,
+        }
+    }
+}
+
+impl Output for LeaseKeepAliveOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let Self { id, ttl, .. } = self;
+        writeln!(out, "lease {id} keepalived with TTL({ttl})")
+    }
+
+    fn table(&self) -> Table {
+        table!("LEASE" => self.id, "TTL" => seconds(self.ttl))
+    }
+
+    fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        match format {
+            WriteOut::Simple => self.plain(out),
+            WriteOut::Fields => write_fields(out, self.header, self.id, self.ttl),
+            _ => json_or_header(format, out, self, self.header),
+        }
+    }
+}
+
+/// The output of `lease revoke`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct LeaseRevokeOutput {
+    /// Response header. If the lease had keys, its revision is the one that deleted them.
+    header: Header,
+    /// Lease ID in hex.
+    id: LeaseId,
+}
+
+impl LeaseRevokeOutput {
+    pub fn new(id: i64, response: &PbLeaseRevokeResponse) -> Self {
+        Self {
+            header: response.header.into(),
+            id: LeaseId(id),
+        }
+    }
+}
+
+impl Output for LeaseRevokeOutput {
+    const WRITE_OUT: &'static [WriteOut] = &[WriteOut::Simple, WriteOut::Fields, WriteOut::Json];
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        writeln!(out, "lease {} revoked", self.id)
+    }
+
+    fn table(&self) -> Table {
+        table!("REVOKED LEASE" => self.id)
+    }
+
+    fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        match format {
+            WriteOut::Simple => self.plain(out),
+            WriteOut::Fields => fields::header(out, self.header),
+            _ => json::write(out, self),
+        }
+    }
+}
+
+/// The output of `lease timetolive`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct LeaseTimetoliveOutput {
+    /// Response header.
+    header: Header,
+    /// Lease ID in hex.
+    id: LeaseId,
+    /// Remaining time in seconds.
+    pub ttl: i64,
+    /// TTL in seconds, to which each renewal resets the remaining time.
+    granted_ttl: i64,
+    /// The attached keys; null without `--keys`.
+    keys: Option<Vec<Key<'static>>>,
+}
+
+impl LeaseTimetoliveOutput {
+    pub fn new(lease: PbLeaseTimeToLiveResponse, with_keys: bool) -> Self {
+        Self {
+            header: lease.header.into(),
+            id: LeaseId(lease.id),
+            ttl: lease.ttl,
+            granted_ttl: lease.granted_ttl,
+            keys: with_keys.then(|| lease.keys.into_iter().map(Key::from).collect()),
+        }
+    }
+}
+
+impl Output for LeaseTimetoliveOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let Self {
+            id,
+            granted_ttl,
+            ttl,
+            ..
+        } = self;
+        if (*granted_ttl, *ttl) == (0, -1) {
+            return writeln!(out, "lease {id} already expired");
+        }
+        write!(
+            out,
+            "lease {id} granted with TTL({granted_ttl}s), remaining({ttl}s)"
+        )?;
+        if let Some(keys) = &self.keys {
+            let keys = Vec::from_iter(keys.iter().map(Key::bytes));
+            out.write_all(b", attached keys([")?;
+            out.write_all(&keys.join(&b' '))?;
+            out.write_all(b"])")?;
+        }
+        writeln!(out)
+    }
+
+    fn table(&self) -> Table {
+        let (ttl, granted_ttl) = (seconds(self.ttl), seconds(self.granted_ttl));
+        let Some(keys) = &self.keys else {
+            return table!("LEASE" => self.id, "TTL" => ttl, "GRANTED TTL" => granted_ttl);
+        };
+        let keys = Vec::from_iter(keys.iter().map(|key| printable(key.bytes())));
+        table!("LEASE" => self.id, "TTL" => ttl, "GRANTED TTL" => granted_ttl, "KEYS" => keys.join("\n"))
+    }
+
+    fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        match format {
+            WriteOut::Simple => self.plain(out),
+            WriteOut::Fields => {
+                write_fields(out, self.header, self.id, self.ttl)?;
+                fields::bare(out, "GrantedTTL", self.granted_ttl)?;
+                let mut keys = self.keys.iter().flatten();
+                keys.try_for_each(|key| fields::quoted(out, "Key", key.bytes()))
+            }
+            _ => json_or_header(format, out, self, self.header),
+        }
+    }
+}
+
+/// The output of `lease list`. With jsonl each lease is a line.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct LeaseListOutput {
+    /// Response header.
+    header: Header,
+    /// The leases, ordered by ID.
+    // They are written as they arrive.
+    leases: Vec<Lease>,
+    /// The IDs, which are all that etcdctl shows.
+    #[serde(skip)]
+    pub response: PbLeaseLeasesResponse,
+}
+
+impl From<PbLeaseLeasesResponse> for LeaseListOutput {
+    fn from(response: PbLeaseLeasesResponse) -> Self {
+        Self {
+            header: response.header.into(),
+            leases: Vec::new(),
+            response,
+        }
+    }
+}
+
+/// A lease.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct Lease {
+    /// Lease ID in hex.
+    id: LeaseId,
+    /// Remaining time in seconds.
+    ttl: i64,
+    /// TTL in seconds, to which each renewal resets the remaining time.
+    granted_ttl: i64,
+    /// Number of attached keys.
+    keys: usize,
+}
+
+impl From<&PbLeaseTimeToLiveResponse> for Lease {
+    fn from(lease: &PbLeaseTimeToLiveResponse) -> Self {
+        Self {
+            id: LeaseId(lease.id),
+            ttl: lease.ttl,
+            granted_ttl: lease.granted_ttl,
+            keys: lease.keys.len(),
+        }
+    }
+}
+
+impl List for LeaseListOutput {
+    const AUTO: Auto = Auto::Table;
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
+    const ITEMS: &'static str = "leases";
+    type Item<'i> = &'i Lease;
+
+    fn view(&self, lease: Self::Item<'_>) -> impl Serialize {
+        lease
+    }
+
+    fn plain(&self, lease: &Lease, out: &mut Text<'_>) -> io::Result<()> {
+        let Lease {
+            id,
+            ttl,
+            granted_ttl,
+            keys,
+        } = lease;
+        writeln!(
+            out,
+            "lease {id} granted with TTL({granted_ttl}s), remaining({ttl}s), attached keys({keys})"
+        )
+    }
+
+    fn table<'i>(&self, leases: impl IntoIterator<Item = &'i Lease>) -> Table {
+        table!(leases, |lease| {
+            "LEASE" => lease.id,
+            "TTL" => seconds(lease.ttl),
+            "GRANTED TTL" => seconds(lease.granted_ttl),
+            "KEYS" => lease.keys,
+        })
+    }
+
+    /// The response has all IDs.
+    fn write_out(
+        &self,
+        format: WriteOut,
+        part: ListPart<&Lease>,
+        out: &mut Text<'_>,
+    ) -> io::Result<()> {
+        let PbLeaseLeasesResponse { header, leases } = &self.response;
+        match (part, format) {
+            (ListPart::Item { .. } | ListPart::End { .. }, _) => Ok(()),
+            (ListPart::Begin, WriteOut::Simple) => {
+                writeln!(out, "found {} leases", leases.len())?;
+                let mut leases = leases.iter();
+                leases.try_for_each(|lease| writeln!(out, "{}", hex_id(lease.id)))
+            }
+            (ListPart::Begin, WriteOut::Fields) => {
+                fields::header(out, header)?;
+                let mut leases = leases.iter();
+                leases.try_for_each(|lease| fields::lease(out, "ID", lease.id))
+            }
+            (ListPart::Begin, _) => json_or_header(format, out, &self.response, header.into()),
+        }
+    }
+}
+
+fn seconds(seconds: i64) -> String {
+    format!("{seconds}s")
+}
+
+// Go's client has structures of its own for leases, except for a revocation. The header's fields are among the others.
+go_structs! {
+    LeaseGrantOutput as lease {
+        ..lease.header,
+        "ID": Always(&lease.id.0),
+        "TTL": Always(&lease.ttl),
+        "Error": Always(&""),
+    }
+    LeaseRevokeOutput as lease { "header": Some(lease.header) }
+    LeaseTimetoliveOutput as lease {
+        ..lease.header,
+        "id": Always(&lease.id.0),
+        "ttl": Always(&lease.ttl),
+        "granted-ttl": Always(&lease.granted_ttl),
+        "keys": Always(&lease.keys),
+    }
+    LeaseKeepAliveOutput as lease {
+        ..lease.header,
+        "ID": Always(&lease.id.0),
+        "TTL": Always(&lease.ttl),
+    }
+}
+
+fn write_fields(out: &mut Text<'_>, header: Header, id: LeaseId, ttl: i64) -> io::Result<()> {
+    fields::header(out, header)?;
+    fields::lease(out, "ID", id.0)?;
+    fields::bare(out, "TTL", ttl)
+}
+
+/// Writes JSON, or the header for `protobuf`: Go's client has structures of its own for leases, which contain nothing else
+/// that can be encoded.
+fn json_or_header(
+    format: WriteOut,
+    out: &mut Text<'_>,
+    response: &impl GoValue,
+    header: Header,
+) -> io::Result<()> {
+    match format {
+        WriteOut::Protobuf => out.write_all(&PbResponseHeader::from(header).encode_to_vec()),
+        _ => json::write(out, response),
+    }
+}

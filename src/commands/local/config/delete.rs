@@ -1,0 +1,49 @@
+use clap::Args;
+
+use super::file;
+use super::output::ConfigChangeOutput;
+use crate::base::Outcome;
+use crate::base::error::Result;
+use crate::output::{FilePath, Printer};
+use crate::settings::config::edit;
+use crate::settings::context::Context;
+use crate::settings::options::Candidates;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool config delete staging";
+
+/// Delete a context
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct DeleteArgs {
+    /// Name of the context
+    #[arg(add = Candidates::Contexts)]
+    name: String,
+}
+
+pub fn run(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<ConfigChangeOutput>()?;
+    let (path, name) = (file(cx)?, args.name.as_str());
+    let was_current = edit(&path, |before, draft| {
+        before.context(name)?;
+        draft.remove(name);
+        let current = before.config.current.as_ref();
+        let was_current = current.is_some_and(|(current, _)| current == name);
+        if was_current {
+            draft.set_current(None);
+        }
+        Ok(was_current)
+    })?;
+    let and = if was_current {
+        "; there is no current context"
+    } else {
+        ""
+    };
+    printer.print(&ConfigChangeOutput {
+        file: FilePath(path),
+        context: Some(name.to_owned()),
+        message: format!("the context {name} is deleted{and}"),
+    })?;
+    Ok(Outcome::DONE)
+}

@@ -1,0 +1,31 @@
+use clap::Args;
+
+use super::output::ConfigExplainOutput;
+use crate::base::Outcome;
+use crate::base::error::Result;
+use crate::output::Printer;
+use crate::settings::context::Context;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool config explain
+  etcdtool config explain --context prod -o json |
+    jq '.settings[] | select(.source == \"variable\")'";
+
+/// Show each setting with its value and source; secrets are hidden
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct ExplainArgs {}
+
+pub fn run(_: &ExplainArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<ConfigExplainOutput>()?;
+    let settings = cx.settings();
+    for warning in &settings.warnings {
+        cx.reporter().warn(warning);
+    }
+    printer.print(&ConfigExplainOutput::new(
+        &settings.contexts,
+        &settings.explained,
+    ))?;
+    Ok(Outcome::DONE)
+}

@@ -1,0 +1,26 @@
+use clap::Args;
+
+use super::output::ConfigContextsOutput;
+use super::read;
+use crate::base::Outcome;
+use crate::base::error::Result;
+use crate::output::Printer;
+use crate::settings::context::Context;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool config get-contexts
+  etcdtool config get-contexts -o json |
+    jq -r '.contexts[] | select(.protected).name'";
+
+/// List the contexts
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct GetContextsArgs {}
+
+pub fn run(_: &GetContextsArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<ConfigContextsOutput>()?;
+    let file = read(cx)?;
+    printer.print(&ConfigContextsOutput::from(file))?;
+    Ok(Outcome::DONE)
+}

@@ -1,0 +1,109 @@
+//! `config import-env`: a context from the environment variables.
+
+use clap::Args;
+
+use super::file;
+use super::output::ConfigChangeOutput;
+use crate::base::error::{Error, Result, Stage};
+use crate::base::{Outcome, shell_word};
+use crate::output::{FilePath, Printer};
+use crate::settings::config::{self, ConfigFile, edit};
+use crate::settings::context::Context;
+use crate::settings::table::{Kind, Setting, setting_named, settings};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool config import-env staging && etcdtool config use staging
+
+Passwords and tokens are not stored: password-file, password-command or auth-jwt-token-file name
+their source.";
+
+/// Create a context from the variables ETCDTOOL_* and ETCDCTL_*
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct ImportEnvArgs {
+    /// Name of the new context
+    #[arg(default_value = "env")]
+    name: String,
+}
+
+pub fn run(args: &ImportEnvArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<ConfigChangeOutput>()?;
+    config::check_name(&args.name).map_err(Error::usage)?;
+    let found = found(cx)?;
+    if found.is_empty() {
+        return Err(Error::usage("there is no environment variable to import")
+            .hint("set ETCDTOOL_ENDPOINTS, for example"));
+    }
+    let (path, name) = (file(cx)?, args.name.as_str());
+    edit(&path, |before, editor| {
+        refuse_existing(before, name)?;
+        let mut found = found.iter();
+        found.try_for_each(|(setting, value)| editor.set(name, setting, value))
+    })?;
+    let has_password = |user: String| user.contains(':');
+    if value(cx, "password").is_some() || value(cx, "user").is_some_and(has_password) {
+        cx.reporter().status("the password is not stored: etcdtool prompts for it, unless password-file or password-command is set");
+    }
+    if value(cx, "auth-jwt-token").is_some() {
+        cx.reporter()
+            .status("the token is not stored: save it to a file, and set auth-jwt-token-file");
+    }
+    let keys: Vec<_> = found.iter().map(|(setting, _)| setting.name).collect();
+    printer.print(&ConfigChangeOutput {
+        file: FilePath(path),
+        context: Some(name.to_owned()),
+        message: format!("the context {name} is created, with {}", keys.join(", ")),
+    })?;
+    Ok(Outcome::DONE)
+}
+
+/// Fails if the config file has the context.
+pub(super) fn refuse_existing(file: &ConfigFile, name: &str) -> Result<()> {
+    if file.context(name).is_err() {
+        return Ok(());
+    }
+    let error = Error::usage(format!("the context {name} exists already"));
+    Err(error.hint(format!(
+        "choose another name, or delete it first: `etcdtool config delete {}`",
+        shell_word(name)
+    )))
+}
+
+fn value(cx: &Context, name: &str) -> Option<String> {
+    let found = cx.environment().get(setting_named(name)?.variable())?;
+    Some(found.value)
+}
+
+/// The settings for the context. Of two that exclude each other it has the one that wins among variables.
+fn found(cx: &Context) -> Result<Vec<(&'static Setting, String)>> {
+    let has = |name: &str| value(cx, name).is_some();
+    let is_outranked = |name: &str| match name {
+        "endpoints" => has("discovery-srv"),
+        "user" => has("auth-jwt-token-file"),
+        "password-file" => has("auth-jwt-token-file") || !has("user"),
+        "write-out" => has("output"),
+        _ => false,
+    };
+    let mut found = Vec::new();
+    let keys = settings().filter(|it| it.sources.config_file && it.sources.flag);
+    for setting in keys.filter(|setting| !is_outranked(setting.name)) {
+        let Some(value) = value(cx, setting.name) else {
+            continue;
+        };
+        let value = match (setting.name, setting.kind) {
+            ("user", _) => value.split(':').next().unwrap_or_default().to_owned(),
+            // The config file is used from other folders, too.
+            (_, Kind::Path) => {
+                let path = std::path::absolute(&value).map_err(|error| {
+                    let message = format!("cannot find the folder of {value}");
+                    Error::failed(message).cause(Stage::Local, None, error.to_string())
+                })?;
+                path.display().to_string()
+            }
+            _ => value,
+        };
+        found.push((setting, value));
+    }
+    Ok(found)
+}

@@ -1,0 +1,94 @@
+//! `config import-kube`: a context for the etcd of the Kubernetes cluster on this machine.
+
+use std::path::Path;
+
+use clap::Args;
+
+use super::file;
+use super::import_env::refuse_existing;
+use super::output::ConfigChangeOutput;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::{Outcome, shell_word};
+use crate::kubernetes::etcd_access::{EtcdAccess, find};
+use crate::output::{FilePath, Printer};
+use crate::settings::config::{self, edit};
+use crate::settings::context::Context;
+use crate::settings::table::setting_named;
+
+const EXAMPLES: &str = "\
+Examples:
+  sudo -E etcdtool config import-kube
+  sudo -E etcdtool config import-kube prod
+
+The flags of the running API server have the endpoints and certificates. Without an API server, the
+files of kubeadm, k3s, rke2, kops and OpenShift are used. Usually only root may read them.";
+
+/// Create a context for the etcd of the Kubernetes cluster on this machine
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct ImportKubeArgs {
+    /// Name of the new context
+    #[arg(default_value = "kubernetes")]
+    name: String,
+}
+
+pub fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<ConfigChangeOutput>()?;
+    config::check_name(&args.name).map_err(Error::usage)?;
+    let found = find(Path::new("/"));
+    let [access] = found.as_slice() else {
+        return Err(not_one(&found, &args.name));
+    };
+    let files = [
+        ("cacert", &access.cacert),
+        ("cert", &access.cert),
+        ("key", &access.key),
+    ];
+    let files = files
+        .into_iter()
+        .filter_map(|(name, path)| Some((name, path.as_ref()?.display().to_string())));
+    let settings: Vec<_> = [("endpoints", access.endpoints.clone())]
+        .into_iter()
+        .chain(files)
+        .collect();
+    let (path, name) = (file(cx)?, args.name.as_str());
+    edit(&path, |before, editor| {
+        refuse_existing(before, name)?;
+        settings
+            .iter()
+            .try_for_each(|(setting, value)| match setting_named(setting) {
+                Some(setting) => editor.set(name, setting, value),
+                None => Ok(()),
+            })
+    })?;
+    printer.print(&ConfigChangeOutput {
+        file: FilePath(path),
+        context: Some(name.to_owned()),
+        message: format!(
+            "the context {name} is created from {}: {}",
+            access.origin, access.endpoints
+        ),
+    })?;
+    Ok(Outcome::DONE)
+}
+
+fn not_one(found: &[EtcdAccess], name: &str) -> Error {
+    if found.is_empty() {
+        let message =
+            "there is no API server here, and no certificate for etcd that this user can read";
+        let error = Error::new(Kind::NotFound, message);
+        let name = shell_word(name);
+        return error.hint(format!(
+            "run it as root on a control-plane node; for another machine, copy the CA, the certificate and the key from there, then run `etcdtool config set {name} endpoints=https://10.0.0.1:2379 cacert=ca.crt cert=client.crt key=client.key` with the node's address"
+        ));
+    }
+    let endpoints: Vec<_> = found
+        .iter()
+        .map(|access| access.endpoints.as_str())
+        .collect();
+    let message = format!(
+        "there are several clusters here: {}",
+        endpoints.join(" and ")
+    );
+    Error::usage(message).hint("choose one with `etcdtool config set`")
+}

@@ -1,0 +1,82 @@
+//! `config`: the contexts of the config file.
+
+pub mod delete;
+pub mod explain;
+pub mod get_contexts;
+pub mod import_env;
+pub mod import_kube;
+pub mod output;
+pub mod set;
+pub mod use_context;
+pub mod view;
+
+use std::path::PathBuf;
+
+use clap::Subcommand;
+
+use crate::base::Outcome;
+use crate::base::error::{Error, Result};
+use crate::output::Printer;
+use crate::settings::config::ConfigFile;
+use crate::settings::context::Context;
+
+/// Manage contexts: named clusters in a config file
+#[derive(Clone, Debug, Subcommand)]
+#[expect(
+    missing_docs,
+    reason = "a command's help is the doc comment of its arguments"
+)]
+pub enum ConfigCommand {
+    GetContexts(get_contexts::GetContextsArgs),
+    // The names in kubectl.
+    #[command(alias = "use-context")]
+    Use(use_context::UseArgs),
+    Set(set::SetArgs),
+    View(view::ViewArgs),
+    #[command(alias = "delete-context")]
+    Delete(delete::DeleteArgs),
+    Explain(explain::ExplainArgs),
+    // They were unambiguous before `import-kube` existed.
+    #[command(aliases = ["i", "im", "imp", "impo", "impor", "import", "import-"])]
+    ImportEnv(import_env::ImportEnvArgs),
+    ImportKube(import_kube::ImportKubeArgs),
+}
+
+impl ConfigCommand {
+    /// Whether it uses only the config file, and no other setting.
+    pub fn is_local(&self) -> bool {
+        !matches!(self, Self::Explain(_) | Self::ImportEnv(_))
+    }
+
+    /// Whether the settings of the context apply.
+    pub fn uses_context(&self) -> bool {
+        matches!(self, Self::Explain(_))
+    }
+
+    pub fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+        match self {
+            Self::GetContexts(args) => get_contexts::run(args, cx, printer),
+            Self::Use(args) => use_context::run(args, cx, printer),
+            Self::Set(args) => set::run(args, cx, printer),
+            Self::View(args) => view::run(args, cx, printer),
+            Self::Delete(args) => delete::run(args, cx, printer),
+            Self::Explain(args) => explain::run(args, cx, printer),
+            Self::ImportEnv(args) => import_env::run(args, cx, printer),
+            Self::ImportKube(args) => import_kube::run(args, cx, printer),
+        }
+    }
+}
+
+/// The path of the config file, whether it exists or not.
+fn file(cx: &Context) -> Result<PathBuf> {
+    cx.settings().contexts.file.clone().ok_or_else(|| {
+        Error::usage("the config file cannot be found: HOME is not set")
+            .hint("set HOME, or name the file with --config")
+    })
+}
+
+/// The config file; an empty one if it doesn't exist.
+fn read(cx: &Context) -> Result<ConfigFile> {
+    let path = file(cx)?;
+    Ok(ConfigFile::read(&path)?.unwrap_or_else(|| ConfigFile::empty(&path)))
+}

@@ -1,0 +1,58 @@
+use clap::Args;
+
+use super::file;
+use super::output::ConfigChangeOutput;
+use crate::base::Outcome;
+use crate::base::error::Result;
+use crate::output::{FilePath, Printer};
+use crate::settings::config::edit;
+use crate::settings::context::Context;
+use crate::settings::options::Candidates;
+use crate::settings::table::setting_named;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool config use staging
+  etcdtool config use ''          # no context by default";
+
+/// Select the current context
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct UseArgs {
+    /// Name of the context; '' for none
+    #[arg(add = Candidates::Contexts)]
+    name: String,
+}
+
+pub fn run(args: &UseArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<ConfigChangeOutput>()?;
+    let (path, name) = (file(cx)?, args.name.as_str());
+    edit(&path, |before, draft| {
+        if name.is_empty() {
+            draft.set_current(None);
+            return Ok(());
+        }
+        before.context(name)?;
+        draft.set_current(Some(name));
+        Ok(())
+    })?;
+    let message = if name.is_empty() {
+        "there is no current context".to_owned()
+    } else {
+        format!("the current context is {name}")
+    };
+    let settings = ["context", "endpoints"].into_iter();
+    let mut variables = settings.filter_map(|name| Some(setting_named(name)?.variable()));
+    let environment = cx.environment();
+    if let Some(variable) = variables.find_map(|it| environment.for_other_commands(it)) {
+        cx.reporter().warn(&format!(
+            "{variable} has priority over the current context: unset it, or name the context with --context"
+        ));
+    }
+    printer.print(&ConfigChangeOutput {
+        file: FilePath(path),
+        context: (!name.is_empty()).then(|| name.to_owned()),
+        message,
+    })?;
+    Ok(Outcome::DONE)
+}

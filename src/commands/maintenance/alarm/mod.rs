@@ -1,0 +1,167 @@
+//! `alarm`: the alarms that members have raised.
+
+pub mod output;
+
+use clap::{Args, Subcommand, ValueEnum};
+use etcd_client::proto::{PbAlarmMember, PbAlarmResponse, PbMember};
+
+use self::output::AlarmOutput;
+use super::endpoint;
+use super::shared::members;
+use crate::base::Outcome;
+use crate::base::error::Result;
+use crate::client;
+use crate::cluster::naming;
+use crate::output::Printer;
+use crate::settings::Format;
+use crate::settings::context::Context;
+use crate::settings::options::Candidates;
+
+/// List and disarm alarms
+#[derive(Clone, Debug, Subcommand)]
+pub enum AlarmCommand {
+    List(ListArgs),
+    Disarm(DisarmArgs),
+}
+
+const LIST_EXAMPLES: &str = "\
+Examples:
+  etcdtool alarm list
+  etcdtool alarm list -o json | jq -r '.alarms[] | .name + \": \" + .alarm'
+
+NOSPACE: a member has used up its quota, and the cluster accepts no more writes. CORRUPT: a
+member's data differs from the others'. While an alarm is raised, 'endpoint health' fails.";
+
+/// In percent of the quota.
+const NEARLY_FULL: i64 = 90;
+
+/// List the raised alarms
+#[derive(Args, Clone, Debug)]
+#[command(after_help = LIST_EXAMPLES)]
+pub struct ListArgs {}
+
+const DISARM_EXAMPLES: &str = "\
+Examples:
+  etcdtool alarm disarm
+  etcdtool alarm disarm --type nospace
+  etcdtool alarm disarm --member m1       # name, or ID in hex
+
+Free space first with 'compaction' and 'defrag': otherwise a NOSPACE alarm is soon raised again.
+Exit code 0 also if no alarm is raised.";
+
+/// Disarm all alarms, or selected ones
+#[derive(Args, Clone, Debug)]
+#[command(after_help = DISARM_EXAMPLES)]
+pub struct DisarmArgs {
+    /// Only alarms of this type
+    #[arg(long = "type", value_name = "TYPE", ignore_case = true)]
+    kind: Option<AlarmType>,
+    /// Only alarms of this member (name, or ID in hex)
+    #[arg(long, value_name = "MEMBER", add = Candidates::Members)]
+    member: Option<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum AlarmType {
+    /// The quota is used up
+    Nospace = 1,
+    /// The member's data differs
+    Corrupt = 2,
+}
+
+impl AlarmCommand {
+    pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+        printer.check::<AlarmOutput>()?;
+        let connection = cx.connection();
+        let mut response = client::list_alarms(&connection).await?;
+        let selects_member = matches!(self, Self::Disarm(args) if args.member.is_some());
+        let members = match response.alarms.is_empty() {
+            _ if selects_member => client::list_members(&connection, false).await?.members,
+            true => Vec::new(),
+            // -w has no names.
+            false if matches!(printer.format(), Format::Etcdctl(_)) => Vec::new(),
+            false => members::known(&connection).await,
+        };
+        if let Self::Disarm(args) = self {
+            let selected = args.select(response.alarms, &members)?;
+            // Without a header, as etcdctl prints it.
+            response = PbAlarmResponse::default();
+            for alarm in selected {
+                let disarmed = client::disarm_alarm(&connection, &alarm).await?;
+                response.alarms.extend(disarmed.alarms);
+            }
+            if response.alarms.is_empty() {
+                cx.reporter().status("nothing to disarm");
+            }
+            let space = AlarmType::Nospace as i32;
+            if response.alarms.iter().any(|it| it.alarm == space) {
+                warn_of_full_members(cx).await;
+            }
+        }
+        printer.print(&AlarmOutput::new(response, &members))?;
+        Ok(Outcome::DONE)
+    }
+}
+
+/// Names the members that soon raise the alarm again. Those before etcd 3.6 don't report their quota.
+async fn warn_of_full_members(cx: &Context) {
+    let Ok(endpoints) = endpoint::endpoints(true, cx).await else {
+        return;
+    };
+    let ask = async |connection| client::status(&connection).await;
+    for (endpoint, status) in cx.connector().ask_each(&endpoints, ask).await {
+        let used = status
+            .ok()
+            .and_then(|it| (it.db_size * 100).checked_div(it.db_size_quota));
+        if let Some(used @ NEARLY_FULL..) = used {
+            cx.reporter().warn(&format!(
+                "{endpoint} still uses {used}% of its quota, and soon raises the alarm again: `etcdtool space reclaim` frees space"
+            ));
+        }
+    }
+}
+
+impl DisarmArgs {
+    fn select(
+        &self,
+        mut alarms: Vec<PbAlarmMember>,
+        members: &[PbMember],
+    ) -> Result<Vec<PbAlarmMember>> {
+        if let Some(name) = &self.member {
+            // A removed member is not listed, but its alarm may be left.
+            let removed = alarms.iter().map(|alarm| alarm.member_id);
+            let removed = removed.filter(|id| members.iter().all(|member| member.id != *id));
+            let mut known = members.to_vec();
+            known.extend(removed.map(|id| PbMember {
+                id,
+                ..PbMember::default()
+            }));
+            known.sort_by_key(|member| member.id);
+            known.dedup_by_key(|member| member.id);
+            let id = naming::find(&known, name)?.id;
+            alarms.retain(|alarm| alarm.member_id == id);
+        }
+        alarms.retain(|alarm| self.kind.is_none_or(|kind| kind as i32 == alarm.alarm));
+        Ok(alarms)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn alarms_of_removed_members_are_found_by_id() {
+        let args = |member: &str| DisarmArgs {
+            kind: None,
+            member: Some(member.to_owned()),
+        };
+        let removed = PbAlarmMember {
+            member_id: 0xd4,
+            alarm: 1,
+        };
+        let selected = args("d4").select(vec![removed], &[]);
+        assert_eq!(selected.map(|alarms| alarms.len()).unwrap(), 1);
+        assert!(args("m2").select(vec![removed], &[]).is_err());
+    }
+}

@@ -1,0 +1,111 @@
+//! The output of `alarm list` and `alarm disarm`.
+
+use std::io::{self, Write};
+
+use etcd_client::proto::{PbAlarmResponse, PbMember};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::output::etcdctl::{self, fields};
+use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone, table};
+use crate::settings::options::WriteOut;
+
+/// The output of `alarm list` and `alarm disarm`. With jsonl each alarm is a line.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct AlarmOutput {
+    /// The alarms, in etcd's order.
+    alarms: Vec<Alarm>,
+    #[serde(skip)]
+    response: PbAlarmResponse,
+}
+
+/// An alarm of a member.
+#[derive(Debug, Serialize, JsonSchema)]
+struct Alarm {
+    /// Member ID in hex.
+    member_id: Id,
+    /// Member name; null if it is not known, for example of a removed member.
+    name: Option<String>,
+    /// `NOSPACE` or `CORRUPT`.
+    alarm: String,
+}
+
+impl AlarmOutput {
+    /// The active or the disarmed alarms, and the members with their names.
+    pub fn new(response: PbAlarmResponse, members: &[PbMember]) -> Self {
+        let name = |id| {
+            let member = members.iter().find(|member| member.id == id)?;
+            (!member.name.is_empty()).then(|| member.name.clone())
+        };
+        let alarms = response.alarms.iter().map(|alarm| Alarm {
+            member_id: Id(alarm.member_id),
+            name: name(alarm.member_id),
+            alarm: alarm_type(alarm.alarm),
+        });
+        Self {
+            alarms: alarms.collect(),
+            response,
+        }
+    }
+}
+
+/// The name of an alarm's type; the number of an unknown type.
+pub(crate) fn alarm_type(number: i32) -> String {
+    match number {
+        0 => "NONE".to_owned(),
+        1 => "NOSPACE".to_owned(),
+        2 => "CORRUPT".to_owned(),
+        other => other.to_string(),
+    }
+}
+
+impl Output for AlarmOutput {
+    const AUTO: Auto = Auto::Table;
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        self.alarms.iter().try_for_each(|alarm| {
+            let name = alarm.name.as_deref().unwrap_or_default();
+            writeln!(out, "{}, {name}, {}", alarm.member_id, alarm.alarm)
+        })
+    }
+
+    fn table(&self) -> Table {
+        table!(&self.alarms, |alarm| {
+            "MEMBER ID" => alarm.member_id,
+            "NAME" => alarm.name.as_deref().unwrap_or_default(),
+            "ALARM" => Cell::new(&alarm.alarm, Tone::Bad),
+        })
+    }
+
+    fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
+        out.all(&self.alarms)
+    }
+
+    fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        let mut alarms = self.response.alarms.iter();
+        match format {
+            // Go's text of the message: fields with the value 0 are left out.
+            WriteOut::Simple => alarms.try_for_each(|alarm| {
+                let member =
+                    (alarm.member_id != 0).then(|| format!("memberID:{}", alarm.member_id));
+                let kind = (alarm.alarm != 0).then(|| format!("alarm:{}", alarm_type(alarm.alarm)));
+                let fields: Vec<_> = member.into_iter().chain(kind).collect();
+                writeln!(out, "{}", fields.join(" "))
+            }),
+            WriteOut::Fields => {
+                fields::header(out, self.response.header)?;
+                alarms.try_for_each(|alarm| {
+                    fields::id(out, "MemberID", alarm.member_id)?;
+                    fields::bare(out, "AlarmType", alarm_type(alarm.alarm))?;
+                    writeln!(out)
+                })
+            }
+            _ => etcdctl::response(format, out, &self.response),
+        }
+    }
+}

@@ -1,0 +1,104 @@
+//! `backup check`: reads backups completely.
+
+use std::collections::HashSet;
+
+use clap::Args;
+
+use super::SelectionArgs;
+use super::output::BackupListOutput;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::{Outcome, shell_word};
+use crate::cluster::backups::{Backup, SNAPSHOT, record_damage};
+use crate::commands::maintenance::snapshot::check::{BootOptions, check_file};
+use crate::output::Printer;
+use crate::settings::context::Context;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool backup check /var/backups/etcd
+  etcdtool backup check /var/backups/etcd --all
+  etcdtool backup check /var/backups/etcd --boot
+
+Checks each snapshot as 'snapshot check' does. With --boot, etcd runs on a restored copy in a
+temporary directory until all keys have been read from it. Exit code 6 if there is a problem, or
+no snapshot.";
+
+/// Check the newest backup of each cluster for damage
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct CheckArgs {
+    #[command(flatten)]
+    selection: SelectionArgs,
+    /// Check all backups, not only the newest
+    #[arg(long)]
+    all: bool,
+    #[command(flatten)]
+    boot: BootOptions,
+}
+
+pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<BackupListOutput>()?;
+    let mut backups = args.selection.backups()?;
+    backups.retain(|it| !it.is_piped);
+    if !args.all {
+        // Up to the newest good one, since others can have a wrong time.
+        let mut clusters = HashSet::new();
+        backups.reverse();
+        backups.retain(|it| {
+            let is_newer = !clusters.contains(&it.name.cluster);
+            if it.problem.is_none() {
+                clusters.insert(it.name.cluster);
+            }
+            is_newer
+        });
+        backups.reverse();
+    }
+    for backup in &mut backups {
+        if let Err(interrupted) = check(backup, args, cx).await? {
+            return Ok(interrupted);
+        }
+    }
+    if backups.is_empty() {
+        let directory = args.selection.directory.to_string_lossy();
+        let message = format!("{directory} has no snapshot");
+        let directory = shell_word(&directory);
+        return Err(Error::new(Kind::Unhealthy, message).hint(format!(
+            "`etcdtool backup create {directory}` saves one; with --pipe, snapshots are stored elsewhere"
+        )));
+    }
+    let is_good = backups.iter().all(|it| it.problem.is_none());
+    let failure = (!is_good).then_some(Kind::Unhealthy);
+    Outcome::of_verdict(printer.print(&BackupListOutput::from(backups)), failure)
+}
+
+/// Adds the first damage to the backup. After a signal, returns its exit code.
+async fn check(
+    backup: &mut Backup,
+    args: &CheckArgs,
+    cx: &Context,
+) -> Result<std::result::Result<(), Outcome>> {
+    let file = backup.name.path(&args.selection.directory, SNAPSHOT);
+    if !file.exists() {
+        return Ok(Ok(()));
+    }
+    let verdict = match check_file(&file, &args.boot, cx).await {
+        Ok(Ok(checked)) if checked.inspected.is_sound() => Ok(checked.verdict()),
+        Ok(Ok(checked)) => Err(checked.verdict()),
+        Ok(Err(interrupted)) => return Ok(Err(interrupted)),
+        Err(error) if error.kind() == Kind::Unhealthy => Err(error.to_string()),
+        Err(error) => return Err(error),
+    };
+    let damage = verdict.as_ref().err().map(String::as_str);
+    // With --boot, the cause can be the installed etcd.
+    if (damage.is_none() || !args.boot.is_given())
+        && let Err(error) = record_damage(&args.selection.directory, backup.name, damage)
+    {
+        let message = format!("the result is not recorded, so retention ignores it: {error}");
+        cx.reporter().status(&message);
+    }
+    match verdict {
+        Ok(verdict) => cx.reporter().status(&format!("{}: {verdict}", backup.name)),
+        Err(damage) => backup.problem = Some(damage),
+    }
+    Ok(Ok(()))
+}

@@ -1,0 +1,129 @@
+//! `backup create --pipe`: passes the snapshot to a command, for encryption and object stores.
+
+use std::ffi::OsStr;
+use std::process::Stdio;
+
+use etcd_client::proto::PbStatusResponse;
+use tokio::io::AsyncWriteExt;
+use tokio::process::{Child, ChildStdin};
+
+use crate::base::error::{Error, Result, Stage, system_reason};
+use crate::base::process;
+use crate::client::Endpoint;
+use crate::cluster::backups::{BackupName, BackupRecord};
+use crate::commands::maintenance::snapshot::save::copy;
+use crate::settings::context::Context;
+
+/// The member that sends the snapshot.
+pub(super) struct Source {
+    pub(super) endpoint: Endpoint,
+    pub(super) status: PbStatusResponse,
+}
+
+/// Runs `$1`, so that a pipeline fails if any part of it fails. Where `sh` does not support that, `bash` runs it. The output
+/// goes to stderr, since stdout has the output of etcdtool.
+const SCRIPT: &str = r#"exec >&2
+if (set -o pipefail) 2>/dev/null; then set -o pipefail
+elif command -v bash >/dev/null; then exec bash -o pipefail -c "$1"
+fi
+eval "$1""#;
+
+/// Passes a snapshot to the command.
+pub(super) async fn pipe(
+    command: &str,
+    name: BackupName,
+    source: &Source,
+    cx: &Context,
+) -> Result<BackupRecord> {
+    let revision = source.status.header.unwrap_or_default().revision;
+    let mut receiver = Receiver::start(command, name, revision, cx)?;
+    let write = async |piece: &[u8]| receiver.write(piece).await;
+    let fetched = copy(&source.endpoint, cx, write).await?;
+    receiver.finish().await?;
+    Ok(BackupRecord::new(
+        name,
+        source.endpoint.as_str(),
+        &source.status.version,
+        revision,
+        None,
+        &fetched,
+    ))
+}
+
+/// A running command. Dropping it kills the command and its children before their input ends: they would otherwise complete
+/// the upload of an incomplete snapshot.
+struct Receiver {
+    child: Child,
+    stdin: Option<ChildStdin>,
+    /// The last piece, which the command gets once the checksum has been verified.
+    last: Vec<u8>,
+}
+
+impl Receiver {
+    fn start(command: &str, name: BackupName, revision: i64, cx: &Context) -> Result<Self> {
+        let words = ["-c", SCRIPT, "sh", command].map(Into::into);
+        let mut shell = process::command(OsStr::new("sh"), &words);
+        shell
+            .env("ETCD_BACKUP_NAME", name.to_string())
+            .env("ETCD_BACKUP_CLUSTER_ID", format!("{:x}", name.cluster))
+            .env("ETCD_BACKUP_REVISION", revision.to_string())
+            .stdin(Stdio::piped());
+        if !cx.is_interactive() {
+            // Only the group of a terminal's foreground can prompt for a passphrase.
+            process::separate_group(&mut shell);
+        }
+        let mut child = shell.spawn().map_err(|error| {
+            let failed = Error::failed("cannot run sh").hint("--pipe needs sh in PATH");
+            failed.cause(Stage::Local, None, system_reason(&error))
+        })?;
+        Ok(Self {
+            stdin: child.stdin.take(),
+            child,
+            last: Vec::new(),
+        })
+    }
+
+    async fn write(&mut self, piece: &[u8]) -> Result<()> {
+        let previous = std::mem::replace(&mut self.last, piece.to_vec());
+        self.pass_on(&previous).await
+    }
+
+    async fn pass_on(&mut self, bytes: &[u8]) -> Result<()> {
+        let Some(stdin) = &mut self.stdin else {
+            return Ok(());
+        };
+        if stdin.write_all(bytes).await.is_ok() {
+            return Ok(());
+        }
+        self.end().await?;
+        Err(Error::failed(
+            "the command of --pipe has not read the whole snapshot",
+        ))
+    }
+
+    async fn finish(mut self) -> Result<()> {
+        let last = std::mem::take(&mut self.last);
+        self.pass_on(&last).await?;
+        self.end().await
+    }
+
+    /// Ends the command's input, and waits for the command.
+    async fn end(&mut self) -> Result<()> {
+        self.stdin = None;
+        let status = self.child.wait().await.map_err(anyhow::Error::from)?;
+        if status.success() {
+            Ok(())
+        } else {
+            let code = process::exit_code(status);
+            Err(Error::failed(format!(
+                "the command of --pipe failed with exit code {code}"
+            )))
+        }
+    }
+}
+
+impl Drop for Receiver {
+    fn drop(&mut self) {
+        process::kill_group(&self.child);
+    }
+}

@@ -1,0 +1,113 @@
+//! `backup prune`, and the options for retention that `backup create` has as well.
+
+use std::path::Path;
+use std::time::Duration;
+
+use clap::Args;
+
+use super::SelectionArgs;
+use super::output::BackupPruneOutput;
+use crate::base::error::{Error, Result};
+use crate::base::{Outcome, counted};
+use crate::cluster::backups::{self, BackupName, Kept, RetentionPolicy};
+use crate::output::Printer;
+use crate::settings::context::Context;
+use crate::settings::options::{GuardOptions, positive};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool backup prune /var/backups/etcd --keep-daily 7 --dry-run
+  etcdtool backup prune /var/backups/etcd \\
+    --keep-hourly 24 --keep-daily 7 --keep-weekly 4
+
+A backup is kept if one of the options applies to it, as in restic. Periods are in UTC, and those
+without a backup do not count. Each cluster has its own backups. The newest good backup is always
+kept, and so are backups with a problem, which 'backup list' shows.";
+
+/// Remove old backups
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct PruneArgs {
+    #[command(flatten)]
+    selection: SelectionArgs,
+    #[command(flatten)]
+    guard: GuardOptions,
+    #[command(flatten)]
+    keep: KeepOptions,
+}
+
+#[derive(Args, Clone, Debug)]
+#[command(next_help_heading = "Retention")]
+pub(super) struct KeepOptions {
+    /// Keep the newest N backups
+    #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true)]
+    keep_last: u32,
+    /// Keep the newest backup of each of the last N hours
+    #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true)]
+    keep_hourly: u32,
+    /// Keep the newest backup of each of the last N days
+    #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true)]
+    keep_daily: u32,
+    /// Keep the newest backup of each of the last N weeks
+    #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true)]
+    keep_weekly: u32,
+    /// Keep the newest backup of each of the last N months
+    #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true)]
+    keep_monthly: u32,
+    /// Keep the newest backup of each of the last N years
+    #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true)]
+    keep_yearly: u32,
+    /// Keep all backups made within DURATION before the newest one
+    #[arg(long, value_name = "DURATION", value_parser = positive)]
+    keep_within: Option<Duration>,
+}
+
+impl KeepOptions {
+    pub(super) fn policy(&self) -> RetentionPolicy {
+        RetentionPolicy {
+            last: self.keep_last,
+            hourly: self.keep_hourly,
+            daily: self.keep_daily,
+            weekly: self.keep_weekly,
+            monthly: self.keep_monthly,
+            yearly: self.keep_yearly,
+            within: self.keep_within,
+        }
+    }
+}
+
+pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<BackupPruneOutput>()?;
+    let policy = args.keep.policy();
+    if policy.is_empty() {
+        let message = "the policy is empty: it would keep only the newest backup";
+        return Err(
+            Error::usage(message).hint("for example --keep-daily 7; --keep-last 1 keeps one")
+        );
+    }
+    let backups = policy.apply(args.selection.backups()?);
+    let old = removable(&backups);
+    if !args.guard.dry_run && !old.is_empty() {
+        if cx.must_ask(args.guard) {
+            for name in &old {
+                cx.reporter().line(&format!("  {name}"));
+            }
+            let count = counted(old.len(), "backup", "backups");
+            cx.agree(&format!("Remove {count} of {}?", backups.len()))?;
+        }
+        remove(&args.selection.directory, &old)?;
+    }
+    printer.print(&BackupPruneOutput::new(args.guard.dry_run, backups))?;
+    Ok(Outcome::DONE)
+}
+
+pub(super) fn removable(backups: &[Kept]) -> Vec<BackupName> {
+    let old = backups.iter().filter(|it| it.reasons.is_empty());
+    old.map(|it| it.backup.name).collect()
+}
+
+pub(super) fn remove(directory: &Path, names: &[BackupName]) -> Result<()> {
+    names
+        .iter()
+        .try_for_each(|name| backups::remove(directory, *name))
+}

@@ -1,0 +1,91 @@
+//! `defrag --data-dir`: removes the free pages from the database of a stopped member.
+
+use std::io::{self, Write};
+use std::path::Path;
+use std::sync::atomic::AtomicBool;
+use std::time::{Duration, Instant};
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::Outcome;
+use crate::base::error::Result;
+use crate::commands::maintenance::shared::files::unchanged;
+use crate::commands::maintenance::snapshot::restore::cancellable;
+use crate::keys::snapshot_file::database_path;
+use crate::output::etcdctl::{self};
+use crate::output::{
+    FilePath, Output, Printer, Table, Text, readable_duration, readable_size, seconds, table,
+};
+use crate::settings::options::WriteOut;
+
+pub async fn run(data_dir: &Path, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<DefragFileOutput>()?;
+    let file = database_path(data_dir);
+    let start = Instant::now();
+    let size = || file.metadata().map_or(0, |file| file.len());
+    let before = size();
+    let path = file.clone();
+    let defragment = move |is_cancelled: &AtomicBool| {
+        let done = etcd_files::defragment(&path, is_cancelled);
+        done.map_err(|error| unchanged(&path, error))
+    };
+    let outcome = cancellable(defragment).await?;
+    if outcome == Outcome::DONE {
+        printer.print(&DefragFileOutput {
+            db_size_before: before,
+            db_size_after: size(),
+            took: start.elapsed(),
+            file: FilePath(file),
+        })?;
+    }
+    Ok(outcome)
+}
+
+/// The output of `defrag --data-dir`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct DefragFileOutput {
+    /// The database file.
+    pub file: FilePath,
+    /// Size of the file before, in bytes.
+    pub db_size_before: u64,
+    /// Size of the file after, in bytes.
+    pub db_size_after: u64,
+    /// Duration in seconds.
+    #[serde(rename = "took_seconds", serialize_with = "seconds")]
+    #[schemars(with = "f64")]
+    pub took: Duration,
+}
+
+impl DefragFileOutput {
+    fn sizes(&self) -> String {
+        let [before, after] = [self.db_size_before, self.db_size_after].map(readable_size);
+        format!("{before} -> {after}")
+    }
+}
+
+impl Output for DefragFileOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let (file, took) = (&self.file, readable_duration(self.took));
+        writeln!(out, "{file}, {}, took {took}", self.sizes())
+    }
+
+    fn table(&self) -> Table {
+        table!(
+            "FILE" => &self.file,
+            "DATABASE" => self.sizes(),
+            "TOOK" => readable_duration(self.took),
+        )
+    }
+
+    /// etcdutl prints nothing.
+    fn write_out(&self, _: WriteOut, _: &mut Text<'_>) -> io::Result<()> {
+        Ok(())
+    }
+}

@@ -1,0 +1,243 @@
+//! `defrag`: returns unused space of the databases to the disk.
+
+pub mod data_dir;
+pub mod output;
+
+use std::ops::ControlFlow;
+use std::path::PathBuf;
+use std::time::{Duration, Instant};
+
+use clap::Args;
+use etcd_client::proto::PbStatusResponse;
+
+use self::output::DefragOutput;
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::golang::{duration, humanize};
+use crate::base::process::Signals;
+use crate::base::{Outcome, counted};
+use crate::cluster::defragmentation::{MinFree, Target, Targets};
+use crate::output::{Printer, Show, readable_duration};
+use crate::settings::context::Context;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool defrag --cluster --dry-run
+  etcdtool defrag --cluster
+  etcdtool defrag --cluster --if-free 20%    # for cron jobs
+  etcdtool defrag --endpoints 10.0.0.1:2379 --timeout 1m
+  etcdtool defrag --data-dir /var/lib/etcd   # of a stopped member
+
+A member serves no reads or writes while it defragments. So members are defragmented one at a
+time, the leader last, and each has to be healthy before and after. There is no time limit,
+because the server continues even without the client: after a lost connection, the command waits
+until the member serves reads again. After a failure no other member is started.";
+
+/// Defragment the database of one member after the other
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct DefragArgs {
+    /// Defragment all members of the cluster instead of --endpoints
+    #[arg(long)]
+    pub(crate) cluster: bool,
+    /// Only members that can free this much: a part such as 20%, or a size such as 1GB
+    #[arg(long, value_name = "FREE")]
+    if_free: Option<MinFree>,
+    /// Show the members in their order and the space that each could free
+    #[arg(long)]
+    dry_run: bool,
+    /// Continue with the other members after a failure
+    #[arg(long)]
+    keep_going: bool,
+    /// Stop after a member that takes longer than DURATION
+    #[arg(long, value_name = "DURATION", value_parser = duration::argument)]
+    timeout: Option<Duration>,
+    /// Defragment the data directory of a stopped member
+    #[arg(
+        long,
+        value_name = "DIR",
+        conflicts_with_all = ["cluster", "if_free", "dry_run", "keep_going", "timeout"]
+    )]
+    data_dir: Option<PathBuf>,
+}
+
+impl DefragArgs {
+    /// Whether it works without a cluster.
+    pub fn is_local(&self) -> bool {
+        self.data_dir.is_some()
+    }
+}
+
+pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    if let Some(data_dir) = &args.data_dir {
+        return data_dir::run(data_dir, printer).await;
+    }
+    let mut show = printer.series::<DefragOutput>()?;
+    // Free space comes in pages of at least 4 KiB, so a smaller size lacks its unit.
+    if let Some(MinFree::Bytes(bytes @ 1.0..4096.0)) = args.if_free {
+        cx.reporter().warn(&format!(
+            "--if-free {bytes} means {bytes} bytes, which nearly every member can free: add a unit, as in 20% or 500MB"
+        ));
+    }
+    let mut targets = if args.cluster {
+        Targets::of_cluster(cx.connector()).await?
+    } else {
+        Targets::of_endpoints(cx.connector()).await
+    };
+    for learner in &targets.learners {
+        let reporter = cx.reporter();
+        reporter.status(&format!(
+            "skipping {learner}: a learner can't be defragmented"
+        ));
+    }
+    let failure = no_answer(
+        &targets,
+        if args.dry_run {
+            "not all members respond"
+        } else {
+            "not all members respond: none was defragmented"
+        },
+    );
+    if let Some(limit) = args.if_free {
+        targets.members.retain(|member| {
+            let is_worth_it = limit.is_reached(&member.status);
+            if !is_worth_it {
+                let [name, space] = [member.label().to_owned(), space(&member.status)];
+                cx.reporter().status(&format!("skipping {name}: {space}"));
+            }
+            is_worth_it
+        });
+    }
+    if args.dry_run {
+        for target in targets.members {
+            show.next(&DefragOutput::planned(target))?;
+        }
+        show.end()?;
+        return failure.map_or(Ok(Outcome::DONE), Err);
+    }
+    if !args.keep_going
+        && let Some(error) = failure
+    {
+        return Err(error.hint(
+            "a member is unavailable while it defragments, so all others must respond; --keep-going ignores this",
+        ));
+    }
+    if !targets.members.is_empty() {
+        cx.connection().confirm("defragmenting").await?;
+    }
+    defragment(args, targets, cx, show).await
+}
+
+/// The error for members that didn't respond, if there are any.
+pub(in crate::commands) fn no_answer(targets: &Targets, message: &str) -> Option<Error> {
+    let mut errors = targets.failed.iter().map(|(_, error)| error);
+    let kind = if !targets.members.is_empty() {
+        Kind::Unhealthy
+    } else if errors.any(|error| error.kind() == Kind::Refused) {
+        Kind::Refused
+    } else {
+        Kind::Unreachable
+    };
+    let error = targets.failed.iter().fold(Error::new(kind, message), add);
+    (!targets.failed.is_empty()).then_some(error)
+}
+
+/// Adds the error of a member.
+fn add(error: Error, (name, other): &(String, Error)) -> Error {
+    match other.causes() {
+        [] => error.cause(Stage::Connect, Some(name.clone()), other.message()),
+        _ => error.because(other),
+    }
+}
+
+async fn defragment(
+    args: &DefragArgs,
+    targets: Targets,
+    cx: &Context,
+    mut show: Show<'_, DefragOutput>,
+) -> Result<Outcome> {
+    let mut signals = Signals::for_command()?;
+    let count = targets.members.len();
+    let (mut has_changed, mut failures) = (false, targets.failed);
+    let mut members = targets.members.into_iter().zip(1..);
+    for (target, number) in members.by_ref() {
+        let name = target.label().to_owned();
+        let start = Instant::now();
+        let done = match defragment_one(&target, (number, count), &mut signals, cx).await {
+            Ok(ControlFlow::Break(outcome)) => return Ok(outcome),
+            Ok(ControlFlow::Continue(after)) => Ok(after),
+            Err(error) => Err(error),
+        };
+        let took = start.elapsed();
+        has_changed |= done.is_ok();
+        let failure = match (&done, args.timeout) {
+            (Err(error), _) => Some(error.clone()),
+            (Ok(_), Some(limit)) if took > limit => Some(too_slow(&name, took, limit)),
+            _ => None,
+        };
+        show.next(&DefragOutput::done(target, done, took))?;
+        if let Some(failure) = failure {
+            failures.push((name, failure));
+            if !args.keep_going {
+                break;
+            }
+        }
+    }
+    show.end()?;
+    let Some((_, first)) = failures.first() else {
+        return Ok(Outcome::DONE);
+    };
+    let kind = match first.kind() {
+        // Code 3 would mean that nothing was changed.
+        Kind::Unreachable if has_changed => Kind::Unhealthy,
+        kind => kind,
+    };
+    let names: Vec<_> = failures.iter().map(|(name, _)| name.as_str()).collect();
+    let message = format!("defragmenting failed at {}", names.join(", "));
+    let error = failures.iter().fold(Error::new(kind, message), add);
+    let left: Vec<_> = members
+        .map(|(target, _)| target.label().to_owned())
+        .collect();
+    Err(if left.is_empty() {
+        error
+    } else {
+        error.hint(format!("not started: {}", left.join(", ")))
+    })
+}
+
+/// Defragments the member with this number among all, and returns its status afterwards. A signal ends only the command.
+pub(in crate::commands) async fn defragment_one(
+    target: &Target,
+    (number, count): (usize, usize),
+    signals: &mut Signals,
+    cx: &Context,
+) -> Result<ControlFlow<Outcome, PbStatusResponse>> {
+    let (name, space) = (target.label(), space(&target.status));
+    cx.reporter().status(&format!(
+        "{name} ({number} of {count}): defragmenting {space}"
+    ));
+    tokio::select! {
+        done = target.defragment(cx.connector()) => done.map(ControlFlow::Continue),
+        signal = signals.next() => {
+            let reporter = cx.reporter();
+            reporter.status(&format!("{name} continues in the background: it cannot be stopped"));
+            if number < count {
+                let others = counted(count - number, "member was", "members were");
+                reporter.problem(&format!(
+                    "interrupted: {others} not defragmented; run the same command again when {name} responds"
+                ));
+            }
+            Ok(ControlFlow::Break(Outcome::exit_code(signal.exit_code())))
+        }
+    }
+}
+
+fn space(status: &PbStatusResponse) -> String {
+    let [size, used] = [status.db_size, status.db_size_in_use].map(humanize::bytes);
+    format!("{size}, of which {used} are in use")
+}
+
+fn too_slow(name: &str, took: Duration, limit: Duration) -> Error {
+    let message = format!("it took {}, longer than {limit:?}", readable_duration(took));
+    let name = Some(name.to_owned());
+    Error::new(Kind::ConditionNotMet, "too slow").cause(Stage::Timeout, name, message)
+}

@@ -1,0 +1,158 @@
+//! The output of `defrag` for each member.
+
+use std::io::{self, Write};
+use std::time::Duration;
+
+use etcd_client::proto::PbStatusResponse;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::error::Error;
+use crate::base::golang::humanize;
+use crate::client::Endpoint;
+use crate::cluster::defragmentation::Target;
+use crate::output::{
+    Cell, Id, Output, Table, Text, Tone, etcdctl, go_duration, readable_duration, seconds, table,
+};
+use crate::settings::options::WriteOut;
+
+/// The state of a member's defragmentation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+enum State {
+    /// Not started, because of `--dry-run`.
+    Planned,
+    /// Completed.
+    Done,
+    /// Failed.
+    Failed,
+}
+
+/// The result for one member. `defrag` writes a list of these, in the order of the defragmentations.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct DefragOutput {
+    /// Endpoint of the member.
+    endpoint: String,
+    /// Member ID in hex; null if the status was not requested.
+    member_id: Option<Id>,
+    /// Member name; null if it is not known.
+    name: Option<String>,
+    /// Whether the member was the leader before; null if the status was not requested.
+    is_leader: Option<bool>,
+    /// State of the defragmentation.
+    state: State,
+    /// Size of the database file before, in bytes.
+    db_size_before: Option<i64>,
+    /// Size of the part in use before, in bytes.
+    db_size_in_use_before: Option<i64>,
+    /// Size of the database file after, in bytes; null if the defragmentation is not completed.
+    db_size_after: Option<i64>,
+    /// Duration in seconds.
+    #[serde(rename = "took_seconds", serialize_with = "seconds")]
+    #[schemars(with = "f64")]
+    took: Duration,
+    /// Why it failed.
+    error: Option<String>,
+}
+
+impl DefragOutput {
+    pub fn planned(target: Target) -> Self {
+        Self {
+            member_id: Some(Id(target.id())),
+            is_leader: Some(target.leads()),
+            state: State::Planned,
+            db_size_before: Some(target.status.db_size),
+            db_size_in_use_before: Some(target.status.db_size_in_use),
+            name: target.name,
+            ..Self::unseen(&target.endpoint, Duration::ZERO)
+        }
+    }
+
+    /// The result of a defragmentation, with the status after it.
+    pub fn done(target: Target, done: Result<PbStatusResponse, Error>, took: Duration) -> Self {
+        Self {
+            state: if done.is_ok() {
+                State::Done
+            } else {
+                State::Failed
+            },
+            db_size_after: done.as_ref().ok().map(|after| after.db_size),
+            error: done.err().as_ref().map(Error::reason),
+            took,
+            ..Self::planned(target)
+        }
+    }
+
+    /// A completed defragmentation without the status before and after it.
+    pub fn unseen(endpoint: &Endpoint, took: Duration) -> Self {
+        Self {
+            endpoint: endpoint.to_string(),
+            member_id: None,
+            name: None,
+            is_leader: None,
+            state: State::Done,
+            db_size_before: None,
+            db_size_in_use_before: None,
+            db_size_after: None,
+            took,
+            error: None,
+        }
+    }
+
+    fn outcome(&self) -> String {
+        let size = |size: Option<i64>| size.map_or_else(|| "?".to_owned(), humanize::bytes);
+        let before = size(self.db_size_before);
+        match self.state {
+            State::Planned => format!("{before}, {} in use", size(self.db_size_in_use_before)),
+            State::Done => format!("{before} -> {}", size(self.db_size_after)),
+            State::Failed => format!("failed: {}", self.error.as_deref().unwrap_or_default()),
+        }
+    }
+}
+
+impl Output for DefragOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let name = self.name.as_deref().unwrap_or_default();
+        write!(out, "{}, {name}, {}", self.endpoint, self.outcome())?;
+        match self.state {
+            State::Planned => writeln!(out),
+            _ => writeln!(out, ", took {}", readable_duration(self.took)),
+        }
+    }
+
+    fn table(&self) -> Table {
+        table!(
+            "ENDPOINT" => &self.endpoint,
+            "NAME" => self.name.as_deref().unwrap_or_default(),
+            "DATABASE" => match self.state {
+                State::Failed => Cell::new(self.outcome(), Tone::Bad),
+                _ => Cell::from(self.outcome()),
+            },
+            "TOOK" => match self.state {
+                State::Planned => String::new(),
+                _ => readable_duration(self.took),
+            },
+        )
+    }
+
+    fn write_out(&self, _: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        let (endpoint, took) = (&self.endpoint, go_duration(self.took));
+        match self.state {
+            State::Planned => writeln!(out, "Would defragment etcd member[{endpoint}]"),
+            State::Done => {
+                writeln!(
+                    out,
+                    "Finished defragmenting etcd member[{endpoint}]. took {took}"
+                )
+            }
+            // etcdctl reports failures on stderr.
+            State::Failed => Ok(()),
+        }
+    }
+}

@@ -1,0 +1,194 @@
+//! `endpoint hashkv`: hashes of the members' keys.
+
+pub mod output;
+
+use std::sync::Arc;
+
+use clap::Args;
+use etcd_client::proto::PbHashKvResponse;
+
+use self::output::{BackendHashOutput, DifferentKeys, HashkvCompareOutput};
+use super::EndpointArgs;
+use crate::base::Outcome;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::golang::integer;
+use crate::client::{self, Connection, Endpoint};
+use crate::cluster::comparison::{self, Hashes, Verdict};
+use crate::commands::maintenance::endpoint;
+use crate::commands::maintenance::shared::members;
+use crate::keys::KeySource;
+use crate::keys::diff::{DiffOptions, DiffSource, KeyDiff};
+use crate::output::Printer;
+use crate::settings::context::Context;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool endpoint hashkv --cluster
+  etcdtool endpoint hashkv --compare   # exit code 6 if they differ
+  etcdtool endpoint hashkv --backend --endpoints 127.0.0.1:2379
+
+Hashes can be compared only at the same revision and compaction; --compare takes care of that. It
+queries --endpoints or, if that is a single one, all members of the cluster. If two members differ,
+it names the first differing keys, and `etcdtool diff` shows all. Members of different etcd versions
+may hash the same keys differently.
+
+--backend hashes the whole backend of a member: keys, leases, users, roles, alarms and members.
+Use it to check that a member has not changed, as when its data was moved. Members of a busy
+cluster differ, because each has applied a different number of writes.";
+
+/// The number of differing keys that --compare names.
+const MAX_NAMED: usize = 5;
+
+/// Show the hash of each member's keys and history, and compare them
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct HashkvArgs {
+    /// Hash up to this revision; 0 for the current one
+    #[arg(
+        long,
+        value_name = "REVISION",
+        default_value = "0",
+        value_parser = integer::parse,
+        hide_default_value = true
+    )]
+    pub(crate) rev: i64,
+    /// Check that all members hold the same data
+    #[arg(long, conflicts_with = "backend")]
+    compare: bool,
+    /// Hash the whole backend, not only the keys
+    #[arg(long, conflicts_with = "rev")]
+    backend: bool,
+}
+
+pub(super) async fn run(
+    args: &HashkvArgs,
+    all: &EndpointArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    if args.rev < 0 {
+        return Err(Error::usage(format!("{} is not a revision", args.rev)));
+    }
+    if args.compare {
+        return compare(args, all, cx, printer).await;
+    }
+    if args.backend {
+        printer.check::<BackendHashOutput>()?;
+        let (endpoints, names) = members::ask_each(&all.endpoints(cx).await?, cx, backend).await;
+        let hashes = BackendHashOutput(Hashes {
+            endpoints,
+            rev: 0,
+            names,
+        });
+        printer.print(&hashes)?;
+        return endpoint::outcome(&hashes.0.endpoints);
+    }
+    printer.check::<Hashes>()?;
+    let hashes = hash_each(&all.endpoints(cx).await?, args.rev, cx).await;
+    printer.print(&hashes)?;
+    endpoint::outcome(&hashes.endpoints)
+}
+
+async fn compare(
+    args: &HashkvArgs,
+    all: &EndpointArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    printer.check::<HashkvCompareOutput>()?;
+    let mut endpoints = all.endpoints(cx).await?;
+    if endpoints.len() == 1 {
+        endpoints = endpoint::endpoints(true, cx).await?;
+    }
+    let pinned = (args.rev > 0).then_some(args.rev);
+    let hash_all = |rev| hash_each(&endpoints, rev, cx);
+    let (hashes, verdict) = comparison::compare(pinned, hash_all, &endpoints, cx.connector()).await;
+    let headers = hashes
+        .answered()
+        .map(|(endpoint, hash)| (endpoint, hash.header));
+    client::check_one_cluster(headers)?;
+    let kind = endpoint::common_failure(&hashes.endpoints).unwrap_or(Kind::Unhealthy);
+    let found = match hashes.different() {
+        Some((members, revision)) => {
+            let is_one = |it: &&Endpoint| members.contains(&it.as_str());
+            let members = endpoints.iter().filter(is_one).cloned().collect();
+            find_different_keys(members, revision, cx).await
+        }
+        None => None,
+    };
+    let error = match &found {
+        Some(found) => Error::new(kind, found.sentence()).hint(found.hint()),
+        None => Error::new(kind, verdict.words()),
+    };
+    printer.print(&HashkvCompareOutput {
+        hashes,
+        verdict,
+        found,
+    })?;
+    match verdict {
+        Verdict::Equal => Ok(Outcome::DONE),
+        _ => Err(error),
+    }
+}
+
+/// Compares the keys of two members up to the first differences. `None` if they can't be read.
+async fn find_different_keys(
+    members: Vec<Endpoint>,
+    revision: i64,
+    cx: &Context,
+) -> Option<DifferentKeys> {
+    let source = |endpoint: &Endpoint| DiffSource {
+        keys: KeySource::Cluster(cx.connector().endless_connection_to(endpoint.clone())),
+        prefix: Vec::new(),
+        revision,
+    };
+    let [old, new] = members.as_slice() else {
+        return None;
+    };
+    let options = DiffOptions {
+        are_members: true,
+        excluded: Arc::default(),
+        timeout: cx.command_timeout(),
+    };
+    let read = async {
+        let mut diff = KeyDiff::start(&source(old), &source(new), &options).await?;
+        let mut keys = Vec::new();
+        while keys.len() < MAX_NAMED
+            && let Some(difference) = diff.next().await?
+        {
+            keys.push(difference.key().to_vec());
+        }
+        Ok(keys)
+    };
+    let keys: Result<Vec<_>> = read.await;
+    if let Err(error) = &keys {
+        let message = format!("the differing keys cannot be read: {error}");
+        cx.reporter().status(&message);
+    }
+    Some(DifferentKeys {
+        members: [old, new].map(|it| it.as_str().to_owned()),
+        revision,
+        keys: keys.ok()?,
+    })
+}
+
+async fn hash_each(endpoints: &[Endpoint], rev: i64, cx: &Context) -> Hashes {
+    let hash = async |connection: Connection| comparison::hash(&connection, rev).await;
+    let (endpoints, names) = members::ask_each(endpoints, cx, hash).await;
+    Hashes {
+        endpoints,
+        rev,
+        names,
+    }
+}
+
+/// Hashes the whole backend, at its current revision.
+async fn backend(connection: Connection) -> Result<PbHashKvResponse> {
+    let mut maintenance = connection.client().await?.maintenance_client();
+    let answer = maintenance.hash().await?.0;
+    Ok(PbHashKvResponse {
+        header: answer.header,
+        hash: answer.hash,
+        ..PbHashKvResponse::default()
+    })
+}

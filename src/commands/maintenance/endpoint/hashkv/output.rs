@@ -1,0 +1,293 @@
+//! The output of `endpoint hashkv`, also with `--backend` and `--compare`.
+
+use std::collections::BTreeMap;
+use std::io::{self, Write};
+
+use etcd_client::proto::PbHashKvResponse;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::error::Error;
+use crate::base::printable;
+use crate::cluster::comparison::{Hashes, Verdict, compacted_at, hashed_revision};
+use crate::commands::maintenance::shared::names;
+use crate::output::etcdctl::{self, fields, json};
+use crate::output::key_value::Key;
+use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone};
+use crate::settings::options::WriteOut;
+
+/// The output of `endpoint hashkv --backend`: hashes of the whole backend.
+#[derive(Debug)]
+pub struct BackendHashOutput(pub Hashes);
+
+#[derive(Debug)]
+pub struct HashkvCompareOutput {
+    /// The hashes of the last attempt.
+    pub hashes: Hashes,
+    pub verdict: Verdict,
+    /// What differs between two members with different hashes, if it could be read.
+    pub found: Option<DifferentKeys>,
+}
+
+/// The first keys that differ between two members.
+#[derive(Debug)]
+pub struct DifferentKeys {
+    /// The endpoints of the members.
+    pub members: [String; 2],
+    pub revision: i64,
+    /// Empty if only older revisions differ.
+    pub keys: Vec<Vec<u8>>,
+}
+
+impl DifferentKeys {
+    pub fn sentence(&self) -> String {
+        let revision = self.revision;
+        if self.keys.is_empty() {
+            return format!(
+                "the members differ only in older revisions: their keys are equal as of revision {revision}"
+            );
+        }
+        let keys: Vec<_> = self.keys.iter().map(|key| printable(key)).collect();
+        format!("the members differ, first in the keys {}", keys.join(", "))
+    }
+
+    /// The next command.
+    pub fn hint(&self) -> String {
+        let ([old, new], revision) = (&self.members, self.revision);
+        format!("`etcdtool diff {old} {new} --rev {revision} --values` shows all differing keys")
+    }
+}
+
+/// The output of `endpoint hashkv`. With jsonl each endpoint is a line.
+#[derive(Serialize, JsonSchema)]
+pub struct EndpointHashkvDocument<'a> {
+    /// The endpoints, in the order of the command line.
+    endpoints: Vec<HashView<'a>>,
+}
+
+/// The output of `endpoint hashkv --compare`.
+#[derive(Serialize, JsonSchema)]
+pub struct HashkvCompareDocument<'a> {
+    /// Result of the comparison.
+    verdict: Verdict,
+    /// The result as a sentence with the members and their hashes.
+    reason: String,
+    /// The first keys that differ between two members; null if no hashes differ, or if the keys cannot be read.
+    different_keys: Option<Vec<Key<'a>>>,
+    /// The endpoints, in the order of the command line.
+    endpoints: Vec<HashView<'a>>,
+}
+
+/// The hash of an endpoint.
+#[derive(Serialize, JsonSchema)]
+struct HashView<'a> {
+    /// Endpoint, as on the command line.
+    endpoint: &'a str,
+    /// Member name; null if it is not known.
+    name: Option<&'a str>,
+    /// Why there is no hash; null if there is one.
+    error: Option<String>,
+    /// The hash; null if there is none.
+    hash: Option<MemberHash>,
+}
+
+/// The hash of a member.
+#[derive(Serialize, JsonSchema)]
+struct MemberHash {
+    /// Cluster ID in hex.
+    cluster_id: String,
+    /// Member ID in hex.
+    member_id: String,
+    /// Current revision of the member.
+    revision: i64,
+    /// The hash.
+    hash: u32,
+    /// Revision of the hash: later changes are not part of it.
+    hash_revision: i64,
+    /// Revision of the last compaction, which the hash depends on; null without a compaction, and for a hash of the
+    /// backend.
+    compact_revision: Option<i64>,
+}
+
+fn views(hashes: &Hashes) -> Vec<HashView<'_>> {
+    let endpoints = hashes.endpoints.iter().map(|(endpoint, answer)| HashView {
+        endpoint,
+        name: hashes.names.get(endpoint).map(String::as_str),
+        error: answer.as_ref().err().map(Error::reason),
+        hash: answer.as_ref().ok().map(|hash| {
+            let header = hash.header.unwrap_or_default();
+            MemberHash {
+                cluster_id: Id(header.cluster_id).to_string(),
+                member_id: Id(header.member_id).to_string(),
+                revision: header.revision,
+                hash: hash.hash,
+                hash_revision: hashed_revision(hash, hashes.rev),
+                compact_revision: compacted_at(hash),
+            }
+        }),
+    });
+    endpoints.collect()
+}
+
+/// The last column has the reasons for missing hashes, and `verdict` for the others.
+fn table(hashes: &Hashes, last: &'static str, verdict: &Cell) -> Table {
+    let views = views(hashes);
+    let names = views.iter().map(|view| view.name);
+    let expendable = names::expendable(&["MEMBER ID", "ENDPOINT", "COMPACTED AT"], names);
+    let text = |number: Option<i64>| number.map_or_else(String::new, |number| number.to_string());
+    let mut table = Table::new(&[
+        "ENDPOINT",
+        "NAME",
+        "MEMBER ID",
+        "HASH",
+        "AT REVISION",
+        "COMPACTED AT",
+        last,
+    ]);
+    for view in views {
+        let hash = view.hash.as_ref();
+        table.row([
+            view.endpoint.into(),
+            view.name.unwrap_or_default().into(),
+            hash.map_or("", |hash| &hash.member_id).into(),
+            text(hash.map(|hash| hash.hash.into())).into(),
+            text(hash.map(|hash| hash.hash_revision)).into(),
+            text(hash.and_then(|hash| hash.compact_revision)).into(),
+            match view.error {
+                Some(error) => Cell::new(error, Tone::Bad),
+                None => verdict.clone(),
+            },
+        ]);
+    }
+    table.expendable(expendable)
+}
+
+const ETCDCTL_COLUMNS: &[&str] = &["endpoint", "hash", "hash_revision"];
+
+fn etcdctl_row((endpoint, hash): (&str, &PbHashKvResponse)) -> Vec<String> {
+    let (hash, revision) = (hash.hash.to_string(), hash.hash_revision.to_string());
+    vec![endpoint.to_owned(), hash, revision]
+}
+
+impl Output for Hashes {
+    const AUTO: Auto = Auto::Table;
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
+
+    fn view(&self) -> EndpointHashkvDocument<'_> {
+        let endpoints = views(self);
+        EndpointHashkvDocument { endpoints }
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let mut views = views(self).into_iter();
+        views.try_for_each(
+            |HashView {
+                 endpoint,
+                 hash,
+                 error,
+                 ..
+             }| match hash {
+                Some(hash) => writeln!(out, "{endpoint}, {}, {}", hash.hash, hash.hash_revision),
+                None => writeln!(out, "{endpoint}, no hash, {}", error.unwrap_or_default()),
+            },
+        )
+    }
+
+    fn table(&self) -> Table {
+        table(self, "ERROR", &Cell::from(""))
+    }
+
+    fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
+        out.all(views(self))
+    }
+
+    /// Writes only the endpoints that responded, as etcdctl does.
+    fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        match format {
+            WriteOut::Fields => self.answered().try_for_each(|(endpoint, hash)| {
+                fields::header(out, hash.header)?;
+                fields::quoted(out, "Endpoint", endpoint.as_bytes())?;
+                fields::bare(out, "Hash", hash.hash)?;
+                fields::bare(out, "HashRevision", hash.hash_revision)?;
+                writeln!(out)
+            }),
+            WriteOut::Json => json::write(out, &Vec::from_iter(self.answered())),
+            _ => {
+                let rows = self.answered().map(etcdctl_row).collect();
+                etcdctl::table::write(format, out, ETCDCTL_COLUMNS, rows)
+            }
+        }
+    }
+}
+
+impl Output for BackendHashOutput {
+    const AUTO: Auto = Auto::Table;
+
+    fn view(&self) -> EndpointHashkvDocument<'_> {
+        self.0.view()
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        self.0.plain(out)
+    }
+
+    fn table(&self) -> Table {
+        self.0.table()
+    }
+
+    fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
+        self.0.lines(out)
+    }
+}
+
+impl HashkvCompareOutput {
+    /// The verdict, the members by their hashes, and the endpoints without a hash.
+    pub fn sentence(&self) -> String {
+        let mut groups: BTreeMap<_, Vec<&str>> = BTreeMap::new();
+        for (endpoint, hash) in self.hashes.answered() {
+            let revision = hashed_revision(hash, self.hashes.rev);
+            let group = groups.entry((revision, compacted_at(hash), hash.hash));
+            let name = self.hashes.names.get(endpoint).map(String::as_str);
+            group.or_default().push(name.unwrap_or(endpoint));
+        }
+        let groups = groups.iter().map(|((revision, compacted, hash), names)| {
+            let hash = format!("{}: hash {hash} at revision {revision}", names.join(", "));
+            match compacted {
+                Some(compacted) => format!("{hash}, compacted at {compacted}"),
+                None => hash,
+            }
+        });
+        let endpoints = self.hashes.endpoints.iter();
+        let missing = endpoints.filter_map(|(endpoint, hash)| {
+            let reason = hash.as_ref().err()?.reason();
+            Some(format!("none from {endpoint}: {reason}"))
+        });
+        let reasons: Vec<_> = groups.chain(missing).collect();
+        format!("{}: {}", self.verdict.words(), reasons.join("; "))
+    }
+}
+
+impl Output for HashkvCompareOutput {
+    const AUTO: Auto = Auto::Table;
+
+    fn view(&self) -> HashkvCompareDocument<'_> {
+        HashkvCompareDocument {
+            verdict: self.verdict,
+            reason: self.sentence(),
+            different_keys: self
+                .found
+                .as_ref()
+                .map(|found| found.keys.iter().map(Key::from).collect()),
+            endpoints: views(&self.hashes),
+        }
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        writeln!(out, "{}", self.sentence())
+    }
+
+    fn table(&self) -> Table {
+        let verdict = Cell::verdict(self.verdict.words(), self.verdict == Verdict::Equal);
+        table(&self.hashes, "VERDICT", &verdict)
+    }
+}

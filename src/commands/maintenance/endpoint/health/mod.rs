@@ -1,0 +1,119 @@
+//! `endpoint health`
+
+pub mod output;
+
+use std::time::{Duration, Instant};
+
+use clap::Args;
+use etcd_client::proto::PbAlarmResponse;
+use futures_util::future::try_join;
+
+use self::output::{EndpointHealth, EndpointHealthOutput, Problem};
+use super::EndpointArgs;
+use crate::base::Outcome;
+use crate::base::error::{Kind, Result, ServerError};
+use crate::client::{self, Connection};
+use crate::commands::maintenance::endpoint;
+use crate::commands::maintenance::shared::members;
+use crate::commands::maintenance::shared::names::Names;
+use crate::output::Printer;
+use crate::settings::context::Context;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool endpoint health --cluster
+  etcdtool endpoint health -o json | jq '.endpoints[] | select(.healthy | not)'
+
+An endpoint is healthy if it serves a linearizable read and no alarm is raised. Exit code 6 if
+one is unhealthy. Certificates that expire within 30 days cause a warning only.";
+
+/// Check the health of endpoints
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct HealthArgs {}
+
+pub(super) async fn run(
+    args: &EndpointArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    printer.check::<EndpointHealthOutput>()?;
+    let endpoints = args.endpoints(cx).await?;
+    let (answers, names) = if printer.is_plain::<EndpointHealthOutput>() {
+        // These formats have no names.
+        (
+            cx.connector().ask_each(&endpoints, check).await,
+            Names::new(),
+        )
+    } else {
+        members::ask_each(&endpoints, cx, check).await
+    };
+    let answers = answers
+        .into_iter()
+        .map(|(endpoint, health)| EndpointHealth {
+            name: names.get(&endpoint).cloned(),
+            endpoint,
+            ..health
+        });
+    let health = EndpointHealthOutput {
+        endpoints: answers.collect(),
+    };
+    let endpoints = health.endpoints.iter();
+    endpoint::warn(endpoints.flat_map(|one| one.warnings.clone()), cx);
+    printer.print(&health)?;
+    if health.endpoints.iter().all(|endpoint| endpoint.healthy) {
+        return Ok(Outcome::DONE);
+    }
+    let problems = health.endpoints.iter().map(|one| one.problem.as_ref());
+    let errors = problems.map(|problem| problem?.error());
+    Err(endpoint::verdict(Kind::Unhealthy, errors))
+}
+
+pub(crate) async fn check(connection: Connection) -> EndpointHealth {
+    let start = Instant::now();
+    let mut took = Duration::ZERO;
+    let read = async {
+        let read = read(&connection).await;
+        took = start.elapsed();
+        match read {
+            // A refusal needs a majority, too.
+            Err(error) if !error.is(ServerError::PermissionDenied) => Err(Problem::Call(error)),
+            _ => Ok(()),
+        }
+    };
+    // At the same time, since each takes a round trip between the members.
+    let alarms = async { Ok(client::list_alarms(&connection).await) };
+    let problem = match try_join(read, alarms).await {
+        Ok(((), alarms)) => problem_with(alarms),
+        Err(problem) => Some(problem),
+    };
+    EndpointHealth {
+        endpoint: String::new(),
+        name: None,
+        healthy: problem.is_none(),
+        took,
+        problem,
+        warnings: connection.expiry_warnings().await,
+    }
+}
+
+async fn read(connection: &Connection) -> Result<()> {
+    connection.kv().await?.get(client::HEALTH_KEY, None).await?;
+    Ok(())
+}
+
+fn problem_with(alarms: Result<PbAlarmResponse>) -> Option<Problem> {
+    let raised = match alarms {
+        Ok(response) => response.alarms,
+        Err(error) => return Some(Problem::AlarmsUnknown(error)),
+    };
+    let names: Vec<_> = raised
+        .iter()
+        .map(|alarm| match alarm.alarm {
+            1 => "NOSPACE",
+            2 => "CORRUPT",
+            _ => "UNKNOWN",
+        })
+        .collect();
+    (!names.is_empty()).then_some(Problem::Alarms(names))
+}

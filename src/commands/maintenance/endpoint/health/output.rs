@@ -1,0 +1,178 @@
+//! The output of `endpoint health`.
+
+use std::collections::BTreeSet;
+use std::io::{self, Write};
+use std::time::Duration;
+
+use schemars::JsonSchema;
+use serde::{Serialize, Serializer};
+
+use crate::base::error::Error;
+use crate::commands::maintenance::shared::names;
+use crate::output::etcdctl::json::{self, Always, EmptyList, go_structs};
+use crate::output::etcdctl::{self, fields};
+use crate::output::{
+    Auto, Cell, Lines, Output, Table, Text, go_duration, readable_duration, seconds, table,
+};
+use crate::settings::options::WriteOut;
+
+/// The output of `endpoint health`. With jsonl each endpoint is a line.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct EndpointHealthOutput {
+    /// The endpoints, in the order of the command line.
+    pub endpoints: Vec<EndpointHealth>,
+}
+
+/// The health of an endpoint. It is healthy if it can commit a proposal and no alarm is active.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct EndpointHealth {
+    /// Endpoint, as on the command line.
+    pub endpoint: String,
+    /// Member name; null if it is not known.
+    pub name: Option<String>,
+    /// Whether the endpoint is healthy.
+    pub healthy: bool,
+    /// Response time in seconds.
+    #[serde(rename = "took_seconds", serialize_with = "seconds")]
+    #[schemars(with = "f64")]
+    pub took: Duration,
+    /// Why the endpoint is not healthy; null if it is.
+    #[serde(serialize_with = "reason")]
+    #[schemars(with = "Option<String>")]
+    pub problem: Option<Problem>,
+    /// Certificates that have expired or will expire within 30 days.
+    pub warnings: Vec<String>,
+}
+
+/// Why an endpoint is not healthy.
+#[derive(Debug)]
+pub enum Problem {
+    /// The request failed.
+    Call(Error),
+    /// Alarms are active. An alarm is listed once per member that raised it.
+    Alarms(Vec<&'static str>),
+    /// The alarms could not be listed.
+    AlarmsUnknown(Error),
+}
+
+impl Problem {
+    fn reason(&self) -> String {
+        match self {
+            Self::Call(error) => error.reason(),
+            Self::Alarms(alarms) => {
+                let distinct = BTreeSet::from_iter(alarms.iter().copied());
+                format!("alarm raised: {}", Vec::from_iter(distinct).join(", "))
+            }
+            Self::AlarmsUnknown(error) => format!("cannot list the alarms: {}", error.reason()),
+        }
+    }
+
+    /// The failed request.
+    pub fn error(&self) -> Option<&Error> {
+        match self {
+            Self::Call(error) | Self::AlarmsUnknown(error) => Some(error),
+            Self::Alarms(_) => None,
+        }
+    }
+
+    /// The message of etcdctl.
+    pub fn etcdctl_text(&self) -> String {
+        match self {
+            Self::Call(error) => error.etcdctl_text(),
+            Self::Alarms(alarms) => format!("Active Alarm(s): {} ", alarms.join(" ")),
+            Self::AlarmsUnknown(_) => "Unable to fetch the alarm list".to_owned(),
+        }
+    }
+}
+
+go_structs! {
+    EndpointHealth as endpoint {
+        "endpoint": Always(&endpoint.endpoint),
+        "health": Always(&endpoint.healthy),
+        "took": Always(&go_duration(endpoint.took)),
+        "error": endpoint.etcdctl_problem(),
+    }
+}
+
+fn reason<S: Serializer>(problem: &Option<Problem>, serializer: S) -> Result<S::Ok, S::Error> {
+    problem.as_ref().map(Problem::reason).serialize(serializer)
+}
+
+impl EndpointHealth {
+    /// The problem in etcdctl's words; empty if there is none.
+    pub(crate) fn etcdctl_problem(&self) -> String {
+        let problem = self.problem.as_ref();
+        problem.map_or_else(String::new, Problem::etcdctl_text)
+    }
+}
+
+impl Output for EndpointHealthOutput {
+    const AUTO: Auto = Auto::Table;
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        self.endpoints.iter().try_for_each(|health| {
+            let (endpoint, took) = (&health.endpoint, readable_duration(health.took));
+            match &health.problem {
+                None => writeln!(out, "{endpoint} is healthy: took {took}"),
+                Some(problem) => writeln!(out, "{endpoint} is unhealthy: {}", problem.reason()),
+            }
+        })
+    }
+
+    fn table(&self) -> Table {
+        let names = self.endpoints.iter().map(|health| health.name.as_deref());
+        let table = table!(&self.endpoints, |health| {
+            "ENDPOINT" => &health.endpoint,
+            "NAME" => health.name.as_deref().unwrap_or_default(),
+            "HEALTH" => if health.healthy { Cell::verdict("healthy", true) } else { Cell::verdict("unhealthy", false) },
+            "TOOK" => readable_duration(health.took),
+            "PROBLEM" => health.problem.as_ref().map(Problem::reason).unwrap_or_default(),
+        });
+        table.expendable(names::expendable(&["TOOK", "ENDPOINT"], names))
+    }
+
+    fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
+        out.all(&self.endpoints)
+    }
+
+    fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        let mut endpoints = self.endpoints.iter();
+        match format {
+            // etcdctl reports the unhealthy endpoints on stderr.
+            WriteOut::Simple => endpoints
+                .filter(|health| health.healthy)
+                .try_for_each(|health| {
+                    let (endpoint, took) = (&health.endpoint, go_duration(health.took));
+                    writeln!(
+                        out,
+                        "{endpoint} is healthy: successfully committed proposal: took = {took}"
+                    )
+                }),
+            WriteOut::Fields => endpoints.try_for_each(|health| {
+                fields::quoted(out, "Endpoint", health.endpoint.as_bytes())?;
+                fields::bare(out, "Health", health.healthy)?;
+                fields::bare(out, "Took", go_duration(health.took))?;
+                fields::bare(out, "Error", health.etcdctl_problem())?;
+                writeln!(out)
+            }),
+            WriteOut::Table => {
+                let rows = endpoints.map(|health| {
+                    vec![
+                        health.endpoint.clone(),
+                        health.healthy.to_string(),
+                        go_duration(health.took),
+                        health.etcdctl_problem(),
+                    ]
+                });
+                let columns = ["endpoint", "health", "took", "error"];
+                etcdctl::table::write(format, out, &columns, rows.collect())
+            }
+            _ => json::write(out, &EmptyList(&self.endpoints)),
+        }
+    }
+}

@@ -1,0 +1,171 @@
+//! `health`: one verdict for the whole cluster.
+
+pub mod output;
+pub mod probe;
+
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use clap::{Args, ValueEnum};
+use tokio::time::{Instant, sleep};
+
+use self::output::HealthOutput;
+use self::probe::Probe;
+use crate::base::Outcome;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::exit::nagios;
+use crate::base::files::Draft;
+use crate::cluster::health::{self, Observation, Scope, Verdict};
+use crate::commands::shared::overwrite::OverwriteOptions;
+use crate::output::Printer;
+use crate::settings::context::Context;
+use crate::settings::options::{MetricsOptions, not_negative};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool health
+  etcdtool health --fail-on critical -o json
+  etcdtool health -o table             # all checks with their values
+  etcdtool health --wait 5m            # after a deployment
+  etcdtool health --sample 0           # faster, without rates and percentiles
+  etcdtool health -o metrics > etcd.prom
+  etcdtool health --exit-codes nagios
+  etcdtool health --save bundle.json   # then elsewhere: --from bundle.json
+  etcdtool health --live --endpoints 127.0.0.1:2379
+
+The first line is the verdict: healthy, degraded, unhealthy or unknown. A line follows for each
+finding. Exit code 0 if the cluster is healthy, 6 if not. A value that cannot be measured is
+unknown; the verdict is unknown only if the quorum is.";
+
+/// The pause between two measurements with --wait.
+const PAUSE: Duration = Duration::from_millis(500);
+
+/// Check the health of the whole cluster
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct HealthArgs {
+    /// Exit with code 6 for findings of this level or worse
+    #[arg(long, value_name = "LEVEL", default_value = "warn")]
+    fail_on: FailOn,
+    /// Meaning of the exit codes
+    #[arg(long, value_name = "CODES", default_value = "etcdtool")]
+    exit_codes: ExitCodes,
+    /// Wait at most DURATION until the cluster is healthy
+    #[arg(long, value_name = "DURATION", default_value = "0s", hide_default_value = true, value_parser = not_negative)]
+    wait: Duration,
+    /// Time between two samples of the metrics; 0 for no rates and percentiles
+    #[arg(long, value_name = "DURATION", default_value = "2s", value_parser = not_negative)]
+    sample: Duration,
+    #[command(flatten)]
+    metrics: MetricsOptions,
+    /// Also compare the data of the members, which reads all of it
+    #[arg(long)]
+    deep: bool,
+    /// Also check the age of the newest backup in DIR, made by 'backup create'
+    #[arg(long, value_name = "DIR")]
+    backups: Option<PathBuf>,
+    /// Save the measurements to FILE, without keys, values and secrets
+    #[arg(long, value_name = "FILE")]
+    save: Option<PathBuf>,
+    #[command(flatten)]
+    overwrite: OverwriteOptions,
+    /// Judge the measurements in FILE instead of a cluster
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["wait", "sample", "metrics_url", "deep", "backups", "save"])]
+    from: Option<PathBuf>,
+    /// Check only that one member responds, for a liveness probe
+    #[arg(long, conflicts_with_all = ["ready", "fail_on", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
+    live: bool,
+    /// Check only that one member serves requests, for a readiness probe
+    #[arg(long, conflicts_with_all = ["fail_on", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
+    ready: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum FailOn {
+    /// The cluster is degraded, unhealthy or unknown
+    Warn,
+    /// The cluster is unhealthy or unknown
+    Critical,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum ExitCodes {
+    /// 0 healthy, 6 anything else
+    Etcdtool,
+    /// 0 healthy, 1 degraded, 2 unhealthy, 3 unknown or any error, as for monitoring plugins
+    Nagios,
+}
+
+impl HealthArgs {
+    /// Whether it needs no cluster.
+    pub fn reads_file(&self) -> bool {
+        self.from.is_some()
+    }
+
+    pub fn is_probe(&self) -> bool {
+        self.live || self.ready
+    }
+
+    fn nagios_code(&self, verdict: Verdict) -> u8 {
+        match verdict {
+            Verdict::Healthy => nagios::OK,
+            Verdict::Degraded if self.fail_on == FailOn::Critical => nagios::OK,
+            Verdict::Degraded => nagios::WARNING,
+            Verdict::Unhealthy => nagios::CRITICAL,
+            Verdict::Unknown => nagios::UNKNOWN,
+        }
+    }
+}
+
+pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    if args.is_probe() {
+        let probe = if args.live { Probe::Live } else { Probe::Ready };
+        return probe::run(probe, cx, printer).await;
+    }
+    printer.check::<HealthOutput>()?;
+    let seen = match &args.from {
+        Some(file) => health::load(file)?,
+        None => observe(args, cx).await?,
+    };
+    let mut health = HealthOutput::new(&seen, &cx.settings().cluster_flags());
+    health.is_for_plugin = args.exit_codes == ExitCodes::Nagios;
+    let code = args.nagios_code(health.verdict);
+    let failure = (code != nagios::OK).then_some(Kind::Unhealthy);
+    let outcome = Outcome::of_verdict(printer.print(&health), failure);
+    match (args.exit_codes, outcome) {
+        (ExitCodes::Nagios, Err(error)) if error.kind() == Kind::Unhealthy => {
+            Ok(Outcome::exit_code(code))
+        }
+        (_, outcome) => outcome,
+    }
+}
+
+async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
+    let scope = Scope {
+        sample: args.sample,
+        metrics: args.metrics.endpoints()?,
+        data: args.deep,
+        backups: args.backups.clone(),
+    };
+    // Before anything is sent, so that a wrong path is noticed at once.
+    if args.save.as_deref() == Some(Path::new("-")) {
+        return Err(Error::usage("--save needs the name of a file"));
+    }
+    args.overwrite.confirm(&args.save, None, cx)?;
+    let draft = args.save.as_deref().map(Draft::beside).transpose()?;
+    let draft = draft.map(|draft| args.overwrite.protect(draft));
+    let start = Instant::now();
+    let seen = loop {
+        let seen = health::collect(&scope, cx.connector()).await?;
+        let verdict = health::verdict(&health::judge(&seen));
+        let is_good = args.nagios_code(verdict) == nagios::OK;
+        if is_good || start.elapsed() >= args.wait {
+            break seen;
+        }
+        sleep(PAUSE).await;
+    };
+    if let Some(draft) = draft {
+        health::save(&seen, draft)?;
+    }
+    Ok(seen)
+}

@@ -1,0 +1,189 @@
+//! The output of `health`.
+
+use std::collections::BTreeMap;
+use std::io::{self, Write};
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::time;
+use crate::cluster::health::{Finding, Level, Observation, Verdict, judge, verdict};
+use crate::output::{Cell, Output, Table, Text, Tone, table};
+
+/// The output of `health`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct HealthOutput {
+    /// The health of the whole cluster.
+    pub verdict: Verdict,
+    /// Cluster ID in hex; null if no member responds.
+    cluster_id: Option<String>,
+    /// Time of the measurement in UTC, as in `2027-01-31T12:00:00Z`.
+    measured_at: String,
+    /// The results of all checks, the worst first.
+    findings: Vec<CheckResult>,
+    /// Unix time of the measurement, in seconds.
+    #[serde(skip)]
+    taken: i64,
+    /// Whether the first line has the worst finding, too. Monitoring systems show only that line in lists and notifications.
+    #[serde(skip)]
+    pub is_for_plugin: bool,
+}
+
+/// The result of a check.
+#[derive(Debug, Serialize, JsonSchema)]
+pub(crate) struct CheckResult {
+    /// How bad it is.
+    level: Level,
+    /// Name of the check, such as `quorum` or `space`.
+    check: &'static str,
+    /// Name of the member, or its ID; null for the whole cluster.
+    member: Option<String>,
+    /// The finding as a sentence.
+    message: String,
+    /// Since when, in UTC; null if that cannot be derived.
+    since: Option<String>,
+    /// A command that shows more or helps; null if nothing needs attention.
+    command: Option<String>,
+}
+
+impl CheckResult {
+    /// `flags` select the cluster, for the command.
+    pub(crate) fn new(finding: Finding, flags: &str) -> Self {
+        let command = finding.command;
+        Self {
+            level: finding.level,
+            check: finding.check,
+            member: finding.member,
+            message: finding.message,
+            since: finding.since.map(time::date_and_time),
+            command: command.map(|command| format!("etcdtool {flags}{command}")),
+        }
+    }
+
+    pub(crate) fn line(&self) -> String {
+        let since = self.since.as_ref();
+        let since = since.map_or_else(String::new, |since| format!(" since {since}"));
+        let command = self.command.as_ref();
+        let command = command.map_or_else(String::new, |command| format!("; run `{command}`"));
+        let (level, message) = (self.level.name(), &self.message);
+        format!("{level}: {message}{since}{command}")
+    }
+}
+
+impl HealthOutput {
+    /// `flags` select the cluster, for the commands in the output.
+    pub fn new(seen: &Observation, flags: &str) -> Self {
+        let findings = judge(seen);
+        Self {
+            verdict: verdict(&findings),
+            cluster_id: seen.cluster_id.clone(),
+            measured_at: time::date_and_time(seen.taken),
+            findings: findings
+                .into_iter()
+                .map(|it| CheckResult::new(it, flags))
+                .collect(),
+            taken: seen.taken,
+            is_for_plugin: false,
+        }
+    }
+}
+
+impl Output for HealthOutput {
+    const HAS_METRICS: bool = true;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    /// Writes the verdict and what needs attention.
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        out.in_tone(tone_of_verdict(self.verdict), |out| {
+            write!(out, "{}", self.verdict.name())
+        })?;
+        let mut findings = self.findings.iter().filter(|it| it.level != Level::Ok);
+        if let Some(worst) = findings.clone().next().filter(|_| self.is_for_plugin) {
+            write!(out, ": {}", worst.message)?;
+        }
+        writeln!(out)?;
+        findings.try_for_each(|finding| writeln!(out, "{}", finding.line()))
+    }
+
+    fn metrics(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let mut levels: BTreeMap<_, u32> = BTreeMap::new();
+        for finding in &self.findings {
+            let member = finding.member.as_deref().unwrap_or_default();
+            *levels
+                .entry((finding.check, member, finding.level.name()))
+                .or_default() += 1;
+        }
+        writeln!(
+            out,
+            "# HELP etcdtool_health Whether this is the health of the cluster."
+        )?;
+        writeln!(out, "# TYPE etcdtool_health gauge")?;
+        for other in Verdict::ALL {
+            let (name, is_it) = (other.name(), u8::from(other == self.verdict));
+            writeln!(out, "etcdtool_health{{verdict=\"{name}\"}} {is_it}")?;
+        }
+        writeln!(
+            out,
+            "# HELP etcdtool_health_findings Number of results of a check."
+        )?;
+        writeln!(out, "# TYPE etcdtool_health_findings gauge")?;
+        for ((check, member, level), count) in levels {
+            let member = label(member);
+            writeln!(
+                out,
+                "etcdtool_health_findings{{check=\"{check}\",member=\"{member}\",level=\"{level}\"}} {count}"
+            )?;
+        }
+        writeln!(
+            out,
+            "# HELP etcdtool_health_measured_seconds Unix time of the measurement."
+        )?;
+        writeln!(out, "# TYPE etcdtool_health_measured_seconds gauge")?;
+        writeln!(out, "etcdtool_health_measured_seconds {}", self.taken)
+    }
+
+    /// A table of all checks.
+    fn table(&self) -> Table {
+        let mut table = finding_rows(&self.findings);
+        let verdict = Cell::new(self.verdict.name(), tone_of_verdict(self.verdict));
+        let others = ["verdict", "", "", ""].map(Cell::from);
+        table.row([verdict].into_iter().chain(others));
+        table
+    }
+}
+
+/// A table with a row per finding.
+pub(crate) fn finding_rows(findings: &[CheckResult]) -> Table {
+    let table = table!(findings, |finding| {
+        "LEVEL" => Cell::new(finding.level.name(), tone(finding.level)),
+        "CHECK" => finding.check,
+        "FINDING" => &finding.message,
+        "SINCE" => finding.since.as_deref().unwrap_or_default(),
+        "COMMAND" => finding.command.as_deref().unwrap_or_default(),
+    });
+    table.expendable(["COMMAND", "SINCE"])
+}
+
+/// A value for a label in Prometheus's text format.
+fn label(value: &str) -> String {
+    let value = value.replace('\\', r"\\").replace('"', "\\\"");
+    value.replace('\n', r"\n")
+}
+
+fn tone_of_verdict(verdict: Verdict) -> Tone {
+    match verdict {
+        Verdict::Healthy => Tone::Good,
+        _ => Tone::Bad,
+    }
+}
+
+fn tone(level: Level) -> Tone {
+    match level {
+        Level::Ok => Tone::Good,
+        Level::Unknown => Tone::Plain,
+        Level::Warn | Level::Critical => Tone::Bad,
+    }
+}

@@ -1,0 +1,180 @@
+//! `ping`: tests the connection to each endpoint step by step.
+
+pub mod output;
+
+use std::time::Duration;
+
+use clap::Args;
+
+use self::output::PingOutput;
+use super::endpoint;
+use crate::base::Outcome;
+use crate::base::error::{Error, Kind, Result};
+use crate::client::{self, Connection, Endpoint, PingReport, Step};
+use crate::cluster::load::Measured;
+use crate::output::Printer;
+use crate::settings::context::Context;
+use crate::settings::options::positive;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool ping
+  etcdtool ping --cluster -o plain | grep ' failed '
+  etcdtool ping -c 10 -i 500ms -o plain | grep linearizable_read
+  etcdtool ping -o json | jq '.endpoints[].tls.chain[0].days_left'
+
+The steps are: name lookup, connect, TLS with the certificates of the server, HTTP/2, log-in,
+status of the member, a serializable read, which the member serves alone, and a linearizable
+read, which needs a majority. Certificates are shown even if they are not accepted. Exit code 6 if
+a step failed or the endpoints belong to different clusters; 3 if no endpoint could be reached, 7
+if authentication failed at all of them.";
+
+/// Test the connection to each endpoint step by step
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct PingArgs {
+    /// Ping all members of the cluster instead of --endpoints
+    #[arg(long)]
+    cluster: bool,
+    /// Repeat it N times, and print the times of each endpoint on stderr at the end
+    #[arg(short, long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
+    count: Option<u32>,
+    /// Pause between two rounds
+    #[arg(short, long, value_name = "DURATION", default_value = "1s", value_parser = positive,
+        requires = "count")]
+    interval: Duration,
+}
+
+pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    let Some(count) = args.count else {
+        printer.check::<PingOutput>()?;
+        let endpoints = endpoint::endpoints(args.cluster, cx).await?;
+        let pinged = ping(&endpoints, cx).await?;
+        printer.print(&pinged)?;
+        warn(&pinged, cx);
+        return outcome(failure(&pinged));
+    };
+    let mut show = printer.stream::<PingOutput>()?;
+    let endpoints = endpoint::endpoints(args.cluster, cx).await?;
+    let times = endpoints.iter().map(|_| Times::new());
+    let mut times = times.collect::<Result<Vec<_>>>()?;
+    let mut failures = Vec::new();
+    for round in 0..count {
+        if round > 0 {
+            tokio::time::sleep(args.interval).await;
+        }
+        let pinged = ping(&endpoints, cx).await?;
+        show.next(&pinged)?;
+        if round == 0 {
+            warn(&pinged, cx);
+        }
+        for ((_, probed), times) in pinged.endpoints.iter().zip(&mut times) {
+            times.add(probed);
+        }
+        failures.push(failure(&pinged));
+        // Only different failures matter.
+        failures.dedup();
+    }
+    show.end()?;
+    for (endpoint, times) in endpoints.iter().zip(&times) {
+        cx.reporter().status(&times.summary(endpoint));
+    }
+    match failures.as_slice() {
+        [always] => outcome(*always),
+        _ => outcome(Some(Kind::Unhealthy)),
+    }
+}
+
+fn warn(pinged: &PingOutput, cx: &Context) {
+    let endpoints = pinged.endpoints.iter();
+    let warnings = endpoints.flat_map(|(endpoint, probed)| probed.warnings(endpoint));
+    endpoint::warn(warnings, cx);
+}
+
+async fn ping(endpoints: &[Endpoint], cx: &Context) -> Result<PingOutput> {
+    let ping = async |connection: Connection| client::ping(&connection).await;
+    let pinged = cx
+        .connector()
+        .ask_each_within(cx.connector().fresh_deadline(), endpoints, ping)
+        .await;
+    let pinged = pinged.into_iter();
+    let pinged = pinged.map(|(endpoint, probed)| Ok((endpoint, probed?)));
+    Ok(PingOutput {
+        endpoints: pinged.collect::<Result<_>>()?,
+    })
+}
+
+/// The times of all rounds at one endpoint.
+struct Times {
+    /// The steps that the member does alone.
+    member: Measured,
+    /// The linearizable read, for which a follower queries the leader.
+    read: Measured,
+}
+
+impl Times {
+    fn new() -> Result<Self> {
+        let (member, read) = (Measured::new()?, Measured::new()?);
+        Ok(Self { member, read })
+    }
+
+    fn add(&mut self, probed: &PingReport) {
+        let time = |of_read: bool| {
+            let steps = probed.steps.iter();
+            let steps = steps.filter(|taken| (taken.step == Step::LinearizableRead) == of_read);
+            steps.filter_map(|taken| taken.took).sum()
+        };
+        let result = || match probed.failure() {
+            Some((_, error)) => Err(error.clone()),
+            None => Ok(()),
+        };
+        self.member.note(time(false), result());
+        self.read.note(time(true), result());
+    }
+
+    fn summary(&self, endpoint: &Endpoint) -> String {
+        let successful = self.read.answered();
+        let failed: u64 = self.read.failed().map(|failed| failed.count).sum();
+        let counts = format!("{endpoint}: {successful} successful, {failed} failed");
+        if successful == 0 {
+            return counts;
+        }
+        let times = |measured: &Measured| {
+            let times = [0.0, 50.0, 100.0].map(|percent| measured.percentile(percent) * 1e3);
+            times.map(|time| format!("{time:.1}")).join("/")
+        };
+        let (member, read) = (times(&self.member), times(&self.read));
+        format!(
+            "{counts}; min/median/max: {member} ms for the member alone, {read} ms for a linearizable read"
+        )
+    }
+}
+
+fn outcome(failure: Option<Kind>) -> Result<Outcome> {
+    match failure {
+        None => Ok(Outcome::DONE),
+        Some(kind) => Err(Error::already_reported(kind)),
+    }
+}
+
+/// The kind of failure, if there is any.
+fn failure(pinged: &PingOutput) -> Option<Kind> {
+    if pinged.is_well() {
+        return None;
+    }
+    let mut endpoints = pinged.endpoints.iter().map(|(_, probed)| probed);
+    if endpoints.clone().all(|probed| !probed.is_reached()) {
+        return Some(Kind::Unreachable);
+    }
+    let is_refused = |probed: &PingReport| {
+        let failure = probed.failure();
+        failure.is_some_and(|(step, error)| {
+            step == Step::Authentication && error.kind() == Kind::Refused
+        })
+    };
+    Some(if endpoints.all(is_refused) {
+        Kind::Refused
+    } else {
+        Kind::Unhealthy
+    })
+}

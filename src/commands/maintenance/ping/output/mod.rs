@@ -1,0 +1,272 @@
+//! The output of `ping`: each step of a connection, and the certificates of TLS.
+
+pub mod step;
+pub mod tls;
+
+use std::collections::BTreeMap;
+use std::io::{self, Write};
+
+use etcd_client::proto::{PbResponseHeader, PbStatusResponse};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use self::step::{StepResult, StepView, milliseconds, name};
+use self::tls::{CertificateView, TlsView};
+use crate::base::printable;
+use crate::client::{PingReport, Step};
+use crate::commands::maintenance::endpoint::status::output::role;
+use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone};
+
+#[derive(Debug)]
+pub struct PingOutput {
+    /// The endpoints, as on the command line, and their steps.
+    pub endpoints: Vec<(String, PingReport)>,
+}
+
+impl PingOutput {
+    /// Whether all endpoints responded and belong to one cluster.
+    pub fn is_well(&self) -> bool {
+        let mut endpoints = self.endpoints.iter();
+        endpoints.all(|(_, probed)| probed.failure().is_none())
+            && self.group_by(|header| header.cluster_id).len() < 2
+    }
+
+    /// The endpoints by the ID of their cluster or member.
+    fn group_by(&self, id: fn(PbResponseHeader) -> u64) -> BTreeMap<u64, Vec<&str>> {
+        let mut groups: BTreeMap<u64, Vec<&str>> = BTreeMap::new();
+        for (endpoint, probed) in &self.endpoints {
+            if let Some(status) = &probed.status {
+                let id = id(status.header.unwrap_or_default());
+                groups.entry(id).or_default().push(endpoint);
+            }
+        }
+        groups
+    }
+
+    fn remarks(&self) -> Vec<String> {
+        let clusters = self.group_by(|header| header.cluster_id);
+        let mut remarks = Vec::new();
+        if clusters.len() > 1 {
+            let clusters = clusters.iter();
+            let each =
+                clusters.map(|(it, endpoints)| format!("{} is {}", Id(*it), endpoints.join(", ")));
+            let each: Vec<_> = each.collect();
+            remarks.push(format!(
+                "the endpoints belong to {} clusters: {}",
+                each.len(),
+                each.join("; ")
+            ));
+        }
+        for (member, endpoints) in self.group_by(|header| header.member_id) {
+            if endpoints.len() > 1 {
+                let (member, endpoints) = (Id(member).to_string(), endpoints.join(", "));
+                remarks.push(format!(
+                    "these endpoints are the same member, {member}: {endpoints}"
+                ));
+            }
+        }
+        remarks
+    }
+}
+
+/// The output of `ping`. With jsonl each endpoint is a line.
+#[derive(Serialize, JsonSchema)]
+pub struct PingDocument<'a> {
+    /// Whether all endpoints responded and belong to one cluster.
+    well: bool,
+    /// Findings about several endpoints: they belong to different clusters, or to the same member.
+    remarks: Vec<String>,
+    /// The endpoints, in the order of the command line.
+    endpoints: Vec<EndpointPing<'a>>,
+}
+
+/// The connection to an endpoint.
+#[derive(Serialize, JsonSchema)]
+struct EndpointPing<'a> {
+    /// Endpoint, as on the command line.
+    endpoint: &'a str,
+    /// Whether no step failed.
+    well: bool,
+    /// Duration of all steps, in seconds.
+    took_seconds: f64,
+    /// Addresses of the host name; none for a socket.
+    addresses: Vec<String>,
+    /// The address that responded.
+    address: Option<String>,
+    /// The steps, in their order.
+    steps: Vec<StepView<'a>>,
+    /// Details about TLS; null for a plain endpoint.
+    tls: Option<TlsView<'a>>,
+    /// The member's status; null if it did not respond.
+    member: Option<PingedMember<'a>>,
+    /// Certificates that have expired or will expire within 30 days.
+    warnings: Vec<String>,
+}
+
+/// The status of a member.
+#[derive(Serialize, JsonSchema)]
+struct PingedMember<'a> {
+    /// Cluster ID in hex.
+    cluster_id: String,
+    /// Member ID in hex.
+    member_id: String,
+    /// Version of the server.
+    version: &'a str,
+    /// `leader`, `follower` or `learner`.
+    role: &'static str,
+    /// Member ID of the leader, in hex; null if the member has no leader.
+    leader: Option<String>,
+    /// Revision of the store.
+    revision: i64,
+}
+
+impl<'a> PingedMember<'a> {
+    fn new(status: &'a PbStatusResponse) -> Self {
+        let header = status.header.unwrap_or_default();
+        Self {
+            cluster_id: Id(header.cluster_id).to_string(),
+            member_id: Id(header.member_id).to_string(),
+            version: &status.version,
+            role: role(status),
+            leader: (status.leader != 0).then(|| Id(status.leader).to_string()),
+            revision: header.revision,
+        }
+    }
+
+    fn sentence(&self) -> String {
+        let (version, role) = (self.version, self.role);
+        let (member, cluster) = (&self.member_id, &self.cluster_id);
+        let leader = match self.leader {
+            Some(_) => "",
+            None => ", which has no leader",
+        };
+        format!("etcd {version}, {role} {member} of cluster {cluster}{leader}")
+    }
+}
+
+impl<'a> EndpointPing<'a> {
+    fn new((endpoint, probed): &'a (String, PingReport)) -> Self {
+        let member = probed.status.as_ref().map(PingedMember::new);
+        let sentence = member.as_ref().map(PingedMember::sentence);
+        let steps = probed.steps.iter();
+        let steps: Vec<_> = steps
+            .map(|taken| StepView::new(taken, sentence.as_deref()))
+            .collect();
+        Self {
+            endpoint,
+            well: probed.failure().is_none(),
+            took_seconds: steps.iter().filter_map(|step| step.took_seconds).sum(),
+            addresses: probed.addresses.iter().map(ToString::to_string).collect(),
+            address: probed.address.map(|address| address.to_string()),
+            steps,
+            tls: probed.tls.as_ref().map(TlsView::new),
+            member,
+            warnings: probed.warnings(endpoint),
+        }
+    }
+
+    /// The certificates that the server sent in this step.
+    fn certificates(&self, step: Step) -> &[CertificateView<'a>] {
+        let tls = self.tls.as_ref().filter(|_| step == Step::Tls);
+        tls.map_or(&[], |tls| &tls.chain)
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let mut line = |step: &str, result: &str, took: Option<f64>, details: &[String]| {
+            let took = took.map_or_else(|| "-".to_owned(), milliseconds);
+            let details = details.join("; ");
+            let details = printable(details.as_bytes());
+            let line = format!("{} {step} {result} {took} {details}", self.endpoint);
+            writeln!(out, "{}", line.trim_end())
+        };
+        for step in &self.steps {
+            line(
+                name(step.step),
+                step.result.name(),
+                step.took_seconds,
+                &step.details(),
+            )?;
+            for certificate in self.certificates(step.step) {
+                let verdict = certificate.verdict().unwrap_or("shown").replace(' ', "_");
+                line("certificate", &verdict, None, &certificate.details())?;
+            }
+        }
+        Ok(())
+    }
+
+    fn rows(&self, table: &mut Table) {
+        let well = if self.well { "well" } else { "failed" };
+        table.row([
+            "ENDPOINT".into(),
+            Cell::verdict(well, self.well),
+            milliseconds(self.took_seconds).into(),
+            self.endpoint.into(),
+        ]);
+        let mut has_failed = false;
+        for step in &self.steps {
+            has_failed |= step.result == StepResult::Failed;
+            if has_failed && step.result == StepResult::Skipped {
+                continue;
+            }
+            let tone = match step.result {
+                StepResult::Ok => Tone::Good,
+                StepResult::Skipped => Tone::Plain,
+                StepResult::Failed => Tone::Bad,
+            };
+            table.row([
+                name(step.step).into(),
+                Cell::new(step.result.name(), tone),
+                step.took_seconds
+                    .map(milliseconds)
+                    .unwrap_or_default()
+                    .into(),
+                step.details().join("\n").into(),
+            ]);
+            for certificate in self.certificates(step.step) {
+                table.row([
+                    "certificate".into(),
+                    Cell::new(certificate.verdict().unwrap_or_default(), Tone::Bad),
+                    "".into(),
+                    certificate.details().join("\n").into(),
+                ]);
+            }
+        }
+    }
+}
+
+impl Output for PingOutput {
+    const AUTO: Auto = Auto::Table;
+
+    fn view(&self) -> PingDocument<'_> {
+        PingDocument {
+            well: self.is_well(),
+            remarks: self.remarks(),
+            endpoints: self.endpoints.iter().map(EndpointPing::new).collect(),
+        }
+    }
+
+    /// Writes a line for each step: endpoint, step, result, duration and details, separated by spaces.
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let view = self.view();
+        let mut endpoints = view.endpoints.iter();
+        endpoints.try_for_each(|endpoint| endpoint.plain(out))?;
+        let mut remarks = view.remarks.iter();
+        remarks.try_for_each(|remark| writeln!(out, "note: {remark}"))
+    }
+
+    fn table(&self) -> Table {
+        let view = self.view();
+        let mut table = Table::new(&["STEP", "RESULT", "TOOK", "DETAIL"]);
+        for endpoint in view.endpoints {
+            endpoint.rows(&mut table);
+        }
+        for remark in view.remarks {
+            table.row(["NOTE".into(), "".into(), "".into(), remark.into()]);
+        }
+        table
+    }
+
+    fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
+        out.all(self.view().endpoints)
+    }
+}

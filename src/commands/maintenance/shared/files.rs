@@ -1,0 +1,33 @@
+//! Commands for the files of stopped members.
+
+use std::io::ErrorKind;
+use std::path::Path;
+
+use crate::base::error::{Error, Kind, Stage, system_reason};
+
+/// The error for a database that could not be changed.
+pub(crate) fn unchanged(file: &Path, error: etcd_files::Error) -> Error {
+    let name = file.display();
+    let error = match error {
+        etcd_files::Error::Damage(damage) => {
+            return Error::new(
+                Kind::Unhealthy,
+                format!("{name} is damaged; it was not changed"),
+            )
+            .cause(Stage::Local, None, damage.to_string())
+            .hint("restore a snapshot, or remove the member and add it again");
+        }
+        etcd_files::Error::Io(error) => error,
+    };
+    match error.kind() {
+        ErrorKind::WouldBlock => Error::failed(format!("{name} is in use"))
+            .hint("stop etcd first, or use `etcdtool defrag` without --data-dir"),
+        ErrorKind::NotFound => Error::usage(format!("{name} does not exist"))
+            .hint("--data-dir is the directory that contains `member`"),
+        _ => Error::failed(format!("{name} was not changed")).cause(
+            Stage::Local,
+            None,
+            system_reason(&error),
+        ),
+    }
+}

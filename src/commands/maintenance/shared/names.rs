@@ -1,0 +1,34 @@
+//! Member names by endpoint.
+
+use std::collections::{BTreeMap, HashSet};
+
+/// Member names by endpoint, without unknown names.
+pub type Names = BTreeMap<String, String>;
+
+/// The columns that a narrow terminal hides. ENDPOINT is not among them if names don't identify the rows.
+pub(crate) fn expendable<'a>(
+    columns: &[&'static str],
+    names: impl IntoIterator<Item = Option<&'a str>>,
+) -> Vec<&'static str> {
+    let mut seen = HashSet::new();
+    let mut names = names.into_iter();
+    let are_distinct = names.all(|name| name.is_some_and(|name| seen.insert(name)));
+    let columns = columns.iter().copied();
+    columns
+        .filter(|column| are_distinct || *column != "ENDPOINT")
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn endpoints_stay_unless_names_are_distinct() {
+        let columns = ["TERM", "ENDPOINT"];
+        assert_eq!(expendable(&columns, [Some("a"), Some("b")]), columns);
+        for names in [[Some("a"), Some("a")], [Some("a"), None]] {
+            assert_eq!(expendable(&columns, names), ["TERM"]);
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! `snapshot check --boot`: etcd on a restored copy of a backup.
+
+use std::fs;
+use std::path::Path;
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+use std::time::Duration;
+
+use etcd_files::{Backend, MappedFile, NewCluster, Restore, Summary};
+
+use super::output::Booted;
+use crate::base::Outcome;
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::process::{self, Signals};
+use crate::client::request::{GetRequest, KeyRange};
+use crate::client::{self, Deadline};
+use crate::cluster::upgrade::Minor;
+use crate::commands::local::playground;
+use crate::commands::maintenance::snapshot::restore::{cancellable, explain};
+use crate::keys::{Scan, ScanOptions};
+use crate::playground::{Cluster, Spec};
+use crate::settings::context::Context;
+
+/// etcd reads the whole database before it is ready.
+const START_TIMEOUT: Duration = Duration::from_secs(600);
+
+/// Starts etcd, and reads all keys. After a signal, returns its exit code instead.
+pub(crate) async fn boot(
+    path: &Path,
+    file: &Arc<MappedFile>,
+    summary: &Summary,
+    etcd: &Path,
+    cx: &Context,
+) -> Result<std::result::Result<Booted, Outcome>> {
+    let spec = Spec::single(etcd.to_owned(), START_TIMEOUT);
+    spec.check()?;
+    check_version(file, etcd).await?;
+    let folder = tempfile::tempdir().map_err(anyhow::Error::from)?;
+    let copy = folder.path().join("data");
+    let (source, data_dir) = (Arc::clone(file), copy.clone());
+    let outcome = cancellable(move |is_cancelled| restore(&source, &data_dir, is_cancelled));
+    let outcome = outcome.await?;
+    if outcome != Outcome::DONE {
+        return Ok(Err(outcome));
+    }
+    let mut signals = Signals::for_command()?;
+    let booted = tokio::select! {
+        booted = start_and_read(&spec, &copy, summary.revision, cx) => booted,
+        signal = signals.next() => return Ok(Err(Outcome::exit_code(signal.exit_code()))),
+    };
+    let unusable = || {
+        let message = format!("etcd can't use a copy of {}", path.display());
+        Error::new(Kind::Unhealthy, message)
+    };
+    let booted = booted.map_err(|error| {
+        let reason = unusable().cause(Stage::Local, None, error.message());
+        reason.because(&error)
+    })?;
+    match (booted.keys, summary.latest.len()) {
+        (read, expected) if read == expected => Ok(Ok(booted)),
+        (read, expected) => {
+            let reason = format!("it returns {read} keys instead of {expected}");
+            Err(unusable().cause(Stage::Local, None, reason))
+        }
+    }
+}
+
+/// Fails if the program is not etcd, or too old for the backup, which would then look damaged.
+async fn check_version(file: &MappedFile, etcd: &Path) -> Result<()> {
+    let name = etcd.display();
+    let output = process::command(etcd.as_os_str(), &["--version".into()]).output();
+    let output = output.await.map_err(anyhow::Error::from)?;
+    let output = String::from_utf8_lossy(&output.stdout);
+    let mut lines = output.lines();
+    let version = lines.find_map(|line| line.strip_prefix("etcd Version: ")?.parse::<Minor>().ok());
+    let version = version.ok_or_else(|| Error::usage(format!("{name} is not etcd")))?;
+    let needed = Backend::parse(file).and_then(|backend| backend.storage_version());
+    let needed = needed
+        .ok()
+        .flatten()
+        .and_then(|it| it.parse::<Minor>().ok());
+    match needed {
+        Some(needed) if needed > version => {
+            let message = format!("the backup is of etcd {needed}, and {name} is {version}");
+            Err(Error::usage(message).hint(format!("name etcd {needed} with --etcd PATH")))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Makes a cluster of one member. It needs no password, and no other member knows its URL.
+fn restore(file: &MappedFile, data_dir: &Path, is_cancelled: &AtomicBool) -> Result<()> {
+    let member = ("m1".to_owned(), vec!["http://localhost:2380".to_owned()]);
+    let cluster = NewCluster::new([member], "snapshot-check");
+    let restore = Restore {
+        cluster: &cluster.ok_or_else(|| Error::failed("the cluster has no member"))?,
+        name: "m1",
+        data_dir,
+        wal_dir: None,
+        // The checksum has been verified.
+        skip_hash_check: true,
+        bump_revision: 0,
+        disable_auth: true,
+    };
+    let restored = restore.run(file, is_cancelled);
+    restored.map_err(|error| explain(error, data_dir))
+}
+
+async fn start_and_read(spec: &Spec, copy: &Path, revision: i64, cx: &Context) -> Result<Booted> {
+    let cluster = Cluster::start_on(spec, |members| {
+        members
+            .iter()
+            .try_for_each(|member| Ok(fs::rename(copy, &member.data_dir)?))
+    });
+    let cluster = cluster.await.map_err(playground::explain)?;
+    let connection =
+        playground::connection_without_user(&cluster, Deadline::never(), cx.reporter())?;
+    let version = client::status(&connection).await?.version;
+    // Keys whose lease expires meanwhile still exist at this revision.
+    let request = GetRequest {
+        revision,
+        ..GetRequest::of(KeyRange::prefix(""))
+    };
+    let options = ScanOptions::relaxed(&connection);
+    let mut scan = Scan::start(connection, request, options).await?;
+    while scan.next().await?.is_some() {}
+    let keys = scan.keys() as u64;
+    cluster.stop().await.map_err(playground::explain)?;
+    Ok(Booted { version, keys })
+}

@@ -1,0 +1,49 @@
+//! `snapshot`: a backup of a member's database.
+
+pub mod check;
+pub mod file;
+pub mod restore;
+pub mod salvage;
+pub mod save;
+pub mod status;
+
+use clap::Subcommand;
+
+use self::check::{CheckArgs, check};
+use self::restore::RestoreArgs;
+use self::salvage::SalvageArgs;
+use self::save::{SaveArgs, run_save};
+use self::status::StatusArgs;
+use crate::base::Outcome;
+use crate::base::error::Result;
+use crate::output::Printer;
+use crate::settings::context::Context;
+
+/// Save, check, restore and salvage backups
+#[derive(Clone, Debug, Subcommand)]
+pub enum SnapshotCommand {
+    // They were unambiguous before `status` and `salvage` existed.
+    #[command(aliases = ["s", "sa"])]
+    Save(SaveArgs),
+    Status(StatusArgs),
+    Check(CheckArgs),
+    Restore(RestoreArgs),
+    Salvage(SalvageArgs),
+}
+
+impl SnapshotCommand {
+    /// Whether it works without a cluster.
+    pub fn is_local(&self) -> bool {
+        !matches!(self, Self::Save(_))
+    }
+
+    pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+        match self {
+            Self::Save(args) => run_save(args, cx, printer).await,
+            Self::Status(args) => args.run(cx, printer),
+            Self::Check(args) => check(args, cx, printer).await,
+            Self::Restore(args) => restore::run(args, cx, printer).await,
+            Self::Salvage(args) => salvage::run(args, cx, printer).await,
+        }
+    }
+}

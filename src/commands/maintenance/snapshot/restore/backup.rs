@@ -1,0 +1,181 @@
+//! What a restore needs to know about a backup, and when it refuses one.
+
+use std::path::Path;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::thread;
+
+use etcd_files::{Backend, Checksum, EarlyCopy, MappedFile, Member, NewCluster, Summary};
+
+use super::bump::{Bump, Source};
+use super::output::RestoredMember;
+use crate::base::Reporter;
+use crate::base::error::{Error, Result};
+use crate::keys::snapshot_error::{damaged, in_use};
+use crate::keys::snapshot_file::{Inspected, inspect_with, is_kubernetes, summarize_with};
+
+pub(super) const RUN_ONCE: &str = "run --members only once, and use its result on all machines: the revision depends on the time, so each run makes another cluster";
+
+/// The default prefix of Kubernetes' keys.
+const KUBERNETES: &[u8; 10] = b"/registry/";
+
+pub(super) struct Backup {
+    pub(super) summary: Summary,
+    /// If it is true, the revision is raised by default.
+    pub(super) is_kubernetes: bool,
+    pub(super) members: Vec<Member>,
+    /// Begun during the check.
+    pub(super) early_copy: Option<EarlyCopy>,
+    checksum: Checksum,
+    has_alarms: bool,
+}
+
+impl Backup {
+    /// Checks a backup, and refuses one that would lead to a cluster with damaged data. Meanwhile, copies it to the file system
+    /// of `directory`, if there is one.
+    pub(super) fn read(
+        path: &Path,
+        directory: Option<&Path>,
+        skip_hash_check: bool,
+        reporter: &Reporter,
+    ) -> Result<(Self, Arc<MappedFile>)> {
+        let check =
+            |file: &_, backend: &Backend<'_>| Self::check(file, backend, directory, reporter);
+        let Inspected { file, content, .. } = inspect_with(path, reporter, false, check)?;
+        if file.is_in_use() {
+            return Err(in_use(path));
+        }
+        let backup = content.map_err(|damage| damaged(path, &damage.to_string()))?;
+        match backup.checksum {
+            Checksum::Wrong if !skip_hash_check => Err(damaged(path, "the checksum is wrong")
+                .hint("restore another backup; --skip-hash-check restores this one with its damage")),
+            Checksum::Missing if !skip_hash_check => {
+                Err(Error::usage(format!("{} has no checksum", path.display())).hint(
+                    "it is incomplete, or the database of a stopped member: --skip-hash-check restores it",
+                ))
+            }
+            _ => Ok((backup, file)),
+        }
+    }
+
+    /// The copy continues until the pages and the checksum are checked: with large values, the checksum takes much longer.
+    fn check(
+        file: &MappedFile,
+        backend: &Backend<'_>,
+        directory: Option<&Path>,
+        reporter: &Reporter,
+    ) -> std::result::Result<Self, etcd_files::Error> {
+        let directory = directory.filter(|_| !file.is_in_use());
+        let is_checked = AtomicBool::new(false);
+        thread::scope(|scope| {
+            let early_copy = scope.spawn(|| EarlyCopy::new(file, directory?, &is_checked).ok());
+            let (mut checksum, mut is_kubernetes) = (Checksum::Missing, false);
+            let summary = thread::scope(|scope| {
+                scope.spawn(|| checksum = Checksum::verify(file));
+                summarize_with(backend, reporter, |record| {
+                    is_kubernetes = is_kubernetes
+                        || record.key.first_chunk() == Some(KUBERNETES)
+                        || self::is_kubernetes(record.value);
+                })
+            });
+            is_checked.store(true, Ordering::Relaxed);
+            Ok(Self {
+                summary: summary?,
+                is_kubernetes,
+                members: backend.members()?,
+                early_copy: early_copy.join().ok().flatten(),
+                checksum,
+                has_alarms: !backend.alarms()?.is_empty(),
+            })
+        })
+    }
+}
+
+/// What the user has to know before the members are started.
+pub(super) fn notes(
+    backup: &Backup,
+    bump: Bump,
+    cluster: &NewCluster,
+    restored: &[RestoredMember],
+) -> Vec<String> {
+    let members = cluster.members();
+    let mut notes = Vec::new();
+    let is_rising = bump.source == Source::Rising;
+    if is_rising && restored.len() > 1 {
+        notes.push(RUN_ONCE.to_owned());
+    }
+    if bump.revisions > 0 {
+        let reason = if backup.is_kubernetes {
+            "so that Kubernetes does not continue with newer data from its caches"
+        } else {
+            "so that clients do not continue with newer data"
+        };
+        let compared = if is_rising {
+            ", beyond earlier restores,"
+        } else {
+            ""
+        };
+        notes.push(format!(
+            "the revision is raised by {}{compared} and marked as compacted, {reason}; --bump-revision 0 turns this off",
+            bump.revisions
+        ));
+        if bump.source == Source::Fixed {
+            notes.push(format!(
+                "if this cluster has been restored before, use --bump-revision {} for all members",
+                Bump::rising(backup.summary.revision).revisions
+            ));
+        }
+    }
+    if restored.len() > 1 && restored.iter().any(|it| it.restore.is_some()) {
+        notes.push("copy this file to each machine".to_owned());
+    }
+    if restored.len() > 1 && !is_rising {
+        notes.push(
+            "if this backup has been restored before, use another --initial-cluster-token, so that no old member can join".to_owned(),
+        );
+    }
+    if restored.len() < members.len() {
+        notes.push(format!(
+            "this is one of {} members of a new cluster: restore the others from the same snapshot. If that was restored before, use another --initial-cluster-token for all members, so that no old one can join",
+            members.len()
+        ));
+    }
+    let old = backup.members.iter().filter(|member| !member.is_learner);
+    let old = old.count();
+    if members.len() < old {
+        notes.push(format!(
+            "the new cluster has {} of {old} members: add the others with `etcdtool member add`, or restore all with --members",
+            members.len()
+        ));
+    }
+    if backup.has_alarms {
+        notes.push(
+            "the backup has an alarm, which can forbid writes: see `etcdtool alarm list`"
+                .to_owned(),
+        );
+    }
+    let mut urls = members.iter().flat_map(|member| &member.peer_urls);
+    if urls.any(|url| url.starts_with("https:")) {
+        notes.push(
+            "add the TLS flags of the old members to the commands, such as --peer-cert-file"
+                .to_owned(),
+        );
+    }
+    if is_root() && restored.iter().any(|it| it.restore.is_none()) {
+        notes.push(
+            "the files belong to root: if etcd runs as another user, change that with chown -R"
+                .to_owned(),
+        );
+    }
+    notes
+}
+
+#[cfg(unix)]
+fn is_root() -> bool {
+    rustix::process::geteuid().is_root()
+}
+
+#[cfg(not(unix))]
+fn is_root() -> bool {
+    false
+}

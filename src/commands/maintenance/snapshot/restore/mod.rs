@@ -1,0 +1,319 @@
+//! `snapshot restore`: data directories for a new cluster from a backup.
+
+mod backup;
+mod bump;
+pub mod output;
+mod write;
+
+use std::collections::BTreeSet;
+use std::ffi::OsStr;
+use std::path::{Path, PathBuf, absolute};
+
+use clap::Args;
+use etcd_files::{Member, NewCluster, RestoreError};
+
+use self::backup::{Backup, RUN_ONCE, notes};
+use self::bump::{Bump, Source};
+use self::output::{RestoredMember, SnapshotRestoreOutput};
+use self::write::{Job, check_empty, unwritten};
+use super::file::FileArg;
+use crate::base::error::{Error, Result};
+use crate::base::{Outcome, Reporter};
+use crate::cluster::new_members;
+use crate::keys::snapshot_file::database_path;
+use crate::output::Printer;
+use crate::settings::context::Context;
+
+pub use self::write::{cancellable, explain};
+
+const EXAMPLES: &str = "\
+Examples:
+  # A cluster of one member
+  etcdtool snapshot restore backup.db --data-dir /var/lib/etcd
+  # Show what to run on each machine of a cluster
+  etcdtool snapshot restore backup.db --data-dir /var/lib/etcd \\
+    --members m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380
+  # Write new/m1 and new/m2 here
+  etcdtool snapshot restore backup.db --into new \\
+    --members m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380
+
+The output has the commands that start the members, as a shell script.
+
+A restored snapshot starts a new cluster: restore all of its members from the
+same snapshot. To replace one member of a running cluster, do not restore it,
+but use `etcdtool member replace`.";
+
+/// Make the data directories of a new cluster from a backup
+///
+/// FILE is a snapshot, also compressed by gzip, zstd, xz or zip; - is standard input. With --skip-hash-check it can also be
+/// the `db` file or the data directory of a stopped member.
+///
+/// If the backup has objects of Kubernetes, its revision is raised, and marked as compacted: otherwise controllers would
+/// continue with data from after the backup. Each later restore has a higher revision. --bump-revision 0 turns this off.
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct RestoreArgs {
+    #[command(flatten)]
+    file: FileArg,
+    /// Data directory to create [default: NAME.etcd]
+    #[arg(long, value_name = "DIR", conflicts_with = "into")]
+    data_dir: Option<PathBuf>,
+    /// Directory for the write-ahead log, if etcd runs with --wal-dir
+    #[arg(long, value_name = "DIR", conflicts_with = "into")]
+    wal_dir: Option<PathBuf>,
+    /// Name of the member
+    #[arg(long, value_name = "NAME", default_value = "default")]
+    name: String,
+    /// All members of the new cluster, as NAME=URL,… [default: only this one]
+    #[arg(long, value_name = "MEMBERS")]
+    initial_cluster: Option<String>,
+    /// Text that makes the new cluster's ID unique [default: from the backup]
+    #[arg(long, value_name = "TOKEN")]
+    initial_cluster_token: Option<String>,
+    /// Peer URLs of the member [default: those in --initial-cluster]
+    #[arg(long, value_name = "URLS", value_delimiter = ',')]
+    initial_advertise_peer_urls: Vec<String>,
+    /// Show how to restore all these members, as NAME=URL,…
+    #[arg(long, value_name = "MEMBERS", conflicts_with_all = ["name", "initial_cluster", "initial_advertise_peer_urls"])]
+    members: Option<String>,
+    /// Write the data directory of each of the --members below DIR
+    #[arg(long, value_name = "DIR", requires = "members")]
+    into: Option<PathBuf>,
+    /// Accept a file with a wrong checksum or without one
+    #[arg(long)]
+    skip_hash_check: bool,
+    /// Raise the revision by N and mark it as compacted
+    #[arg(long, value_name = "N")]
+    bump_revision: Option<u64>,
+    /// Accepted as in etcdutl: a raised revision is always marked
+    #[arg(long, requires = "bump_revision")]
+    mark_compacted: bool,
+}
+
+const DEFAULT_URL: &str = "http://localhost:2380";
+const TOKEN_START: &str = "restored-";
+
+pub(super) async fn run(
+    args: &RestoreArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    printer.check::<SnapshotRestoreOutput>()?;
+    let members = args.members()?;
+    let is_plan = args.members.is_some() && args.into.is_none();
+    let directory = if is_plan {
+        None
+    } else {
+        Some(args.check_directories()?)
+    };
+    let reporter = cx.reporter();
+    let file = database_path(&args.file.file);
+    let (mut backup, snapshot) =
+        Backup::read(&file, directory.as_deref(), args.skip_hash_check, reporter)?;
+    let bump = match args.bump_revision {
+        Some(revisions) => Bump::of(revisions),
+        None if !backup.is_kubernetes => Bump::NONE,
+        // The other members are restored at another time.
+        None if args.members.is_none() && members.len() > 1 => Bump::fixed(),
+        None => Bump::rising(backup.summary.revision),
+    };
+    let token = args.token(backup.summary.hash, bump, reporter);
+    let cluster = NewCluster::new(members, &token);
+    let cluster = cluster.ok_or_else(|| Error::usage("a peer URL is listed twice"))?;
+    if bump.source == Source::Rising && cluster.members().len() > 1 {
+        reporter.warn_always(RUN_ONCE);
+    }
+    let revision = backup.summary.revision;
+    let revision = revision.checked_add_unsigned(bump.revisions);
+    let revision = revision.ok_or_else(|| explain(RestoreError::RevisionTooHigh, &file))?;
+    let mut restored = Vec::new();
+    for member in cluster.members() {
+        if args.members.is_none() && member.name != args.name {
+            continue;
+        }
+        let (mut data_dir, mut wal_dir) = (args.data_dir_of(&member.name)?, args.wal_dir.clone());
+        if !is_plan {
+            // The paths of a plan are those on other machines.
+            for directory in [&mut data_dir].into_iter().chain(&mut wal_dir) {
+                *directory = absolute(&*directory).map_err(|error| unwritten(directory, &error))?;
+            }
+        }
+        let old = &backup.members;
+        restored.push(RestoredMember {
+            restore: is_plan.then(|| args.restore_command(&file, &cluster, &token, member, bump)),
+            start: new_members::start_command(
+                member,
+                cluster.members(),
+                old,
+                &data_dir,
+                wal_dir.as_deref(),
+            ),
+            member: member.clone(),
+            data_dir,
+            wal_dir,
+        });
+    }
+    restored.sort_by(|a, b| a.member.name.cmp(&b.member.name));
+    let restored = SnapshotRestoreOutput {
+        notes: notes(&backup, bump, &cluster, &restored),
+        revision,
+        keys: backup.summary.latest.len(),
+        cluster_id: cluster.id(),
+        members: restored,
+        file,
+        token,
+    };
+    if !is_plan {
+        let job = Job {
+            snapshot,
+            early_copy: backup.early_copy.take(),
+            reporter: reporter.clone(),
+            members: restored.members.clone(),
+            into: args.into.clone(),
+            cluster,
+            bump: bump.revisions,
+        };
+        let outcome = cancellable(move |is_cancelled| job.run(is_cancelled)).await?;
+        if outcome != Outcome::DONE {
+            return Ok(outcome);
+        }
+    }
+    printer.print(&restored)?;
+    Ok(Outcome::DONE)
+}
+
+impl RestoreArgs {
+    /// The text on which the ID of the new cluster depends. `hash` is that of the backup.
+    fn token(&self, hash: u32, bump: Bump, reporter: &Reporter) -> String {
+        // The same on each machine, and another one than that of the old cluster.
+        let own = format!("{TOKEN_START}{hash:08x}");
+        let Some(token) = &self.initial_cluster_token else {
+            // Members with different revisions must not form one cluster.
+            return match (&self.members, bump.source) {
+                (Some(_), Source::Rising) => format!("{own}-{:08x}", bump.revisions),
+                _ => own,
+            };
+        };
+        match suffix_of_plan(token) {
+            // Members from different backups would form one cluster with different data.
+            Some(suffix) if !token.starts_with(&own) => {
+                reporter.warn_always("this command was written for another backup: the member can join only members that are restored from this one");
+                format!("{own}{suffix}")
+            }
+            _ => token.clone(),
+        }
+    }
+
+    /// Names and peer URLs of all members of the new cluster.
+    fn members(&self) -> Result<Vec<(String, Vec<String>)>> {
+        if let Some(list) = &self.members {
+            return new_members::parse("--members", list);
+        }
+        if self.name.is_empty() {
+            return Err(Error::usage("--name is empty"));
+        }
+        let own = self.initial_advertise_peer_urls.iter();
+        let own: Vec<_> = own.map(|url| format!("{}={url}", self.name)).collect();
+        let own = if own.is_empty() {
+            None
+        } else {
+            Some(new_members::parse(
+                "--initial-advertise-peer-urls",
+                &own.join(","),
+            )?)
+        };
+        let Some(list) = &self.initial_cluster else {
+            let default = || vec![(self.name.clone(), vec![DEFAULT_URL.to_owned()])];
+            return Ok(own.unwrap_or_else(default));
+        };
+        let members = new_members::parse("--initial-cluster", list)?;
+        let Some((_, urls)) = members.iter().find(|(name, _)| *name == self.name) else {
+            let message = format!("--initial-cluster does not contain --name '{}'", self.name);
+            return Err(Error::usage(message));
+        };
+        if own
+            .iter()
+            .flatten()
+            .all(|(_, own)| BTreeSet::from_iter(own) == BTreeSet::from_iter(urls))
+        {
+            Ok(members)
+        } else {
+            Err(Error::usage(
+                "--initial-advertise-peer-urls differs from the URLs in --initial-cluster",
+            ))
+        }
+    }
+
+    /// Refuses existing data before the backup is read, which can take a while. Returns the directory for the new data.
+    fn check_directories(&self) -> Result<PathBuf> {
+        let data_dir = match &self.into {
+            Some(into) => into.clone(),
+            None => self.data_dir_of(&self.name)?,
+        };
+        check_empty(&data_dir)?;
+        self.wal_dir.as_deref().map_or(Ok(()), check_empty)?;
+        Ok(data_dir)
+    }
+
+    fn data_dir_of(&self, name: &str) -> Result<PathBuf> {
+        Ok(match (&self.into, &self.data_dir) {
+            (Some(_), _) if Path::new(name).file_name() != Some(OsStr::new(name)) => {
+                let message = format!("'{name}' can't be the name of a directory");
+                return Err(Error::usage(message));
+            }
+            (Some(into), _) => into.join(name),
+            (None, Some(data_dir)) => data_dir.clone(),
+            (None, None) => format!("{name}.etcd").into(),
+        })
+    }
+
+    /// The command that restores the member on its own machine.
+    fn restore_command(
+        &self,
+        file: &Path,
+        cluster: &NewCluster,
+        token: &str,
+        member: &Member,
+        bump: Bump,
+    ) -> Vec<String> {
+        let bump = self
+            .bump_revision
+            .or(Some(bump.revisions))
+            .filter(|bump| self.bump_revision.is_some() || *bump > 0);
+        let urls = cluster.members().iter().flat_map(|member| {
+            let urls = member.peer_urls.iter();
+            urls.map(|url| format!("{}={url}", member.name))
+        });
+        let urls = urls.collect::<Vec<_>>().join(",");
+        let path = |path: &Path| path.display().to_string();
+        let flags = [
+            ("name", Some(member.name.clone())),
+            ("data-dir", self.data_dir.as_deref().map(path)),
+            ("wal-dir", self.wal_dir.as_deref().map(path)),
+            ("initial-cluster", Some(urls)),
+            ("initial-cluster-token", Some(token.to_owned())),
+            ("bump-revision", bump.map(|bump| bump.to_string())),
+        ];
+        let mut command = ["etcdtool", "snapshot", "restore"]
+            .map(str::to_owned)
+            .to_vec();
+        command.push(path(file));
+        for (name, value) in flags {
+            command.extend(
+                value
+                    .into_iter()
+                    .flat_map(|value| [format!("--{name}"), value]),
+            );
+        }
+        command.extend(self.skip_hash_check.then(|| "--skip-hash-check".to_owned()));
+        command
+    }
+}
+
+/// The part after the backup's hash, if `--members` has made the token.
+fn suffix_of_plan(token: &str) -> Option<&str> {
+    let (hash, suffix) = token.strip_prefix(TOKEN_START)?.split_at_checked(8)?;
+    let is_hex = |text: &str| text.len() >= 8 && text.bytes().all(|it| it.is_ascii_hexdigit());
+    let is_suffix = suffix.is_empty() || suffix.strip_prefix('-').is_some_and(is_hex);
+    (is_hex(hash) && is_suffix).then_some(suffix)
+}

@@ -1,0 +1,137 @@
+//! Writes data directories, and nothing if it fails or if a signal arrives.
+
+use std::io;
+use std::path::{Path, PathBuf, absolute};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use etcd_files::{EarlyCopy, MappedFile, NewCluster, Restore, RestoreError};
+
+use super::output::RestoredMember;
+use crate::base::error::{Error, Result, Stage, system_reason};
+use crate::base::files::sync_folder_of;
+use crate::base::process::Signals;
+use crate::base::{Outcome, Reporter, Unit};
+
+/// What to write.
+pub(super) struct Job {
+    pub(super) snapshot: Arc<MappedFile>,
+    /// Is continued for the first member.
+    pub(super) early_copy: Option<EarlyCopy>,
+    pub(super) reporter: Reporter,
+    pub(super) cluster: NewCluster,
+    pub(super) members: Vec<RestoredMember>,
+    /// The parent of all data directories, if they appear together.
+    pub(super) into: Option<PathBuf>,
+    pub(super) bump: u64,
+}
+
+impl Job {
+    pub(super) fn run(mut self, is_cancelled: &AtomicBool) -> Result<()> {
+        let mut early_copy = self.early_copy.take();
+        let size = self.snapshot.len() as u64 * self.members.len() as u64;
+        let progress = self.reporter.progress("restoring", Some(size), Unit::Bytes);
+        let proceed = |copied| {
+            progress.advance(copied);
+            !is_cancelled.load(Ordering::Relaxed)
+        };
+        let Some(into) = &self.into else {
+            return self
+                .members
+                .iter()
+                .try_for_each(|it| self.write(it, &it.data_dir, early_copy.take(), proceed));
+        };
+        let fail = |error| unwritten(into, &error);
+        let into = &absolute(into).map_err(fail)?;
+        let folder = into.parent().unwrap_or(into);
+        let draft = tempfile::Builder::new()
+            .prefix(".restore")
+            .suffix(".part")
+            .tempdir_in(folder)
+            .map_err(fail)?;
+        for member in &self.members {
+            let data_dir = draft.path().join(&member.member.name);
+            self.write(member, &data_dir, early_copy.take(), proceed)?;
+        }
+        std::fs::rename(draft.path(), into).map_err(fail)?;
+        sync_folder_of(into).map_err(fail)
+    }
+
+    fn write(
+        &self,
+        member: &RestoredMember,
+        data_dir: &Path,
+        early_copy: Option<EarlyCopy>,
+        proceed: impl Fn(u64) -> bool,
+    ) -> Result<()> {
+        let restore = Restore {
+            cluster: &self.cluster,
+            name: &member.member.name,
+            data_dir,
+            wal_dir: member.wal_dir.as_deref(),
+            // The checksum has been verified.
+            skip_hash_check: true,
+            bump_revision: self.bump,
+            disable_auth: false,
+        };
+        restore
+            .run_with(&self.snapshot, early_copy, proceed)
+            .map_err(|error| explain(error, &member.data_dir))
+    }
+}
+
+pub fn explain(error: RestoreError, data_dir: &Path) -> Error {
+    match error {
+        RestoreError::NotEmpty(directory) => {
+            Error::usage(format!("{} exists and is not empty", directory.display()))
+                .hint("stop etcd and rename the directory, or choose another one")
+        }
+        RestoreError::RevisionTooHigh => Error::usage("--bump-revision is too high"),
+        RestoreError::Io(error) => unwritten(data_dir, &error),
+        other => Error::failed(format!("cannot restore to {}", data_dir.display())).cause(
+            Stage::Local,
+            None,
+            other.to_string(),
+        ),
+    }
+}
+
+pub(super) fn unwritten(directory: &Path, error: &io::Error) -> Error {
+    let message = format!(
+        "cannot restore to {}; nothing was written",
+        directory.display()
+    );
+    Error::failed(message).cause(Stage::Local, None, system_reason(error))
+}
+
+pub(super) fn check_empty(directory: &Path) -> Result<()> {
+    let entries = directory.read_dir();
+    if entries.is_ok_and(|mut entries| entries.next().is_some()) {
+        Err(explain(RestoreError::NotEmpty(directory.into()), directory))
+    } else {
+        Ok(())
+    }
+}
+
+/// Runs blocking work. After a signal, the work receives `true` and has to end soon; the exit code is then that of the
+/// signal.
+pub async fn cancellable(
+    work: impl FnOnce(&AtomicBool) -> Result<()> + Send + 'static,
+) -> Result<Outcome> {
+    let mut signals = Signals::for_command()?;
+    let is_cancelled = Arc::new(AtomicBool::new(false));
+    let seen_by_work = Arc::clone(&is_cancelled);
+    let mut work = tokio::task::spawn_blocking(move || work(&seen_by_work));
+    let (done, signal) = tokio::select! {
+        done = &mut work => (done, None),
+        signal = signals.next() => {
+            is_cancelled.store(true, Ordering::Relaxed);
+            (work.await, Some(signal))
+        }
+    };
+    let done = done.map_err(|error| Error::failed(error.to_string()))?;
+    match (done, signal) {
+        (Err(_), Some(signal)) => Ok(Outcome::exit_code(signal.exit_code())),
+        (done, _) => done.map(|()| Outcome::DONE),
+    }
+}

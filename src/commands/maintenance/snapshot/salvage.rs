@@ -1,0 +1,144 @@
+//! `snapshot salvage`: the keys of a damaged backup.
+
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+use clap::builder::{OsStringValueParser, TypedValueParser};
+use etcd_files::Loss;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::error::{Error, Result};
+use crate::base::files::is_stdout;
+use crate::base::process::Signals;
+use crate::base::{Outcome, counted};
+use crate::client::request::{GetRequest, KeyRange};
+use crate::commands::kv::export::output::ExportOutput;
+use crate::commands::kv::export::{self, Work};
+use crate::commands::shared::overwrite::OverwriteOptions;
+use crate::keys::{KeyFile, KeySource};
+use crate::output::{FilePath, Output, Printer, Table, Text, table};
+use crate::settings::context::Context;
+use crate::settings::options::FilterOptions;
+
+/// Write the keys that a damaged backup still has to a file
+///
+/// FILE is a snapshot, the `db` file of a member, or a member's data directory. KEYS gets the format of `export`.
+///
+/// Where the newest change of a key is lost, it has an older value, or is there although it was deleted. Damage inside of
+/// values is not detected.
+#[derive(Args, Clone, Debug)]
+#[command(after_help = "\
+Examples:
+  etcdtool snapshot salvage backup.db keys.jsonl
+  etcdtool import --if-absent keys.jsonl        # only keys that are missing
+
+Exit code 6 if no key can be read.")]
+pub struct SalvageArgs {
+    /// Damaged file
+    #[arg(value_name = "FILE", value_parser = OsStringValueParser::new().map(PathBuf::from))]
+    damaged: PathBuf,
+    /// File to write; .zst compresses it with zstd
+    #[arg(value_name = "KEYS", value_parser = OsStringValueParser::new().map(PathBuf::from))]
+    keys: PathBuf,
+    #[command(flatten)]
+    overwrite: OverwriteOptions,
+}
+
+pub(super) async fn run(
+    args: &SalvageArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    if args.keys == Path::new("-") || is_stdout(&args.keys) {
+        return Err(Error::usage(
+            "standard output has the result: name a file for the keys",
+        ));
+    }
+    export::check_name(&args.keys)?;
+    args.overwrite
+        .confirm([&args.keys], Some(&args.damaged), cx)?;
+    printer.check::<SnapshotSalvageOutput>()?;
+    let (file, loss) = KeyFile::salvage(&args.damaged, cx.reporter())?;
+    let work = Work {
+        source: KeySource::File(file.into()),
+        request: GetRequest::of(KeyRange::prefix("")),
+        filter: FilterOptions::default(),
+        part: None,
+    };
+    // From here on there is an incomplete file, which a signal must not leave behind.
+    let mut signals = Signals::for_command()?;
+    let written = tokio::select! {
+        written = work.write(&args.keys, args.overwrite, cx) => written?,
+        signal = signals.next() => return Ok(Outcome::exit_code(signal.exit_code())),
+    };
+    printer.print(&SnapshotSalvageOutput::new(written, &loss))?;
+    Ok(Outcome::DONE)
+}
+
+/// The output of `snapshot salvage`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct SnapshotSalvageOutput {
+    /// The file with the keys.
+    file: FilePath,
+    /// Number of keys in it.
+    keys: u64,
+    /// The latest revision that was found.
+    revision: i64,
+    /// Number of pages and entries of the backup that cannot be read.
+    damaged: u64,
+    /// Number of changes since the last compaction that are missing; null if the last compaction is not known.
+    lost_changes: Option<u64>,
+    #[serde(skip)]
+    written: ExportOutput,
+}
+
+impl SnapshotSalvageOutput {
+    pub fn new(written: ExportOutput, loss: &Loss) -> Self {
+        Self {
+            file: written.file.clone(),
+            keys: written.keys,
+            revision: written.revision,
+            damaged: loss.damaged,
+            lost_changes: loss.changes,
+            written,
+        }
+    }
+}
+
+impl Output for SnapshotSalvageOutput {
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        self.written.plain(out)?;
+        let damaged = counted(self.damaged, "page or entry", "pages or entries");
+        let changes = match self.lost_changes {
+            Some(changes) => counted(changes, "change", "changes"),
+            None => "an unknown number of changes".to_owned(),
+        };
+        writeln!(
+            out,
+            "lost: {damaged}, and {changes} since the last compaction"
+        )?;
+        if self.damaged > 0 {
+            writeln!(
+                out,
+                "keys can have older values, and deleted keys can be there again"
+            )?;
+        }
+        Ok(())
+    }
+
+    fn table(&self) -> Table {
+        table!(
+            "FILE" => &self.file,
+            "KEYS" => self.keys,
+            "REVISION" => self.revision,
+            "DAMAGED" => self.damaged,
+            "LOST CHANGES" => self.lost_changes.map_or("unknown".to_owned(), |it| it.to_string()),
+        )
+    }
+}

@@ -1,0 +1,176 @@
+//! `snapshot save`: fetches the database of a member.
+
+pub mod output;
+
+use std::path::{Path, PathBuf};
+use std::time::Instant;
+
+use clap::Args;
+use clap::builder::{OsStringValueParser, TypedValueParser};
+use etcd_client::proto::PbStatusResponse;
+
+use self::output::SnapshotSaveOutput;
+use crate::base::Outcome;
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::files::{Target, is_stdout};
+use crate::base::golang::humanize;
+use crate::base::process::Signals;
+use crate::client::{self, Connection, Deadline, Endpoint};
+use crate::cluster::snapshot::{self, Fetched};
+use crate::commands::shared::overwrite::OverwriteOptions;
+use crate::output::Printer;
+use crate::settings::Format;
+use crate::settings::context::Context;
+use crate::settings::options::OutputChoice;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool snapshot save backup.db
+  etcdtool snapshot save backup.db --endpoints a:2379,b:2379   # a healthy one
+  etcdtool snapshot save - | zstd > backup.db.zst
+
+The checksum that etcd sends is verified. FILE appears only once it is complete, and only its
+owner may read it. On a terminal, it asks before it replaces a file. With -, the data is already written when the checksum arrives: exit code 1 if
+it is damaged. There is no time limit except --command-timeout.";
+
+/// Save a backup of the database to a file
+///
+/// With several endpoints, it uses a healthy member that has caught up, preferably a follower.
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct SaveArgs {
+    /// File to write; - for standard output
+    #[arg(value_name = "FILE", value_parser = OsStringValueParser::new().map(PathBuf::from))]
+    pub(crate) file: PathBuf,
+    #[command(flatten)]
+    overwrite: OverwriteOptions,
+}
+
+pub(crate) async fn run_save(
+    args: &SaveArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    if args.file != Path::new("-") {
+        args.overwrite.confirm([&args.file], None, cx)?;
+    }
+    let mut signals = Signals::for_command()?;
+    // On a signal, `save` is dropped and removes the unfinished file.
+    let saved = tokio::select! {
+        saved = save(args, cx, printer) => saved,
+        signal = signals.next() => return Ok(Outcome::exit_code(signal.exit_code())),
+    };
+    saved?;
+    Ok(Outcome::DONE)
+}
+
+async fn save(args: &SaveArgs, cx: &Context, printer: &mut Printer) -> Result<()> {
+    let file = &*args.file;
+    if file == Path::new("-") || is_stdout(file) {
+        return write_to_stdout(cx, printer).await;
+    }
+    printer.check::<SnapshotSaveOutput>()?;
+    let mut target = args.overwrite.open(file).await?;
+    let start = Instant::now();
+    let (endpoint, status) = choose(cx).await?;
+    let fetched = match &mut target {
+        Target::File(draft) => {
+            let save = async |connection: Connection| {
+                snapshot::save(&connection, cx.reporter(), draft).await
+            };
+            within_timeout(&endpoint, cx, save).await?
+        }
+        Target::Stream(stream) => copy(&endpoint, cx, async |bytes| stream.write(bytes)).await?,
+    };
+    target.finish()?;
+    report(&endpoint, &status, &fetched, cx);
+    let source = Some((endpoint, status));
+    printer.print(&SnapshotSaveOutput::new(
+        file,
+        source,
+        fetched,
+        start.elapsed(),
+    ))
+}
+
+async fn write_to_stdout(cx: &Context, printer: &mut Printer) -> Result<()> {
+    let plain = [OutputChoice::Auto, OutputChoice::Plain].map(Format::Ours);
+    if !plain.contains(&printer.requested_format()) {
+        return Err(Error::usage(
+            "with -, standard output contains only the snapshot: remove -o or -w",
+        ));
+    }
+    if printer.is_terminal() {
+        return Err(Error::usage("a snapshot can't be written to a terminal")
+            .hint("name a file, or redirect standard output"));
+    }
+    let (endpoint, status) = choose(cx).await?;
+    let fetched = copy(&endpoint, cx, async |bytes| printer.piece(bytes)).await?;
+    report(&endpoint, &status, &fetched, cx);
+    Ok(())
+}
+
+/// Passes each piece of a snapshot to `write`, with the checksum at the end.
+pub(in crate::commands) async fn copy(
+    endpoint: &Endpoint,
+    cx: &Context,
+    write: impl AsyncFnMut(&[u8]) -> Result<()>,
+) -> Result<Fetched> {
+    let copy =
+        async |connection: Connection| snapshot::copy(&connection, cx.reporter(), write).await;
+    within_timeout(endpoint, cx, copy).await
+}
+
+/// Limits the time only if --command-timeout was given.
+pub(in crate::commands) async fn within_timeout(
+    endpoint: &Endpoint,
+    cx: &Context,
+    work: impl AsyncFnOnce(Connection) -> Result<Fetched>,
+) -> Result<Fetched> {
+    let timeout = cx.settings().connection.long_timeout;
+    let deadline = timeout.map_or(Deadline::never(), Deadline::after);
+    let connection = cx.connector().endless_connection_to(endpoint.clone());
+    let fetched = deadline.limit(work(connection)).await;
+    fetched.unwrap_or_else(|| {
+        let message = format!("not done within {:?}", deadline.allowed());
+        Err(
+            Error::new(Kind::Unreachable, "taking the snapshot failed").cause(
+                Stage::Timeout,
+                Some(endpoint.as_str().to_owned()),
+                message,
+            ),
+        )
+    })
+}
+
+/// Chooses the best member at --endpoints.
+pub(in crate::commands) async fn choose(cx: &Context) -> Result<(Endpoint, PbStatusResponse)> {
+    let endpoints = &cx.settings().connection.endpoints;
+    let ask = async |connection: Connection| client::status(&connection).await;
+    let answers = cx
+        .connector()
+        .ask_each_within(cx.connector().deadline(), endpoints, ask)
+        .await;
+    client::check_one_cluster(client::headers(&answers))?;
+    let statuses = answers.iter().zip(endpoints);
+    let statuses =
+        statuses.filter_map(|((_, answer), endpoint)| Some((endpoint, answer.as_ref().ok()?)));
+    if let Some((endpoint, status)) = snapshot::choose(statuses.map(|it| (it, it.1))) {
+        if status.leader == 0 {
+            cx.reporter()
+                .warn(&format!("{endpoint} has no leader: its data may be old"));
+        }
+        return Ok((endpoint.clone(), status.clone()));
+    }
+    let errors = answers.into_iter().filter_map(|(_, answer)| answer.err());
+    let error = errors.reduce(|error, other| error.because(&other));
+    Err(error.unwrap_or_else(|| Error::usage("there is no endpoint")))
+}
+
+fn report(endpoint: &Endpoint, status: &PbStatusResponse, fetched: &Fetched, cx: &Context) {
+    let revision = status.header.as_ref().map_or(0, |header| header.revision);
+    let size = humanize::bytes(i64::try_from(fetched.size).unwrap_or(i64::MAX));
+    cx.reporter().status(&format!(
+        "from {endpoint} at revision {revision}: {size}, checksum verified"
+    ));
+}

@@ -1,0 +1,60 @@
+//! `snapshot status`: a summary of a backup, read without a server.
+
+pub mod output;
+
+use std::path::Path;
+
+use clap::Args;
+
+use self::output::SnapshotStatusOutput;
+use super::file::{FileArg, outcome, read};
+use crate::base::error::Result;
+use crate::base::{Outcome, Reporter};
+use crate::keys::snapshot_error::damaged;
+use crate::keys::snapshot_file::Contents;
+use crate::output::Printer;
+use crate::settings::Format;
+use crate::settings::context::Context;
+
+/// Show what a backup contains, without a server
+///
+/// FILE is a snapshot, the `db` file of a member, or a member's data directory. It can be compressed by gzip, zstd, xz or
+/// zip; - is standard input.
+#[derive(Args, Clone, Debug)]
+#[command(after_help = "\
+Examples:
+  etcdtool snapshot status backup.db
+  etcdtool snapshot status /var/lib/etcd
+  etcdtool snapshot status backup.db -o json | jq .revision
+
+Exit code 6 if the file is damaged.")]
+pub struct StatusArgs {
+    #[command(flatten)]
+    file: FileArg,
+}
+
+impl StatusArgs {
+    pub(super) fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+        status(&self.file.file, cx.reporter(), printer)
+    }
+}
+
+pub fn status(file: &Path, reporter: &Reporter, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<SnapshotStatusOutput>()?;
+    let read_contents = match printer.format() {
+        Format::Ours(_) => Contents::read,
+        // The formats of etcdutl have no prefixes.
+        Format::Etcdctl(_) => Contents::without_prefixes,
+    };
+    let (file, inspected) = read(file, reporter, |backend| read_contents(backend, reporter))?;
+    let is_sound = inspected.is_sound();
+    let contents = inspected.content;
+    let contents = contents.map_err(|damage| damaged(&file, &damage.to_string()))?;
+    let shown = printer.print(&SnapshotStatusOutput {
+        file,
+        checksum: inspected.checksum,
+        is_in_use: inspected.file.is_in_use(),
+        contents,
+    });
+    outcome(shown, is_sound)
+}

@@ -1,0 +1,154 @@
+//! `space`: shows what uses the database, and frees it.
+
+pub mod output;
+pub mod reclaim;
+
+use std::path::{Path, PathBuf};
+
+use clap::builder::{OsStringValueParser, TypedValueParser};
+use clap::{Args, Subcommand};
+
+use self::output::{Database, Sizes, SpaceOutput};
+use self::reclaim::ReclaimArgs;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::{Outcome, Reporter};
+use crate::cluster::alarms::Alarm;
+use crate::cluster::quota::Quotas;
+use crate::cluster::{MemberStatus, Survey, naming};
+use crate::keys::snapshot_error::damaged;
+use crate::keys::snapshot_file::{database_path, inspect, summarize};
+use crate::keys::space::KeySpace;
+use crate::output::Printer;
+use crate::settings::context::Context;
+use crate::settings::options::MetricsOptions;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool space                     # the databases of all members
+  etcdtool space --keys              # with the largest prefixes
+  etcdtool space --from backup.db    # the same of a backup, without a server
+  etcdtool space reclaim --dry-run
+
+--keys reads all keys with their values, and once more without values as of the oldest revision.
+WRITTEN is the size of all values that were written since then: old revisions use this space until
+they are compacted. Free pages are reused by etcd; only a defragmentation returns them to the disk.";
+
+/// Show what uses the databases, and free the space of old revisions
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES, args_conflicts_with_subcommands = true)]
+pub struct SpaceArgs {
+    /// Read all keys, and show the largest prefixes
+    #[arg(long)]
+    keys: bool,
+    /// Read a backup or a member's data directory instead of a cluster
+    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath,
+        value_parser = OsStringValueParser::new().map(PathBuf::from))]
+    from: Option<PathBuf>,
+    #[command(flatten)]
+    metrics: MetricsOptions,
+    #[command(subcommand)]
+    command: Option<SpaceCommand>,
+}
+
+#[derive(Clone, Debug, Subcommand)]
+enum SpaceCommand {
+    Reclaim(ReclaimArgs),
+}
+
+impl SpaceArgs {
+    pub fn reads_file(&self) -> bool {
+        self.from.is_some()
+    }
+}
+
+pub async fn run(args: &SpaceArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    if let Some(SpaceCommand::Reclaim(args)) = &args.command {
+        return reclaim::run(args, cx, printer).await;
+    }
+    printer.check::<SpaceOutput>()?;
+    if let Some(file) = &args.from {
+        printer.print(&of_file(file, cx.reporter())?)?;
+        return Ok(Outcome::DONE);
+    }
+    let addresses = args.metrics.endpoints()?;
+    let survey = Survey::of(cx.connector(), cx.connector().fresh_deadline()).await?;
+    let quotas = Quotas::read(survey.answers(), &addresses, cx.connector()).await;
+    let alarms = survey.alarms();
+    let databases = survey.members.iter();
+    let databases: Vec<_> = databases.map(|it| database(it, &alarms, &quotas)).collect();
+    let has_errors = databases.iter().any(|database| database.sizes.is_err());
+    let keys = if args.keys {
+        Some(read_keys(cx).await?)
+    } else {
+        None
+    };
+    let strays = alarms.into_iter();
+    let strays = strays.filter(|alarm| !survey.has_member(alarm.member));
+    printer.print(&SpaceOutput {
+        databases,
+        stray_alarms: strays.collect(),
+        keys,
+    })?;
+    if !has_errors {
+        Ok(Outcome::DONE)
+    } else {
+        Err(Error::already_reported(Kind::Unhealthy))
+    }
+}
+
+async fn read_keys(cx: &Context) -> Result<KeySpace> {
+    let connection = cx.endless_connection();
+    KeySpace::of_cluster(&connection, cx.command_timeout(), cx.reporter()).await
+}
+
+fn database(member: &MemberStatus, alarms: &[Alarm], quotas: &Quotas) -> Database {
+    let alarms = alarms.iter();
+    let alarms = alarms.filter(|alarm| alarm.member == member.member.id);
+    let (endpoint, sizes) = match &member.answer {
+        Ok((endpoint, status)) => {
+            let alarms = alarms.map(|alarm| alarm.name.clone()).collect();
+            let sizes = Sizes::of_member(status, quotas.of(status), alarms);
+            (Some(endpoint.as_str().to_owned()), Ok(sizes))
+        }
+        Err(error) => (None, Err(error.clone())),
+    };
+    Database {
+        name: naming::short_name(&member.member),
+        endpoint,
+        sizes,
+    }
+}
+
+fn of_file(file: &Path, reporter: &Reporter) -> Result<SpaceOutput> {
+    let path = database_path(file);
+    let inspected = inspect(&path, reporter, true, |backend| {
+        let summary = summarize(backend, reporter)?;
+        let keys = KeySpace::of_file(backend, &summary)?;
+        Ok((backend.database().size(), summary.size_in_use, keys))
+    })?;
+    if !inspected.is_sound() {
+        let reason = match &inspected.content {
+            Err(damage) => damage.to_string(),
+            Ok(_) => "its checksum is wrong".to_owned(),
+        };
+        return Err(damaged(&path, &reason));
+    }
+    let (size, in_use, keys) = inspected
+        .content
+        .map_err(|damage| damaged(&path, &damage.to_string()))?;
+    let sizes = Sizes {
+        size,
+        in_use,
+        quota: None,
+        alarms: Vec::new(),
+    };
+    Ok(SpaceOutput {
+        databases: vec![Database {
+            name: file.display().to_string(),
+            endpoint: None,
+            sizes: Ok(sizes),
+        }],
+        stray_alarms: Vec::new(),
+        keys: Some(keys),
+    })
+}

@@ -1,0 +1,279 @@
+//! `space reclaim`: compacts and defragments all members, and disarms NOSPACE.
+
+pub mod output;
+
+use std::ops::ControlFlow;
+use std::time::Duration;
+
+use clap::Args;
+use tokio::time::sleep;
+
+use super::output::{ReclaimedMember, SpaceReclaimOutput};
+use super::read_keys;
+use crate::base::Outcome;
+use crate::base::error::{Error, Kind, Result, ServerError};
+use crate::base::process::Signals;
+use crate::client::request::CompactRequest;
+use crate::client::{self, Connection, Endpoint};
+use crate::cluster::defragmentation::{Target, Targets};
+use crate::cluster::quota::{Quota, Quotas};
+use crate::cluster::{Survey, naming};
+use crate::commands::kv::compaction::{compact, has_history_before, revision_to_keep};
+use crate::commands::maintenance::defrag::{defragment_one, no_answer};
+use crate::output::Printer;
+use crate::settings::context::Context;
+use crate::settings::options::{GuardOptions, MetricsOptions};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool space reclaim --dry-run
+  etcdtool space reclaim
+  etcdtool space reclaim --keep 1000 --yes
+
+It drops old revisions, defragments one member after the other, the leader last, and disarms the
+NOSPACE alarm once no member is known to use 90% of its quota. Present keys stay. It works while
+the alarm is raised, and can be interrupted and run again.
+
+A member serves no requests while it defragments. So all members have to respond, before the first
+defragmentation and between them. Exit code 6 if they don't, or if the databases are still full.";
+
+/// The highest part of the quota at which the alarm is disarmed.
+const MAX_USED: f64 = 0.9;
+const PAUSE: Duration = Duration::from_millis(300);
+/// The number of pauses without a freed page after which a compaction is complete.
+const QUIET_PAUSES: u32 = 3;
+const NOSPACE: i32 = 1;
+
+/// Compact and defragment all members, and disarm the NOSPACE alarm
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub(super) struct ReclaimArgs {
+    /// Keep the last N revisions
+    #[arg(long, value_name = "N", default_value_t = 0, value_parser = clap::value_parser!(i64).range(0..))]
+    keep: i64,
+    /// Don't read all keys to find the prefixes that were written most
+    #[arg(long)]
+    skip_keys: bool,
+    #[command(flatten)]
+    metrics: MetricsOptions,
+    #[command(flatten)]
+    guard: GuardOptions,
+}
+
+pub(super) async fn run(
+    args: &ReclaimArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    printer.check::<SpaceReclaimOutput>()?;
+    let metrics = args.metrics.endpoints()?;
+    let mut reclaim = plan(args, &metrics, cx).await?;
+    if args.guard.dry_run {
+        printer.print(&reclaim)?;
+        return Ok(Outcome::DONE);
+    }
+    for line in reclaim.plan() {
+        cx.reporter().status(&line);
+    }
+    if cx.must_ask(args.guard) {
+        cx.agree("Compact and defragment all members?")?;
+    }
+    let connection = cx.connection_after_question();
+    connection.confirm("reclaiming space").await?;
+    let done = free_space(&mut reclaim, cx).await;
+    let done = done.map_err(|error| match error.kind() {
+        // Its code would mean that nothing was changed.
+        Kind::Unreachable => Error::new(Kind::Unhealthy, error.message())
+            .because(&error)
+            .hint("run the command again to complete the work"),
+        _ => error,
+    })?;
+    if let ControlFlow::Break(outcome) = done {
+        return Ok(outcome);
+    }
+    let Databases {
+        full,
+        has_full_voter,
+        unknown,
+    } = compare_with_quotas(&metrics, cx).await?;
+    if full.is_empty() {
+        reclaim.disarmed = disarm(&cx.connection_after_question()).await?;
+    }
+    if !reclaim.disarmed.is_empty() && !unknown.is_empty() {
+        let names = unknown.join(", ");
+        cx.reporter().status(&format!(
+            "the quota of {names} is unknown: if it is still used up, the next write raises the alarm again; --metrics-url names the address of the metrics, which have the quota"
+        ));
+    }
+    printer.print(&reclaim)?;
+    if full.is_empty() {
+        Ok(Outcome::DONE)
+    } else {
+        Err(still_full(&full, has_full_voter))
+    }
+}
+
+/// Compacts, and defragments one member after the other. A signal ends only the command.
+async fn free_space(
+    reclaim: &mut SpaceReclaimOutput,
+    cx: &Context,
+) -> Result<ControlFlow<Outcome>> {
+    if let Some(revision) = reclaim.revision {
+        let physical = true;
+        let request = CompactRequest { revision, physical };
+        match compact(request, cx, &cx.endless_connection()).await {
+            // Another client has compacted meanwhile.
+            Err(error) if error.is(ServerError::Compacted) => {}
+            compacted => compacted?,
+        }
+    }
+    let mut signals = Signals::for_command()?;
+    let count = reclaim.members.len();
+    for (member, number) in reclaim.members.iter_mut().zip(1..) {
+        check_members(
+            cx,
+            "not all members respond: the next one is not defragmented",
+        )
+        .await?;
+        wait_for_compaction(&member.target, cx).await?;
+        let done = defragment_one(&member.target, (number, count), &mut signals, cx).await?;
+        match done {
+            ControlFlow::Break(outcome) => return Ok(ControlFlow::Break(outcome)),
+            ControlFlow::Continue(status) => member.after = Some(status),
+        }
+    }
+    Ok(ControlFlow::Continue(()))
+}
+
+async fn plan(
+    args: &ReclaimArgs,
+    metrics: &[Endpoint],
+    cx: &Context,
+) -> Result<SpaceReclaimOutput> {
+    let targets = check_members(cx, "not all members respond: nothing was changed").await?;
+    for learner in &targets.learners {
+        cx.reporter().status(&format!(
+            "skipping {learner}: a learner can't be defragmented"
+        ));
+    }
+    let keys = if args.skip_keys {
+        None
+    } else {
+        match read_keys(cx).await {
+            Ok(keys) => Some(keys),
+            Err(error) => {
+                cx.reporter()
+                    .warn(&format!("the largest prefixes are not known: {error}"));
+                None
+            }
+        }
+    };
+    let connection = cx.connection_after_question();
+    let revision = revision_to_keep(&connection, args.keep).await?;
+    let has_history = has_history_before(revision, &connection).await?;
+    let statuses = targets.members.iter().map(|it| (&it.endpoint, &it.status));
+    let quotas = Quotas::read(statuses, metrics, cx.connector()).await;
+    let members = targets.members.into_iter().map(|target| ReclaimedMember {
+        quota: quotas.of(&target.status),
+        target,
+        after: None,
+    });
+    Ok(SpaceReclaimOutput {
+        is_dry_run: args.guard.dry_run,
+        revision: has_history.then_some(revision),
+        keys,
+        members: members.collect(),
+        disarmed: Vec::new(),
+    })
+}
+
+/// Returns the members, the leader last. Fails if one doesn't respond: while another one defragments, the cluster could
+/// lose its quorum.
+async fn check_members(cx: &Context, message: &str) -> Result<Targets> {
+    let targets = Targets::of_cluster(cx.connector()).await?;
+    match no_answer(&targets, message) {
+        Some(error) => {
+            Err(error.hint("start the members that are down, then run the command again"))
+        }
+        None => Ok(targets),
+    }
+}
+
+/// Each member deletes old revisions in the background. Pages that are freed after a defragmentation stay in the file.
+async fn wait_for_compaction(target: &Target, cx: &Context) -> Result<()> {
+    let (mut in_use, mut quiet) = (i64::MAX, 0);
+    while quiet < QUIET_PAUSES {
+        let connection = cx
+            .connector()
+            .connection_to_within(target.endpoint.clone(), cx.connector().fresh_deadline());
+        let status = client::status(&connection).await?;
+        quiet = if status.db_size_in_use < in_use {
+            0
+        } else {
+            quiet + 1
+        };
+        in_use = in_use.min(status.db_size_in_use);
+        sleep(PAUSE).await;
+    }
+    Ok(())
+}
+
+/// The members for which the alarm may have to stay.
+#[derive(Default)]
+struct Databases {
+    /// The members that still use most of their quota, with the used part.
+    full: Vec<String>,
+    has_full_voter: bool,
+    /// The names of the members whose quota is unknown.
+    unknown: Vec<String>,
+}
+
+async fn compare_with_quotas(metrics: &[Endpoint], cx: &Context) -> Result<Databases> {
+    let survey = Survey::before_change(cx.connector(), cx.connector().fresh_deadline()).await?;
+    let quotas = Quotas::read(survey.answers(), metrics, cx.connector()).await;
+    let mut databases = Databases::default();
+    for it in survey.members {
+        // A learner gets the data of the others when it starts.
+        if it.member.is_learner && it.answer.is_err() {
+            continue;
+        }
+        let (_, status) = it.answer.map_err(|error| {
+            let message = "the sizes cannot be verified, so that alarms stay raised";
+            Error::new(Kind::Unhealthy, message).because(&error)
+        })?;
+        let (name, quota) = (naming::short_name(&it.member), quotas.of(&status));
+        let used = quota.used(u64::try_from(status.db_size).unwrap_or(0));
+        match used {
+            Some(used) if used >= MAX_USED => {
+                let full = format!("{name} uses {:.0}% of its quota", used * 100.0);
+                databases.full.push(full);
+                databases.has_full_voter |= !it.member.is_learner;
+            }
+            None if quota == Quota::Unknown => databases.unknown.push(name),
+            _ => {}
+        }
+    }
+    Ok(databases)
+}
+
+/// Disarms all NOSPACE alarms; returns the names of their members.
+async fn disarm(connection: &Connection) -> Result<Vec<String>> {
+    let alarms = client::list_alarms(connection).await?.alarms;
+    let listed = client::list_members(connection, false).await?.members;
+    let mut names = Vec::new();
+    for alarm in alarms.iter().filter(|alarm| alarm.alarm == NOSPACE) {
+        client::disarm_alarm(connection, alarm).await?;
+        let member = listed.iter().find(|member| member.id == alarm.member_id);
+        names.push(member.map_or_else(|| format!("{:x}", alarm.member_id), naming::short_name));
+    }
+    Ok(names)
+}
+
+fn still_full(members: &[String], has_voter: bool) -> Error {
+    let message = format!("the databases are still full: {}", members.join(", "));
+    Error::new(Kind::Unhealthy, message).hint(if has_voter {
+        "delete keys and run the command again, or raise --quota-backend-bytes; `etcdtool space --keys` shows the largest prefixes"
+    } else {
+        "a learner can't be defragmented: run the command again after 'member promote' or 'member remove'"
+    })
+}

@@ -1,0 +1,96 @@
+//! Collects one document per interval.
+
+use std::collections::VecDeque;
+use std::time::Duration;
+
+use tokio::time::{Instant, sleep};
+
+use super::members::Members;
+use super::output::TopOutput;
+use super::writes::WriteCounter;
+use crate::base::error::Result;
+use crate::cluster::MemberStatus;
+use crate::settings::context::Context;
+
+/// A shorter interval must not make distant members look dead.
+const MIN_TIMEOUT: Duration = Duration::from_secs(1);
+/// More elections than this are not counted.
+const MAX_ELECTIONS: u64 = 100;
+
+/// The period in which elections are counted.
+const RECENT: Duration = Duration::from_secs(15 * 60);
+
+/// What to collect, and how often.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Options {
+    pub(super) interval: Duration,
+    pub(super) counts_writes: bool,
+    /// Number of levels in the prefixes of written keys.
+    pub(super) levels: usize,
+}
+
+pub(super) struct Collector<'c> {
+    cx: &'c Context,
+    members: Members<'c>,
+    writes: WriteCounter<'c>,
+    /// Start of the last interval; `None` before the first document.
+    last: Option<Instant>,
+    term: Option<u64>,
+    elections: VecDeque<Instant>,
+}
+
+impl<'c> Collector<'c> {
+    /// Fails if no member can be reached.
+    pub(super) async fn start(cx: &'c Context) -> Result<Self> {
+        Ok(Self {
+            cx,
+            members: Members::find(cx).await?,
+            writes: WriteCounter::new(cx),
+            last: None,
+            term: None,
+            elections: VecDeque::new(),
+        })
+    }
+
+    /// Waits until the interval is over. The first document comes at once, and has no rates. Cancelling the call loses
+    /// nothing.
+    pub(super) async fn next(&mut self, options: Options) -> TopOutput {
+        if self.last.is_some() && options.counts_writes {
+            self.writes.start(self.members.survey());
+        } else {
+            self.writes.stop();
+        }
+        let timeout = (options.interval / 2).clamp(MIN_TIMEOUT, self.cx.command_timeout());
+        let (last, members) = (self.last, &mut self.members);
+        let collect = async {
+            if let Some(last) = last {
+                sleep(options.interval.saturating_sub(last.elapsed())).await;
+            }
+            let now = Instant::now();
+            let interval = now.duration_since(last.unwrap_or(now));
+            (now, members.observe(interval, timeout).await)
+        };
+        let (now, seen) = tokio::select! {
+            collected = collect => collected,
+            never = self.writes.count(options.levels) => match never {},
+        };
+        self.last = Some(now);
+        self.count_elections(now);
+        let writes = options.counts_writes.then(|| self.writes.take());
+        TopOutput::new(&seen, self.elections.len(), writes)
+    }
+
+    /// Each election increases the raft term.
+    fn count_elections(&mut self, now: Instant) {
+        let members = self.members.survey().members.iter();
+        let terms = members.filter_map(MemberStatus::status);
+        let Some(term) = terms.map(|status| status.raft_term).max() else {
+            return;
+        };
+        let last = self.term.replace(term).unwrap_or(term);
+        let new = term.saturating_sub(last).min(MAX_ELECTIONS);
+        self.elections.extend((0..new).map(|_| now));
+        self.elections
+            .retain(|time| now.duration_since(*time) < RECENT);
+    }
+}

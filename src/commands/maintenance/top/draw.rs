@@ -1,0 +1,225 @@
+//! Draws a document and the state as a screen.
+
+use ratatui::Frame;
+use ratatui::layout::{Alignment, Constraint, Layout, Rect};
+use ratatui::style::{Color, Modifier, Style};
+use ratatui::text::{Line, Span, Text};
+use ratatui::widgets::{Paragraph, Row, Table};
+
+use super::columns::{COLUMNS, Column, sorted};
+use super::notes::notes;
+use super::output::{MemberLoad, TopOutput, Writes, rate};
+use super::state::State;
+use crate::base::golang::humanize;
+use crate::base::printable;
+use crate::cluster::health::Level;
+use crate::output::go_duration;
+
+/// The columns that a narrow terminal hides, in this order.
+const EXPENDABLE: [&str; 6] = ["VERSION", "WATCH", "DB", "READ", "PEERS", "ROLE"];
+const MIN_NAME: usize = 8;
+
+const KEYS: &str = "q quit  ? help  space pause  s sort  +/- interval  w writes on/off  l levels";
+
+/// Styles that are readable on light and on dark backgrounds, and without colours.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Styles {
+    pub(super) has_colors: bool,
+}
+
+impl Styles {
+    fn of(self, level: Level) -> Style {
+        let style = Style::new();
+        match (level, self.has_colors) {
+            (Level::Ok | Level::Unknown, _) => style,
+            (Level::Warn, true) => style.fg(Color::Black).bg(Color::Yellow),
+            (Level::Critical, true) => style.fg(Color::White).bg(Color::Red),
+            (Level::Warn, false) => style.add_modifier(Modifier::UNDERLINED),
+            (Level::Critical, false) => style.add_modifier(Modifier::REVERSED),
+        }
+    }
+}
+
+const HEADING: Style = Style::new().add_modifier(Modifier::BOLD);
+
+pub(super) fn draw(frame: &mut Frame<'_>, load: &TopOutput, state: &State, styles: Styles) {
+    let area = frame.area();
+    if state.shows_help {
+        frame.render_widget(Paragraph::new(help(styles)), area);
+        return;
+    }
+    let notes = notes(load).into_iter().map(|(level, text)| {
+        // A span, since a line would be marked up to its end.
+        Line::from(Span::styled(text, styles.of(level)))
+    });
+    let notes: Vec<_> = notes.collect();
+    let height = |lines: usize| u16::try_from(lines).unwrap_or(u16::MAX);
+    let [top, members, problems, writes, keys] = Layout::vertical([
+        Constraint::Length(2),
+        Constraint::Length(height(load.members.len() + 2)),
+        Constraint::Length(height(notes.len() + usize::from(!notes.is_empty()))),
+        Constraint::Fill(1),
+        Constraint::Length(1),
+    ])
+    .areas(area);
+    frame.render_widget(Paragraph::new(summary(load, state, styles)), top);
+    draw_members(frame, members, load, state, styles);
+    frame.render_widget(Paragraph::new(notes), problems);
+    draw_writes(frame, writes, load.writes.as_ref());
+    frame.render_widget(Paragraph::new(KEYS), keys);
+}
+
+fn summary(load: &TopOutput, state: &State, styles: Styles) -> Line<'static> {
+    let voters = format!("{} of {} voters healthy", load.healthy_voters, load.voters);
+    let quorum = if load.has_quorum {
+        Span::raw(format!("{voters}, {} more may fail", load.fault_tolerance))
+    } else {
+        Span::styled(format!("no quorum: {voters}"), styles.of(Level::Critical))
+    };
+    let leader = load
+        .leader()
+        .map_or_else(|| "none".to_owned(), MemberLoad::label);
+    let time = load.time.split_once('T').map_or("", |(_, time)| time);
+    let pace = if state.is_paused {
+        Span::styled("PAUSED", Style::new().add_modifier(Modifier::REVERSED))
+    } else {
+        Span::raw(format!("every {}", go_duration(state.options.interval)))
+    };
+    Line::from(vec![
+        quorum,
+        Span::raw(format!("  leader {leader}  ")),
+        pace,
+        Span::raw(format!("  {time}")),
+    ])
+}
+
+fn draw_members(
+    frame: &mut Frame<'_>,
+    area: Rect,
+    load: &TopOutput,
+    state: &State,
+    styles: Styles,
+) {
+    let sort = COLUMNS.get(state.sort).unwrap_or(&COLUMNS[0]);
+    let members = sorted(&load.members, sort);
+    let columns = fitting(&members, area.width.into());
+    let headings = columns.iter().map(|(column, _)| {
+        let heading = Line::styled(column.heading, HEADING).alignment(alignment(column));
+        if column.heading == sort.heading {
+            heading.patch_style(Modifier::REVERSED)
+        } else {
+            heading
+        }
+    });
+    let rows = members.iter().map(|member| {
+        let cells = columns.iter().map(|(column, _)| {
+            let cell = (column.cell)(member);
+            let text = Span::styled(cell.text, styles.of(cell.level));
+            Line::from(text).alignment(alignment(column))
+        });
+        Row::new(cells)
+    });
+    let widths = columns.iter().map(|(_, width)| *width);
+    let table = Table::new(rows, widths).header(Row::new(headings));
+    frame.render_widget(table.column_spacing(1), area);
+}
+
+fn alignment(column: &Column) -> Alignment {
+    match column.heading {
+        "NAME" | "ROLE" | "VERSION" => Alignment::Left,
+        _ => Alignment::Right,
+    }
+}
+
+/// The columns that fit, and their widths. If even the last ones do not, names are cut.
+fn fitting(members: &[&MemberLoad], width: usize) -> Vec<(&'static Column, u16)> {
+    let widest = |column: &Column| {
+        let cells = members.iter().map(|member| (column.cell)(member).text);
+        let cells = cells.map(|text| Span::raw(text).width());
+        cells.fold(column.heading.len(), usize::max)
+    };
+    let mut columns: Vec<_> = COLUMNS.iter().map(|it| (it, widest(it))).collect();
+    let taken = |columns: &[(&Column, usize)]| {
+        columns.iter().map(|(_, width)| width + 1).sum::<usize>() - 1
+    };
+    for expendable in EXPENDABLE {
+        if taken(&columns) > width {
+            columns.retain(|(column, _)| column.heading != expendable);
+        }
+    }
+    let excess = taken(&columns).saturating_sub(width);
+    let columns = columns.into_iter().map(|(column, width)| {
+        let width = match column.heading {
+            "NAME" => width.saturating_sub(excess).max(MIN_NAME.min(width)),
+            _ => width,
+        };
+        (column, u16::try_from(width).unwrap_or(u16::MAX))
+    });
+    columns.collect()
+}
+
+fn draw_writes(frame: &mut Frame<'_>, area: Rect, writes: Option<&Writes>) {
+    let reason = match writes {
+        None => Some("press w to count them"),
+        Some(writes) => writes.problem.as_deref(),
+    };
+    let Some(writes) = writes.filter(|_| reason.is_none()) else {
+        let reason = reason.unwrap_or_default();
+        let line = format!("Writes by prefix are not counted: {reason}");
+        return frame.render_widget(Paragraph::new(line), area);
+    };
+    let row = |writes: f64, bytes: f64, prefix: String| {
+        let right = |text: String| Line::from(text).right_aligned();
+        let bytes = humanize::bytes(bytes as i64).replace(' ', "");
+        Row::new([right(rate(writes)), right(bytes), Line::from(prefix)])
+    };
+    let total = row(
+        writes.writes_per_second,
+        writes.bytes_per_second,
+        "all keys".to_owned(),
+    );
+    let prefixes = writes.prefixes.iter().map(|it| {
+        let prefix = match it.prefix.as_slice() {
+            [] => "keys without a /".to_owned(),
+            prefix => printable(prefix).into_owned(),
+        };
+        row(it.writes_per_second, it.bytes_per_second, prefix)
+    });
+    let widths = [
+        Constraint::Length(8),
+        Constraint::Length(7),
+        Constraint::Fill(1),
+    ];
+    let rows = std::iter::once(total).chain(prefixes);
+    let headings = Row::new(["WRITES/S", "BYTES/S", "PREFIX"]).style(HEADING);
+    let table = Table::new(rows, widths).header(headings);
+    frame.render_widget(table.column_spacing(1), area);
+}
+
+fn help(styles: Styles) -> Text<'static> {
+    let mut lines = vec![Line::styled("Columns", HEADING)];
+    let columns = COLUMNS.iter();
+    lines.extend(columns.map(|it| Line::from(format!("  {:8} {}", it.heading, it.about))));
+    let warning = Span::styled("warning", styles.of(Level::Warn));
+    let critical = Span::styled("critical", styles.of(Level::Critical));
+    lines.push(Line::from(vec![
+        "  ".into(),
+        warning,
+        "  ".into(),
+        critical,
+    ]));
+    lines.extend([
+        Line::styled("Keys", HEADING),
+        Line::from("  space, p   pause            + -        longer or shorter interval"),
+        Line::from("  s S        sort by the next or the previous column"),
+        Line::from(
+            "  w          count writes with a watch of all keys, which receives their values",
+        ),
+        Line::from("  l          number of levels in the prefixes: 1 to 4"),
+        Line::from("  q, Esc     quit             ?, h       close this help"),
+    ]);
+    Text::from(lines)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,214 @@
+//! Measures all members: status, list of members, a read, and metrics of each.
+
+use std::collections::HashMap;
+use std::time::Duration;
+
+use etcd_client::proto::{PbMember, PbMemberListResponse, PbStatusResponse};
+use futures_util::future::{join, join_all};
+
+use crate::base::error::{Kind, Result};
+use crate::base::time;
+use crate::client::{self, Connection, Deadline, Endpoint};
+use crate::cluster::health::{
+    Metrics, Observation, Problem, Reading, Target, stray_alarms, time_of_read,
+};
+use crate::cluster::metrics::Sample;
+use crate::cluster::{self, Survey};
+use crate::settings::context::Context;
+
+pub(super) struct Members<'c> {
+    cx: &'c Context,
+    /// By endpoint. They stay open between two intervals.
+    connections: HashMap<String, Connection>,
+    survey: Survey,
+    /// By member ID, without members that did not respond in the last interval.
+    samples: HashMap<u64, Latest>,
+}
+
+/// The latest metrics of a member.
+struct Latest {
+    sample: Sample,
+    /// The latest known value, since most intervals have none.
+    peer_round_trip: Option<f64>,
+}
+
+/// What an endpoint returned.
+struct Response {
+    endpoint: Endpoint,
+    status: Result<PbStatusResponse>,
+    listed: Option<PbMemberListResponse>,
+}
+
+impl<'c> Members<'c> {
+    /// Lists the members. Fails if none can be reached.
+    pub(super) async fn find(cx: &'c Context) -> Result<Self> {
+        let listed = match client::list_members(&cx.connection(), false).await {
+            // Some versions of etcd list the members for root only. They may still return their status.
+            Err(error) if error.kind() == Kind::Refused => {
+                client::status(&cx.connection()).await?;
+                PbMemberListResponse::default()
+            }
+            listed => listed?,
+        };
+        Ok(Self {
+            cx,
+            connections: HashMap::new(),
+            survey: Survey::new(listed, &[], cx.connector()),
+            samples: HashMap::new(),
+        })
+    }
+
+    pub(super) fn survey(&self) -> &Survey {
+        &self.survey
+    }
+
+    /// Measures all members at once, each for at most `timeout` per step. `interval` is the time since the last call.
+    pub(super) async fn observe(&mut self, interval: Duration, timeout: Duration) -> Observation {
+        let endpoints = self.endpoints().into_iter();
+        let requests: Vec<_> = endpoints
+            .map(|endpoint| ask(self.connection(&endpoint), endpoint, timeout))
+            .collect();
+        let responses = join_all(requests).await;
+        let listed = self.newest_list(&responses);
+        let answers = responses.into_iter().map(|it| (it.endpoint, it.status));
+        self.survey = Survey::new(listed, &answers.collect::<Vec<_>>(), self.cx.connector());
+
+        let survey = self.survey.clone();
+        let targets = survey
+            .members
+            .iter()
+            .map(|it| Target::new(it, self.cx.connector()));
+        let targets: Vec<_> = targets.collect();
+        let steps: Vec<_> = targets
+            .iter()
+            .map(|target| {
+                let endpoint = target.reached()?;
+                Ok(measure(
+                    self.connection(endpoint),
+                    endpoint,
+                    timeout,
+                    self.cx,
+                ))
+            })
+            .collect();
+        let measured = join_all(steps.into_iter().map(async |step: Reading<_>| match step {
+            Ok(step) => step.await,
+            Err(problem) => (Err(Problem::clone(&problem)), Err(problem)),
+        }));
+        let measured = measured.await;
+        let mut earlier = std::mem::take(&mut self.samples);
+        let members = survey.members.iter().zip(&targets).zip(measured);
+        let members = members.map(|((listed, target), (read, sample))| {
+            let id = listed.member.id;
+            let metrics = sample.map(|sample| self.metrics(id, sample, earlier.remove(&id)));
+            target.member(&survey, read, metrics)
+        });
+        Observation {
+            taken: time::now(),
+            cluster_id: None,
+            sample_seconds: interval.as_secs_f64(),
+            members: Ok(members.collect()),
+            other_clusters: Vec::new(),
+            stray_alarms: stray_alarms(&survey),
+            client_certificate_end: None,
+            data: None,
+            backups: None,
+        }
+    }
+
+    fn connection(&mut self, endpoint: &Endpoint) -> Connection {
+        let name = endpoint.as_str().to_owned();
+        let connect = || self.cx.connector().endless_connection_to(endpoint.clone());
+        self.connections.entry(name).or_insert_with(connect).clone()
+    }
+
+    /// One endpoint of each member; all endpoints as long as a member does not respond.
+    fn endpoints(&self) -> Vec<Endpoint> {
+        let members = self.survey.members.iter();
+        let working = members
+            .clone()
+            .map(|it| Some(it.answer.as_ref().ok()?.0.clone()));
+        match working.collect::<Option<Vec<_>>>() {
+            Some(working) if !working.is_empty() => working,
+            _ => cluster::endpoints(members.map(|it| &it.member), self.cx.connector()),
+        }
+    }
+
+    /// The list of the member with the latest state. Members may have joined or left since the last one.
+    fn newest_list(&self, responses: &[Response]) -> PbMemberListResponse {
+        let lists = responses.iter().filter_map(|it| {
+            let status = it.status.as_ref().ok();
+            let state = status.map(|status| (status.raft_term, status.raft_applied_index));
+            Some((state, it.listed.as_ref()?))
+        });
+        if let Some((_, newest)) = lists.max_by_key(|(state, _)| *state) {
+            return newest.clone();
+        }
+        // Without a list, members that respond are known by their ID only.
+        let mut known = self.survey.clone().into_list();
+        for status in responses.iter().filter_map(|it| it.status.as_ref().ok()) {
+            let id = status.header.unwrap_or_default().member_id;
+            if known.members.iter().all(|member| member.id != id) {
+                known.members.push(PbMember {
+                    id,
+                    is_learner: status.is_learner,
+                    ..PbMember::default()
+                });
+            }
+        }
+        known
+    }
+
+    /// The activity of a member since its last sample, which this one replaces.
+    fn metrics(&mut self, id: u64, sample: Sample, earlier: Option<Latest>) -> Metrics {
+        let mut metrics = Metrics::new(earlier.as_ref().map(|it| &it.sample), &sample);
+        let mut peer_round_trip = earlier.and_then(|it| it.peer_round_trip);
+        let activity = &mut metrics.activity;
+        peer_round_trip = activity.peer_round_trip_p99.or(peer_round_trip);
+        activity.peer_round_trip_p99 = peer_round_trip;
+        let latest = Latest {
+            sample,
+            peer_round_trip,
+        };
+        self.samples.insert(id, latest);
+        metrics
+    }
+}
+
+async fn ask(connection: Connection, endpoint: Endpoint, timeout: Duration) -> Response {
+    let bounded = connection.with_fixed_timeout(timeout);
+    // The call itself would dial again and again until the timeout.
+    let status = match bounded.connect().await {
+        Ok(()) => client::status(&bounded).await,
+        Err(error) => Err(error),
+    };
+    let is_lost = matches!(&status, Err(error) if error.kind() == Kind::Unreachable);
+    let listed = if is_lost {
+        // The next interval dials again.
+        connection.leave_endpoint();
+        None
+    } else {
+        client::list_members(&bounded, false).await.ok()
+    };
+    Response {
+        endpoint,
+        status,
+        listed,
+    }
+}
+
+/// Duration of a read through the member, and its metrics.
+async fn measure(
+    connection: Connection,
+    endpoint: &Endpoint,
+    timeout: Duration,
+    cx: &Context,
+) -> (Reading<f64>, Reading<Sample>) {
+    let bounded = connection.with_fixed_timeout(timeout);
+    let metrics = cx
+        .connector()
+        .connection_to_within(endpoint.clone(), Deadline::after(timeout));
+    let (read, sample) = join(time_of_read(&bounded), Sample::take(&metrics)).await;
+    let problem = |error| Problem::from(&error);
+    (read.map_err(problem), sample.map_err(problem))
+}

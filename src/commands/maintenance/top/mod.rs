@@ -1,0 +1,111 @@
+//! `top`: the state and the load of all members, once per interval.
+
+mod collect;
+mod columns;
+mod draw;
+mod members;
+mod notes;
+pub mod output;
+mod prefixes;
+mod screen;
+mod state;
+mod writes;
+
+use std::time::Duration;
+
+use clap::Args;
+
+use self::collect::{Collector, Options};
+use self::draw::Styles;
+use self::output::TopOutput;
+use crate::base::Outcome;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::process::Signals;
+use crate::output::{Printer, Show, reader_gone};
+use crate::settings::Format;
+use crate::settings::context::Context;
+use crate::settings::options::{OutputChoice, positive};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool top
+  etcdtool top -i 10s --no-writes
+  etcdtool top -o plain | tee load.txt        # a line per interval
+  etcdtool top -c 1 -o jsonl | jq '.members[] | {name, wal_fsync_p99_seconds}'
+
+Keys: `q` quits, `?` shows all keys and columns. It scans no keys. The writes come from a watch of all
+keys, so one member sends everything that is written, values included; the watch pauses after
+16 MiB per interval. --no-writes turns it off.";
+
+const MIN_INTERVAL: Duration = Duration::from_millis(100);
+
+/// Show the state and load of all members, live
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct TopArgs {
+    /// Time between two updates
+    #[arg(short, long, value_name = "DURATION", default_value = "2s", value_parser = positive)]
+    interval: Duration,
+    /// Exit after N updates
+    #[arg(short, long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
+    count: Option<u32>,
+    /// Do not count writes by key prefix
+    #[arg(long)]
+    no_writes: bool,
+    /// Number of levels in the prefixes, 1 to 4: 2 for `jobs/queue/`
+    #[arg(long, value_name = "N", default_value_t = 2, value_parser = clap::value_parser!(u8).range(1..=4))]
+    levels: u8,
+}
+
+pub async fn run(args: &TopArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    if args.interval < MIN_INTERVAL {
+        return Err(Error::usage("--interval is shorter than 100ms"));
+    }
+    let options = Options {
+        interval: args.interval,
+        counts_writes: !args.no_writes,
+        levels: args.levels.into(),
+    };
+    let is_live = printer.is_terminal() && cx.has_keyboard();
+    let is_live = is_live && printer.format() == Format::Ours(OutputChoice::Auto);
+    let styles = Styles {
+        has_colors: printer.is_colorful(),
+    };
+    let show = printer.stream::<TopOutput>()?;
+    let collector = Collector::start(cx).await?;
+    // From now on, the output has the problems of connections.
+    cx.reporter().set_silent(true);
+    let ended = if is_live {
+        screen::run(collector, options, args.count, styles).await
+    } else {
+        print(collector, options, args.count, show).await
+    };
+    cx.reporter().set_silent(false);
+    ended
+}
+
+/// Prints a document per interval until a signal, or until the reader is gone.
+async fn print(
+    mut collector: Collector<'_>,
+    options: Options,
+    mut count: Option<u32>,
+    mut show: Show<'_, TopOutput>,
+) -> Result<Outcome> {
+    let mut signals = Signals::for_command()?;
+    let print = async {
+        // The first document has no rates.
+        collector.next(options).await;
+        while count != Some(0) {
+            show.next(&collector.next(options).await)?;
+            count = count.map(|left| left - 1);
+        }
+        Ok(Outcome::DONE)
+    };
+    let ended = tokio::select! {
+        ended = print => ended,
+        signal = signals.next() => Ok(Outcome::exit_code(signal.exit_code())),
+        () = reader_gone() => Err(Error::already_reported(Kind::ClosedPipe)),
+    };
+    show.end()?;
+    ended
+}

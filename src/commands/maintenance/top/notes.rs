@@ -1,0 +1,27 @@
+//! Findings about the cluster that the view shows below the members.
+
+use super::output::TopOutput;
+use crate::base::counted;
+use crate::cluster::health::Level;
+use crate::cluster::thresholds::ELECTIONS;
+
+/// Number of findings: the others would leave no room for the writes.
+const MAX_FINDINGS: usize = 6;
+
+/// The worst first.
+pub(super) fn notes(load: &TopOutput) -> Vec<(Level, String)> {
+    let findings = load.findings.iter().filter(|it| it.level > Level::Ok);
+    let mut notes: Vec<_> = findings.map(|it| (it.level, it.message.clone())).collect();
+    if load.elections > 0 {
+        let elections = counted(load.elections as u64, "election", "elections");
+        let level = ELECTIONS.severity(load.elections as f64).into();
+        notes.push((level, format!("{elections} within 15 minutes")));
+        notes.sort_by_key(|(level, _)| std::cmp::Reverse(*level));
+    }
+    if notes.len() > MAX_FINDINGS {
+        let more = notes.len() - (MAX_FINDINGS - 1);
+        notes.truncate(MAX_FINDINGS - 1);
+        notes.push((Level::Ok, format!("{more} more: see `etcdtool health`")));
+    }
+    notes
+}

@@ -1,0 +1,312 @@
+//! The output of `top`: one document per interval.
+
+use std::collections::BTreeSet;
+use std::io::{self, Write};
+
+use schemars::JsonSchema;
+use serde::{Serialize, Serializer};
+
+use crate::base::{printable, time};
+use crate::cluster::health::{
+    Finding, Level, Member, Observation, Status, failure_level, has_quorum, judge, leader,
+};
+use crate::output::key_value::Key;
+use crate::output::{Output, Table, Text, table};
+
+/// The state and the load of a cluster at the end of an interval.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[schemars(rename = "TopView")]
+pub struct TopOutput {
+    /// UTC time, as in `2027-01-31T12:00:00Z`.
+    pub time: String,
+    /// Number of members with a vote.
+    pub voters: usize,
+    /// Number of voters that respond and have a leader.
+    pub healthy_voters: usize,
+    /// Whether a majority confirms reads.
+    pub has_quorum: bool,
+    /// Number of healthy voters that may fail without losing the quorum.
+    pub fault_tolerance: usize,
+    /// Number of elections within the last 15 minutes, but not before the start of the command.
+    pub elections: usize,
+    /// The kinds of all stored alarms, also of members that the cluster does not have.
+    pub alarms: Vec<String>,
+    /// The members.
+    pub members: Vec<MemberLoad>,
+    /// What needs attention, for the live view.
+    #[serde(skip)]
+    pub findings: Vec<Finding>,
+    /// Writes by key prefix; null with `--no-writes`.
+    pub writes: Option<Writes>,
+}
+
+/// The state and the load of a member. Rates and percentiles are those of the interval.
+#[derive(Clone, Debug, Default, Serialize, JsonSchema)]
+pub struct MemberLoad {
+    /// Member ID in hex.
+    pub id: String,
+    /// Member name; empty if the member has never started.
+    pub name: String,
+    /// `leader`, `follower`, `learner`, `down`, or `unknown` if the user may not read the status.
+    pub role: &'static str,
+    /// Why the member does not return its status; null if it does.
+    pub problem: Option<String>,
+    /// Why the metrics of the member cannot be read; null if they can.
+    pub metrics_problem: Option<String>,
+    /// Version of the server.
+    pub version: Option<String>,
+    /// Size of the database file, in bytes.
+    pub db_size: Option<u64>,
+    /// Maximum size of the database file, in bytes.
+    pub db_size_quota: Option<u64>,
+    /// Size of the database file in percent of the quota.
+    pub quota_used_percent: Option<f64>,
+    /// Number of entries in the leader's log that the member has not applied.
+    pub raft_lag: Option<u64>,
+    /// Duration of a linearizable read through this member.
+    pub read_seconds: Option<f64>,
+    /// 99th percentile of the duration of a WAL fsync.
+    pub wal_fsync_p99_seconds: Option<f64>,
+    /// 99th percentile of the duration of a backend commit.
+    pub backend_commit_p99_seconds: Option<f64>,
+    /// 99th percentile of the round trip to other members, which etcd measures every 30 seconds.
+    pub peer_round_trip_p99_seconds: Option<f64>,
+    /// Requests per second, without streams.
+    pub requests_per_second: Option<f64>,
+    /// Requests per second that failed because of the server.
+    pub failed_requests_per_second: Option<f64>,
+    /// Failed raft proposals per second.
+    pub failed_proposals_per_second: Option<f64>,
+    /// Whether the failed requests need attention.
+    #[serde(skip)]
+    pub failures: Level,
+    /// Number of watchers.
+    pub watchers: Option<u64>,
+    /// Alarms of this member: `NOSPACE`, `CORRUPT`.
+    pub alarms: Vec<String>,
+}
+
+/// Writes in the interval, counted by a watch of all keys.
+#[derive(Clone, Debug, Default, Serialize, JsonSchema)]
+pub struct Writes {
+    /// Why the writes are not counted; null if they are.
+    pub problem: Option<String>,
+    /// Keys written or deleted per second.
+    pub writes_per_second: f64,
+    /// Bytes of their keys and values per second.
+    pub bytes_per_second: f64,
+    /// The prefixes with the most writes.
+    pub prefixes: Vec<PrefixWrites>,
+}
+
+/// Writes of the keys in one directory: with a common prefix that ends with `/`.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+pub struct PrefixWrites {
+    /// The prefix; empty for keys without a `/`.
+    #[serde(flatten, serialize_with = "as_key")]
+    #[schemars(flatten, with = "Key<'static>")]
+    pub prefix: Vec<u8>,
+    /// Keys written or deleted per second.
+    pub writes_per_second: f64,
+    /// Bytes of their keys and values per second.
+    pub bytes_per_second: f64,
+}
+
+fn as_key<S: Serializer>(prefix: &Vec<u8>, serializer: S) -> Result<S::Ok, S::Error> {
+    Key::from(prefix).serialize(serializer)
+}
+
+impl TopOutput {
+    pub fn new(seen: &Observation, elections: usize, writes: Option<Writes>) -> Self {
+        let members = seen.members.as_deref().unwrap_or_default();
+        let voters = || members.iter().filter(|member| !member.is_learner);
+        let (all, healthy) = (
+            voters().count(),
+            voters().filter(|it| has_leader(it)).count(),
+        );
+        let alarms = members.iter().flat_map(|member| &member.alarms);
+        let alarms = alarms.chain(seen.stray_alarms.iter().map(|alarm| &alarm.name));
+        Self {
+            time: time::date_and_time(seen.taken),
+            alarms: Vec::from_iter(BTreeSet::from_iter(alarms.cloned())),
+            voters: all,
+            healthy_voters: healthy,
+            has_quorum: has_quorum(members),
+            fault_tolerance: healthy.saturating_sub(all / 2 + 1),
+            elections,
+            members: members.iter().map(|it| MemberLoad::new(it, seen)).collect(),
+            findings: judge(seen),
+            writes,
+        }
+    }
+
+    pub fn leader(&self) -> Option<&MemberLoad> {
+        self.members.iter().find(|member| member.role == "leader")
+    }
+
+    /// The highest value of all members.
+    fn highest(&self, value: impl Fn(&MemberLoad) -> Option<f64>) -> Option<f64> {
+        self.members.iter().filter_map(value).max_by(f64::total_cmp)
+    }
+
+    fn sum(&self, value: impl Fn(&MemberLoad) -> Option<f64>) -> Option<f64> {
+        let values = self.members.iter().filter_map(value);
+        values.reduce(|sum, value| sum + value)
+    }
+}
+
+/// Whether it responds and has a leader, as far as the user may know.
+fn has_leader(member: &Member) -> bool {
+    let status = member.status.as_ref();
+    member.is_up() && status.map_or(true, |status| status.leader.is_some())
+}
+
+impl MemberLoad {
+    fn new(member: &Member, seen: &Observation) -> Self {
+        let all = seen.members.as_deref().unwrap_or_default();
+        let status = member.status.as_ref().ok();
+        let metrics = member.metrics.as_ref().ok();
+        let activity = metrics.map(|it| it.activity).unwrap_or_default();
+        let leader = leader(all).map(|(_, status)| status.raft_index);
+        let lag = |(last, status): (u64, &Status)| last.saturating_sub(status.raft_applied_index);
+        let size = status.map(|status| status.db_size);
+        let quota = member.quota();
+        let used = size
+            .zip(quota)
+            .map(|(size, quota)| size as f64 / quota * 100.0);
+        Self {
+            id: member.id.clone(),
+            name: member.name.clone(),
+            role: role(member),
+            problem: member.status.as_ref().err().map(|it| it.reason.clone()),
+            metrics_problem: member.metrics.as_ref().err().map(|it| it.reason.clone()),
+            version: status.map(|status| status.version.clone()),
+            db_size: size,
+            db_size_quota: quota.map(|quota| quota as u64),
+            quota_used_percent: used.map(|used| (used * 10.0).round() / 10.0),
+            raft_lag: leader.zip(status).map(lag),
+            read_seconds: member.read_seconds.as_ref().ok().copied(),
+            wal_fsync_p99_seconds: activity.wal_fsync_p99,
+            backend_commit_p99_seconds: activity.backend_commit_p99,
+            peer_round_trip_p99_seconds: activity.peer_round_trip_p99,
+            requests_per_second: activity.requests_per_second,
+            failed_requests_per_second: activity.failed_requests_per_second,
+            failed_proposals_per_second: activity.failed_proposals_per_second,
+            failures: failure_level(&activity, seen.sample_seconds),
+            watchers: activity.watchers.map(|watchers| watchers as u64),
+            alarms: member.alarms.clone(),
+        }
+    }
+
+    /// Name, or the ID of a member without a name.
+    pub fn label(&self) -> String {
+        match &*self.name {
+            "" => self.id.clone(),
+            name => printable(name.as_bytes()).into_owned(),
+        }
+    }
+}
+
+fn role(member: &Member) -> &'static str {
+    match &member.status {
+        Ok(status) if status.leader.as_ref() == Some(&member.id) => "leader",
+        Ok(_) if member.is_learner => "learner",
+        Ok(_) => "follower",
+        Err(_) if member.is_up() => "unknown",
+        Err(_) => "down",
+    }
+}
+
+/// A duration with a unit and two digits, for example `1.2ms`.
+pub fn latency(seconds: f64) -> String {
+    match seconds * 1e3 {
+        ms if ms < 9.95 => format!("{ms:.1}ms"),
+        ms if ms < 999.5 => format!("{ms:.0}ms"),
+        ms => format!("{:.1}s", ms / 1e3),
+    }
+}
+
+/// A number per second, or another number, in at most five characters: `0.5`, `1234`, `12k`.
+pub fn rate(value: f64) -> String {
+    match value {
+        _ if value > 0.0 && value < 9.95 && value.fract() != 0.0 => format!("{value:.1}"),
+        _ if value < 9999.5 => format!("{value:.0}"),
+        _ if value < 999_500.0 => format!("{:.0}k", value / 1e3),
+        _ => format!("{:.0}M", value / 1e6),
+    }
+}
+
+impl Output for TopOutput {
+    fn view(&self) -> &Self {
+        self
+    }
+
+    /// One line, as `key=value` words. Durations are those of the slowest member.
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let shown = |value: Option<f64>, format: fn(f64) -> String| {
+            value.map_or_else(|| "-".to_owned(), format)
+        };
+        let leader = self.leader().map(MemberLoad::label);
+        let writes = self.writes.as_ref();
+        let writes = writes.filter(|writes| writes.problem.is_none());
+        let alarms = self.alarms.join(",");
+        writeln!(
+            out,
+            "{} healthy={}/{} leader={} quota={} lag={} fsync={} commit={} peers={} read={} requests={} errors={} writes={} watchers={} alarms={}",
+            self.time,
+            self.healthy_voters,
+            self.voters,
+            leader.as_deref().unwrap_or("-"),
+            shown(self.highest(|it| it.quota_used_percent), |used| format!(
+                "{used}%"
+            )),
+            shown(self.highest(|it| it.raft_lag.map(|lag| lag as f64)), rate),
+            shown(self.highest(|it| it.wal_fsync_p99_seconds), latency),
+            shown(self.highest(|it| it.backend_commit_p99_seconds), latency),
+            shown(self.highest(|it| it.peer_round_trip_p99_seconds), latency),
+            shown(self.highest(|it| it.read_seconds), latency),
+            shown(self.sum(|it| it.requests_per_second), rate),
+            shown(self.sum(|it| it.failed_requests_per_second), rate),
+            shown(writes.map(|writes| writes.writes_per_second), rate),
+            shown(self.sum(|it| it.watchers.map(|count| count as f64)), rate),
+            if alarms.is_empty() { "-" } else { &alarms },
+        )
+    }
+
+    fn table(&self) -> Table {
+        table!(&self.members, |member| {
+            "MEMBER" => member.label(),
+            "ROLE" => member.role,
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn numbers_have_at_most_five_characters() {
+        for (seconds, text) in [
+            (0.0, "0.0ms"),
+            (0.00123, "1.2ms"),
+            (0.00996, "10ms"),
+            (0.5, "500ms"),
+            (0.9996, "1.0s"),
+            (8.192, "8.2s"),
+        ] {
+            assert_eq!(latency(seconds), text);
+        }
+        for (value, text) in [
+            (0.0, "0"),
+            (0.5, "0.5"),
+            (3.0, "3"),
+            (9.96, "10"),
+            (1234.5, "1234"),
+            (9999.9, "10k"),
+            (999_700.0, "1M"),
+        ] {
+            assert_eq!(rate(value), text);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+//! Counts writes by key prefix, in bounded memory.
+
+use std::collections::HashMap;
+
+use super::output::PrefixWrites;
+
+/// Number of prefixes from which on rare ones are dropped. A prefix that had one of 2000 writes is always found.
+const MAX_PREFIXES: usize = 4000;
+/// A prefix may be as long as a request.
+const MAX_LENGTH: usize = 256;
+
+/// The most frequent prefixes by the algorithm of Misra and Gries: if there are too many, the median is subtracted from each
+/// count, and half of the prefixes are gone.
+#[derive(Debug, Default)]
+pub(super) struct PrefixCounts(HashMap<Vec<u8>, Count>);
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Count {
+    writes: u64,
+    bytes: u64,
+}
+
+impl PrefixCounts {
+    /// Counts a write of a key below its directory on this level: `a/b/` for `a/b/c` and level 2.
+    pub(super) fn add(&mut self, key: &[u8], levels: usize, bytes: u64) {
+        let prefix = directory(key, levels);
+        let prefix = prefix.get(..MAX_LENGTH).unwrap_or(prefix);
+        if let Some(count) = self.0.get_mut(prefix) {
+            count.writes += 1;
+            count.bytes += bytes;
+            return;
+        }
+        if self.0.len() >= MAX_PREFIXES {
+            self.drop_rare();
+        }
+        self.0.insert(prefix.to_vec(), Count { writes: 1, bytes });
+    }
+
+    fn drop_rare(&mut self) {
+        let mut writes: Vec<_> = self.0.values().map(|count| count.writes).collect();
+        let middle = writes.len() / 2;
+        let median = *writes.select_nth_unstable(middle).1;
+        self.0.retain(|_, count| {
+            count.writes = count.writes.saturating_sub(median);
+            count.writes > 0
+        });
+    }
+
+    /// The prefixes with the most writes, as rates over this time.
+    pub(super) fn most(&self, number: usize, seconds: f64) -> Vec<PrefixWrites> {
+        let mut counts: Vec<_> = self.0.iter().collect();
+        counts.sort_by(|(a, one), (b, other)| other.writes.cmp(&one.writes).then(a.cmp(b)));
+        let most = counts.into_iter().take(number);
+        let rates = most.map(|(prefix, count)| PrefixWrites {
+            prefix: prefix.clone(),
+            writes_per_second: count.writes as f64 / seconds,
+            bytes_per_second: count.bytes as f64 / seconds,
+        });
+        rates.collect()
+    }
+}
+
+/// The key up to its last `/` on these levels. A `/` at the beginning does not count.
+fn directory(key: &[u8], levels: usize) -> &[u8] {
+    let ends = key
+        .iter()
+        .enumerate()
+        .skip(1)
+        .filter(|(_, byte)| **byte == b'/');
+    let end = ends.take(levels).last().map(|(place, _)| place + 1);
+    let end = end.unwrap_or_else(|| usize::from(key.starts_with(b"/")));
+    key.get(..end).unwrap_or(key)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn directory_ends_at_a_slash_on_the_level() {
+        for (key, levels, prefix) in [
+            ("a", 2, ""),
+            ("a/b", 2, "a/"),
+            ("a/b/c/d", 1, "a/"),
+            ("a/b/c/d", 2, "a/b/"),
+            ("/registry/pods/default/web", 2, "/registry/pods/"),
+            ("/a", 2, "/"),
+            ("//a", 2, "//"),
+            ("", 1, ""),
+        ] {
+            assert_eq!(
+                directory(key.as_bytes(), levels),
+                prefix.as_bytes(),
+                "{key}"
+            );
+        }
+    }
+
+    #[test]
+    fn frequent_prefixes_are_found_among_millions() {
+        let mut counts = PrefixCounts::default();
+        for number in 0..1_000_000 {
+            counts.add(format!("{number}/key").as_bytes(), 1, 3);
+            if number % 100 == 0 {
+                counts.add(b"jobs/key", 1, 3);
+            }
+        }
+        assert!(counts.0.len() <= MAX_PREFIXES);
+        let most = counts.most(1, 1.0);
+        assert_eq!(most[0].prefix, b"jobs/");
+        assert!(most[0].writes_per_second > 9000.0, "{most:?}");
+    }
+}

@@ -1,0 +1,55 @@
+//! The live view on a terminal.
+
+use std::pin::pin;
+
+use super::collect::{Collector, Options};
+use super::draw::{Styles, draw};
+use super::state::{Action, State};
+use crate::base::Outcome;
+use crate::base::error::Result;
+use crate::commands::shared::screen::{Input, Screen};
+
+/// Shows the documents until `q`, a signal, or the end of `count` intervals.
+pub(super) async fn run(
+    mut collector: Collector<'_>,
+    options: Options,
+    mut count: Option<u32>,
+    styles: Styles,
+) -> Result<Outcome> {
+    let mut screen = Screen::open()?;
+    let mut state = State::new(options);
+    let mut load = None;
+    loop {
+        let options = state.options;
+        let mut next = pin!(collector.next(options));
+        // A key that changes the options starts the interval again.
+        while state.options == options {
+            if let Some(load) = &load {
+                screen.draw(|frame| draw(frame, load, &state, styles))?;
+            }
+            tokio::select! {
+                input = screen.next() => match input? {
+                    Input::Key(key) => if state.press(key) == Action::Quit {
+                        return Ok(Outcome::DONE);
+                    },
+                    Input::Stop => screen.stop().await?,
+                    Input::Draw => {}
+                    Input::End(outcome) => return Ok(outcome),
+                },
+                new = &mut next => {
+                    let is_first = load.is_none();
+                    if !state.is_paused || is_first {
+                        load = Some(new);
+                    }
+                    if let Some(left) = count.as_mut().filter(|_| !is_first) {
+                        *left -= 1;
+                        if *left == 0 {
+                            return Ok(Outcome::DONE);
+                        }
+                    }
+                    break;
+                }
+            }
+        }
+    }
+}

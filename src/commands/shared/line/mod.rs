@@ -1,0 +1,151 @@
+//! Parses lines with clap as etcdctl's parser, cobra, would parse them: the command line, the requests of `txn`, and the lines
+//! of `watch -i`. Errors exist in plain English and in etcdctl's words.
+
+mod cobra;
+mod etcdctl_errors;
+mod explain;
+mod suggestions;
+mod values;
+
+use std::ffi::OsString;
+
+use clap::error::{ContextKind, ErrorKind};
+use clap::{Command as Grammar, CommandFactory, FromArgMatches};
+
+use crate::base::error::Error;
+use crate::base::exit;
+use crate::base::golang::boolean;
+use crate::base::mode::Mode;
+use crate::settings::options::superfluous_words;
+
+pub use self::cobra::like_cobra;
+pub use self::etcdctl_errors::text;
+pub use self::explain::{explain, reason};
+pub use self::suggestions::suggestion;
+pub use self::values::mark;
+
+/// Parses a line of a transaction or of an interactive watch.
+pub fn read_line<T: CommandFactory + FromArgMatches>(
+    words: &mut Vec<OsString>,
+    mode: Mode,
+) -> Result<T, clap::Error> {
+    values::mark(words, mode);
+    let mut ignores = false;
+    loop {
+        let grammar = if ignores {
+            ignoring(T::command())
+        } else {
+            T::command()
+        };
+        let mut grammar = like_cobra(grammar, mode);
+        let error = match grammar.try_get_matches_from_mut(words.iter()) {
+            Ok(matches) => return T::from_arg_matches(&matches),
+            Err(error) => error,
+        };
+        if !ignores && is_superfluous(&error, mode) {
+            ignores = true;
+        } else if let Some(place) = turned_off(&error, words) {
+            words.remove(place);
+        } else {
+            return Err(error);
+        }
+    }
+}
+
+/// Whether the drop-in has to ignore the argument, as most commands of etcdctl do with additional ones.
+pub fn is_superfluous(error: &clap::Error, mode: Mode) -> bool {
+    if mode.is_native() || error.kind() != ErrorKind::UnknownArgument {
+        return false;
+    }
+    text(error, ContextKind::InvalidArg).is_some_and(|word| !word.starts_with('-'))
+        && !etcdctl_errors::refuses_more_arguments(error)
+}
+
+/// The grammar with commands that ignore additional arguments.
+pub fn ignoring(grammar: Grammar) -> Grammar {
+    if grammar.has_subcommands() {
+        return grammar.mut_subcommands(ignoring);
+    }
+    let words = superfluous_words();
+    let place = grammar.get_positionals().count();
+    let last = grammar.get_positionals().find(|arg| arg.is_last_set());
+    match last.map(|last| (last.get_id().clone(), last.is_required_set())) {
+        None => grammar.arg(words),
+        // The words after a separator are not superfluous.
+        Some((last, false)) => grammar
+            .arg(words.index(place))
+            .mut_arg(last, |last| last.index(place + 1)),
+        Some((_, true)) => grammar,
+    }
+}
+
+/// The position of a switch that can be removed from conflicting arguments, since it is turned off by `=false`.
+pub fn turned_off(error: &clap::Error, words: &[OsString]) -> Option<usize> {
+    if error.kind() != ErrorKind::ArgumentConflict {
+        return None;
+    }
+    let value = |word: &OsString| {
+        let (_, value) = word.to_str()?.strip_prefix("--")?.split_once('=')?;
+        boolean::parse(value)
+    };
+    let options = words.iter().take_while(|word| *word != "--");
+    let place = options
+        .clone()
+        .position(|word| value(word) == Some(false))?;
+    let name = |word: &OsString| word.to_str()?.split('=').next().map(str::to_owned);
+    let switch = words.get(place).and_then(name)?;
+    // The last occurrence of a switch counts: remove earlier ones first.
+    let mut same = options
+        .enumerate()
+        .filter(|(_, word)| name(word).as_ref() == Some(&switch));
+    same.next().map(|(first, _)| first.min(place))
+}
+
+/// etcdctl's error and exit code for a request of a transaction, unless it reports the whole line as invalid.
+pub fn request_error(error: &clap::Error, words: &[OsString]) -> Option<(String, u8)> {
+    let words = lossy(words);
+    let code = etcdctl_code(error, &words);
+    let is_line_invalid =
+        error.kind() == ErrorKind::MissingRequiredArgument || code == exit::etcdctl::ERROR;
+    let message = etcdctl_errors::message(error, &words)?;
+    (!is_line_invalid).then_some((message, code))
+}
+
+/// etcdctl's error, if it has one for this.
+pub fn etcdctl_message(error: &clap::Error, words: &[OsString]) -> Option<String> {
+    etcdctl_errors::message(error, &lossy(words))
+}
+
+pub fn nothing_after_separator() -> Error {
+    Error::usage("bad number of arguments (found separator --, but no commands)")
+}
+
+fn lossy(words: &[OsString]) -> Vec<String> {
+    let text = |word: &OsString| word.to_string_lossy().into_owned();
+    words.iter().map(text).collect()
+}
+
+fn etcdctl_code(error: &clap::Error, words: &[String]) -> u8 {
+    let argument = text(error, ContextKind::InvalidArg).unwrap_or_default();
+    match error.kind() {
+        _ if etcdctl_errors::is_counted_by_cobra(error)
+            || etcdctl_errors::lacks_value(error, words) =>
+        {
+            exit::etcdctl::ERROR
+        }
+        ErrorKind::MissingRequiredArgument
+        | ErrorKind::ArgumentConflict
+        | ErrorKind::TooManyValues
+        | ErrorKind::WrongNumberOfValues => exit::etcdctl::BAD_ARGS,
+        ErrorKind::UnknownArgument
+            if etcdctl_errors::refuses_more_arguments(error) && !argument.starts_with('-') =>
+        {
+            exit::etcdctl::BAD_ARGS
+        }
+        // cobra refuses an unknown flag before etcdctl checks its value.
+        ErrorKind::UnknownArgument => exit::etcdctl::ERROR,
+        _ if etcdctl_errors::is_number(&argument) => exit::etcdctl::BAD_ARGS,
+        _ if etcdctl_errors::is_checked(&argument) => exit::etcdctl::BAD_FEATURE,
+        _ => exit::etcdctl::ERROR,
+    }
+}

@@ -1,0 +1,7 @@
+//! What commands of several groups use.
+
+pub mod line;
+pub mod lost_response;
+pub mod overwrite;
+pub mod schema;
+pub mod screen;

@@ -1,0 +1,179 @@
+//! The JSON Schemas of the outputs.
+
+use schemars::{JsonSchema, Schema};
+
+use crate::base::error::Report;
+use crate::cluster::backups::BackupRecord;
+use crate::commands::auth::forget::AuthForgetOutput;
+use crate::commands::auth::role::output::{RoleGetOutput, RoleListOutput};
+use crate::commands::auth::status::AuthStatusOutput;
+use crate::commands::auth::user::output::{UserGetOutput, UserListOutput};
+use crate::commands::cluster::downgrade::output::DowngradeOutput;
+use crate::commands::cluster::member::add::MemberAddOutput;
+use crate::commands::cluster::member::output::{MemberChangeOutput, MemberListOutput};
+use crate::commands::cluster::member::plan::PlanDocument;
+use crate::commands::cluster::move_leader::MoveLeaderOutput;
+use crate::commands::cluster::upgrade::UpgradeCheckOutput;
+use crate::commands::kube::changes::{KubeDiffOutput, KubeLogOutput};
+use crate::commands::kube::check::output::KubeCheckOutput;
+use crate::commands::kube::du::KubeDuOutput;
+use crate::commands::kube::encryption::KubeEncryptionOutput;
+use crate::commands::kube::objects::KubeGetOutput;
+use crate::commands::kv::compaction::CompactionOutput;
+use crate::commands::kv::copy::output::CopyOutput;
+use crate::commands::kv::count::CountDocument;
+use crate::commands::kv::del::output::DelOutput;
+use crate::commands::kv::diff::DiffSummaryOutput;
+use crate::commands::kv::du::growth::GrowthDocument;
+use crate::commands::kv::du::output::DuDocument;
+use crate::commands::kv::export::output::{ExportJobsOutput, ExportOutput};
+use crate::commands::kv::get::output::GetOutput;
+use crate::commands::kv::history::output::HistoryOutput;
+use crate::commands::kv::import::output::{ImportDocument, ImportDryRunDocument};
+use crate::commands::kv::ls::LsDocument;
+use crate::commands::kv::mirror::output::MirrorOutput;
+use crate::commands::kv::put::output::PutOutput;
+use crate::commands::kv::shared::rows::RowsDocument;
+use crate::commands::kv::tree::TreeDocument;
+use crate::commands::kv::txn::output::TxnDocument;
+use crate::commands::lease::lock::detached::DetachedLockOutput;
+use crate::commands::lease::output::{
+    LeaseGrantOutput, LeaseKeepAliveOutput, LeaseListOutput, LeaseRevokeOutput,
+    LeaseTimetoliveOutput,
+};
+use crate::commands::local::config::output::{
+    ConfigChangeOutput, ConfigContextsOutput, ConfigExplainOutput, ConfigViewOutput,
+};
+use crate::commands::local::playground::PlaygroundOutput;
+use crate::commands::local::version::VersionOutput;
+use crate::commands::maintenance::alarm::output::AlarmOutput;
+use crate::commands::maintenance::backup::output::{
+    BackupCreateOutput, BackupListOutput, BackupPruneOutput, BackupStatusOutput,
+};
+use crate::commands::maintenance::bench::output::BenchDocument;
+use crate::commands::maintenance::check::datascale::CheckDatascaleDocument;
+use crate::commands::maintenance::check::perf::CheckPerfDocument;
+use crate::commands::maintenance::defrag::data_dir::DefragFileOutput;
+use crate::commands::maintenance::defrag::output::DefragOutput;
+use crate::commands::maintenance::endpoint::hashkv::output::{
+    EndpointHashkvDocument, HashkvCompareDocument,
+};
+use crate::commands::maintenance::endpoint::health::output::EndpointHealthOutput;
+use crate::commands::maintenance::endpoint::status::output::EndpointStatusDocument;
+use crate::commands::maintenance::hashkv::HashkvOutput;
+use crate::commands::maintenance::health::output::HealthOutput;
+use crate::commands::maintenance::migrate::MigrateOutput;
+use crate::commands::maintenance::ping::output::PingDocument;
+use crate::commands::maintenance::snapshot::check::output::SnapshotCheckDocument;
+use crate::commands::maintenance::snapshot::restore::output::SnapshotRestoreDocument;
+use crate::commands::maintenance::snapshot::salvage::SnapshotSalvageOutput;
+use crate::commands::maintenance::snapshot::save::output::SnapshotSaveOutput;
+use crate::commands::maintenance::snapshot::status::output::SnapshotStatusDocument;
+use crate::commands::maintenance::space::output::{SpaceDocument, SpaceReclaimDocument};
+use crate::commands::maintenance::top::output::TopOutput;
+use crate::commands::watch::output::WatchDocument;
+use crate::commands::watch::wait::WaitOutput;
+use crate::keys::mirror::Differences;
+use crate::keys::txn::json::TxnInput;
+use crate::output::DoneOutput;
+use crate::output::diff::DiffDocument;
+
+/// The schema of each answer by its command's name.
+pub fn schemas() -> Vec<(&'static str, Schema)> {
+    vec![
+        ("put", of::<PutOutput>()),
+        ("get", of::<GetOutput>()),
+        ("del", of::<DelOutput>()),
+        ("txn", of::<TxnDocument<'_>>()),
+        ("txn-file", of::<TxnInput>()),
+        ("compaction", of::<CompactionOutput>()),
+        ("export", of::<ExportOutput>()),
+        ("export-jobs", of::<ExportJobsOutput>()),
+        ("import", of::<ImportDocument<'_>>()),
+        ("import-dry-run", of::<ImportDryRunDocument<'_>>()),
+        ("copy", of::<CopyOutput>()),
+        ("rename", of::<CopyOutput>()),
+        ("count", of::<CountDocument>()),
+        ("ls", of::<RowsDocument<LsDocument<'_>>>()),
+        ("tree", of::<RowsDocument<TreeDocument<'_>>>()),
+        ("du", of::<RowsDocument<DuDocument<'_>>>()),
+        ("du-since", of::<RowsDocument<GrowthDocument<'_>>>()),
+        ("diff", of::<DiffDocument<'_>>()),
+        ("diff-summary", of::<DiffSummaryOutput>()),
+        ("watch", of::<WatchDocument<'_>>()),
+        ("wait", of::<WaitOutput>()),
+        ("edit", of::<PutOutput>()),
+        ("revert", of::<ImportDocument<'_>>()),
+        ("undelete", of::<ImportDocument<'_>>()),
+        ("history", of::<HistoryOutput>()),
+        ("lock-detach", of::<DetachedLockOutput>()),
+        ("lease-grant", of::<LeaseGrantOutput>()),
+        ("lease-revoke", of::<LeaseRevokeOutput>()),
+        ("lease-timetolive", of::<LeaseTimetoliveOutput>()),
+        ("lease-list", of::<LeaseListOutput>()),
+        ("lease-keep-alive", of::<LeaseKeepAliveOutput>()),
+        ("member-list", of::<MemberListOutput>()),
+        ("member-add", of::<MemberAddOutput>()),
+        ("member-remove", of::<MemberChangeOutput>()),
+        ("member-plan", of::<PlanDocument<'_>>()),
+        ("move-leader", of::<MoveLeaderOutput>()),
+        ("downgrade", of::<DowngradeOutput>()),
+        ("auth-status", of::<AuthStatusOutput>()),
+        ("auth-forget", of::<AuthForgetOutput>()),
+        ("user-list", of::<UserListOutput>()),
+        ("user-get", of::<UserGetOutput>()),
+        ("role-list", of::<RoleListOutput>()),
+        ("role-get", of::<RoleGetOutput>()),
+        ("done", of::<DoneOutput>()),
+        ("ping", of::<PingDocument<'_>>()),
+        ("endpoint-status", of::<EndpointStatusDocument<'_>>()),
+        ("endpoint-health", of::<EndpointHealthOutput>()),
+        ("endpoint-hashkv", of::<EndpointHashkvDocument<'_>>()),
+        ("endpoint-hashkv-compare", of::<HashkvCompareDocument<'_>>()),
+        ("alarm", of::<AlarmOutput>()),
+        ("defrag", of::<DefragOutput>()),
+        ("defrag-data-dir", of::<DefragFileOutput>()),
+        ("hashkv", of::<HashkvOutput>()),
+        ("migrate", of::<MigrateOutput>()),
+        ("snapshot-save", of::<SnapshotSaveOutput>()),
+        ("snapshot-status", of::<SnapshotStatusDocument<'_>>()),
+        ("snapshot-check", of::<SnapshotCheckDocument<'_>>()),
+        ("snapshot-restore", of::<SnapshotRestoreDocument<'_>>()),
+        ("snapshot-salvage", of::<SnapshotSalvageOutput>()),
+        ("check-perf", of::<CheckPerfDocument<'_>>()),
+        ("check-datascale", of::<CheckDatascaleDocument<'_>>()),
+        ("bench", of::<BenchDocument<'_>>()),
+        ("space", of::<SpaceDocument<'_>>()),
+        ("space-reclaim", of::<SpaceReclaimDocument<'_>>()),
+        ("backup-create", of::<BackupCreateOutput>()),
+        ("backup-file", of::<BackupRecord>()),
+        ("backup-list", of::<BackupListOutput>()),
+        ("backup-prune", of::<BackupPruneOutput>()),
+        ("backup-status", of::<BackupStatusOutput>()),
+        ("top", of::<TopOutput>()),
+        ("health", of::<HealthOutput>()),
+        ("kube-get", of::<KubeGetOutput>()),
+        ("kube-diff", of::<KubeDiffOutput>()),
+        ("kube-log", of::<KubeLogOutput>()),
+        ("kube-check", of::<KubeCheckOutput>()),
+        ("kube-du", of::<KubeDuOutput>()),
+        ("kube-encryption", of::<KubeEncryptionOutput>()),
+        ("upgrade-check", of::<UpgradeCheckOutput>()),
+        ("make-mirror", of::<MirrorOutput>()),
+        ("mirror", of::<MirrorOutput>()),
+        ("mirror-dry-run", of::<Differences>()),
+        ("config-get-contexts", of::<ConfigContextsOutput>()),
+        ("config-view", of::<ConfigViewOutput>()),
+        ("config-explain", of::<ConfigExplainOutput>()),
+        ("config-change", of::<ConfigChangeOutput>()),
+        ("playground", of::<PlaygroundOutput>()),
+        ("version", of::<VersionOutput>()),
+        ("error", of::<Report<'_>>()),
+    ]
+}
+
+fn of<T: JsonSchema>() -> Schema {
+    // For serialization, which makes a field required if it is always written.
+    let settings = schemars::generate::SchemaSettings::draft2020_12().for_serialize();
+    settings.into_generator().into_root_schema_for::<T>()
+}

@@ -1,0 +1,185 @@
+//! A view that fills the terminal. The terminal is restored in any case.
+
+use std::io::{self, IsTerminal, Stdout, Write};
+use std::time::Duration;
+
+use crossterm::event::{Event, EventStream, KeyCode, KeyEvent, KeyEventKind, KeyModifiers};
+use futures_util::StreamExt;
+use ratatui::backend::CrosstermBackend;
+use ratatui::crossterm::cursor::Show;
+use ratatui::crossterm::execute;
+use ratatui::crossterm::terminal::{
+    EnterAlternateScreen, LeaveAlternateScreen, disable_raw_mode, enable_raw_mode,
+};
+use ratatui::layout::{Position, Rect, Size};
+use ratatui::{Frame, Terminal};
+
+use crate::base::Outcome;
+use crate::base::error::{Error, Result, Stage};
+use crate::base::process::{JobControl, Signal, Signals};
+
+const CHECK_INTERVAL: Duration = Duration::from_secs(2);
+
+pub(crate) struct Screen {
+    terminal: Terminal<CrosstermBackend<Stdout>>,
+    /// None while another program has the terminal.
+    keyboard: Option<EventStream>,
+    signals: Signals,
+    jobs: JobControl,
+}
+
+/// What happened at the terminal.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Input {
+    Key(KeyEvent),
+    /// Ctrl-Z: the caller calls [`Screen::stop`].
+    Stop,
+    /// For example a new size.
+    Draw,
+    /// Ctrl-C, a signal, or a terminal that is gone.
+    End(Outcome),
+}
+
+impl Screen {
+    pub(crate) fn open() -> Result<Self> {
+        let signals = Signals::for_command()?;
+        let jobs = JobControl::listen().map_err(failed)?;
+        let print_panic = std::panic::take_hook();
+        std::panic::set_hook(Box::new(move |panic| {
+            let _ = leave();
+            print_panic(panic);
+        }));
+        let terminal = Terminal::new(CrosstermBackend::new(io::stdout())).map_err(failed)?;
+        let mut screen = Self {
+            terminal,
+            keyboard: None,
+            signals,
+            jobs,
+        };
+        screen.resume()?;
+        Ok(screen)
+    }
+
+    /// Cancelling the call loses no input.
+    pub(crate) async fn next(&mut self) -> Result<Input> {
+        let event = async {
+            match &mut self.keyboard {
+                Some(keyboard) => keyboard.next().await,
+                None => std::future::pending().await,
+            }
+        };
+        let event = tokio::select! {
+            signal = self.signals.next() => return Ok(end(signal)),
+            () = self.jobs.continued() => {
+                self.resume()?;
+                return Ok(Input::Draw);
+            }
+            event = event => event,
+            () = closed() => return Ok(end(Signal::Hangup)),
+        };
+        Ok(match event {
+            Some(Ok(Event::Key(key))) if key.kind != KeyEventKind::Release => {
+                let has_control = key.modifiers.contains(KeyModifiers::CONTROL);
+                match key.code {
+                    KeyCode::Char('c') if has_control => end(Signal::Interrupt),
+                    KeyCode::Char('z') if has_control => Input::Stop,
+                    _ => Input::Key(key),
+                }
+            }
+            Some(Ok(_)) => Input::Draw,
+            Some(Err(error)) => return Err(failed(error)),
+            None => Input::End(Outcome::DONE),
+        })
+    }
+
+    /// Stops the process as Ctrl-Z does, and returns when it runs again.
+    pub(crate) async fn stop(&mut self) -> Result<()> {
+        self.pause()?;
+        self.jobs.stop().await;
+        self.resume()
+    }
+
+    /// Lets another program use the terminal. Returns an outcome if a signal ends the program meanwhile; Ctrl-C is for the
+    /// other one.
+    pub(crate) async fn lend<T>(
+        &mut self,
+        work: impl Future<Output = T>,
+    ) -> Result<std::result::Result<T, Outcome>> {
+        self.pause()?;
+        let mut work = std::pin::pin!(work);
+        loop {
+            tokio::select! {
+                done = &mut work => {
+                    self.resume()?;
+                    return Ok(Ok(done));
+                }
+                signal = self.signals.next() => if signal != Signal::Interrupt {
+                    return Ok(Err(Outcome::exit_code(signal.exit_code())));
+                },
+            }
+        }
+    }
+
+    /// Nothing reads the keyboard until [`Screen::resume`].
+    fn pause(&mut self) -> Result<()> {
+        self.keyboard = None;
+        leave().map_err(failed)
+    }
+
+    /// Sets up the terminal, also after another program has changed it.
+    fn resume(&mut self) -> Result<()> {
+        let set_up = || {
+            disable_raw_mode()?;
+            enable_raw_mode()?;
+            execute!(io::stdout(), EnterAlternateScreen)
+        };
+        set_up().map_err(failed)?;
+        self.keyboard.get_or_insert_default();
+        // Draws everything again. `clear` would wait for the position of the cursor, which the keyboard's thread reads.
+        let area = Rect::from((Position::ORIGIN, self.size()?));
+        self.terminal.resize(area).map_err(failed)
+    }
+
+    pub(crate) fn size(&self) -> Result<Size> {
+        self.terminal.size().map_err(failed)
+    }
+
+    pub(crate) fn draw(&mut self, draw: impl FnOnce(&mut Frame<'_>)) -> Result<()> {
+        self.terminal.draw(draw).map(drop).map_err(failed)
+    }
+
+    /// Sends a control sequence that draws nothing.
+    pub(crate) fn send(&mut self, sequence: &str) -> Result<()> {
+        let mut out = io::stdout();
+        let sent = out.write_all(sequence.as_bytes());
+        sent.and_then(|()| out.flush()).map_err(failed)
+    }
+}
+
+impl Drop for Screen {
+    fn drop(&mut self) {
+        // Nothing else can be done about a terminal that is gone.
+        let _ = leave();
+    }
+}
+
+fn leave() -> io::Result<()> {
+    let is_cooked = disable_raw_mode();
+    execute!(io::stdout(), Show, LeaveAlternateScreen)?;
+    is_cooked
+}
+
+/// Waits until the terminal is gone. A process that ignores SIGHUP would read from it without end.
+async fn closed() {
+    while io::stdin().is_terminal() {
+        tokio::time::sleep(CHECK_INTERVAL).await;
+    }
+}
+
+fn end(signal: Signal) -> Input {
+    Input::End(Outcome::exit_code(signal.exit_code()))
+}
+
+fn failed(error: io::Error) -> Error {
+    Error::failed("the terminal cannot be used").cause(Stage::Local, None, error.to_string())
+}

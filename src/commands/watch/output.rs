@@ -1,0 +1,226 @@
+//! The output of `watch`.
+
+use std::borrow::Cow;
+use std::io::{self, Write};
+
+use schemars::JsonSchema;
+use serde::{Serialize, Serializer};
+
+use crate::client::{DELETE, Event, PUT, WatchResponse};
+use crate::output::etcdctl::{self, fields};
+use crate::output::key_value::{KeyValue, write_key_value};
+use crate::output::{Header, Lines, Output, Table, Text};
+use crate::settings::options::WriteOut;
+
+/// Events, a progress notification (a response without events), or a gap.
+#[derive(Debug)]
+pub struct WatchOutput {
+    /// From the server, or synthetic.
+    pub response: WatchResponse,
+    /// Whether the events are the result of a list after a gap, rather than the actual changes.
+    pub synthetic: bool,
+    /// Revisions missing before the next response.
+    pub gap: Option<Gap>,
+}
+
+impl WatchOutput {
+    pub fn seen(response: WatchResponse) -> Self {
+        Self {
+            response,
+            synthetic: false,
+            gap: None,
+        }
+    }
+}
+
+/// Revisions that the watch missed, because they were compacted or the cluster was restored from a snapshot. Synthetic
+/// events follow, which show the resulting changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+pub struct Gap {
+    /// First missing revision.
+    pub from_revision: i64,
+    /// Last missing revision, which the synthetic events are as of.
+    pub to_revision: i64,
+    /// Oldest revision that the cluster still has; 0 if it is not known.
+    pub compact_revision: i64,
+    /// Whether the synthetic events include deleted keys, which requires that the previous keys are known.
+    pub deletes_known: bool,
+}
+
+/// A response to `watch`. With jsonl each event is a line.
+#[derive(Serialize, JsonSchema)]
+pub struct WatchDocument<'a> {
+    /// Response header.
+    header: Header,
+    /// The events, in their order; none for a progress notification or a gap. Synthetic events are ordered by key.
+    #[schemars(with = "Vec<EventView<'a>>")]
+    events: Events<'a>,
+    /// The missing revisions, for a gap.
+    gap: Option<Gap>,
+}
+
+/// Events whose views are made one by one, to save memory.
+struct Events<'a>(&'a WatchOutput);
+
+impl WatchOutput {
+    fn event_views(&self) -> impl Iterator<Item = EventView<'_>> {
+        self.response.events.iter().map(|event| EventView {
+            r#type: match event.r#type {
+                PUT => "put".into(),
+                DELETE => "delete".into(),
+                other => other.to_string().into(),
+            },
+            synthetic: self.synthetic,
+            kv: event.kv.as_ref().map(|kv| KeyValue::new(kv, true)),
+            prev_kv: event.prev_kv.as_ref().map(|kv| KeyValue::new(kv, true)),
+        })
+    }
+}
+
+impl Serialize for Events<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(self.0.event_views())
+    }
+}
+
+/// An event.
+#[derive(Serialize, JsonSchema)]
+struct EventView<'a> {
+    /// `put` or `delete`.
+    r#type: Cow<'static, str>,
+    /// Whether the event is the result of a list after a gap, rather than an actual change. A put then has the current
+    /// value, and a delete the revision of the list.
+    synthetic: bool,
+    /// The key and its new value.
+    kv: Option<KeyValue<'a>>,
+    /// The previous key and value, with `--prev-kv` and if they are not compacted.
+    prev_kv: Option<KeyValue<'a>>,
+}
+
+/// A line of jsonl that is not an event.
+#[derive(Serialize)]
+#[serde(tag = "type", rename_all = "snake_case")]
+enum Line {
+    Gap(Gap),
+    Progress { revision: i64 },
+}
+
+impl WatchOutput {
+    /// Each event as a line of JSON.
+    pub fn event_lines(&self) -> impl Iterator<Item = Vec<u8>> {
+        self.event_views().map(|view| {
+            let mut line = serde_json::to_vec(&view).unwrap_or_default();
+            line.push(b'\n');
+            line
+        })
+    }
+
+    fn revision(&self) -> i64 {
+        self.response.header.map_or(0, |header| header.revision)
+    }
+}
+
+impl Output for WatchOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
+
+    fn view(&self) -> WatchDocument<'_> {
+        WatchDocument {
+            header: (&self.response.header).into(),
+            events: Events(self),
+            gap: self.gap,
+        }
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        if let Some(gap) = self.gap {
+            let (from, to) = (gap.from_revision, gap.to_revision);
+            write!(out, "gap: revisions {from} to {to} are missing")?;
+            return if gap.deletes_known {
+                writeln!(out)
+            } else {
+                writeln!(out, ", but deleted keys are not known")
+            };
+        }
+        if self.response.events.is_empty() {
+            return writeln!(out, "progress notify: {}", self.revision());
+        }
+        let mark = if self.synthetic { " (synthetic)" } else { "" };
+        write_events(out, &self.response.events, mark)
+    }
+
+    /// Never shown: a stream has no table.
+    fn table(&self) -> Table {
+        Table::new(&["EVENT"])
+    }
+
+    fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
+        if let Some(gap) = self.gap {
+            return out.line(&Line::Gap(gap));
+        }
+        if self.response.events.is_empty() {
+            let revision = self.revision();
+            return out.line(&Line::Progress { revision });
+        }
+        self.event_views()
+            .try_for_each(|event| out.list_item(&event))
+    }
+
+    fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
+        let response = &self.response;
+        if response.events.is_empty() && !response.canceled {
+            // The same line in every format.
+            writeln!(out, "progress notify: {}", self.revision())?;
+        }
+        match format {
+            WriteOut::Simple => write_events(out, &response.events, ""),
+            WriteOut::Fields => write_fields(out, response),
+            WriteOut::Protobuf => {
+                // etcdctl copies only these fields.
+                let copied = WatchResponse {
+                    header: response.header,
+                    events: response.events.clone(),
+                    compact_revision: response.compact_revision,
+                    canceled: response.canceled,
+                    created: response.created,
+                    ..WatchResponse::default()
+                };
+                etcdctl::response(format, out, &copied)
+            }
+            _ => etcdctl::response(format, out, response),
+        }
+    }
+}
+
+/// The type of an event as etcdctl writes it; the number of an unknown type.
+pub(crate) fn event_type(event: &Event) -> Cow<'static, str> {
+    match event.r#type {
+        PUT => "PUT".into(),
+        DELETE => "DELETE".into(),
+        other => other.to_string().into(),
+    }
+}
+
+/// Writes events as text, with `mark` after their types.
+fn write_events(out: &mut Text<'_>, events: &[Event], mark: &str) -> io::Result<()> {
+    for event in events {
+        writeln!(out, "{}{mark}", event_type(event))?;
+        for kv in event.prev_kv.iter().chain(&event.kv) {
+            write_key_value(out, kv, false)?;
+        }
+    }
+    Ok(())
+}
+
+fn write_fields(out: &mut Text<'_>, response: &WatchResponse) -> io::Result<()> {
+    fields::header(out, response.header)?;
+    for event in &response.events {
+        fields::bare(out, "Type", event_type(event))?;
+        if let Some(previous) = &event.prev_kv {
+            fields::key_value(out, "Prev", previous)?;
+        }
+        if let Some(kv) = &event.kv {
+            fields::key_value(out, "", kv)?;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,186 @@
+//! `wait`: waits until a condition holds for a key.
+
+use std::ffi::OsString;
+use std::io;
+use std::time::Duration;
+
+use clap::Args;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::error::{Error, Kind, Result};
+use crate::base::golang::duration;
+use crate::base::pattern::Pattern;
+use crate::base::printable;
+use crate::client::request::{GetRequest, KeyRange, WatchRequest};
+use crate::client::watcher::{RetryPolicy, Watcher};
+use crate::client::{DELETE, Deadline, Pair, refusal};
+use crate::keys::{Scan, ScanOptions};
+use crate::output::key_value::{self, OwnedKeyValue, write_key_value};
+use crate::output::{Header, Output, Table, Text, go_duration};
+use crate::settings::context::Context;
+use crate::settings::options::{Candidates, bytes_of};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool wait leader                             # until the key exists
+  etcdtool wait maintenance --absent --timeout 5m
+  etcdtool wait jobs/7 --value done && ./report
+  etcdtool wait config --match '\"version\": *[3-9]'
+
+No change is missed between two reads, so a value that is replaced at once counts, too. When its
+member fails, the command continues at another one. After the timeout the key is read once more:
+exit code 5 if the condition does not hold, 3 if the cluster does not respond.";
+
+/// How the command waits for members: until the timeout.
+const RETRY_POLICY: RetryPolicy = RetryPolicy::Native {
+    give_up_after: None,
+};
+
+/// For each read, with a shorter --timeout.
+const MIN_PATIENCE: Duration = Duration::from_secs(1);
+
+/// Wait until a key exists, is deleted, or has a value
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct WaitArgs {
+    /// Key
+    #[arg(add = Candidates::Keys)]
+    key: OsString,
+    /// Wait until the key exists (default)
+    #[arg(long, group = "condition")]
+    exists: bool,
+    /// Wait until the key does not exist
+    #[arg(long, group = "condition")]
+    absent: bool,
+    /// Wait until the key has the value VALUE
+    #[arg(long, value_name = "VALUE", group = "condition")]
+    value: Option<OsString>,
+    /// Wait until the value matches the regular expression REGEX
+    #[arg(long = "match", value_name = "REGEX", group = "condition", value_parser = Pattern::parse)]
+    pattern: Option<Pattern>,
+    /// Exit with code 5 after DURATION; 0s only checks the key [default: never]
+    #[arg(long, value_name = "DURATION", value_parser = duration::parse_time)]
+    timeout: Option<Duration>,
+}
+
+impl WaitArgs {
+    fn is_met(&self, found: &WaitOutput) -> bool {
+        let value = found.kv.as_ref().map(|kv| kv.0.value.as_slice());
+        match (value, &self.value, &self.pattern) {
+            (None, ..) => self.absent,
+            (Some(found), Some(value), _) => found == bytes_of(value),
+            (Some(found), _, Some(pattern)) => pattern.matches(found),
+            (Some(_), None, None) => !self.absent,
+        }
+    }
+
+    fn timed_out(&self, limit: &Deadline, found: &WaitOutput) -> Error {
+        let (key, after) = (bytes_of(&self.key), go_duration(limit.allowed()));
+        let state = match &found.kv {
+            None => "does not exist",
+            Some(_) if self.absent => "exists",
+            Some(_) => "has another value",
+        };
+        let message = format!("timed out after {after}: '{}' {state}", printable(&key));
+        Error::new(Kind::ConditionNotMet, message)
+    }
+}
+
+pub async fn run(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
+    let limit = args.timeout.map_or_else(Deadline::never, Deadline::after);
+    // A read needs some time, but without a quorum its response never comes.
+    let patience = args.timeout.filter(|timeout| !timeout.is_zero());
+    let patience = patience.map_or(cx.command_timeout(), |it| it.max(MIN_PATIENCE));
+    let patience = patience.min(cx.command_timeout());
+    let options = ScanOptions::new(patience);
+    let mut found = read(args, options, cx).await?;
+    while !args.is_met(&found) {
+        if limit.left().is_some_and(|left| left.is_zero()) {
+            return Err(args.timed_out(&limit, &found));
+        }
+        match limit.limit(follow(args, &mut found, cx)).await {
+            Some(followed) => followed?,
+            // The watch is also silent if all members are down.
+            None => {
+                let timed_out = format!("timed out after {}", go_duration(limit.allowed()));
+                let last = read(args, options, cx).await;
+                found = last.map_err(|error| error.about(&timed_out))?;
+            }
+        }
+    }
+    Ok(found)
+}
+
+async fn read(args: &WaitArgs, options: ScanOptions, cx: &Context) -> Result<WaitOutput> {
+    let request = GetRequest::of(KeyRange::single(bytes_of(&args.key)));
+    let mut scan = Scan::start(cx.endless_connection(), request, options).await?;
+    let response = scan.gather().await?;
+    Ok(WaitOutput {
+        header: response.header.into(),
+        kv: response.kvs.into_iter().next().map(OwnedKeyValue),
+    })
+}
+
+/// Follows the key from the state in `found` on, until the condition holds or changes were compacted before they arrived.
+async fn follow(args: &WaitArgs, found: &mut WaitOutput, cx: &Context) -> Result<()> {
+    let reporter = cx.reporter().clone();
+    let mut watcher = Watcher::new(cx.endless_connection(), reporter, RETRY_POLICY);
+    watcher.expect_cluster(&found.header.into());
+    watcher.require_all_events();
+    watcher.add(WatchRequest {
+        range: KeyRange::single(bytes_of(&args.key)),
+        revision: found.header.revision + 1,
+        prev_kv: false,
+        progress_notify: false,
+    });
+    loop {
+        let response = watcher.next().await?.response;
+        if response.compact_revision > 0 {
+            let options = ScanOptions {
+                retry_policy: Some(RETRY_POLICY),
+                ..ScanOptions::new(cx.command_timeout())
+            };
+            *found = read(args, options, cx).await?;
+            return Ok(());
+        }
+        if response.canceled {
+            let reason = &response.cancel_reason;
+            return Err(refusal("waiting failed", watcher.endpoint(), reason));
+        }
+        for event in response.events {
+            let kv = event.kv.filter(|_| event.r#type != DELETE);
+            *found = WaitOutput {
+                header: response.header.into(),
+                kv: kv.map(|kv| OwnedKeyValue(Pair::from(&kv).into())),
+            };
+            if args.is_met(found) {
+                return Ok(());
+            }
+        }
+    }
+}
+
+/// The output of `wait`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct WaitOutput {
+    /// Response header.
+    pub header: Header,
+    /// The key when the condition held; null if it did not exist.
+    pub kv: Option<OwnedKeyValue>,
+}
+
+impl Output for WaitOutput {
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let mut kv = self.kv.iter();
+        kv.try_for_each(|kv| write_key_value(out, &kv.0, false))
+    }
+
+    fn table(&self) -> Table {
+        key_value::table(self.kv.iter().map(|kv| &kv.0), true)
+    }
+}

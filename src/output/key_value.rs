@@ -1,0 +1,215 @@
+//! A key and its value, which most outputs contain.
+
+use std::borrow::Cow;
+use std::io::{self, Write};
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use etcd_client::proto::PbKeyValue;
+use schemars::{JsonSchema, Schema, SchemaGenerator};
+use serde::{Serialize, Serializer};
+
+use super::{Table, Text, table};
+use crate::base::printable;
+use crate::client::Pair;
+use crate::client::lease::hex_id;
+
+/// The YAML of a Kubernetes object; none for other values, and for encrypted objects.
+pub fn object_as_yaml(value: &[u8], revision: i64) -> Option<String> {
+    let is_likely = value.starts_with(b"{") || kube_objects::is_stored(value);
+    let object = is_likely.then(|| kube_objects::decode(value, revision).ok())??;
+    Some(kube_objects::to_yaml(&object.json))
+}
+
+/// A key, its value and its metadata. Key and value are text if they are UTF-8, else base64: exactly one field of each pair
+/// is present. With `--keys-only` neither `value` nor `value_base64` is.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct KeyValue<'a> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    key: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    key_base64: Option<String>,
+    /// Revision that created the key.
+    create_revision: i64,
+    /// Revision of the last write.
+    mod_revision: i64,
+    /// Number of writes since the key was created.
+    version: i64,
+    /// ID of the attached lease, in hex.
+    lease: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    value: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    value_base64: Option<String>,
+}
+
+impl<'a> KeyValue<'a> {
+    pub fn new(kv: impl Into<Pair<'a>>, with_value: bool) -> Self {
+        let kv = kv.into();
+        let (key, key_base64) = text_or_base64(kv.key);
+        let (value, value_base64) = if with_value {
+            text_or_base64(kv.value)
+        } else {
+            (None, None)
+        };
+        Self {
+            key,
+            key_base64,
+            create_revision: kv.create_revision,
+            mod_revision: kv.mod_revision,
+            version: kv.version,
+            lease: lease_id(kv.lease),
+            value,
+            value_base64,
+        }
+    }
+}
+
+impl<'a> From<&'a PbKeyValue> for KeyValue<'a> {
+    fn from(kv: &'a PbKeyValue) -> Self {
+        Self::new(kv, true)
+    }
+}
+
+/// A [`KeyValue`] that does not borrow from a response.
+#[derive(Clone, Debug)]
+pub struct OwnedKeyValue(pub PbKeyValue);
+
+impl Serialize for OwnedKeyValue {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        KeyValue::from(&self.0).serialize(serializer)
+    }
+}
+
+impl From<PbKeyValue> for OwnedKeyValue {
+    fn from(kv: PbKeyValue) -> Self {
+        Self(kv)
+    }
+}
+
+impl JsonSchema for OwnedKeyValue {
+    fn schema_name() -> Cow<'static, str> {
+        KeyValue::schema_name()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        KeyValue::json_schema(generator)
+    }
+}
+
+pub(crate) fn views(kvs: &[PbKeyValue]) -> Vec<KeyValue<'_>> {
+    kvs.iter().map(KeyValue::from).collect()
+}
+
+/// A key.
+#[derive(Clone, Debug)]
+pub struct Key<'a>(Cow<'a, [u8]>);
+
+/// A key: text if it is UTF-8, else base64. Exactly one field is present.
+#[derive(Serialize, JsonSchema)]
+#[schemars(rename = "Key")]
+struct KeyFields<'a> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    key: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    key_base64: Option<String>,
+}
+
+impl Serialize for Key<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let (key, key_base64) = text_or_base64(&self.0);
+        KeyFields { key, key_base64 }.serialize(serializer)
+    }
+}
+
+impl JsonSchema for Key<'_> {
+    fn schema_name() -> Cow<'static, str> {
+        KeyFields::schema_name()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        KeyFields::json_schema(generator)
+    }
+}
+
+impl Key<'_> {
+    pub fn bytes(&self) -> &[u8] {
+        &self.0
+    }
+}
+
+impl<'a> From<&'a [u8]> for Key<'a> {
+    fn from(bytes: &'a [u8]) -> Self {
+        Self(bytes.into())
+    }
+}
+
+impl From<Vec<u8>> for Key<'_> {
+    fn from(bytes: Vec<u8>) -> Self {
+        Self(bytes.into())
+    }
+}
+
+impl<'a> From<&'a Vec<u8>> for Key<'a> {
+    fn from(bytes: &'a Vec<u8>) -> Self {
+        bytes.as_slice().into()
+    }
+}
+
+pub(crate) fn text_or_base64(bytes: &[u8]) -> (Option<&str>, Option<String>) {
+    match std::str::from_utf8(bytes) {
+        Ok(text) => (Some(text), None),
+        Err(_) => (None, Some(STANDARD.encode(bytes))),
+    }
+}
+
+pub(crate) fn lease_id(lease: i64) -> Option<String> {
+    (lease != 0).then(|| hex_id(lease))
+}
+
+/// Writes a line with the key, unless only values are wanted, and one with the value.
+pub fn write_key_value<'a>(
+    out: &mut Text<'_>,
+    kv: impl Into<Pair<'a>>,
+    value_only: bool,
+) -> io::Result<()> {
+    let kv = kv.into();
+    if !value_only {
+        out.key(kv.key)?;
+        out.write_all(b"\n")?;
+    }
+    let object = out
+        .decodes()
+        .then(|| object_as_yaml(kv.value, kv.mod_revision));
+    if let Some(yaml) = object.flatten() {
+        return out.write_all(yaml.as_bytes());
+    }
+    out.bytes(kv.value)?;
+    out.write_all(b"\n")
+}
+
+pub(crate) fn table<'a>(
+    kvs: impl IntoIterator<Item = impl Into<Pair<'a>>>,
+    with_value: bool,
+) -> Table {
+    let kvs = kvs.into_iter().map(Into::into);
+    let table = if with_value {
+        table!(kvs, |kv| {
+            "KEY" => printable(kv.key),
+            "VALUE" => printable(kv.value),
+            "CREATED" => kv.create_revision,
+            "MODIFIED" => kv.mod_revision,
+            "VERSION" => kv.version,
+            "LEASE" => lease_id(kv.lease).unwrap_or_default(),
+        })
+    } else {
+        table!(kvs, |kv| {
+            "KEY" => printable(kv.key),
+            "CREATED" => kv.create_revision,
+            "MODIFIED" => kv.mod_revision,
+            "VERSION" => kv.version,
+            "LEASE" => lease_id(kv.lease).unwrap_or_default(),
+        })
+    };
+    table.expendable(["VERSION", "CREATED", "MODIFIED", "LEASE"])
+}

@@ -1,7 +1,7 @@
 //! Pages with keys and values.
 
 use crate::Damage;
-use crate::page::{ELEMENT, HEADER, elements, positions, u16_at};
+use crate::page_layout::{ELEMENT, HEADER, elements, positions, u16_at};
 
 /// What the values of a page are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -20,6 +20,7 @@ mod meta;
 mod migrate;
 mod page;
 mod page_content;
+mod page_layout;
 mod page_set;
 mod protobuf;
 mod raft_snapshot;

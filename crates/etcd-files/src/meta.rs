@@ -1,6 +1,6 @@
 //! The first two pages of a bbolt file. Each describes a transaction.
 
-use crate::page::{META, u32_at, u64_at};
+use crate::page_layout::{META, u32_at, u64_at};
 
 /// One of the two pages that describe a transaction.
 #[derive(Clone, Copy, Debug)]

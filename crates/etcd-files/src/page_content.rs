@@ -1,5 +1,5 @@
 use crate::leaf::EntryKind;
-use crate::page::{BRANCH, ELEMENT, HEADER, LEAF};
+use crate::page_layout::{BRANCH, ELEMENT, HEADER, LEAF};
 
 /// A new page without its number.
 pub(crate) struct PageContent {

@@ -2,7 +2,7 @@ use std::io;
 
 use crate::index::Builder;
 use crate::leaf::damaged_entries;
-use crate::page::{ELEMENT, LEAF, u16_at, u64_at};
+use crate::page_layout::{ELEMENT, LEAF, u16_at, u64_at};
 use crate::page_set::PageSet;
 use crate::{Backend, Database, Index, Record, Revision};
 

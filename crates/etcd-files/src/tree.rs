@@ -1,5 +1,6 @@
 use crate::leaf::{EntryKind, Leaf};
-use crate::page::{Page, u64_at};
+use crate::page::Page;
+use crate::page_layout::u64_at;
 use crate::page_set::PageSet;
 use crate::{Damage, Database};
 

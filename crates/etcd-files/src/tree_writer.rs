@@ -3,8 +3,8 @@
 use std::io::{self, Write};
 
 use crate::leaf::EntryKind;
-use crate::page::{ELEMENT, HEADER};
 use crate::page_content::PageContent;
+use crate::page_layout::{ELEMENT, HEADER};
 
 /// Pages are written together once they have this size.
 const BUFFER: usize = 1 << 20;

@@ -1,0 +1,48 @@
+//! The layout of the pages of a bbolt file. Its numbers have the byte order of the machine.
+
+pub(crate) fn u16_at(bytes: &[u8], at: usize) -> Option<u16> {
+    Some(u16::from_ne_bytes(*bytes.get(at..)?.first_chunk()?))
+}
+
+pub(crate) fn u32_at(bytes: &[u8], at: usize) -> Option<u32> {
+    Some(u32::from_ne_bytes(*bytes.get(at..)?.first_chunk()?))
+}
+
+pub(crate) fn u64_at(bytes: &[u8], at: usize) -> Option<u64> {
+    Some(u64::from_ne_bytes(*bytes.get(at..)?.first_chunk()?))
+}
+
+pub(crate) const HEADER: usize = 16;
+
+pub(crate) const ELEMENT: usize = 16;
+
+pub(crate) const BRANCH: u16 = 1;
+
+pub(crate) const LEAF: u16 = 2;
+
+pub(crate) const META: u16 = 4;
+
+pub(crate) const FREELIST: u16 = 0x10;
+
+pub(crate) fn elements(page: &[u8], count: u16) -> Option<&[[u8; ELEMENT]]> {
+    let (elements, _) = page.get(HEADER..)?.as_chunks();
+    elements.get(..usize::from(count))
+}
+
+/// The type of an entry, and where in the page its key begins, its value begins and its value ends.
+pub(crate) fn positions(index: usize, element: &[u8; ELEMENT]) -> (usize, [usize; 3]) {
+    let key = position(index, element, 1);
+    let value = key.saturating_add(number(element, 2));
+    let end = value.saturating_add(number(element, 3));
+    (number(element, 0), [key, value, end])
+}
+
+/// A position in the page, which the element stores relative to itself.
+pub(crate) fn position(index: usize, element: &[u8; ELEMENT], at: usize) -> usize {
+    (HEADER + ELEMENT * index).saturating_add(number(element, at))
+}
+
+/// One of the four numbers of an element.
+pub(crate) fn number(element: &[u8; ELEMENT], at: usize) -> usize {
+    u32_at(element, 4 * at).unwrap_or_default() as usize
+}

@@ -5,7 +5,7 @@ use std::ffi::OsString;
 
 use clap::{Args, Command as Grammar};
 
-use super::groups::{Entry, GROUPS, OURS, OURS_BELOW, UNLISTED};
+use super::groups::{Entry, GROUPS, OURS_BELOW, Origin, UNLISTED};
 use super::placement::{find, first_argument, takes_value};
 use crate::base::mode::Mode;
 use crate::settings::options::GlobalOptions;
@@ -87,12 +87,12 @@ fn entries(mode: Mode) -> impl Iterator<Item = &'static Entry> + Clone {
 }
 
 /// Whether there is this command under this name of the program.
-pub(super) fn is_available((name, _): &Entry, mode: Mode) -> bool {
-    mode.is_native() || !OURS.contains(name)
+fn is_available((_, origin, _): &Entry, mode: Mode) -> bool {
+    mode.is_native() || *origin != Origin::Ours
 }
 
 /// The grammar of one command.
-pub(super) fn build(&(name, augment): &Entry, mode: Mode) -> Grammar {
+pub(super) fn build(&(name, _, augment): &Entry, mode: Mode) -> Grammar {
     let command = augment(Grammar::new(name));
     // Such a command can run without a subcommand.
     let is_runnable = command.is_args_conflicts_with_subcommands_set();
@@ -109,7 +109,7 @@ pub(super) fn build(&(name, augment): &Entry, mode: Mode) -> Grammar {
     let remove = |command: Grammar, ours: &str| {
         command.mut_subcommand(ours, |it| it.name(format!("\0{ours}")).hide(true))
     };
-    let ours = OURS_BELOW.iter().filter(|(parent, _)| *parent == name);
+    let ours = OURS_BELOW.iter().filter(|(parent, ..)| *parent == name);
     ours.fold(command, |command, (_, ours)| remove(command, ours))
 }
 
@@ -123,8 +123,8 @@ fn command_in(words: &[OsString], root: &Grammar, mode: Mode) -> Option<&'static
         return None;
     }
     let word = rest.first()?.to_str()?;
-    let mut named = entries(mode).filter(|(name, _)| name.starts_with(word));
-    let exact = named.clone().find(|(name, _)| *name == word);
+    let mut named = entries(mode).filter(|(name, ..)| name.starts_with(word));
+    let exact = named.clone().find(|(name, ..)| *name == word);
     exact.or_else(|| named.next().filter(|_| named.next().is_none()))
 }
 
@@ -141,7 +141,7 @@ mod tests {
     fn every_command_can_be_built_and_run() {
         let runnable = Command::augment_subcommands(Grammar::new("etcdtool"));
         let runnable = runnable.get_subcommands().map(Grammar::get_name);
-        let built = entries(Mode::Native).map(|(name, _)| *name);
+        let built = entries(Mode::Native).map(|(name, ..)| *name);
         assert_eq!(built.collect::<BTreeSet<_>>(), runnable.collect());
     }
 }

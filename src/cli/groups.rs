@@ -2,6 +2,7 @@
 
 use clap::{Args, Subcommand};
 
+use self::Origin::{Both, Ours, Tolerated};
 use crate::commands::auth::AuthCommand;
 use crate::commands::auth::role::RoleCommand;
 use crate::commands::auth::user::UserCommand;
@@ -27,146 +28,101 @@ use crate::commands::maintenance::snapshot::SnapshotCommand;
 use crate::commands::maintenance::{defrag, endpoint, hashkv, health, migrate, ping, space, top};
 use crate::commands::watch::{self, wait};
 
-/// The name of a command, and the function that adds its arguments, its subcommands and its help.
-pub(super) type Entry = (&'static str, fn(clap::Command) -> clap::Command);
+/// Whether etcdctl has a command.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Origin {
+    Both,
+    Ours,
+    /// Ours, but it has always run under the name etcdctl, whose help leaves it out.
+    Tolerated,
+}
 
-/// The groups of the help with their commands.
+/// The name of a command, its origin, and the function that adds its arguments, its subcommands and its help.
+pub(super) type Entry = (&'static str, Origin, fn(clap::Command) -> clap::Command);
+
+/// The groups of the help with their commands. Each is a folder of `commands/`.
+#[rustfmt::skip]
 pub(super) const GROUPS: &[(&str, &[Entry])] = &[
-    (
-        "Keys",
-        &[
-            ("get", get::GetArgs::augment_args),
-            ("put", put::PutArgs::augment_args),
-            ("edit", edit::EditArgs::augment_args),
-            ("del", del::DelArgs::augment_args),
-            ("txn", txn::TxnArgs::augment_args),
-            ("compaction", compaction::CompactionArgs::augment_args),
-            ("export", export::ExportArgs::augment_args),
-            ("import", import::ImportArgs::augment_args),
-            ("copy", copy::CopyArgs::augment_args),
-            ("rename", rename::RenameArgs::augment_args),
-            ("count", count::CountArgs::augment_args),
-            ("browse", browse::BrowseArgs::augment_args),
-            ("ls", ls::LsArgs::augment_args),
-            ("tree", tree::TreeArgs::augment_args),
-            ("du", du::DuArgs::augment_args),
-            ("diff", diff::DiffArgs::augment_args),
-            ("history", history::HistoryArgs::augment_args),
-            ("revert", revert::RevertArgs::augment_args),
-            ("undelete", undelete::UndeleteArgs::augment_args),
-            ("watch", watch::WatchArgs::augment_args),
-            ("wait", wait::WaitArgs::augment_args),
-        ],
-    ),
-    (
-        "Leases and locks",
-        &[
-            ("lease", LeaseCommand::augment_subcommands),
-            ("lock", lock::LockArgs::augment_args),
-            ("elect", elect::ElectArgs::augment_args),
-        ],
-    ),
-    (
-        "Cluster",
-        &[
-            ("member", MemberCommand::augment_subcommands),
-            ("move-leader", move_leader::MoveLeaderArgs::augment_args),
-            ("downgrade", DowngradeCommand::augment_subcommands),
-        ],
-    ),
-    (
-        "Auth",
-        &[
-            ("auth", AuthCommand::augment_subcommands),
-            ("user", UserCommand::augment_subcommands),
-            ("role", RoleCommand::augment_subcommands),
-        ],
-    ),
-    (
-        "Maintenance",
-        &[
-            ("ping", ping::PingArgs::augment_args),
-            ("endpoint", endpoint::EndpointArgs::augment_args),
-            ("alarm", AlarmCommand::augment_subcommands),
-            ("defrag", defrag::DefragArgs::augment_args),
-            ("snapshot", SnapshotCommand::augment_subcommands),
-            ("hashkv", hashkv::HashkvArgs::augment_args),
-            ("migrate", migrate::MigrateArgs::augment_args),
-            ("check", CheckCommand::augment_subcommands),
-            ("bench", BenchCommand::augment_subcommands),
-        ],
-    ),
-    (
-        "Operations",
-        &[
-            ("top", top::TopArgs::augment_args),
-            ("space", space::SpaceArgs::augment_args),
-            ("backup", BackupCommand::augment_subcommands),
-            ("health", health::HealthArgs::augment_args),
-            ("upgrade", UpgradeCommand::augment_subcommands),
-            ("kube", KubeCommand::augment_subcommands),
-        ],
-    ),
-    (
-        "Mirror",
-        &[
-            ("mirror", mirror::MirrorArgs::augment_args),
-            ("make-mirror", make_mirror::MakeMirrorArgs::augment_args),
-        ],
-    ),
-    (
-        "Local",
-        &[
-            ("config", ConfigCommand::augment_subcommands),
-            ("playground", playground::PlaygroundArgs::augment_args),
-            ("completion", completion::CompletionArgs::augment_args),
-            ("man", man::ManArgs::augment_args),
-            ("options", options::OptionsArgs::augment_args),
-            ("version", version::VersionArgs::augment_args),
-        ],
-    ),
+    ("Keys", &[
+        ("get", Both, get::GetArgs::augment_args),
+        ("put", Both, put::PutArgs::augment_args),
+        ("edit", Ours, edit::EditArgs::augment_args),
+        ("del", Both, del::DelArgs::augment_args),
+        ("txn", Both, txn::TxnArgs::augment_args),
+        ("compaction", Both, compaction::CompactionArgs::augment_args),
+        ("export", Ours, export::ExportArgs::augment_args),
+        ("import", Ours, import::ImportArgs::augment_args),
+        ("copy", Ours, copy::CopyArgs::augment_args),
+        ("rename", Ours, rename::RenameArgs::augment_args),
+        ("count", Ours, count::CountArgs::augment_args),
+        ("browse", Ours, browse::BrowseArgs::augment_args),
+        ("ls", Ours, ls::LsArgs::augment_args),
+        ("tree", Ours, tree::TreeArgs::augment_args),
+        ("du", Ours, du::DuArgs::augment_args),
+        ("diff", Ours, diff::DiffArgs::augment_args),
+        ("history", Ours, history::HistoryArgs::augment_args),
+        ("revert", Ours, revert::RevertArgs::augment_args),
+        ("undelete", Ours, undelete::UndeleteArgs::augment_args),
+        ("mirror", Ours, mirror::MirrorArgs::augment_args),
+        ("make-mirror", Both, make_mirror::MakeMirrorArgs::augment_args),
+    ]),
+    ("Watches", &[
+        ("watch", Both, watch::WatchArgs::augment_args),
+        ("wait", Ours, wait::WaitArgs::augment_args),
+    ]),
+    ("Leases and locks", &[
+        ("lease", Both, LeaseCommand::augment_subcommands),
+        ("lock", Both, lock::LockArgs::augment_args),
+        ("elect", Both, elect::ElectArgs::augment_args),
+    ]),
+    ("Cluster", &[
+        ("member", Both, MemberCommand::augment_subcommands),
+        ("move-leader", Both, move_leader::MoveLeaderArgs::augment_args),
+        ("downgrade", Both, DowngradeCommand::augment_subcommands),
+        ("upgrade", Ours, UpgradeCommand::augment_subcommands),
+    ]),
+    ("Auth", &[
+        ("auth", Both, AuthCommand::augment_subcommands),
+        ("user", Both, UserCommand::augment_subcommands),
+        ("role", Both, RoleCommand::augment_subcommands),
+    ]),
+    ("Maintenance", &[
+        ("health", Ours, health::HealthArgs::augment_args),
+        ("top", Ours, top::TopArgs::augment_args),
+        ("ping", Ours, ping::PingArgs::augment_args),
+        ("endpoint", Both, endpoint::EndpointArgs::augment_args),
+        ("alarm", Both, AlarmCommand::augment_subcommands),
+        ("space", Ours, space::SpaceArgs::augment_args),
+        ("defrag", Both, defrag::DefragArgs::augment_args),
+        ("snapshot", Both, SnapshotCommand::augment_subcommands),
+        ("backup", Ours, BackupCommand::augment_subcommands),
+        ("hashkv", Ours, hashkv::HashkvArgs::augment_args),
+        ("migrate", Ours, migrate::MigrateArgs::augment_args),
+        ("check", Both, CheckCommand::augment_subcommands),
+        ("bench", Ours, BenchCommand::augment_subcommands),
+    ]),
+    ("Kubernetes", &[
+        ("kube", Tolerated, KubeCommand::augment_subcommands),
+    ]),
+    ("Local", &[
+        ("config", Ours, ConfigCommand::augment_subcommands),
+        ("playground", Ours, playground::PlaygroundArgs::augment_args),
+        ("completion", Both, completion::CompletionArgs::augment_args),
+        ("man", Ours, man::ManArgs::augment_args),
+        ("options", Both, options::OptionsArgs::augment_args),
+        ("version", Both, version::VersionArgs::augment_args),
+    ]),
 ];
 /// Commands that the help leaves out.
 pub(super) const UNLISTED: &[Entry] = &[
-    ("help", help::HelpArgs::augment_args),
+    ("help", Both, help::HelpArgs::augment_args),
     (
         "bound-to-parent",
+        Ours,
         bound_to_parent::BoundToParentArgs::augment_args,
     ),
 ];
 
-/// Commands that etcdctl doesn't have.
-pub(super) const OURS: &[&str] = &[
-    "backup",
-    "bench",
-    "browse",
-    "config",
-    "copy",
-    "count",
-    "diff",
-    "du",
-    "ls",
-    "rename",
-    "tree",
-    "export",
-    "hashkv",
-    "health",
-    "import",
-    "migrate",
-    "mirror",
-    "ping",
-    "playground",
-    "top",
-    "space",
-    "upgrade",
-    "wait",
-    "edit",
-    "undelete",
-    "revert",
-    "history",
-    "man",
-    "bound-to-parent",
-];
 /// Subcommands that etcdctl doesn't have, of commands that it has.
 pub(super) const OURS_BELOW: &[(&str, &str)] = &[
     ("auth", "forget"),

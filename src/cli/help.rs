@@ -5,8 +5,8 @@ use std::ffi::OsString;
 use clap::builder::{StyledStr, Styles};
 use clap::{Arg, ArgAction, Command};
 
-use super::grammar::{grammar_for, is_available, root, whole};
-use super::groups::GROUPS;
+use super::grammar::{grammar_for, root, whole};
+use super::groups::{GROUPS, Origin};
 use super::placement::subcommand;
 use crate::base::mode::Mode;
 use crate::commands::local::version::version_of_original;
@@ -148,8 +148,10 @@ fn groups(mode: Mode, styles: &Styles) -> String {
     let heading = styles.get_header();
     let mut list = String::new();
     for (group, entries) in GROUPS {
-        let entries = entries.iter().filter(|entry| is_available(entry, mode));
-        let lines = entries.map(|(name, _)| line_of(name, NAME_WIDTH, summary(name), styles));
+        let entries = entries
+            .iter()
+            .filter(|(_, origin, _)| mode.is_native() || *origin == Origin::Both);
+        let lines = entries.map(|(name, ..)| line_of(name, NAME_WIDTH, summary(name), styles));
         let commands: String = lines.collect();
         if !commands.is_empty() {
             list += &format!("{heading}{group}:{heading:#}\n{commands}\n");

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::support::{Program, words};
+use crate::support::{Program, offline, words};
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -82,6 +82,74 @@ fn source_folders_use_only_those_below_them() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
+/// The groups of the help, and their folders.
+const GROUPS: &[(&str, &str)] = &[
+    ("Keys", "kv"),
+    ("Watches", "watch"),
+    ("Leases and locks", "lease"),
+    ("Cluster", "cluster"),
+    ("Auth", "auth"),
+    ("Maintenance", "maintenance"),
+    ("Kubernetes", "kube"),
+    ("Local", "local"),
+];
+
+#[test]
+fn commands_are_in_the_folder_of_their_group() {
+    let names_in = |folder: &str| {
+        let folder = root().join("src/commands").join(folder);
+        let names = entries(&folder);
+        let names = names.map(|path| path.file_stem().unwrap().to_str().unwrap().to_owned());
+        BTreeSet::from_iter(names.filter(|name| name != "mod" && name != "shared"))
+    };
+    let folders = GROUPS.iter().map(|(_, folder)| (*folder).to_owned());
+    assert_eq!(names_in(""), folders.collect());
+    let help = offline(["--help"]).env("COLUMNS", "200").run().expect(0);
+    for (group, folder) in GROUPS {
+        let lines = help.stdout_text().lines();
+        let lines = lines
+            .skip_while(|line| *line != format!("{group}:"))
+            .skip(1);
+        let commands = lines.map_while(|line| line.split_whitespace().next());
+        let mut commands = BTreeSet::from_iter(commands.map(|name| name.replace('-', "_")));
+        let mut found = names_in(folder);
+        if commands.remove(*folder) {
+            // The files of the command itself are in the folder of the group.
+            found.retain(|name| commands.contains(name));
+        }
+        found.retain(|name| name != "help" && name != "bound_to_parent");
+        assert_eq!(found, commands, "commands/{folder}/");
+    }
+}
+
+#[test]
+fn only_one_file_decides_by_the_words_of_the_server() {
+    let table = root().join("src/client/refusals.rs");
+    let rows = fs::read_to_string(&table).unwrap();
+    let texts = rows
+        .lines()
+        .filter_map(|row| row.trim().strip_prefix("(\""));
+    let texts = Vec::from_iter(texts.filter_map(|row| row.split('"').next()));
+    assert!(texts.len() > 30);
+    for file in sources(&root().join("src")) {
+        let text = fs::read_to_string(&file).unwrap();
+        let code = text.split("\nmod tests {").next().unwrap();
+        let searches = code.split(".contains(\"").skip(1);
+        for searched in searches.filter_map(|rest| rest.split('"').next()) {
+            let is_known = searched.contains(' ')
+                && searched.len() > 5
+                && texts
+                    .iter()
+                    .any(|it| it.contains(searched) || searched.contains(it));
+            assert!(
+                !is_known || file.ends_with("tests.rs"),
+                "{}: use ServerError for {searched:?}",
+                file.display()
+            );
+        }
+    }
+}
+
 /// Files outside `cli/`, `etcdctl/` and `etcdutl/` that ask for the name of the program, and why.
 const NAME_IS_NEEDED: &[(&str, &str)] = &[
     ("base/env.rs", "each program has variables of its own"),
@@ -92,9 +160,12 @@ const NAME_IS_NEEDED: &[(&str, &str)] = &[
         "etcdctl makes no further calls, and its watches have other rules",
     ),
     ("keys/scan/reader.rs", "etcdctl does not count the keys"),
-    ("commands/kv/txn.rs", "requests are parsed as command lines"),
     (
-        "commands/line/",
+        "commands/kv/txn/mod.rs",
+        "requests are parsed as command lines",
+    ),
+    (
+        "commands/shared/line/",
         "one grammar with a parameter for both programs",
     ),
     ("commands/local/playground.rs", "the settings of a member"),
@@ -191,11 +262,11 @@ fn expand(tree: &str) -> Vec<String> {
     below.map(|path| format!("{prefix}{path}")).collect()
 }
 
-/// The modules of `src/` by their paths, with what they import as paths from the root.
+/// The modules of a crate by their paths, with what they import as paths from the root.
 type Modules = BTreeMap<Vec<String>, Vec<(bool, Vec<String>)>>;
 
-fn modules() -> Modules {
-    let folder = root().join("src");
+fn modules(folder: &str) -> Modules {
+    let folder = root().join(folder);
     let files = sources(&folder).into_iter();
     let files = files.filter(|file| file.extension().is_some_and(|it| it == "rs"));
     let files = files.filter(|file| !file.ends_with("tests.rs") && !file.ends_with("main.rs"));
@@ -243,11 +314,16 @@ fn defining<'a>(modules: &'a Modules, path: &[String]) -> Option<&'a Vec<String>
 /// A file and the `mod.rs` of its folder count as one: the folder's files share what `mod.rs` defines.
 #[test]
 fn files_do_not_import_each_other_in_a_loop() {
-    let modules = modules();
+    for folder in ["src", "crates/etcd-files/src", "crates/kube-objects/src"] {
+        assert_no_loops(&modules(folder));
+    }
+}
+
+fn assert_no_loops(modules: &Modules) {
     let mut edges = BTreeMap::new();
-    for (module, imports) in &modules {
+    for (module, imports) in modules {
         let imported = imports.iter().filter(|(is_public, _)| !is_public);
-        let imported = imported.filter_map(|(_, path)| defining(&modules, path));
+        let imported = imported.filter_map(|(_, path)| defining(modules, path));
         let is_other = |it: &&Vec<String>| *it != module && !module.starts_with(it);
         edges.insert(module, BTreeSet::from_iter(imported.filter(is_other)));
     }

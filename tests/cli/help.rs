@@ -159,6 +159,10 @@ fn root_help_fits_on_a_page() {
           history      Show the changes of keys, the newest one last
           revert       Write the earlier state of keys again
           undelete     Restore deleted keys
+          mirror       Keep a copy of keys in another cluster, across restarts
+          make-mirror  Copy changes of keys to another cluster, as etcdctl does
+
+        Watches:
           watch        Show changes of keys as they happen
           wait         Wait until a key exists, is deleted, or has a value
 
@@ -171,6 +175,7 @@ fn root_help_fits_on_a_page() {
           member       List, add, remove, replace, update and promote members
           move-leader  Make another member the leader
           downgrade    Downgrade the cluster to the previous minor version
+          upgrade      Prepare an upgrade of etcd
 
         Auth:
           auth         Turn authentication on or off
@@ -178,27 +183,22 @@ fn root_help_fits_on_a_page() {
           role         Add, change and list roles and their permissions
 
         Maintenance:
+          health       Check the health of the whole cluster
+          top          Show the state and load of all members, live
           ping         Test the connection to each endpoint step by step
           endpoint     Show the status and health of each endpoint
           alarm        List and disarm alarms
+          space        Show what uses the databases, and free the space of old revisions
           defrag       Defragment the database of one member after the other
           snapshot     Save, check, restore and salvage backups
+          backup       Save, list, check and remove scheduled backups
           hashkv       Hash the keys and their history in a backup, without a server
           migrate      Prepare the data of a stopped member for another version of etcd
           check        Check the performance of the cluster under load
           bench        Measure the latency and throughput of the cluster
 
-        Operations:
-          top          Show the state and load of all members, live
-          space        Show what uses the databases, and free the space of old revisions
-          backup       Save, list, check and remove scheduled backups
-          health       Check the health of the whole cluster
-          upgrade      Prepare an upgrade of etcd
+        Kubernetes:
           kube         Read Kubernetes objects in etcd and in backups, and bring back deleted ones
-
-        Mirror:
-          mirror       Keep a copy of keys in another cluster, across restarts
-          make-mirror  Copy changes of keys to another cluster, as etcdctl does
 
         Local:
           config       Manage contexts: named clusters in a config file
@@ -230,6 +230,21 @@ fn root_help_fits_on_a_page() {
         let same = offline(words(line)).env("COLUMNS", "100").run().expect(0);
         assert_eq!(same.stdout_text(), help.stdout_text(), "{line}");
     }
+}
+
+#[test]
+fn help_of_etcdctl_has_no_commands_of_etcdtool() {
+    let etcdctl = |line| {
+        crate::support::tool_as("etcdctl", words(line))
+            .run()
+            .expect(0)
+    };
+    let help = etcdctl("--help");
+    assert!(help.stdout_text().contains("  member "), "{help}");
+    for ours in ["  kube ", "  backup "] {
+        assert!(!help.stdout_text().contains(ours), "{help}");
+    }
+    etcdctl("kube --help");
 }
 
 #[test]

@@ -1,5 +1,9 @@
 //! `auth enable`, `disable` and `status`, and commands with authentication on.
 
+mod keys;
+mod role;
+mod user;
+
 use std::sync::Arc;
 
 use etcdtool::base::Reporter;

@@ -1,5 +1,11 @@
 //! `watch`: events, formats, commands for events, and its end.
 
+mod cursor;
+mod interactive;
+mod resume;
+mod resync;
+mod wait;
+
 use rustix::process::Signal;
 use serde_json::Value;
 

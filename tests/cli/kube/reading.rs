@@ -4,7 +4,7 @@ use std::os::unix::process::CommandExt;
 use std::process::{Command, Stdio};
 
 use super::{KEYS, Kubernetes, assert_documented};
-use crate::completion::{candidates, request};
+use crate::local::completion::{candidates, request};
 use crate::support::{
     Running, Terminal, lines, offline, offline_line, run, stderr_of, tool, words,
 };

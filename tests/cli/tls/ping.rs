@@ -4,7 +4,7 @@ use rcgen::CertificateParams;
 use serde_json::{Value, json};
 
 use super::{TlsServer, dated};
-use crate::ping::without_padding;
+use crate::maintenance::ping::without_padding;
 use crate::schema;
 use crate::support::{Authority, Finished, NAMES, certificate, normalize, offline_line, versions};
 

@@ -1,0 +1,9 @@
+//! Connections and log-ins, which all commands share.
+
+mod discovery;
+mod https_proxy;
+mod identity;
+mod rpcs;
+mod startup;
+mod token;
+mod token_cache;

@@ -1,0 +1,7 @@
+//! The commands for members and versions.
+
+mod downgrade;
+mod lost_majority;
+mod member;
+mod move_leader;
+mod upgrade;

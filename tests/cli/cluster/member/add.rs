@@ -1,0 +1,57 @@
+//! `member add`
+
+use super::changes::members;
+use crate::support::{Cluster, Program, Terminal, file, free_url, newest, run, tool, words};
+
+#[test]
+fn member_add_prints_variables_for_a_shell() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let url = free_url();
+    let name = "m 2's $HOME";
+    let line = ["member", "add", name, "--learner", "--peer-urls", &url];
+    let added = tool(&cluster, line).run().expect(0);
+    assert!(added.stderr_text().contains(" as a learner\n"), "{added}");
+    let variables = file("m2.env", added.stdout_text());
+    let script = ". \"$0\"; printf '%s|' \"$ETCD_NAME\" \"$ETCD_INITIAL_CLUSTER\" \"$ETCD_INITIAL_ADVERTISE_PEER_URLS\" \"$ETCD_INITIAL_CLUSTER_STATE\"";
+    let variables = variables.to_str().unwrap();
+    let read = Program::new("sh", ["-euc", script, variables]).run();
+    let read = read.expect(0);
+    let read: Vec<_> = read.stdout_text().split('|').collect();
+    let [new, members, peers, "existing", ""] = read[..] else {
+        panic!("{read:?}");
+    };
+    assert_eq!((new, peers), (name, url.as_str()));
+    assert!(members.contains(&format!("{name}={url}")), "{members}");
+}
+
+#[test]
+fn name_of_another_member_warns_and_asks() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let line = format!("member add m1 --learner --peer-urls {}", free_url());
+    let warning = "another member has the name m1";
+    let mut terminal = Terminal::start(tool(&cluster, words(&line)));
+    assert!(terminal.wait_for("[y/N] ").contains(warning));
+    terminal.type_line("n");
+    assert_eq!(terminal.end().1, 5);
+    for flags in ["--dry-run", "-o json"] {
+        let added = run(&cluster, &format!("{line} {flags}")).expect(0);
+        assert!(added.stderr_text().contains(warning), "{added}");
+    }
+    assert_eq!(members(&cluster).len(), 2);
+}
+
+#[test]
+fn peer_urls_of_other_members_are_refused() {
+    let cluster = Cluster::start(&newest(), 2, &[]);
+    let line = format!(
+        "member update m2 --force --dry-run -o json --peer-urls {}",
+        free_url()
+    );
+    let plan = run(&cluster, &line).expect(0).json();
+    let url = plan["peer_urls"][0].as_str().unwrap();
+    for change in ["add m3 --learner", "update m1 --force"] {
+        let line = format!("member {change} --peer-urls {url} --dry-run");
+        let refused = run(&cluster, &line).expect(2);
+        assert!(refused.stderr_text().contains("the same URL"), "{refused}");
+    }
+}

@@ -1,0 +1,22 @@
+//! `member promote`
+
+use crate::support::{Cluster, NewMember, Running, free_url, newest, run, tool, words};
+
+#[test]
+fn member_promote_waits_for_a_learner_that_has_not_started() {
+    let version = newest();
+    let cluster = Cluster::start(&version, 1, &[]);
+    run(&cluster, "member promote m2 --wait").expect(4);
+    let peer_url = free_url();
+    let add = format!("member add m2 --peer-urls {peer_url} --learner");
+    let added = run(&cluster, &add).expect(0);
+    let unknown = run(&cluster, "member promote m2").expect(4);
+    assert!(unknown.stderr_text().contains("(not started"), "{unknown}");
+    run(&cluster, "member promote m2 --wait=300ms").expect(4);
+    let mut waiting = Running::start(tool(&cluster, words("member promote m2 --wait")));
+    waiting.wait_for_stderr("waiting for the learner to start");
+    let _newcomer = NewMember::start(&version, added.stdout_text(), &peer_url);
+    let (code, stdout, stderr) = waiting.end();
+    assert_eq!(code, 0, "{stderr}");
+    assert!(stdout.contains(" promoted in cluster "), "{stdout}");
+}

@@ -1,0 +1,272 @@
+//! `member replace`: a new etcd process takes the place of a dead member, also after interruptions.
+
+use std::process::{Child, Stdio};
+use std::time::{Duration, Instant};
+
+use rustix::process::Signal;
+use serde_json::Value;
+
+use crate::maintenance::snapshot::Folder;
+use crate::schema::check;
+use crate::support::{
+    self, Cluster, Program, Running, Version, free_url, in_parallel, installed, newest, run,
+    signal, spawn, tool, versions, wait_for, words,
+};
+
+const PAGE: &str = include_str!("../../../../docs/members.md");
+
+/// A new member, started by the documented command.
+struct NewMember(Child);
+
+impl NewMember {
+    fn start(version: &Version, folder: &Folder) -> Self {
+        let mut lines = PAGE.lines();
+        let line = lines
+            .find(|line| line.starts_with("set -a; . ./m3.env; "))
+            .unwrap();
+        let data_dir = folder.path("data");
+        let line = line.replace("/var/lib/etcd", data_dir.to_str().unwrap());
+        let etcd = version.program("etcd");
+        let line = line.replace(" etcd ", &format!(" exec {} ", etcd.display()));
+        Self(spawn(|command| {
+            command
+                .args(["sh", "-euc", &line])
+                .current_dir(folder.path(""))
+                .stdin(Stdio::null())
+                .stdout(Stdio::null())
+                .stderr(Stdio::null());
+        }))
+    }
+}
+
+impl Drop for NewMember {
+    fn drop(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+fn members(cluster: &Cluster) -> Vec<Value> {
+    let listed = run(cluster, "member list -o json").expect(0).json();
+    listed["members"].as_array().unwrap().clone()
+}
+
+/// The names of the voters.
+fn voters(cluster: &Cluster) -> Vec<String> {
+    let members = members(cluster).into_iter();
+    let voters = members.filter(|member| member["is_learner"] == false);
+    let mut names: Vec<_> = voters
+        .map(|member| member["name"].as_str().unwrap().to_owned())
+        .collect();
+    names.sort();
+    names
+}
+
+/// Starts three members with additional arguments of `playground`, and kills the third.
+fn with_a_dead_member(version: &Version, arguments: &[&str]) -> Cluster {
+    let cluster = Cluster::start(version, 3, arguments);
+    signal(cluster.pids[2], Signal::KILL);
+    wait_for("the loss of m3", || {
+        let plan = run(&cluster, "member remove m3 --dry-run");
+        plan.stdout_text().contains("voter, down: ") && run(&cluster, "get a").code == 0
+    });
+    cluster
+}
+
+fn replace(cluster: &Cluster, folder: &Folder, flags: &str) -> Program {
+    tool(cluster, words("member replace m3").chain(words(flags))).in_folder(&folder.path(""))
+}
+
+fn replace_dead_member(version: &Version, arguments: &[&str]) {
+    let cluster = with_a_dead_member(version, arguments);
+    run(&cluster, "put before 1").expect(0);
+    let folder = Folder::new();
+    let flags = format!("--peer-urls {}", free_url());
+    let plan = replace(&cluster, &folder, &format!("{flags} --dry-run -o json"));
+    let plan = plan.run().expect(0).json();
+    check("member-plan", &plan);
+    assert_eq!(plan["change"], "replace");
+    assert!(folder.names().is_empty());
+
+    let timeout = Duration::from_secs(3);
+    let (start, limited) = (Instant::now(), format!("{flags} --command-timeout 3s"));
+    let mut replacing = Running::start(replace(&cluster, &folder, &limited));
+    replacing.wait_for_stderr("etcd --data-dir /var/lib/etcd\n");
+    assert_eq!(folder.names(), ["m3.env"]);
+    let continued = replace(&cluster, &folder, &format!("{flags} --dry-run"));
+    continued.run().expect(0);
+    // The time limit is for each request, not for the new member.
+    wait_for("the time limit to pass", || start.elapsed() > timeout);
+    let _newcomer = NewMember::start(version, &folder);
+    let (code, stdout, stderr) = replacing.end();
+    assert_eq!(code, 0, "{stderr}");
+    assert!(stdout.contains(" promoted in cluster "), "{stdout}");
+    assert_eq!(voters(&cluster), ["m1", "m2", "m3"]);
+    // Its client URL has the port of the old member.
+    let read = format!("get before --raw --endpoints {}", cluster.endpoints[2]);
+    assert_eq!(run(&cluster, &read).expect(0).stdout_text(), "1");
+    let again = replace(&cluster, &folder, &flags).run().expect(0);
+    assert!(
+        again.stdout_text().contains(" is a voter already in"),
+        "{again}"
+    );
+}
+
+#[test]
+fn dead_member_is_replaced() {
+    in_parallel(&versions(), |version| replace_dead_member(version, &[]));
+}
+
+/// The new member receives a snapshot instead of the log, and so no token from before.
+#[test]
+fn dead_member_is_replaced_with_authentication() {
+    let arguments = [
+        "--auth",
+        "--etcd-arg=--snapshot-count=2",
+        "--etcd-arg=--snapshot-catchup-entries=1",
+    ];
+    replace_dead_member(&installed(&[3, 7]), &arguments);
+}
+
+#[test]
+fn interrupted_replacement_continues() {
+    let version = newest();
+    let cluster = with_a_dead_member(&version, &[]);
+    let folder = Folder::new();
+    let old = members(&cluster).into_iter().find(|it| it["name"] == "m3");
+    let old = old.unwrap();
+    // A rebuilt machine keeps its URLs.
+    let flags = format!("--peer-urls {}", old["peer_urls"][0].as_str().unwrap());
+    let interrupt = |after: &str, number| {
+        let mut replacing = Running::start(replace(&cluster, &folder, &flags));
+        replacing.wait_for_stderr(after);
+        replacing.signal(number);
+    };
+    interrupt("removed member m3", Signal::KILL);
+    interrupt("waiting for the learner to start", Signal::INT);
+    interrupt("waiting for the learner to start", Signal::KILL);
+    // The state right after the removal.
+    let learner = members(&cluster)
+        .into_iter()
+        .find(|it| it["is_learner"] == true);
+    let learner = learner.unwrap();
+    assert_ne!(learner["id"], old["id"]);
+    let remove = format!("member remove {}", learner["id"].as_str().unwrap());
+    run(&cluster, &remove).expect(0);
+    assert_eq!(members(&cluster).len(), 2);
+    interrupt("added learner", Signal::INT);
+    assert_eq!(members(&cluster).len(), 3);
+    let late = replace(&cluster, &folder, &format!("{flags} --wait 300ms"));
+    late.run().expect(5);
+
+    let _newcomer = NewMember::start(&version, &folder);
+    replace(&cluster, &folder, &flags).run().expect(0);
+    assert_eq!(voters(&cluster), ["m1", "m2", "m3"]);
+    replace(&cluster, &folder, &flags).run().expect(0);
+}
+
+#[test]
+fn lost_learner_is_replaced_at_its_own_urls() {
+    let version = newest();
+    let cluster = Cluster::start(&version, 1, &[]);
+    let (folder, url) = (Folder::new(), free_url());
+    let add = format!("member add m3 --learner --peer-urls {url}");
+    let added = run(&cluster, &add).expect(0);
+    let learner = support::NewMember::start(&version, added.stdout_text(), &url);
+    wait_for("the learner", || {
+        members(&cluster).iter().any(|it| it["name"] == "m3")
+    });
+    // Its data is lost, too.
+    drop(learner);
+    wait_for("the loss of the learner", || {
+        let plan = run(&cluster, "member remove m3 --dry-run");
+        plan.stdout_text().contains("learner, down: ")
+    });
+    let flags = format!("--peer-urls {url}");
+    let mut replacing = Running::start(replace(&cluster, &folder, &flags));
+    replacing.wait_for_stderr("etcd --data-dir /var/lib/etcd\n");
+    let _newcomer = NewMember::start(&version, &folder);
+    let (code, _, stderr) = replacing.end();
+    assert_eq!(code, 0, "{stderr}");
+    assert_eq!(voters(&cluster), ["m1", "m3"]);
+}
+
+#[test]
+fn one_of_two_dead_members_is_replaced_at_a_time() {
+    let cluster = Cluster::start(&newest(), 5, &[]);
+    for pid in &cluster.pids[3..] {
+        signal(*pid, Signal::KILL);
+    }
+    wait_for("the loss of two members", || {
+        let plan = run(&cluster, "member remove m5 --dry-run");
+        plan.stdout_text().matches("voter, down: ").count() == 2
+    });
+    let folder = Folder::new();
+    let replace = |name: &str| {
+        let line = format!(
+            "member replace {name} --wait 20s --peer-urls {}",
+            free_url()
+        );
+        tool(&cluster, words(&line)).in_folder(&folder.path(""))
+    };
+    let mut replacing = Running::start(replace("m5"));
+    replacing.wait_for_stderr("added learner");
+    replacing.signal(Signal::KILL);
+    // etcd would refuse a second learner after the removal of m4.
+    let before = members(&cluster);
+    let refused = replace("m4").run().expect(5);
+    assert!(
+        refused.stderr_text().contains("there is another learner"),
+        "{refused}"
+    );
+    assert_eq!(members(&cluster), before);
+    assert_eq!(before.len(), 5);
+}
+
+#[test]
+fn unsafe_replacements_are_refused() {
+    let cluster = Cluster::start(&newest(), 3, &[]);
+    let folder = Folder::new();
+    let before = members(&cluster);
+    let url = free_url();
+    let refused = |flags: &str, code: i32, reason: &str| {
+        let refused = replace(&cluster, &folder, flags).run().expect(code);
+        assert!(refused.stderr_text().contains(reason), "{refused}");
+    };
+    let to_url = format!("--peer-urls {url}");
+    refused(&to_url, 5, "it still responds, and its data would be lost");
+    refused("", 2, "--peer-urls");
+    let file = format!("{to_url} --env no/such/folder/m3.env");
+    refused(&file, 2, "no such file or directory");
+    let taken = before[0]["peer_urls"][0].as_str().unwrap();
+    if before[0]["name"] != "m3" {
+        refused(&format!("--peer-urls {taken}"), 2, "has the same URL");
+    }
+    run(&cluster, &format!("member replace m9 {to_url}")).expect(4);
+    signal(cluster.pids[2], Signal::KILL);
+    wait_for("the loss of m3", || {
+        let line = format!("member replace m2 {to_url} --dry-run");
+        let plan = run(&cluster, &line).stdout_text().to_owned();
+        plan.contains("refused without --force: the cluster would lose its quorum")
+    });
+    assert_eq!(members(&cluster), before);
+    assert!(folder.names().is_empty());
+}
+
+#[test]
+fn running_member_is_not_replaced() {
+    let cluster = Cluster::start(&newest(), 3, &[]);
+    let folder = Folder::new();
+    let urls = members(&cluster).into_iter();
+    let mut urls = urls.map(|member| member["peer_urls"][0].as_str().unwrap().to_owned());
+    let own = urls.next().unwrap();
+    for url in [own, free_url()] {
+        let flags = format!("--peer-urls {url} --yes");
+        let name = members(&cluster)[0]["name"].as_str().unwrap().to_owned();
+        let line = format!("member replace {name} {flags}");
+        let replace = tool(&cluster, words(&line)).in_folder(&folder.path(""));
+        replace.run().expect(5);
+    }
+    assert_eq!(voters(&cluster), ["m1", "m2", "m3"]);
+    assert!(folder.names().is_empty());
+}

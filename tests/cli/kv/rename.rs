@@ -1,0 +1,117 @@
+//! `rename`: one transaction, or batches.
+
+use std::time::Duration;
+
+use etcdtool::keys::PrefixRewrite;
+use etcdtool::keys::copy_rename::{CopyRequest, preview_rename, rename_atomically};
+
+use super::copy::{SERVERS, below, fill, hidden_progress};
+use crate::support::{Cluster, block_on, connection, newest, run, stdout_of, tool};
+
+#[test]
+fn rename_is_atomic_unless_batched() {
+    SERVERS.each(|server| {
+        fill(server, "old/");
+        let before = below(server, "old/");
+        assert_eq!(
+            stdout_of(server, "rename old/ new/ --dry-run"),
+            "would be renamed: 3 new, 0 changed, 0 equal\n"
+        );
+        assert_eq!(below(server, "old/"), before);
+        run(server, "put new/b taken").expect(0);
+        for dry_run in ["--dry-run", ""] {
+            let refused = run(server, &format!("rename old/ new/ {dry_run}")).expect(5);
+            assert!(refused.stderr_text().contains("'new/b'"), "{refused}");
+        }
+        run(server, "rename old/ new/ --batched").expect(5);
+        assert_eq!(below(server, "old/"), before);
+        assert_eq!(
+            stdout_of(server, "rename old/ new/ --overwrite"),
+            "renamed: 2 new, 1 changed, 0 equal\n"
+        );
+        assert_eq!(below(server, "new/"), before);
+        assert_eq!(below(server, "old/"), []);
+        let get = |key: &str| {
+            run(server, &format!("get new/{key} -o json"))
+                .expect(0)
+                .json()
+        };
+        assert_eq!(
+            get("a")["kvs"][0]["mod_revision"],
+            get("c/d")["kvs"][0]["mod_revision"]
+        );
+        assert_eq!(
+            stdout_of(server, "rename old/ new/"),
+            "renamed: 0 new, 0 changed, 0 equal\n"
+        );
+        // More operations than a transaction may have.
+        for ten in 0..10 {
+            let put = |n: u32| format!("put many/{ten}{n} \"x\"\n");
+            let puts: String = (0..10).map(put).collect();
+            tool(server, ["txn"])
+                .stdin(format!("\n{puts}\n\n"))
+                .run()
+                .expect(0);
+        }
+        for dry_run in ["--dry-run", ""] {
+            let refused = run(server, &format!("rename many/ moved/ {dry_run}")).expect(1);
+            assert!(refused.stderr_text().contains("--batched"), "{refused}");
+        }
+        assert_eq!(below(server, "moved/"), []);
+        assert_eq!(
+            stdout_of(server, "rename many/ moved/ --batched --dry-run"),
+            "would be renamed: 100 new, 0 changed, 0 equal\n"
+        );
+        assert_eq!(
+            stdout_of(server, "rename many/ moved/ --batched"),
+            "renamed: 100 new, 0 changed, 0 equal\n"
+        );
+        assert_eq!(below(server, "moved/").len(), 100);
+        assert_eq!(below(server, "many/"), []);
+    });
+}
+
+#[test]
+fn rename_adds_no_operations_to_a_full_transaction() {
+    // Two operations and two conditions a key.
+    let server = Cluster::start(&newest(), 1, &["--etcd-arg=--max-txn-ops=280"]);
+    let puts: String = (0..140).map(|n| format!("put fit/{n:03} x\n")).collect();
+    let puts = tool(&server, ["txn"]).stdin(format!("\n{puts}\n\n"));
+    puts.run().expect(0);
+    assert_eq!(
+        stdout_of(&server, "rename fit/ fits/"),
+        "renamed: 140 new, 0 changed, 0 equal\n"
+    );
+}
+
+#[test]
+fn rename_fails_if_keys_change_meanwhile() {
+    SERVERS.each(|server| {
+        fill(server, "racing/");
+        let connection = connection(server, Duration::from_secs(60));
+        let request = CopyRequest {
+            source: connection.clone(),
+            destination: connection.clone(),
+            is_one_cluster: true,
+            is_exact: false,
+            rewrite: PrefixRewrite::new("racing/", "raced/"),
+            patience: Duration::from_secs(60),
+        };
+        let copies = block_on(preview_rename(&request, &hidden_progress()))
+            .unwrap()
+            .copies
+            .unwrap();
+        let rename = || {
+            block_on(rename_atomically(&connection, &copies, true))
+                .unwrap()
+                .succeeded
+        };
+        run(server, "put raced/b taken").expect(0);
+        assert!(!rename());
+        run(server, "del raced/b").expect(0);
+        run(server, "put racing/b again").expect(0);
+        assert!(!rename());
+        assert_eq!(below(server, "raced/"), []);
+        assert_eq!(below(server, "racing/").len(), 3);
+    });
+}

@@ -1,0 +1,168 @@
+//! `revert`, and what `undelete` has in common with it.
+
+use crate::support::{
+    Cluster, Servers, Terminal, count_keys, file, put, revision, run, stdout_of, tool, words,
+};
+
+pub(super) static SERVERS: Servers = Servers::new();
+
+/// The keys with this prefix and their values, in one line.
+pub(super) fn content(server: &Cluster, prefix: &str) -> String {
+    stdout_of(server, &format!("get {prefix} --prefix")).replace('\n', " ")
+}
+
+#[test]
+fn revert_restores_changed_deleted_and_new_keys() {
+    SERVERS.each_deployment(|server| {
+        put(server, "r/changed", "old");
+        put(server, "r/deleted", "old");
+        let before = put(server, "r/same", "old");
+        put(server, "r/changed", "new");
+        put(server, "r/added", "new");
+        run(server, "del r/deleted").expect(0);
+        let undo = file(&format!("revert-{}.jsonl", server.version), "");
+        let line = format!("revert r/ --prefix --rev {before}");
+        let shown = run(server, &format!("{line} --dry-run")).expect(0);
+        assert_eq!(shown.stderr_text(), "would write 2 keys and delete 1\n");
+        assert_eq!(
+            shown.stdout_text(),
+            "- r/added\n    -new\n~ r/changed\n    -new\n    +old\n+ r/deleted\n    +old\n"
+        );
+        let now = content(server, "r/");
+        let undo = undo.to_str().unwrap();
+        let done = run(server, &format!("{line} --undo {undo}")).expect(0);
+        assert!(done.stdout_text().starts_with("written 3 "), "{done}");
+        assert!(
+            done.stdout_text().ends_with(", 1 of them deleted\n"),
+            "{done}"
+        );
+        assert_eq!(
+            content(server, "r/"),
+            "r/changed old r/deleted old r/same old "
+        );
+        run(server, &format!("import {undo}")).expect(0);
+        assert_eq!(content(server, "r/"), now);
+        run(server, &format!("revert r/changed --rev {before}")).expect(0);
+        assert_eq!(
+            stdout_of(server, "get r/changed --print-value-only"),
+            "old\n"
+        );
+        assert_eq!(count_keys(server, "r/"), 3);
+    });
+    run(SERVERS.newest(), "revert r/changed").expect(2);
+    let nothing = run(SERVERS.newest(), "revert r --rev 2").expect(0);
+    let message = "no key differs from that state\nnote: --prefix finds 3 keys below 'r/'\n";
+    assert_eq!(nothing.stderr_text(), message);
+}
+
+/// On a server of its own, because it compacts.
+#[test]
+fn backup_restores_keys_after_a_compaction() {
+    let server = Cluster::start(&crate::support::newest(), 1, &[]);
+    put(&server, "b/1", "old");
+    put(&server, "b/2", "old");
+    let backup = file("revert.db", "");
+    let backup = backup.to_str().unwrap();
+    run(&server, &format!("snapshot save {backup} --yes")).expect(0);
+    put(&server, "b/2", "new");
+    run(&server, "del b/1").expect(0);
+    run(&server, "compaction --latest").expect(0);
+    let lost = run(&server, "undelete b/ --prefix").expect(4);
+    assert!(lost.stderr_text().contains("--from FILE"), "{lost}");
+    run(&server, &format!("undelete b/ --prefix --from {backup}")).expect(0);
+    assert_eq!(content(&server, "b/"), "b/1 old b/2 new ");
+    run(&server, &format!("revert b/ --prefix --from {backup}")).expect(0);
+    assert_eq!(content(&server, "b/"), "b/1 old b/2 old ");
+}
+
+#[test]
+fn revert_leaves_keys_that_changed_during_the_question() {
+    let server = SERVERS.newest();
+    put(server, "busy/1", "old");
+    let before = put(server, "busy/2", "old");
+    put(server, "busy/1", "new");
+    put(server, "busy/2", "new");
+    let line = format!("revert busy/ --prefix --rev {before}");
+    let mut terminal = Terminal::start(tool(server, words(&line)));
+    terminal.wait_for("Write 2 keys? [y/N] ");
+    put(server, "busy/1", "other");
+    terminal.type_line("y");
+    let (shown, code) = terminal.end();
+    assert_eq!(code, 5, "{shown}");
+    assert!(
+        shown.contains("busy/1: it was changed at revision"),
+        "{shown}"
+    );
+    assert_eq!(content(server, "busy/"), "busy/1 other busy/2 old ");
+}
+
+#[test]
+fn values_of_a_damaged_backup_are_not_written() {
+    let server = SERVERS.newest();
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("backup.db");
+    for line in ["put damaged/gone value1", "put damaged/there value2"] {
+        run(server, line).expect(0);
+    }
+    let save = ["snapshot", "save", file.to_str().unwrap()];
+    tool(server, save).run().expect(0);
+    let mut bytes = std::fs::read(&file).unwrap();
+    for value in [b"value1", b"value2"] {
+        let place = memchr::memmem::find(&bytes, value).unwrap();
+        bytes[place] = b'V';
+    }
+    std::fs::write(&file, bytes).unwrap();
+    run(server, "del damaged/gone").expect(0);
+    run(server, "put damaged/there later").expect(0);
+    let before = content(server, "damaged/");
+    for line in ["undelete damaged/gone", "revert damaged/there"] {
+        let from = ["--from", file.to_str().unwrap()];
+        let refused = tool(server, words(line).chain(from)).run().expect(6);
+        assert!(refused.stderr_text().contains("checksum"), "{refused}");
+    }
+    assert_eq!(content(server, "damaged/"), before);
+}
+
+/// A variable without a value and a wrong revision are ordinary mistakes of scripts.
+#[test]
+fn revert_does_not_empty_the_store() {
+    let server = Cluster::start(&crate::support::newest(), 1, &[]);
+    for key in ["a", "b"] {
+        put(&server, key, "1");
+    }
+    let refused = tool(&server, ["revert", "", "--prefix", "--rev", "1", "--yes"]).run();
+    let refused = refused.expect(2);
+    assert!(refused.stderr_text().contains("every key"), "{refused}");
+    assert_eq!(count_keys(&server, "''"), 2);
+    let some = tool(&server, ["revert", "", "--prefix", "--rev", "2", "--yes"]).run();
+    some.expect(0);
+    assert_eq!(content(&server, "a"), "a 1 ");
+    assert_eq!(count_keys(&server, "''"), 1);
+}
+
+#[test]
+fn revert_restores_the_lease() {
+    let server = SERVERS.newest();
+    let lease = || run(server, "get ttl -o json").expect(0).json()["kvs"][0]["lease"].clone();
+    let without = put(server, "ttl", "v");
+    run(server, "put ttl v --ttl 600").expect(0);
+    let (with, first) = (revision(server, "ttl"), lease());
+    run(server, &format!("revert ttl --rev {without}")).expect(0);
+    assert!(lease().is_null());
+    run(server, &format!("revert ttl --rev {with}")).expect(0);
+    assert_eq!(lease(), first);
+    // A key that is registered again must not become permanent.
+    run(server, &format!("lease revoke {}", first.as_str().unwrap())).expect(0);
+    run(server, "put ttl new --ttl 600").expect(0);
+    let second = lease();
+    run(server, &format!("revert ttl --rev {with}")).expect(0);
+    assert_eq!((content(server, "ttl"), lease()), ("ttl v ".into(), second));
+}
+
+#[test]
+fn revision_0_is_refused() {
+    for line in ["revert zero --rev 0", "undelete zero --rev 0"] {
+        let refused = run(SERVERS.newest(), line).expect(2);
+        assert!(refused.stderr_text().contains("count from 1"), "{refused}");
+    }
+}

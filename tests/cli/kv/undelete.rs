@@ -1,0 +1,157 @@
+//! `undelete`: finding the last deletion, and restoring its keys.
+
+use super::revert::{SERVERS, content};
+use crate::support::{Cluster, count_keys, file, put, run, stdout_of, write_keys, write_revisions};
+
+#[test]
+fn undelete_restores_the_last_deletion() {
+    SERVERS.each_deployment(|server| {
+        for key in ["u/1", "u/2", "u/3", "u/early"] {
+            put(server, key, "old");
+        }
+        run(server, "del u/early").expect(0);
+        put(server, "u/again", "old");
+        run(server, "del u/again").expect(0);
+        put(server, "u/again", "new");
+        run(server, "del u/ --prefix --yes").expect(0);
+        put(server, "u/2", "new");
+        // An expired key is no accident.
+        run(server, "lease grant 600 --id 7e57").expect(0);
+        run(server, "put u/leased x --lease 7e57").expect(0);
+        run(server, "lease revoke 7e57").expect(0);
+        let done = run(server, "undelete u/ --prefix").expect(0);
+        assert!(done.stdout_text().starts_with("written 3 "), "{done}");
+        let (_, earlier) = done
+            .stderr_text()
+            .split_once("before is revision ")
+            .unwrap();
+        let (deletion, _) = earlier.split_once(':').unwrap();
+        let now = "u/1 old u/2 new u/3 old u/again new ";
+        assert_eq!(content(server, "u/"), now);
+        let line = format!("undelete u/ --prefix --rev {deletion}");
+        let nothing = run(server, &line);
+        let reason = "no key of that state is missing\n";
+        assert_eq!(nothing.expect(0).stderr_text(), reason);
+        run(server, "undelete u/leased").expect(0);
+        run(server, "undelete u/early").expect(0);
+        assert_eq!(count_keys(server, "u/"), 6);
+        let none = run(server, "undelete u/none").expect(4);
+        assert!(
+            none.stderr_text().contains("no deletion of 'u/none'"),
+            "{none}"
+        );
+    });
+}
+
+#[test]
+fn lost_leases_are_reported() {
+    let server = SERVERS.newest();
+    let lease = run(server, "lease grant 600 -o json").expect(0).json();
+    let lease = lease["id"].as_str().unwrap();
+    run(server, &format!("put leased/a 1 --lease {lease}")).expect(0);
+    run(server, &format!("lease revoke {lease}")).expect(0);
+    let ignored = run(server, "undelete leased/ --prefix").expect(4);
+    let error = ignored.stderr_text();
+    assert!(
+        error.contains("only keys with a lease were deleted"),
+        "{error}"
+    );
+    let (_, rest) = error.split_once("--rev ").unwrap();
+    let (revision, _) = rest.split_once(' ').unwrap();
+    let line = format!("undelete leased/ --prefix --rev {revision}");
+    let restored = run(server, &line).expect(0);
+    let error = restored.stderr_text();
+    assert!(error.contains("warning: 1 key had a lease"), "{error}");
+    assert_eq!(content(server, "leased/"), "leased/a 1 ");
+}
+
+/// `del --match` deletes many keys in several transactions.
+#[test]
+fn undelete_restores_all_transactions_of_a_deletion() {
+    SERVERS.each_deployment(|server| {
+        let keys = (0..1000).map(|number| format!("many/{number:03}").into_bytes());
+        write_keys(server, keys, b"v");
+        run(server, "del many/999").expect(0);
+        run(server, "del many/ --prefix --match many/*").expect(0);
+        // A part of the range lacks the beginning.
+        let unclear = run(server, "undelete many/2 --prefix").expect(5);
+        assert_eq!(count_keys(server, "many/"), 0);
+        let (_, advice) = unclear.stderr_text().split_once("--rev ").unwrap();
+        let (revision, _) = advice.split_once(' ').unwrap();
+        run(
+            server,
+            &format!("undelete many/2 --prefix --rev {revision}"),
+        )
+        .expect(0);
+        assert_eq!(count_keys(server, "many/"), 100);
+        run(server, "undelete many/ --prefix").expect(0);
+        assert_eq!(count_keys(server, "many/"), 999);
+    });
+}
+
+#[test]
+fn undelete_restores_a_deletion_of_small_transactions() {
+    let server = Cluster::start(
+        &crate::support::newest(),
+        1,
+        &["--etcd-arg=--max-txn-ops=16"],
+    );
+    let keys = (0..100).map(|number| format!("small/{number}").into_bytes());
+    write_keys(&server, keys, b"v");
+    let deleted = run(&server, "del small/ --prefix --grep v -o json").expect(0);
+    assert!(
+        deleted.stderr_text().starts_with(r#"{"undo":"etcdtool "#),
+        "{deleted}"
+    );
+    run(&server, "undelete small/ --prefix").expect(0);
+    assert_eq!(count_keys(&server, "small/"), 100);
+}
+
+/// The first search covers a part of the deletion, and then nothing of it.
+#[test]
+fn undelete_finds_a_deletion_behind_many_revisions() {
+    let server = SERVERS.newest();
+    let keys = (0..600).map(|number| format!("far/{number}").into_bytes());
+    write_keys(server, keys, b"v");
+    run(server, "del far/ --prefix --match far/*").expect(0);
+    for later in [897, 300] {
+        write_revisions(server, "near", later);
+        let planned = stdout_of(server, "undelete far/ --prefix --dry-run -o jsonl");
+        assert_eq!(planned.lines().count(), 600);
+    }
+}
+
+#[test]
+fn undelete_fails_if_the_key_stays_missing() {
+    let server = SERVERS.newest();
+    let before = put(server, "lacking/other", "1");
+    let backup = file("lacking.db", "");
+    let backup = backup.to_str().unwrap();
+    run(server, &format!("snapshot save {backup}")).expect(0);
+    let last = put(server, "lacking/dir/key", "1");
+    run(server, "del lacking/dir/key").expect(0);
+    for (line, message) in [
+        (format!("lacking/dir/key --from {backup}"), "does not have"),
+        (
+            format!("lacking/dir/ --prefix --rev {before}"),
+            "does not have",
+        ),
+        (format!("lacking/dir --rev {last}"), "--prefix finds 1 key"),
+    ] {
+        let missing = run(server, &format!("undelete {line}")).expect(4);
+        assert!(missing.stderr_text().contains(message), "{missing}");
+    }
+}
+
+/// A lock that came back without its lease would be held for ever.
+#[test]
+fn undelete_of_a_prefix_leaves_out_keys_with_a_lease() {
+    let server = SERVERS.newest();
+    put(server, "mixed/config", "1");
+    run(server, "put mixed/lock 1 --ttl 600").expect(0);
+    run(server, "del mixed/ --prefix").expect(0);
+    let restored = run(server, "undelete mixed/ --prefix").expect(0);
+    let message = "leaving out 1 key with a lease";
+    assert!(restored.stderr_text().contains(message), "{restored}");
+    assert_eq!(content(server, "mixed/"), "mixed/config 1 ");
+}

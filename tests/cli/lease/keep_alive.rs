@@ -1,0 +1,105 @@
+//! `lease keep-alive`
+
+use rustix::process::Signal;
+
+use super::{SERVERS, grant};
+use crate::support::{Cluster, Running, drop_in, newest, run, signal, tool, words};
+
+#[test]
+fn keep_alive_renews_a_lease_until_it_is_revoked() {
+    let server = SERVERS.newest();
+    let lease = grant(server, "3");
+    let renewed = format!("lease {lease} keepalived with TTL(3)");
+    let mut keeping = Running::start(tool(server, ["lease", "keep-alive", &lease]));
+    assert_eq!(keeping.line(), renewed);
+    run(server, &format!("put kept/1 v --lease {lease}")).expect(0);
+    // The fifth renewal comes after the original TTL.
+    for _ in 1..5 {
+        assert_eq!(keeping.line(), renewed);
+    }
+    run(server, "get kept/1 --exit-code").expect(0);
+    run(server, &format!("lease revoke {lease}")).expect(0);
+    let (code, rest, stderr) = keeping.end();
+    assert_eq!((code, rest.as_str()), (4, ""));
+    let expected = format!("error: the lease {lease} has expired or was revoked\n");
+    assert_eq!(stderr, expected);
+}
+
+#[test]
+fn drop_in_keep_alive_exits_with_0_after_a_revocation() {
+    let server = SERVERS.newest();
+    let lease = grant(server, "3");
+    let mut keeping = Running::start(drop_in(server, ["lease", "keep-alive", &lease]));
+    keeping.line();
+    run(server, &format!("lease revoke {lease}")).expect(0);
+    let (code, rest, stderr) = keeping.end();
+    let last = format!("lease {lease} expired or revoked.\n");
+    assert!(rest.ends_with(&last), "{rest}");
+    assert_eq!((code, stderr.as_str()), (0, ""));
+}
+
+#[test]
+fn interrupted_keep_alive_leaves_the_lease() {
+    let server = SERVERS.newest();
+    let lease = grant(server, "60");
+    for (number, code) in [(Signal::INT, 130), (Signal::TERM, 143)] {
+        let line = format!("lease keep-alive {lease} -o json");
+        let mut keeping = Running::start(tool(server, words(&line)));
+        assert_eq!(keeping.line(), "[");
+        keeping.byte();
+        let (ended, rest, stderr) = keeping.signal(number);
+        assert_eq!((ended, stderr.as_str()), (code, ""));
+        let renewals: serde_json::Value = serde_json::from_str(&format!("[{{{rest}")).unwrap();
+        assert_eq!(renewals[0]["id"], *lease);
+    }
+    run(server, &format!("lease timetolive {lease}")).expect(0);
+    let mut keeping = Running::start(tool(server, ["lease", "keep-alive", &lease]));
+    keeping.line();
+    assert_eq!(keeping.close_stdout(), (0, String::new()));
+}
+
+#[test]
+fn keep_alive_fails_over_to_another_member() {
+    let cluster = Cluster::start(&newest(), 3, &[]);
+    let members = run(&cluster, "member list -o json").json();
+    let lease = grant(&cluster, "6");
+    let mut keeping = Running::start(tool(
+        &cluster,
+        ["lease", "keep-alive", &lease, "-o", "jsonl"],
+    ));
+    let first: serde_json::Value = serde_json::from_str(&keeping.line()).unwrap();
+    let asked = members["members"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|member| member["id"] == first["header"]["member_id"])
+        .unwrap();
+    let place = cluster
+        .endpoints
+        .iter()
+        .position(|url| asked["client_urls"][0] == *url)
+        .unwrap();
+    signal(cluster.pids[place], Signal::STOP);
+    // Another member renews the lease now, past its TTL.
+    for _ in 0..3 {
+        let next: serde_json::Value = serde_json::from_str(&keeping.line()).unwrap();
+        assert_ne!(next["header"]["member_id"], first["header"]["member_id"]);
+    }
+    signal(cluster.pids[place], Signal::CONT);
+    let (code, _, _) = keeping.signal(Signal::TERM);
+    assert_eq!(code, 143);
+}
+
+#[test]
+fn keep_alive_gives_up_after_the_ttl() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let lease = grant(&cluster, "4");
+    let mut keeping = Running::start(tool(&cluster, ["lease", "keep-alive", &lease]));
+    keeping.line();
+    signal(cluster.pids[0], Signal::STOP);
+    let (code, _, stderr) = keeping.end();
+    signal(cluster.pids[0], Signal::CONT);
+    assert_eq!(code, 3, "{stderr}");
+    let expected = format!("the lease {lease} could not be renewed within its 4 seconds");
+    assert!(stderr.contains(&expected), "{stderr}");
+}

@@ -1,0 +1,58 @@
+//! `lease list`
+
+use std::path::Path;
+
+use crate::support::{
+    Cluster, file, grant_leases, measure_memory, newest, repeats, run, tool, words,
+};
+
+#[test]
+fn lease_list_without_leases_is_empty() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    assert_eq!(run(&server, "lease list").expect(0).stdout_text(), "");
+    let listed = run(&server, "lease list -o json").expect(0).json();
+    assert_eq!(listed["leases"].as_array().unwrap().len(), 0);
+    assert_eq!(run(&server, "lease list -o jsonl").expect(0).stdout, b"");
+}
+
+#[test]
+fn lease_list_is_sorted_by_id() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    grant_leases(&server, 150, 1000);
+    let listed = run(&server, "lease list -o jsonl").expect(0);
+    let ids: Vec<_> = listed.stdout_text().lines().collect();
+    assert_eq!(ids.len(), 150);
+    assert!(ids.is_sorted());
+    let document = run(&server, "lease list -o json").expect(0).json();
+    assert_eq!(document["leases"].as_array().unwrap().len(), 150);
+}
+
+/// The limit for the leases in formats that print each as it arrives; `benches/leases.rs` lists a hundred thousand leases.
+const MAX_MEMORY: u64 = 10 << 20;
+
+#[test]
+fn lease_list_streams_thousands_of_leases() {
+    let leases = repeats(1_000, 5_000);
+    let server = Cluster::start(&newest(), 1, &[]);
+    // Too long to be part of an ID by chance.
+    let ttl = 5_432_154_321;
+    let list = |format: &str, path: &Path| {
+        let line = format!("lease list -o {format}");
+        measure_memory(path, tool(&server, words(&line)))
+    };
+    let none = list("plain", &file("no-leases", ""));
+    grant_leases(&server, leases, ttl);
+    for format in ["plain", "jsonl", "json"] {
+        let path = file(&format!("leases.{format}"), "");
+        let peak = list(format, &path);
+        let output = std::fs::read_to_string(&path).unwrap();
+        let count = output.matches(&ttl.to_string()).count();
+        assert_eq!(count, leases, "{format}");
+        if format != "json" {
+            assert!(
+                peak < none + MAX_MEMORY,
+                "{format}: {peak} bytes, and {none} without leases"
+            );
+        }
+    }
+}

@@ -1,0 +1,13 @@
+//! The commands for maintenance.
+
+mod alarm;
+mod backup;
+mod bench;
+mod check;
+mod defrag;
+mod endpoint;
+mod health;
+pub(crate) mod ping;
+pub(crate) mod snapshot;
+mod space;
+mod top;

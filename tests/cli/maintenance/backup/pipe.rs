@@ -1,0 +1,96 @@
+//! `backup create --pipe`: commands get the whole snapshot, or are killed before the end.
+
+use std::sync::atomic::Ordering;
+
+use rustix::process::Signal;
+
+use super::{SERVERS, listed};
+use crate::maintenance::snapshot::Folder;
+use crate::maintenance::snapshot::interrupted::{damaging_endpoint, large, stalling_endpoint};
+use crate::schema::check;
+use crate::support::{Cluster, Program, Running, offline, tool, wait_for, words};
+
+fn pipe(server: &Cluster, command: &str, flags: &str) -> Program {
+    let line = ["backup", "create", "--pipe", command];
+    tool(server, line.into_iter().chain(words(flags)))
+}
+
+#[test]
+fn command_gets_the_snapshot_and_its_name() {
+    let server = SERVERS.newest();
+    let folder = Folder::new();
+    let target = folder.path("stored");
+    std::fs::create_dir(&target).unwrap();
+    let command = format!(
+        "cat > {}/$ETCD_BACKUP_NAME.db; echo $ETCD_BACKUP_CLUSTER_ID $ETCD_BACKUP_REVISION",
+        target.display()
+    );
+    let piped = pipe(server, &command, "-o json").run().expect(0);
+    let created = piped.json();
+    check("backup-create", &created);
+    assert_eq!(created["file"], serde_json::Value::Null);
+    let record = &created["backup"];
+    let line = [&record["cluster_id"], &record["revision"]].map(|it| it.to_string());
+    assert_eq!(piped.stderr_text().trim(), line.join(" ").replace('"', ""));
+    let name = created["name"].as_str().unwrap();
+    let file = target.join(format!("{name}.db"));
+    let checked = ["snapshot", "check", file.to_str().unwrap()];
+    offline(checked).run().expect(0);
+    // A directory gets only the JSON file.
+    let directory = folder.path("records");
+    std::fs::create_dir(&directory).unwrap();
+    let in_directory = pipe(server, "cat > /dev/null", directory.to_str().unwrap());
+    in_directory.run().expect(0);
+    let entries = std::fs::read_dir(&directory).unwrap();
+    let names: Vec<_> = entries.map(|it| it.unwrap().file_name()).collect();
+    assert!(matches!(&names[..], [name] if name.to_str().unwrap().ends_with(".json")));
+    let status = ["backup", "status", directory.to_str().unwrap()];
+    offline(status).run().expect(0);
+}
+
+#[test]
+fn failing_command_is_an_error() {
+    let server = large();
+    let folder = Folder::new();
+    for (command, reason) in [
+        ("cat > /dev/null; exit 7", "exit code 7"),
+        ("echo disk full >&2; exit 7", "disk full"),
+        ("(cat > /dev/null; exit 7) | cat", "exit code 7"),
+        (
+            "head -c 1000 > /dev/null",
+            "has not read the whole snapshot",
+        ),
+        ("no-such-command", "exit code 127"),
+    ] {
+        let directory = folder.path("");
+        let failed = pipe(&server, command, directory.to_str().unwrap());
+        let failed = failed.run().expect(1);
+        assert!(failed.stderr_text().contains(reason), "{command}: {failed}");
+    }
+    assert!(listed(&folder).is_empty());
+    for flags in ["--keep-last 1", "--pipe ''"] {
+        pipe(&server, "cat", flags).run().expect(2);
+    }
+}
+
+/// The last command of the pipeline would store the part that it got.
+#[test]
+fn command_is_killed_before_the_end_of_an_incomplete_snapshot() {
+    let server = large();
+    let folder = Folder::new();
+    let (part, whole) = (folder.path("part"), folder.path("whole"));
+    let (part, whole) = (part.display(), whole.display());
+    let command = format!("cat | (cat > {part}; mv {part} {whole})");
+    let damaged = format!("--endpoints {}", damaging_endpoint(&server));
+    let damaged = pipe(&server, &command, &damaged).run().expect(1);
+    assert!(damaged.stderr_text().contains("is damaged"), "{damaged}");
+    assert_eq!(folder.names(), ["part"]);
+    let (endpoint, is_held) = stalling_endpoint(&server);
+    let program = pipe(&server, &command, &format!("--endpoints {endpoint}"));
+    let saving = Running::start(program);
+    wait_for("half of the snapshot", || is_held.load(Ordering::SeqCst));
+    assert_eq!(saving.signal(Signal::TERM).0, 143);
+    assert_eq!(folder.names(), ["part"]);
+    pipe(&server, &command, "").run().expect(0);
+    assert_eq!(folder.names(), ["whole"]);
+}

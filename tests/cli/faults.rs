@@ -48,7 +48,7 @@ fn commands_succeed_with_one_of_three_endpoints_down() {
     let runs = repeats(42, 1_000);
     let all = one_of_three::measure(runs);
     // benches/failing.rs compares the latencies. Here other tests run at the same time.
-    latencies::show(&latencies::table(&format!("{runs} commands"), &all));
+    println!("{}", latencies::table(&format!("{runs} commands"), &all));
     let (_etcdctl, ours) = all.split_last().unwrap();
     for kind in ours {
         assert_eq!(kind.failures(), Vec::<String>::new(), "{}", kind.name);

@@ -1,7 +1,6 @@
 //! Latencies and failures of commands.
 
 use std::fmt::Write as _;
-use std::io::{Write, stderr};
 use std::time::{Duration, Instant};
 
 use crate::support::Program;
@@ -87,9 +86,4 @@ pub(crate) fn table(title: &str, all: &[Latencies]) -> String {
         );
     }
     text
-}
-
-/// Prints the text also if the test passes: the test harness captures only the macros.
-pub(crate) fn show(text: &str) {
-    let _ = stderr().write_all(text.as_bytes());
 }

@@ -7,7 +7,6 @@ use std::time::{Duration, Instant};
 
 use rustix::process::Signal;
 
-use super::latencies::show;
 use super::lock_contenders::{CONTENDERS, LockContenders};
 use super::members::{self, Members};
 use super::network::Network;
@@ -210,7 +209,7 @@ fn clients_survive_dying_members() {
         kill_or_freeze(number, &members, watches);
     });
     let seconds = start.elapsed().as_secs();
-    show(&format!("\n{deaths} dead members in {seconds} s\n{text}"));
+    println!("\n{deaths} dead members in {seconds} s\n{text}");
 }
 
 /// Long enough for a new leader, and for the old one to step down.
@@ -238,10 +237,7 @@ fn clients_survive_partitions() {
             wait_for_move(watch);
         }
     });
-    show(&format!(
-        "\n{partitions} partitions\n{}{text}",
-        gets.summary()
-    ));
+    println!("\n{partitions} partitions\n{}{text}", gets.summary());
     for (_, got) in gets.0.into_inner().unwrap() {
         assert!(matches!(got.code, 0 | 3), "{got}");
     }
@@ -261,9 +257,6 @@ fn clients_survive_a_rolling_restart() {
             members.restart(number % 3)
         })
     });
-    show(&format!(
-        "\n{restarts} restarted members\n{}{text}",
-        gets.summary()
-    ));
+    println!("\n{restarts} restarted members\n{}{text}", gets.summary());
     assert_eq!(gets.failures(), Vec::<String>::new());
 }

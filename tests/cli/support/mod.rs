@@ -2,6 +2,7 @@
 
 mod authority;
 mod captured_output;
+mod child_output;
 mod client;
 mod cluster;
 mod compressed;

@@ -1,22 +1,52 @@
-//! Free ports; no two tests of a run get the same one.
+//! Free ports. No two tests get the same one, also in test runs at the same time.
 
-use std::net::TcpListener;
-use std::sync::atomic::{AtomicU32, Ordering};
+use std::net::{TcpListener, UdpSocket};
+use std::ops::Range;
+use std::sync::Mutex;
 
 /// Below the kernel's ephemeral ports, so that no other program takes a port before its member listens or while it restarts.
-const FIRST: u32 = 20_000;
-const LAST: u32 = 29_000;
-static NEXT: AtomicU32 = AtomicU32::new(0);
+const PORTS: Range<u16> = 20_000..32_000;
+/// A run reserves this number of ports at a time, and at most a third of all.
+const BLOCK: u16 = 100;
+const MAX_BLOCKS: usize = 40;
+
+struct Reserved {
+    /// The first port of each block, and a UDP socket at it: the mark for other runs, which ends with this process.
+    blocks: Vec<(u16, UdpSocket)>,
+    /// The ports of the last block that no test has got yet.
+    unused: Range<u16>,
+}
+
+static RESERVED: Mutex<Reserved> = Mutex::new(Reserved {
+    blocks: Vec::new(),
+    unused: 0..0,
+});
+
+impl Reserved {
+    /// Goes on to a new block, or to the one that was used longest ago.
+    fn next_block(&mut self) {
+        let reserve = |port| Some((port, UdpSocket::bind(("127.0.0.1", port)).ok()?));
+        let mut firsts = PORTS.step_by(BLOCK.into());
+        let new = (self.blocks.len() < MAX_BLOCKS).then(|| firsts.find_map(reserve));
+        let block = new.flatten().unwrap_or_else(|| {
+            assert!(!self.blocks.is_empty(), "other test runs have all ports");
+            self.blocks.remove(0)
+        });
+        self.unused = block.0..block.0 + BLOCK;
+        self.blocks.push(block);
+    }
+}
 
 /// Returns the first of `count` consecutive free ports.
 pub(crate) fn free_ports(count: u16) -> u16 {
-    // Test runs at the same time start at different ports.
-    let start = std::process::id() % 900 * 10;
+    let mut reserved = RESERVED.lock().unwrap();
     loop {
-        let step = NEXT.fetch_add(u32::from(count), Ordering::Relaxed);
-        let base = (FIRST + (start + step) % (LAST - FIRST)) as u16;
-        let free = |port| TcpListener::bind(("127.0.0.1", port)).is_ok();
-        if (base..base + count).all(free) {
+        if reserved.unused.len() < count.into() {
+            reserved.next_block();
+        }
+        let base = reserved.unused.start;
+        reserved.unused.start += count;
+        if (base..base + count).all(|port| TcpListener::bind(("127.0.0.1", port)).is_ok()) {
             return base;
         }
     }

@@ -183,7 +183,8 @@ impl Program {
     }
 
     /// The command itself, for tests that act while it runs.
-    pub(crate) fn command(self) -> Command {
+    pub(crate) fn command(mut self) -> Command {
+        super::child_output::capture(&mut self.command);
         self.command
     }
 

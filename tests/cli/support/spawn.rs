@@ -22,6 +22,7 @@ pub(crate) fn spawn(build: impl FnOnce(&mut Command)) -> Child {
         "--",
     ]);
     command.env("XDG_CONFIG_HOME", "/nonexistent/etcdtool-tests");
+    super::child_output::capture(&mut command);
     build(&mut command);
     let spawner = SPAWNER.get_or_init(|| {
         let (requests, inbox) = channel::<Request>();

@@ -1,4 +1,4 @@
-//! Requests as plain data, independent of the client library.
+//! Requests for keys and watches as plain data, and their conversion for etcd-client and `raw/`.
 
 mod key_range;
 mod kv;

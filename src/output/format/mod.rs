@@ -1,4 +1,4 @@
-//! Output formats, and errors on stderr. Only this module writes to the user, except for the live view of `top`.
+//! The formats of standard output, and of errors on stderr.
 
 mod drawing;
 mod json;

@@ -109,6 +109,13 @@ impl Reporter {
         }
     }
 
+    /// Only a status: scripts that log in this way read stderr as one JSON error.
+    pub fn warn_of_visible(&self, secret: &str, flag: &str) {
+        self.status(&format!(
+            "warning: a {secret} given as {flag} is visible in the process list"
+        ));
+    }
+
     /// Prints a warning of lost data or lost access, even with `--quiet`.
     pub fn warn_always(&self, message: &str) {
         self.keep(message);

@@ -215,6 +215,9 @@ fn print_warnings(settings: &Settings, reporter: &Reporter) {
     for warning in &settings.warnings {
         reporter.warn(warning);
     }
+    for (secret, flag) in &settings.visible_secrets {
+        reporter.warn_of_visible(secret, flag);
+    }
 }
 
 fn finish(outcome: Result<Outcome>, mode: Mode, style: Style, reporter: &Reporter) -> u8 {

@@ -66,7 +66,9 @@ const REFUSALS: &[Refusal] = {
         ("no inflight downgrade", None, Some((ConditionNotMet, ServerRefusal, ""))),
         ("etcdserver: not capable", Some(NotCapable), Some((Unreachable, ServerRefusal, "the member has just started: try again"))),
         ("raft proposal dropped", Some(ProposalDropped), Some((Unreachable, Quorum, ""))),
-        ("no leader", Some(NoLeader), Some((Unreachable, Quorum, MAJORITY))),
+        ("etcdserver: no leader", Some(NoLeader), Some((Unreachable, Quorum, MAJORITY))),
+        // Other wordings do not show that nothing was applied.
+        ("no leader", None, Some((Unreachable, Quorum, MAJORITY))),
         ("too many requests", Some(TooManyRequests), Some((Unreachable, Quorum, "the members cannot keep up with the requests: a disk is slow, or clients write too much; try again later"))),
         ("revision of auth store is old", Some(UsersChanged), None),
         // etcd 3.4.0 to 3.4.18, 3.5.0 and 3.5.1.

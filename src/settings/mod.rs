@@ -37,6 +37,8 @@ pub struct Settings {
     pub output: OutputSettings,
     /// Empty for the drop-in.
     pub warnings: Vec<String>,
+    /// The flags that show a secret in the process list, as (secret, flag). Empty for the drop-in.
+    pub visible_secrets: Vec<(&'static str, &'static str)>,
     pub contexts: Contexts,
     /// Each setting with its origin.
     pub explained: Vec<Explained>,
@@ -113,10 +115,13 @@ impl Settings {
             }
             None => contexts.protected(confirmed.as_ref()),
         };
-        let warnings = if mode.is_native() {
-            warnings(&values, &connection, chosen)
+        let (warnings, visible_secrets) = if mode.is_native() {
+            (
+                warnings(&values, &connection, chosen),
+                visible_secrets(&values),
+            )
         } else {
-            Vec::new()
+            (Vec::new(), Vec::new())
         };
         contexts.explain(&mut values);
         let mut explained = values.explain();
@@ -126,6 +131,7 @@ impl Settings {
             connection,
             output,
             warnings,
+            visible_secrets,
             contexts,
             explained,
             password_error,
@@ -193,21 +199,6 @@ fn warnings(
     let files = ["password-file", "auth-jwt-token-file"];
     let files = files.iter().filter_map(|name| values.text(name));
     warnings.extend(files.filter_map(|path| prompt::exposure(Path::new(path))));
-    let has_password = |user: &str| user.contains(':');
-    let is_user = values.is_flag("user") && values.text("user").is_some_and(has_password);
-    let visible = [
-        (values.is_flag("password"), "password", "--password"),
-        (is_user, "password", "--user NAME:PASSWORD"),
-        (
-            values.is_flag("auth-jwt-token"),
-            "token",
-            "--auth-jwt-token",
-        ),
-    ];
-    let visible = visible.iter().filter(|(is_visible, ..)| *is_visible);
-    warnings.extend(visible.map(|(_, secret, flag)| {
-        format!("a {secret} given as {flag} is visible in the process list")
-    }));
     if let Some(chosen) = chosen.filter(|chosen| chosen.leaves_out()) {
         let name = chosen.name();
         warnings.push(format!(
@@ -215,4 +206,19 @@ fn warnings(
         ));
     }
     warnings
+}
+
+fn visible_secrets(values: &Values) -> Vec<(&'static str, &'static str)> {
+    let has_password = |user: &str| user.contains(':');
+    let is_user = values.is_flag("user") && values.text("user").is_some_and(has_password);
+    let flags = [
+        values
+            .is_flag("password")
+            .then_some(("password", "--password")),
+        is_user.then_some(("password", "--user NAME:PASSWORD")),
+        values
+            .is_flag("auth-jwt-token")
+            .then_some(("token", "--auth-jwt-token")),
+    ];
+    flags.into_iter().flatten().collect()
 }

@@ -290,11 +290,8 @@ fn stderr_has_only_json_with_structured_output() {
         assert!(add("").expect(0).stderr_text().starts_with("warning: "));
         for format in ["json", "jsonl", "yaml"] {
             let failed = add(&format!("-o {format}")).expect(1);
-            let lines = failed.stderr_text().lines().map(serde_json::from_str);
-            let lines: Vec<serde_json::Value> = lines.map(Result::unwrap).collect();
-            assert_eq!(lines.len(), 2, "{failed}");
-            assert!(lines[0]["warning"].is_string(), "{failed}");
-            assert_eq!(lines[1]["code"], 1);
+            let error: serde_json::Value = serde_json::from_str(failed.stderr_text()).unwrap();
+            assert_eq!(error["code"], 1);
             assert_eq!(failed.stdout_text(), "");
         }
         run(server, "user delete warned").expect(0);

@@ -75,6 +75,7 @@ fn output_pipe_closed_before_the_start_is_no_error() {
         let ended = command
             .stdin(Stdio::null())
             .stdout(writer)
+            .stderr(Stdio::piped())
             .output()
             .unwrap();
         let expected = if line.ends_with("--nope") { 2 } else { 0 };

@@ -2,6 +2,7 @@
 
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
+use std::process::Stdio;
 use std::time::{Duration, SystemTime};
 
 use crate::support::{
@@ -250,7 +251,7 @@ fn password_commands_do_not_run() {
     let at_home = |words: Vec<String>| {
         let program = offline(words).env("ETCDTOOL_CONFIG", home.join("config.toml"));
         let mut command = program.env("XDG_RUNTIME_DIR", &home).command();
-        command.current_dir(&home);
+        command.current_dir(&home).stdout(Stdio::piped());
         command.output().unwrap()
     };
     let found = at_home(request("etcdtool get sec"));

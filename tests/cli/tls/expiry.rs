@@ -42,7 +42,9 @@ fn certificates_that_expire_within_30_days_are_warned_about() {
             "{server_warning}"
         );
         let document = run(&format!("{line} -o json"), 5).run().expect(0);
-        assert_eq!(document.stderr_text(), "");
+        let lines = document.stderr_text().lines();
+        let lines = lines.filter(|line| line.starts_with(r#"{"warning":"#));
+        assert_eq!(lines.count(), 2, "{document}");
         let warnings = &document.json()["endpoints"][0]["warnings"];
         assert_eq!(warnings.as_array().unwrap().len(), 2, "{document}");
     }

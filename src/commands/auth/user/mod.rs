@@ -191,11 +191,7 @@ impl AddArgs {
     /// The name, and the password unless the user has none.
     fn name_and_password(&self, cx: &Context) -> Result<(&str, Option<SecretString>)> {
         let name = self.name.expose_secret();
-        let warn = |source| {
-            cx.reporter().warn(&format!(
-                "a password given as {source} is visible in the process list"
-            ));
-        };
+        let warn = |flag| cx.reporter().warn_of_visible("password", flag);
         if self.no_password {
             return Ok((name, None));
         }

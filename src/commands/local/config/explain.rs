@@ -23,6 +23,9 @@ pub fn run(_: &ExplainArgs, cx: &Context, printer: &mut Printer) -> Result<Outco
     for warning in &settings.warnings {
         cx.reporter().warn(warning);
     }
+    for (secret, flag) in &settings.visible_secrets {
+        cx.reporter().warn_of_visible(secret, flag);
+    }
     printer.print(&ConfigExplainOutput::new(
         &settings.contexts,
         &settings.explained,

@@ -25,7 +25,7 @@ test: tools etcd ## Run the test suite; ETCD_VERSIONS="3.7 3.5" selects versions
 
 test-all: tools etcd ## Run all tests on all installed versions of etcd, and test the packages
 	ETCD_VERSIONS=all $(RUN_TESTS)
-	$(MAKE) test-packages PROFILE=release
+	$(MAKE) test-packages
 
 test-kubernetes: tools etcd ## Delete objects of a real API server, and bring them back
 	cargo build

@@ -63,7 +63,7 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
             old: Some(old),
             new: None,
         } => {
-            filter.accepts(&Pair::from(&*old))
+            filter.accepts(&Pair::from(old))
                 && deletion
                     .as_ref()
                     .is_none_or(|it| it.keys.contains(&old.key))

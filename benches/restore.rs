@@ -46,7 +46,7 @@ pub(crate) fn main() {
 }
 
 fn generate(backup: &Path, keys: u32, size: u32) {
-    let line = words("run --quiet --release --package etcd-files --example generate");
+    let line = words("run --quiet --profile bench --package etcd-files --example generate");
     let mut command = Program::new(env!("CARGO"), line).command();
     command
         .arg(backup)

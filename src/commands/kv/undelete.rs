@@ -131,7 +131,7 @@ async fn find_deletion(range: &KeyRange, cx: &Context) -> Result<Deletion> {
                 "nothing was restored: the last deletion may have begun before revision {last}"
             ),
             format!(
-                "--rev {} restores all keys that are missing since revision {earliest}, and --rev {} only those of the last one; --dry-run shows them",
+                "if it began with revision {earliest}, --rev {} restores its keys; if it is revision {last} alone, --rev {} does; --dry-run shows them",
                 earliest - 1,
                 last - 1
             ),

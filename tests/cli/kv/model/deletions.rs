@@ -77,14 +77,15 @@ fn undelete(model: &mut Model, prefix: &[u8], deleted: &State) -> bool {
         return true;
     }
     model.check(&finished);
-    let (_, advice) = finished.stderr_text().split_once("--rev ").unwrap();
-    let revision = advice.split(' ').next().unwrap().parse().unwrap();
-    let (_, then) = model.state_of_server(revision);
-    restore_missing(model, prefix, revision, &then);
-    assert!(
-        expected.keys().all(|key| model.now.contains_key(key)),
-        "{finished}"
-    );
+    // One revision is right if the deletion had several transactions, the other if it had one.
+    let mut advice = finished.stderr_text().split("--rev ").skip(1);
+    let is_restored = advice.any(|advice| {
+        let revision = advice.split(' ').next().unwrap().parse().unwrap();
+        let (_, then) = model.state_of_server(revision);
+        restore_missing(model, prefix, revision, &then);
+        expected.keys().all(|key| model.now.contains_key(key))
+    });
+    assert!(is_restored, "{finished}");
     false
 }
 

@@ -1,5 +1,6 @@
 //! TLS: which servers are trusted, and the client certificate.
 
+mod authorities;
 mod certificate;
 mod explain;
 mod files;

@@ -8,6 +8,7 @@ use etcd_client::proto::{
 use etcdtool::base::error::{Error, Kind};
 use etcdtool::client::AuthStatusResponse;
 use etcdtool::cluster::comparison::{Hashes, Verdict};
+use etcdtool::cluster::naming::Names;
 use etcdtool::commands::auth::role::output::RoleGetOutput;
 use etcdtool::commands::auth::role::output::RoleListOutput;
 use etcdtool::commands::auth::status::AuthStatusOutput;
@@ -37,7 +38,6 @@ use etcdtool::commands::maintenance::alarm::output::AlarmOutput;
 use etcdtool::commands::maintenance::endpoint::hashkv::output::BackendHashOutput;
 use etcdtool::commands::maintenance::endpoint::hashkv::output::HashkvCompareOutput;
 use etcdtool::commands::maintenance::endpoint::status::output::EndpointStatusOutput;
-use etcdtool::commands::maintenance::shared::names::Names;
 use etcdtool::commands::watch::output::WatchOutput;
 use etcdtool::output::Id;
 use prost::Message;
@@ -52,7 +52,7 @@ pub(super) fn run(bytes: &[u8]) {
     let name = || String::from_utf8_lossy(&message[..message.len().min(8)]).into_owned();
     let user = |response| UserGetOutput::new(&name(), response);
     let hashes = |hash| Hashes {
-        names: Names::from([(name(), name())]),
+        names: Names(vec![Some(name())]),
         endpoints: vec![(name(), Ok(hash))],
         rev: 0,
     };
@@ -126,7 +126,7 @@ pub(super) fn run(bytes: &[u8]) {
                 (name(), Ok(status)),
                 (name(), Err(Error::new(Kind::Unreachable, name()))),
             ],
-            names: Names::from([(name(), name())]),
+            names: Names(vec![Some(name())]),
         }),
         _ => {
             show!(|hash| BackendHashOutput(hashes(hash)));

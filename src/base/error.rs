@@ -136,6 +136,7 @@ struct Inner {
     message: String,
     causes: Vec<Cause>,
     server_error: Option<ServerError>,
+    is_unconnected: bool,
     hint: Option<String>,
     /// What etcdctl prints and exits with, if that differs from `message` and 1.
     etcdctl_message: Option<String>,
@@ -151,6 +152,7 @@ impl Error {
             message: message.into(),
             causes: Vec::new(),
             server_error: None,
+            is_unconnected: false,
             hint: None,
             etcdctl_message: None,
             etcdctl_code: exit::etcdctl::ERROR,
@@ -277,6 +279,18 @@ impl Error {
             Some(cause) => cause.reason(),
             None => self.0.message.clone(),
         }
+    }
+
+    /// Marks a failure to connect.
+    #[must_use]
+    pub fn unconnected(mut self) -> Self {
+        self.0.is_unconnected = true;
+        self
+    }
+
+    /// Whether the connection could not be made, so that the error shows nothing about the member.
+    pub fn is_unconnected(&self) -> bool {
+        self.0.is_unconnected
     }
 
     /// Whether the settings kept the program from contacting any endpoint.

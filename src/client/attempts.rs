@@ -56,8 +56,7 @@ pub(super) struct Rules {
     pub(super) interval: Duration,
     /// Maximum number of further attempts.
     pub(super) retries: Option<u32>,
-    /// No attempt begins after it. A soft one begins again after a refusal that took long: the member was waiting for
-    /// the cluster.
+    /// No attempt begins after it. A soft one begins again, once, when the request has waited for an election.
     pub(super) deadline: Deadline,
     /// Whether several members may have the request at the same time.
     pub(super) is_parallel: bool,
@@ -131,10 +130,9 @@ impl<'a, M: Members> Attempts<'a, M> {
             };
             if was_asked {
                 self.asked.retain(|endpoint| !endpoints.contains(endpoint));
-                let has_answered = matches!(error.failure, Failure::Status(_));
                 let deadline = self.rules.deadline;
-                if deadline.is_soft() && has_answered && start.elapsed() > self.rules.interval {
-                    self.rules.deadline = Deadline::soft(deadline.allowed());
+                if deadline.is_soft() && error.is(ServerError::LeaderChanged) {
+                    self.rules.deadline = Deadline::after(deadline.allowed());
                 }
             }
             let retry = retry::after(self.rules.rpc, &error);

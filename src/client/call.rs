@@ -109,7 +109,7 @@ impl Connection {
             rpc,
             interval: self.interval(),
             retries: self.retries(),
-            deadline: self.deadline.or(self.command_timeout()),
+            deadline: self.deadline.renewed().or(self.command_timeout()),
             is_parallel: !is_stream && (rpc.access == Access::Read || rpc.is_repeatable),
             // A lock must survive a restart of its only member.
             waits_for_members: rpc.is_repeatable && self.shared.cluster.is_known(),

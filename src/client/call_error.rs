@@ -8,6 +8,8 @@ use tonic::{Code, Status};
 use super::cluster_id::WrongCluster;
 use super::denied::Denied;
 use super::dial_error::DialError;
+use super::http_status::HttpStatus;
+use super::member_id::WrongMember;
 use super::member_state::MemberState;
 use super::refusals;
 use super::rpc::{self, Rpc};
@@ -21,7 +23,7 @@ pub(super) const TOO_LARGE: &str = "decoded message length too large";
 pub enum Failure {
     Dial(Vec<DialError>),
     Settings(Error),
-    /// A call that had to come first failed: the log-in, or the check of the member's cluster.
+    /// A call that had to come first failed: the log-in, or the check of the member or its cluster.
     LogIn(Box<CallError>),
     /// The connection broke. `sent` is false only if the server certainly did not process the call.
     Lost {
@@ -38,6 +40,8 @@ pub enum Failure {
     /// The response is too large, or not etcd's.
     Unreadable(String),
     WrongCluster(WrongCluster),
+    WrongMember(WrongMember),
+    Http(HttpStatus),
     Status(Status),
     Denied(Box<Denied>),
 }
@@ -64,6 +68,7 @@ impl CallError {
         match &self.failure {
             Failure::Status(status) => refusals::identify(status.message()),
             Failure::Denied(denied) => refusals::identify(denied.status.message()),
+            Failure::Http(status) if status.is_too_large() => Some(ServerError::TooLarge),
             _ => None,
         }
     }
@@ -88,16 +93,15 @@ impl CallError {
         match &self.failure {
             Failure::Status(status) => refuses_request(status.code()),
             Failure::Denied(_) => true,
+            Failure::Http(status) => !status.is_failure(),
             _ => false,
         }
     }
 
     /// Whether a member answered with an error, or with a response that cannot be read.
     pub fn is_refusal(&self) -> bool {
-        matches!(
-            &self.failure,
-            Failure::Status(_) | Failure::Denied(_) | Failure::Unreadable(_)
-        )
+        matches!(&self.failure, Failure::Status(_) | Failure::Unreadable(_))
+            || self.refuses_request()
     }
 
     /// The endpoint that failed, also if it failed in the log-in.
@@ -171,6 +175,8 @@ impl Failure {
             Self::LogIn(error) if error.rpc == rpc::AUTHENTICATE => error.to_string(),
             Self::LogIn(error) => error.failure.reason(),
             Self::WrongCluster(wrong) => wrong.to_string(),
+            Self::WrongMember(wrong) => wrong.reason(),
+            Self::Http(status) => status.to_string(),
             Self::Settings(error) => error.message().to_owned(),
         }
     }

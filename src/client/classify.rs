@@ -4,11 +4,12 @@ use tonic::{Code, Status};
 
 use super::call_error::{CallError, Failure, TOO_LARGE, is_server_timeout, refuses_request};
 use super::denied::{Denied, DeniedUser};
+use super::member_id::WrongMember;
 use super::permission;
 use super::request::KeyRange;
 use super::rpc::{self, Access, Rpc};
 use super::{ConnectionSettings, refusals};
-use crate::base::error::{Error, Kind, Stage};
+use crate::base::error::{Error, Kind, ServerError, Stage};
 use crate::base::{exit, no_response_within, printable};
 
 /// etcdctl's message for every timeout.
@@ -53,6 +54,7 @@ impl From<CallError> for Error {
             Failure::Dial(failures) => {
                 let mut hints = failures.iter().filter_map(|failure| failure.hint.clone());
                 let error = Self::new(Kind::Unreachable, "no endpoint could be reached")
+                    .unconnected()
                     .etcdctl_message(OUT_OF_TIME)
                     .hint(hints.next().unwrap_or_else(|| UNREACHABLE.to_owned()));
                 failures.into_iter().fold(error, |error, failure| {
@@ -92,6 +94,22 @@ impl From<CallError> for Error {
                 let error = unanswered(rpc.access, failed, hint);
                 error.cause(Stage::Connect, endpoint, wrong.to_string())
             }
+            Failure::WrongMember(wrong) => {
+                let error = unanswered(rpc.access, failed, WrongMember::HINT);
+                error.cause(Stage::Connect, endpoint, wrong.reason())
+            }
+            Failure::Http(status) => {
+                let error = match rpc.access {
+                    _ if status.is_failure() => unanswered(rpc.access, failed, status.hint()),
+                    Access::Read => Error::failed(failed).hint(status.hint()),
+                    Access::Write => {
+                        Error::failed(format!("{failed}: it was not applied")).hint(status.hint())
+                    }
+                };
+                error
+                    .with_server_error(status.is_too_large().then_some(ServerError::TooLarge))
+                    .cause(Stage::Transport, endpoint, status.to_string())
+            }
             Failure::Status(status) => refused(rpc, failed, endpoint, &status),
         }
     }
@@ -123,12 +141,8 @@ fn unreadable(access: Access, failed: String, endpoint: Option<String>, message:
             .cause(Stage::Local, endpoint, printable(message.as_bytes()))
             .hint("increase --max-recv-bytes, or read less at once");
     }
-    let message = match message.rsplit_once("mapped from HTTP status code ") {
-        Some((_, code)) => format!("this is not etcd: it responds with HTTP status {code}"),
-        None => printable(message.as_bytes()).into_owned(),
-    };
     error
-        .cause(Stage::Transport, endpoint, message)
+        .cause(Stage::Transport, endpoint, printable(message.as_bytes()))
         .hint("check that the endpoint is an etcd server, and that no proxy changes its responses")
 }
 

@@ -8,9 +8,7 @@ use std::fmt;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use etcd_client::proto::{PbResponseHeader, PbStatusResponse};
-use prost::encoding::{WireType, decode_key, decode_varint};
 
-use super::rpc::FRAME_HEAD;
 use crate::base::Reporter;
 use crate::base::error::{Error, Result, Stage};
 
@@ -93,20 +91,6 @@ impl ExpectedCluster {
     }
 }
 
-/// The cluster's ID in the first bytes of a response, which begins with its header, which begins with
-/// the ID. The header is `depth` messages deep.
-pub(super) fn cluster_id(frame: &[u8], depth: usize) -> Option<u64> {
-    let mut rest = frame.get(FRAME_HEAD..)?;
-    let mut first_field = |kind: WireType| {
-        let is_first = decode_key(&mut rest).ok()? == (1, kind);
-        is_first.then(|| decode_varint(&mut rest).ok())?
-    };
-    for _ in 0..depth {
-        first_field(WireType::LengthDelimited)?;
-    }
-    first_field(WireType::Varint).filter(|id| *id != 0)
-}
-
 /// Fails if the endpoints that responded belong to different clusters.
 pub fn check_one_cluster<'a>(
     answers: impl Iterator<Item = (&'a str, Option<PbResponseHeader>)>,
@@ -144,36 +128,11 @@ pub fn headers(
 
 #[cfg(test)]
 mod tests {
-    use etcd_client::proto::PbPutResponse;
-    use prost::Message;
-
     use super::*;
 
     #[test]
     fn cluster_id_0_is_no_other_cluster() {
         assert!(check_ids([("a", 7), ("proxy", 0), ("b", 7)].into_iter()).is_ok());
         assert!(check_ids([("a", 7), ("proxy", 0), ("b", 8)].into_iter()).is_err());
-    }
-
-    #[test]
-    fn cluster_id_is_found_in_a_response() {
-        let response = |header| {
-            let message = PbPutResponse {
-                header,
-                prev_kv: None,
-            };
-            [vec![0; FRAME_HEAD], message.encode_to_vec()].concat()
-        };
-        let header = PbResponseHeader {
-            cluster_id: u64::MAX - 1,
-            member_id: 7,
-            ..Default::default()
-        };
-        let bytes = response(Some(header));
-        assert_eq!(cluster_id(&bytes, 1), Some(u64::MAX - 1));
-        assert_eq!(cluster_id(&bytes, 2), None);
-        for bytes in [response(None), vec![1; 80], vec![0; 80]] {
-            assert_eq!(cluster_id(&bytes, 1), None, "{bytes:?}");
-        }
     }
 }

@@ -16,7 +16,7 @@ use super::endpoint::Endpoint;
 use super::login::Login;
 use super::open_session::OpenSession;
 use super::tls::expiry_warnings;
-use super::{Certificate, ConnectionSettings, Identity, Protection, refusals};
+use super::{Certificate, ConnectionSettings, Identity, MemberId, Protection, refusals};
 use crate::base::Reporter;
 use crate::base::error::{Error, Result, ServerError};
 
@@ -207,6 +207,11 @@ impl Connection {
         Some(self.current()?.session.endpoint().to_owned())
     }
 
+    /// The member that must answer at the first endpoint.
+    pub fn member(&self) -> Option<MemberId> {
+        self.shared.endpoints.first()?.member()
+    }
+
     /// The ID of the cluster; `None` before a response that has it.
     pub fn cluster_id(&self) -> Option<u64> {
         self.shared.cluster.id()
@@ -233,8 +238,16 @@ impl Connection {
 
     /// The certificate of the connected server, and the client's if there is one; `None` without TLS.
     pub async fn certificates(&self) -> Option<(Certificate, Option<Certificate>)> {
-        let server = self.current()?.session.certificate.as_ref()?.into();
-        Some((server, self.shared.settings.tls.own_certificate()))
+        let chain = self.current()?.session.certificates;
+        let own = self.shared.settings.tls.own_certificate();
+        Some((chain.first()?.into(), own))
+    }
+
+    /// The intermediate and root certificates behind that of the connected server.
+    pub fn authorities(&self) -> Vec<Certificate> {
+        let tls = &self.shared.settings.tls;
+        let of = |live: OpenSession| tls.authorities_of(&live.session.certificates);
+        self.current().map(of).unwrap_or_default()
     }
 
     /// Whether a new log-in may help after a stream was refused with this message.

@@ -15,7 +15,7 @@ use super::connection::Connection;
 use super::deadline::Deadline;
 use super::login::Token;
 use super::member_state::MemberState;
-use super::raw::MemberListRequest;
+use super::raw::{MemberListRequest, is_of_proxy};
 use super::request::RangeRequest;
 use super::rpc::{self, Rpc};
 use super::session::Session;
@@ -23,6 +23,11 @@ use crate::base::error::ServerError;
 
 /// Interval between two requests for the state during the same call.
 const INTERVAL: Duration = Duration::from_secs(1);
+
+/// A member reports that it works, but not on which request. So a call waits for at most this many times its soft limit.
+const PATIENCE: u32 = 10;
+/// The same for a call that goes through the whole database: an hour by default.
+const LONG_PATIENCE: u32 = 720;
 
 /// The state of the member at the other end of the session; `None` if the session ends.
 pub(super) async fn ask(
@@ -47,21 +52,23 @@ pub(super) async fn ask(
             return Some(MemberState::Defragmenting);
         }
     };
+    let is_late = |error: &CallError| matches!(error.failure, Failure::Deadline { .. });
+    let is_proxy = members.as_ref().is_ok_and(is_of_proxy);
     let state = match status {
         Ok(status) => MemberState::of(&status),
         Err(error) => match error.failure {
-            Failure::Deadline { .. } => {
-                let is_late = |error: &CallError| matches!(error.failure, Failure::Deadline { .. });
-                return Some(if members.is_err_and(|error| is_late(&error)) {
-                    MemberState::Silent
-                } else {
-                    // A large deletion locks the store.
-                    MemberState::Busy
-                });
-            }
             Failure::Status(_) if error.is(ServerError::NoLeader) => MemberState::NoLeader,
+            _ if is_proxy && !error.refuses_request() => return Some(MemberState::ProxyAlone),
+            Failure::Deadline { .. } if members.as_ref().is_err_and(|it| is_late(it)) => {
+                return Some(MemberState::Silent);
+            }
+            // A large deletion locks the store.
+            Failure::Deadline { .. } => return Some(MemberState::Busy),
             // It checks for a leader before it checks the user.
-            Failure::Status(_) => MemberState::Undecided { behind: 0 },
+            Failure::Status(_) => MemberState::Undecided {
+                behind: 0,
+                applied: 0,
+            },
             _ => return None,
         },
     };
@@ -79,7 +86,7 @@ pub(super) async fn ask(
     };
     let is_alone = members.is_ok_and(|known| {
         let voters = known.members.iter().filter(|member| !member.is_learner);
-        voters.count() == 1
+        voters.count() == 1 && !is_proxy
     });
     Some(if agrees || is_alone {
         MemberState::Busy
@@ -90,7 +97,7 @@ pub(super) async fn ask(
 
 impl Connection {
     /// Waits for a call at a member. If it takes long, asks the member for its state, again and again. A soft deadline
-    /// only ends a call that makes no progress.
+    /// ends a call that makes no progress, and any other much later.
     pub(super) async fn diagnose<T>(
         &self,
         rpc: Rpc,
@@ -104,9 +111,10 @@ impl Connection {
         }
         let mut call = pin!(call);
         let (mut pause, mut found) = (self.diagnosis_delay(), None::<MemberState>);
+        let times = if rpc.is_long { LONG_PATIENCE } else { PATIENCE };
+        let latest = Deadline::after(deadline.allowed().saturating_mul(times));
+        let mut limit = deadline;
         loop {
-            let progresses = found.is_some_and(|state| state.is_progress(rpc.access));
-            let may_end = deadline.is_soft() && !progresses;
             let request = async {
                 tokio::time::sleep(pause).await;
                 // Boxed, since most calls do not need it.
@@ -115,10 +123,11 @@ impl Connection {
             tokio::select! {
                 biased;
                 answer = &mut call => return answer.map_err(|error| error.with_state(found)),
-                () = deadline.over(), if may_end => {
-                    return Err(session.timeout(rpc, deadline, true).with_state(found));
+                () = limit.over(), if deadline.is_soft() => {
+                    return Err(session.timeout(rpc, limit, true).with_state(found));
                 }
                 state = request => if let Some(state) = state {
+                    limit = if state.is_progress(found, rpc.access) { latest } else { deadline };
                     found = Some(state);
                     self.report_waiting(rpc, &state.description());
                 }

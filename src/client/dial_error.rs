@@ -20,6 +20,8 @@ pub struct DialError {
     pub(super) hint: Option<String>,
     /// Whether the endpoint may have the wrong scheme: `http` for a port with TLS, or the reverse.
     pub(super) is_scheme_suspect: bool,
+    /// Whether the connection was accepted and then closed, as by a balancer that has chosen a dead member.
+    pub(super) is_closed: bool,
 }
 
 impl DialError {
@@ -30,6 +32,14 @@ impl DialError {
             message: message.into(),
             hint: None,
             is_scheme_suspect: false,
+            is_closed: false,
+        }
+    }
+
+    pub(super) fn closed(stage: Stage, message: impl Into<String>) -> Self {
+        Self {
+            is_closed: true,
+            ..Self::new(stage, message).hint(NOT_ETCD)
         }
     }
 

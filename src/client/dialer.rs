@@ -95,7 +95,7 @@ impl Dialer {
         trace.begin(Step::Http2);
         let http2 = Box::pin(self.http2(endpoint, origin, socket, tls.is_some()));
         let mut session = socket::wait(limit, Stage::Connect, http2).await?;
-        session.certificate = trace.tls.as_ref().and_then(|tls| tls.certificate.clone());
+        session.certificates = trace.tls.iter().flat_map(|tls| tls.chain.clone()).collect();
         Ok(session)
     }
 
@@ -155,7 +155,7 @@ impl Dialer {
         let explained =
             tls::explain(&error, self.own_certificate().as_ref()).unwrap_or_else(|| {
                 let message = format!("the server closed the connection ({})", root_cause(&error));
-                DialError::new(Stage::Tls, message).hint(NOT_ETCD)
+                DialError::closed(Stage::Tls, message)
             });
         Err(DialError {
             is_scheme_suspect: tls::is_no_tls(&error),
@@ -205,7 +205,7 @@ impl Dialer {
         let error = match first_byte {
             Ok(Ok(true)) => {
                 let cluster = Arc::clone(&self.cluster);
-                return Ok(Session::new(endpoint.as_str(), origin, sender, cluster));
+                return Ok(Session::new(endpoint, origin, sender, cluster));
             }
             Ok(Ok(false)) => {
                 let message = "this is not etcd: it does not speak HTTP/2";
@@ -218,10 +218,7 @@ impl Dialer {
                     "the certificate is revoked or not valid for this machine; the server's log has the reason",
                 )
             }
-            _ => {
-                let message = "the server closed the connection at once";
-                DialError::new(Stage::Connect, message).hint(NOT_ETCD)
-            }
+            _ => DialError::closed(Stage::Connect, "the server closed the connection at once"),
         };
         Err(DialError {
             is_scheme_suspect: !over_tls,
@@ -245,7 +242,7 @@ pub(super) async fn uses_tls(
 fn plain_address(endpoint: &Endpoint) -> DialError {
     let message = format!("{endpoint} was not used: it has no TLS, but all of --endpoints have it");
     let hint = if endpoint.is_advertised() {
-        let address = without_scheme(endpoint);
+        let address = endpoint.without_scheme();
         format!(
             "let the member advertise an address with TLS, or allow this one: --endpoint-map {address}={endpoint}"
         )
@@ -255,15 +252,8 @@ fn plain_address(endpoint: &Endpoint) -> DialError {
     DialError::new(Stage::Settings, message).hint(&hint)
 }
 
-fn without_scheme(endpoint: &Endpoint) -> &str {
-    let address = endpoint.as_str();
-    address
-        .split_once("://")
-        .map_or(address, |(_, address)| address)
-}
-
 fn advertised_hint(endpoint: &Endpoint) -> String {
-    let address = without_scheme(endpoint);
+    let address = endpoint.without_scheme();
     format!(
         "the member is down, or it advertises an address that cannot be reached from here: --endpoint-map {address}=HOST:PORT names one that can"
     )

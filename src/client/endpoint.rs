@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use http::Uri;
 use http::uri::Authority;
 
+use super::member_id::MemberId;
 use crate::base::error::{Error, Result, Stage};
 use crate::base::exit;
 
@@ -27,6 +28,8 @@ pub struct Endpoint {
     stands_for: Option<String>,
     /// Whether a member, and not the user, has chosen between TLS and plain.
     has_advertised_scheme: bool,
+    /// The member that must answer; `None` for any.
+    member: Option<MemberId>,
 }
 
 impl Endpoint {
@@ -55,6 +58,7 @@ impl Endpoint {
             tls,
             stands_for: None,
             has_advertised_scheme: false,
+            member: None,
         })
     }
 
@@ -74,6 +78,19 @@ impl Endpoint {
             has_advertised_scheme: true,
             ..self
         }
+    }
+
+    /// This address for requests to one member: no other one can answer them.
+    #[must_use]
+    pub fn for_member(&self, member: Option<MemberId>) -> Self {
+        Self {
+            member,
+            ..self.clone()
+        }
+    }
+
+    pub fn member(&self) -> Option<MemberId> {
+        self.member
     }
 
     /// Whether a member has chosen the address.
@@ -98,6 +115,11 @@ impl Endpoint {
     /// As the user wrote it.
     pub fn as_str(&self) -> &str {
         &self.text
+    }
+
+    pub fn without_scheme(&self) -> &str {
+        let text = self.as_str();
+        text.split_once("://").map_or(text, |(_, address)| address)
     }
 
     pub fn address(&self) -> &Address {

@@ -1,8 +1,9 @@
 //! Replaces advertised addresses that cannot be reached from here: behind NAT or a forwarded port.
 
-use etcd_client::proto::PbMember;
+use etcd_client::proto::{PbMember, PbMemberListResponse};
 
 use super::endpoint::{Address, Endpoint};
+use super::member_id::MemberId;
 use crate::base::error::Result;
 
 #[derive(Clone, Debug, Default)]
@@ -23,6 +24,17 @@ impl EndpointMap {
     /// certificate must be for the advertised host.
     pub fn reach(&self, advertised: &str) -> Result<Endpoint> {
         Ok(self.reached(Endpoint::parse(advertised, false)?.advertised()))
+    }
+
+    /// The client URLs of a listed member as they are reached from here. Only that member can answer at them.
+    pub fn client_urls(
+        &self,
+        list: &PbMemberListResponse,
+        member: &PbMember,
+    ) -> impl Iterator<Item = Result<Endpoint>> {
+        let id = MemberId::listed(list, member.id);
+        let urls = member.client_ur_ls.iter();
+        urls.map(move |url| Ok(self.reach(url)?.for_member(id)))
     }
 
     /// These endpoints, and the other places at which the members can be reached.

@@ -18,6 +18,7 @@ pub enum MemberState {
     /// It has a leader, but the cluster does not agree. `behind` counts log entries still to be applied.
     Undecided {
         behind: u32,
+        applied: u64,
     },
     /// The cluster works: the call takes long, or the member has not started it.
     Busy,
@@ -25,6 +26,8 @@ pub enum MemberState {
     Defragmenting,
     /// It does not respond to a status request either.
     Silent,
+    /// It is the gRPC proxy, which has no response from the members behind it.
+    ProxyAlone,
 }
 
 impl MemberState {
@@ -34,26 +37,37 @@ impl MemberState {
         let behind = u32::try_from(behind).unwrap_or(u32::MAX);
         match status.leader {
             0 => Self::NoLeader,
-            leader if member != Some(leader) => Self::Undecided { behind },
+            leader if member != Some(leader) => Self::Undecided {
+                behind,
+                applied: status.raft_applied_index,
+            },
             // A majority has confirmed these entries, so that the leader is applying them.
             _ if behind > 0 => Self::Busy,
             _ => Self::LeadsAlone,
         }
     }
 
-    /// Whether a call will be answered, although it takes long. A read also waits for the next leader.
-    pub(super) fn is_progress(self, access: Access) -> bool {
+    /// Whether a call will be answered, although it takes long. `before` is the state at the previous request for it.
+    pub(super) fn is_progress(self, before: Option<Self>, access: Access) -> bool {
         match self {
             Self::Busy => true,
-            Self::Undecided { behind } => behind > 0 || access == Access::Read,
+            // A read waits for the next leader, for a time that the member limits.
+            Self::Undecided { behind: 0, .. } => access == Access::Read,
+            Self::Undecided { applied, .. } => {
+                !matches!(before, Some(Self::Undecided { applied: earlier, .. }) if earlier == applied)
+            }
             // It can take minutes, and another member can answer.
-            Self::NoLeader | Self::LeadsAlone | Self::Defragmenting | Self::Silent => false,
+            Self::NoLeader
+            | Self::LeadsAlone
+            | Self::Defragmenting
+            | Self::Silent
+            | Self::ProxyAlone => false,
         }
     }
 
     pub(super) fn stage(self) -> Stage {
         match self {
-            Self::Busy | Self::Defragmenting | Self::Silent => Stage::Timeout,
+            Self::Busy | Self::Defragmenting | Self::Silent | Self::ProxyAlone => Stage::Timeout,
             _ => Stage::Quorum,
         }
     }
@@ -64,7 +78,7 @@ impl MemberState {
             Self::LeadsAlone => {
                 "the member is the leader, but too few members have confirmed the request"
             }
-            Self::Undecided { behind } if behind >= FAR_BEHIND => {
+            Self::Undecided { behind, .. } if behind >= FAR_BEHIND => {
                 return format!("the member is up, but {behind} log entries behind");
             }
             Self::Undecided { .. } => {
@@ -77,6 +91,7 @@ impl MemberState {
             Self::Silent => {
                 "the member does not respond to a status request either: it is frozen, unreachable, or busy with a large change"
             }
+            Self::ProxyAlone => "etcd's gRPC proxy responds, but the members behind it do not",
         };
         text.to_owned()
     }
@@ -89,6 +104,9 @@ impl MemberState {
             }
             Self::Busy => {
                 "the request may take long, or the member is overloaded: request less at once, or increase --command-timeout"
+            }
+            Self::ProxyAlone => {
+                "check the members: set --endpoints to their addresses, and run `etcdtool health`"
             }
             Self::Defragmenting => "wait, or add the other members to --endpoints",
             Self::Silent => {

@@ -12,6 +12,7 @@ use super::connection::Connection;
 use super::dial_error::root_cause;
 use super::endpoint::Endpoint;
 use super::http1;
+use super::member_id::{MemberId, WrongMember, search};
 use crate::base::error::{Error, Kind, Result, Stage};
 
 /// Maximum size of the metrics in bytes. Those of a large cluster have less than one MiB.
@@ -27,6 +28,17 @@ pub struct MetricsResponse {
     pub text: String,
     /// Clock of the server minus that of this machine, in seconds: the lowest and the highest possible value.
     pub clock_difference: Option<[f64; 2]>,
+}
+
+impl MetricsResponse {
+    /// The ID of the member. `None` if these are the metrics of something else.
+    pub fn member(&self) -> Option<u64> {
+        let line = self
+            .text
+            .lines()
+            .find(|it| it.starts_with("etcd_server_id{"))?;
+        u64::from_str_radix(line.split('"').nth(1)?, 16).ok()
+    }
 }
 
 impl Connection {
@@ -54,15 +66,27 @@ impl Connection {
         self.metrics_at(self.first_endpoint()?).await
     }
 
+    /// The metrics of the member that the endpoint is for, or of any.
     async fn metrics_at(&self, endpoint: &Endpoint) -> Result<MetricsResponse> {
-        let unread = |stage, reason: String| {
-            let message = "reading the member's metrics failed";
-            Error::new(Kind::Unreachable, message).cause(
-                stage,
-                Some(endpoint.as_str().to_owned()),
-                reason,
-            )
+        let Some(wanted) = endpoint.member() else {
+            return self.any_metrics_at(endpoint).await;
         };
+        let attempt = async || {
+            let metrics = self.any_metrics_at(endpoint).await;
+            let metrics = metrics.map_err(|error| (error, None))?;
+            let Some(member) = metrics.member().filter(|it| *it != wanted.member) else {
+                return Ok(metrics);
+            };
+            let found = MemberId { member, ..wanted };
+            let reason = WrongMember { wanted, found }.reason();
+            Err((unread(endpoint, Stage::Connect, reason), Some(member)))
+        };
+        let found = Box::pin(search(attempt, |(_, other)| *other)).await;
+        found.map_err(|(error, _)| error)
+    }
+
+    async fn any_metrics_at(&self, endpoint: &Endpoint) -> Result<MetricsResponse> {
+        let unread = |stage, reason| unread(endpoint, stage, reason);
         let mut dialer = self.dialer()?;
         if let Some(tls) = dialer.tls.as_mut() {
             Arc::make_mut(tls).alpn_protocols = vec![b"http/1.1".to_vec()];
@@ -101,6 +125,11 @@ impl Connection {
             Some(Ok((status, ..))) => Err(unread(Stage::ServerRefusal, status.to_string())),
         }
     }
+}
+
+fn unread(endpoint: &Endpoint, stage: Stage, reason: String) -> Error {
+    let error = Error::new(Kind::Unreachable, "reading the member's metrics failed");
+    error.cause(stage, Some(endpoint.as_str().to_owned()), reason)
 }
 
 /// The server sets the date, in full seconds, between the request and the response.

@@ -4,7 +4,7 @@
 //!
 //! 1. `attempts.rs` decides where and when the call is sent, after which failures again (`retry.rs`); `call.rs` does it.
 //! 2. `connect.rs` provides the session: `dialer.rs` dials the endpoints, `login.rs` logs in.
-//! 3. `session.rs` sends the call over HTTP/2 and checks that the response is from the expected cluster.
+//! 3. `session.rs` sends the call over HTTP/2 and checks that the response is from the expected cluster and member.
 //! 4. `classify.rs` turns a [`CallError`] into the error for the user. `diagnosis.rs` and `permission.rs` add why a
 //!    call is not answered or not allowed.
 //!
@@ -31,16 +31,20 @@ mod endpoint;
 mod endpoint_map;
 mod first_byte;
 pub mod http1;
+mod http_status;
 pub mod lease;
 mod login;
 mod login_calls;
+mod member_id;
 mod member_state;
 mod metrics;
+
 mod nesting;
 mod one_cluster;
 mod open_session;
 mod packets;
 mod password_command;
+mod peer_port;
 mod permission;
 mod ping;
 mod protected;
@@ -77,6 +81,8 @@ pub use endpoint::{Address, Endpoint};
 pub use endpoint_map::EndpointMap;
 pub use first_byte::FirstByte;
 pub use login::Login;
+pub use login_calls::has_authentication;
+pub use member_id::MemberId;
 pub use metrics::MetricsResponse;
 pub use password_command::PasswordCommand;
 pub use ping::{PingReport, StepOutcome, StepReport, TlsReport, Trust, ping};

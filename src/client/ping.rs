@@ -17,6 +17,7 @@ use super::dial_error::DialError;
 use super::dialer::Dialer;
 use super::endpoint::{Address, Endpoint};
 use super::login::Token;
+use super::member_id::{MemberId, search};
 use super::open_session::OpenSession;
 use super::request::{HEALTH_KEY, RangeRequest};
 use super::session::Session;
@@ -98,6 +99,25 @@ impl PingReport {
 /// Pings the first endpoint of the connection. Fails only if the settings are wrong.
 pub async fn ping(connection: &Connection) -> Result<PingReport> {
     let endpoint = connection.first_endpoint()?;
+    let Some(wanted) = endpoint.member() else {
+        return ping_at(endpoint, connection).await;
+    };
+    let any = endpoint.for_member(None);
+    let attempt = async || {
+        let report = ping_at(&any, connection).await;
+        let status = report.as_ref().ok().and_then(|it| it.status.as_ref());
+        let other = status.and_then(MemberId::of).filter(|it| *it != wanted);
+        other.map_or(Ok(report), Err)
+    };
+    let balanced = |other: &MemberId| (other.cluster == wanted.cluster).then_some(other.member);
+    match Box::pin(search(attempt, balanced)).await {
+        Ok(report) => report,
+        // Its calls fail with the reason.
+        Err(_) => Box::pin(ping_at(endpoint, connection)).await,
+    }
+}
+
+async fn ping_at(endpoint: &Endpoint, connection: &Connection) -> Result<PingReport> {
     let settings = ConnectionSettings {
         retries: Some(0),
         ..ConnectionSettings::clone(&connection.shared.settings)

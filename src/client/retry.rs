@@ -46,6 +46,9 @@ pub(super) fn after(rpc: Rpc, error: &CallError) -> Retry {
         Failure::LogIn(error) => after(rpc::AUTHENTICATE, error),
         Failure::Dial(_) | Failure::Lost { sent: false, .. } => Retry::Anywhere,
         Failure::Lost { .. } if is_harmless => Retry::Anywhere,
+        // A balancer can choose a member for each request.
+        Failure::WrongMember(wrong) if is_harmless && wrong.is_of_same_cluster() => Retry::Anywhere,
+        Failure::Http(status) if is_harmless && status.is_failure() => Retry::Anywhere,
         Failure::WrongCluster(_) | Failure::Deadline { .. } if is_harmless => Retry::Elsewhere,
         Failure::Status(status) => {
             if error.is(ServerError::Learner) {

@@ -28,6 +28,8 @@ pub struct Rpc {
     pub is_repeatable: bool,
     /// Whether the member passes this small read on to the leader, so that it is lost if the leader fails.
     pub is_forwarded: bool,
+    /// Whether it goes through the whole database, which can take many minutes.
+    pub is_long: bool,
 }
 
 impl Rpc {
@@ -94,6 +96,13 @@ impl Rpc {
         }
     }
 
+    const fn long(self) -> Self {
+        Self {
+            is_long: true,
+            ..self
+        }
+    }
+
     const fn needing_a_leader(self) -> Self {
         Self {
             needs_leader: true,
@@ -113,6 +122,7 @@ const fn read(path: &'static str, doing: &'static str) -> Rpc {
         since: None,
         is_repeatable: false,
         is_forwarded: false,
+        is_long: false,
     }
 }
 
@@ -128,6 +138,8 @@ pub const RANGE_STREAM: Rpc = read("/etcdserverpb.KV/RangeStream", "reading keys
     .since("3.7")
     .in_pieces();
 pub const STATUS: Rpc = read("/etcdserverpb.Maintenance/Status", "reading the status");
+/// gRPC's own service, which is not part of etcd's API.
+pub(super) const PROCESS_CHECK: Rpc = read("/grpc.health.v1.Health/Check", "checking the process");
 pub const TXN: Rpc = write("/etcdserverpb.KV/Txn", "the transaction");
 /// A transaction that only reads.
 pub const READING_TXN: Rpc = read("/etcdserverpb.KV/Txn", "reading keys");
@@ -136,7 +148,7 @@ pub const TXN_CHECK: Rpc = read("/etcdserverpb.KV/Txn", "the transaction");
 pub const SNAPSHOT: Rpc = read("/etcdserverpb.Maintenance/Snapshot", "taking the snapshot")
     .endless()
     .in_pieces();
-pub const DEFRAGMENT: Rpc = write("/etcdserverpb.Maintenance/Defragment", "defragmenting");
+pub const DEFRAGMENT: Rpc = write("/etcdserverpb.Maintenance/Defragment", "defragmenting").long();
 pub const AUTHENTICATE: Rpc = read("/etcdserverpb.Auth/Authenticate", "logging in");
 /// A small read that shows whether a token is valid.
 pub const TRIAL: Rpc = read("/etcdserverpb.KV/Range", "checking the token");
@@ -190,7 +202,7 @@ pub const KNOWN: &[Rpc] = &[
     write("/etcdserverpb.KV/Put", "writing the key"),
     write("/etcdserverpb.KV/DeleteRange", "deleting keys"),
     TXN,
-    write("/etcdserverpb.KV/Compact", "compacting"),
+    write("/etcdserverpb.KV/Compact", "compacting").long(),
     WATCH,
     LEASE_GRANT,
     LEASE_REVOKE,
@@ -208,8 +220,8 @@ pub const KNOWN: &[Rpc] = &[
     ALARM,
     STATUS,
     DEFRAGMENT,
-    read("/etcdserverpb.Maintenance/Hash", "hashing the backend"),
-    read("/etcdserverpb.Maintenance/HashKV", "hashing the keys"),
+    read("/etcdserverpb.Maintenance/Hash", "hashing the backend").long(),
+    read("/etcdserverpb.Maintenance/HashKV", "hashing the keys").long(),
     SNAPSHOT,
     write(
         "/etcdserverpb.Maintenance/MoveLeader",

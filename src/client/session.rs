@@ -20,9 +20,12 @@ use tonic::body::Body as TonicBody;
 use tower::Service;
 
 use super::call_error::{CallError, Failure};
-use super::cluster_id::{ExpectedCluster, cluster_id};
+use super::cluster_id::ExpectedCluster;
 use super::deadline::Deadline;
 use super::dial_error::root_cause;
+use super::endpoint::Endpoint;
+use super::http_status::HttpStatus;
+use super::member_id::{MemberId, WrongMember};
 use super::rpc::{self, Rpc};
 use crate::base::error::{Error, Stage};
 
@@ -45,24 +48,28 @@ pub(super) struct Session {
     origin: Uri,
     sender: SendRequest<TonicBody>,
     cluster: Arc<ExpectedCluster>,
+    /// The member that must answer.
+    member: Option<MemberId>,
     is_checked: Arc<AtomicBool>,
-    pub(super) certificate: Option<CertificateDer<'static>>,
+    /// The chain that the server has sent.
+    pub(super) certificates: Arc<[CertificateDer<'static>]>,
 }
 
 impl Session {
     pub(super) fn new(
-        endpoint: &str,
+        endpoint: &Endpoint,
         origin: Uri,
         sender: SendRequest<TonicBody>,
         cluster: Arc<ExpectedCluster>,
     ) -> Self {
         Self {
-            endpoint: endpoint.to_owned(),
+            endpoint: endpoint.as_str().to_owned(),
+            member: endpoint.member(),
             origin,
             sender,
             cluster,
             is_checked: Arc::default(),
-            certificate: None,
+            certificates: Arc::default(),
         }
     }
 
@@ -159,6 +166,9 @@ impl Session {
         if let Some(status) = error_status(response.headers()) {
             return Err(self.error(rpc, Failure::Status(status)));
         }
+        if let Some(status) = HttpStatus::of(&response) {
+            return Err(self.error(rpc, Failure::Http(status)));
+        }
         // tonic's own errors about a response contain its headers, but not the call.
         let headers = response.headers_mut();
         headers.insert(CALL, HeaderValue::from_static(rpc.path));
@@ -176,6 +186,17 @@ impl Session {
                 deadline,
             })
         }))
+    }
+
+    /// Fails unless a response is from the expected member and cluster.
+    fn check(&self, found: MemberId) -> Result<(), Failure> {
+        if let Some(wanted) = self.member.filter(|wanted| *wanted != found) {
+            return Err(Failure::WrongMember(WrongMember { wanted, found }));
+        }
+        let checked = self.cluster.check(&self.endpoint, found.cluster);
+        checked.map_err(Failure::WrongCluster)?;
+        self.set_checked();
+        Ok(())
     }
 
     fn error(&self, rpc: Rpc, failure: Failure) -> CallError {
@@ -254,10 +275,9 @@ impl Answer {
             } else {
                 1
             };
-            if let Some(id) = cluster_id(bytes, depth) {
-                let checked = session.cluster.check(&session.endpoint, id);
-                checked.map_err(|wrong| session.error(self.rpc, Failure::WrongCluster(wrong)))?;
-                session.set_checked();
+            if let Some(found) = MemberId::in_response(bytes, depth) {
+                let checked = session.check(found);
+                checked.map_err(|failure| session.error(self.rpc, failure))?;
             }
         }
         Ok(frame)

@@ -14,7 +14,7 @@ use super::trace::{Step, Trace};
 use crate::base::error::Stage;
 use crate::base::no_response_within;
 
-const SILENT: &str = "the member is frozen or overloaded, or this is not etcd: check its machine and its log, or add other members to --endpoints";
+const SILENT: &str = "a member that has started is silent until a majority of the members runs: start the others; otherwise it is frozen or overloaded, or this is not etcd: check its machine and its log, or add other members to --endpoints";
 const UNREACHABLE: &str = "a firewall or a route drops the packets, or the machine is down: check the address, then the network path";
 const NO_ROUTE: &str = "check the address, and this machine's network: its routes, a VPN";
 const NO_NAME: &str = "check the name in --endpoints, /etc/hosts and the name server";

@@ -50,7 +50,7 @@ pub struct TlsSession {
     pub cipher: String,
     /// The protocol inside TLS, if the server chose one.
     pub alpn: Option<String>,
-    pub(super) certificate: Option<CertificateDer<'static>>,
+    pub(super) chain: Vec<CertificateDer<'static>>,
 }
 
 impl TlsSession {
@@ -67,7 +67,7 @@ impl TlsSession {
             version,
             cipher: cipher.map_or_else(String::new, |cipher| format!("{:?}", cipher.suite())),
             alpn: alpn.map(|alpn| String::from_utf8_lossy(alpn).into_owned()),
-            certificate: chain.and_then(|chain| Some(chain.first()?.clone().into_owned())),
+            chain: chain.unwrap_or_default().to_vec(),
         }
     }
 }

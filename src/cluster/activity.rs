@@ -14,12 +14,18 @@ const FAILURES: [&str; 7] = [
     "DataLoss",
     "DeadlineExceeded",
 ];
+const WAL_FSYNC: &str = "etcd_disk_wal_fsync_duration_seconds";
+/// A single slow sync must not decide the mean.
+const MIN_SYNCS: f64 = 5.0;
 const REQUESTS: &str = "grpc_server_handled_total";
 
 /// A value is `None` if the member lacks the metric, has restarted, or if there was no event. Percentiles are in seconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Activity {
     pub wal_fsync_p99: Option<f64>,
+    /// `None` also for fewer than five syncs.
+    #[serde(default)]
+    pub wal_fsync_mean: Option<f64>,
     pub backend_commit_p99: Option<f64>,
     /// The member measures it every 30 seconds.
     pub peer_round_trip_p99: Option<f64>,
@@ -43,7 +49,8 @@ impl Activity {
                 && codes.any(|code| labels.contains(&format!("grpc_code=\"{code}\"")))
         };
         Self {
-            wal_fsync_p99: p99("etcd_disk_wal_fsync_duration_seconds"),
+            wal_fsync_p99: p99(WAL_FSYNC),
+            wal_fsync_mean: earlier.and_then(|it| sample.mean_since(it, WAL_FSYNC, MIN_SYNCS)),
             backend_commit_p99: p99("etcd_disk_backend_commit_duration_seconds"),
             peer_round_trip_p99: p99("etcd_network_peer_round_trip_time_seconds"),
             requests_per_second: earlier

@@ -4,13 +4,13 @@
 //! only hashes with the same two revisions can be compared. Each member compacts at its own time, and since etcd 3.5
 //! members keep the hashes that they calculated at a compaction. So several attempts may be needed, at different revisions.
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
 use etcd_client::proto::PbHashKvResponse;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::naming::Names;
 use crate::base::error::{Error, ServerError};
 use crate::client::Connector;
 use crate::client::{Connection, Endpoint, HEALTH_KEY};
@@ -26,8 +26,7 @@ pub struct Hashes {
     pub endpoints: Vec<(String, Result<PbHashKvResponse, Error>)>,
     /// The requested revision; 0 for the current one of each member.
     pub rev: i64,
-    /// The known names of members, by endpoint.
-    pub names: BTreeMap<String, String>,
+    pub names: Names,
 }
 
 impl Hashes {
@@ -37,16 +36,36 @@ impl Hashes {
         endpoints.filter_map(|(endpoint, hash)| Some((endpoint.as_str(), hash.as_ref().ok()?)))
     }
 
-    /// Two endpoints with different hashes of the same revisions, and the revision of their keys.
-    pub fn different(&self) -> Option<([&str; 2], i64)> {
+    /// The hashes, each with the place of its endpoint.
+    pub fn by_place(&self) -> impl Iterator<Item = (usize, &PbHashKvResponse)> {
+        let endpoints = self.endpoints.iter().enumerate();
+        endpoints.filter_map(|(place, (_, hash))| Some((place, hash.as_ref().ok()?)))
+    }
+
+    /// The name of a member, or its endpoint.
+    pub fn label(&self, place: usize) -> &str {
+        let endpoint = self.endpoints.get(place).map(|(it, _)| it.as_str());
+        self.names.get(place).or(endpoint).unwrap_or_default()
+    }
+
+    /// Why hashes are missing: a phrase for each endpoint without one.
+    pub fn missing(&self) -> impl Iterator<Item = String> {
+        self.endpoints.iter().filter_map(|(endpoint, hash)| {
+            let reason = hash.as_ref().err()?.reason();
+            Some(format!("none from {endpoint}: {reason}"))
+        })
+    }
+
+    /// The places of two endpoints with different hashes of the same revisions, and the revision of their keys.
+    pub fn different(&self) -> Option<([usize; 2], i64)> {
         let revisions =
             |hash: &PbHashKvResponse| (hashed_revision(hash, self.rev), compacted_at(hash));
-        self.answered().find_map(|(endpoint, hash)| {
-            let differs = |(_, other): &(&str, &PbHashKvResponse)| {
+        self.by_place().find_map(|(place, hash)| {
+            let differs = |(_, other): &(usize, &PbHashKvResponse)| {
                 revisions(hash) == revisions(other) && hash.hash != other.hash
             };
-            let (other, _) = self.answered().find(differs)?;
-            Some(([endpoint, other], revisions(hash).0))
+            let (other, _) = self.by_place().find(differs)?;
+            Some(([place, other], revisions(hash).0))
         })
     }
 }
@@ -230,7 +249,7 @@ mod tests {
             let hashes = Hashes {
                 endpoints: endpoints.collect(),
                 rev: 0,
-                names: BTreeMap::new(),
+                names: Names::default(),
             };
             assert_eq!(judge(&hashes), expected, "{hashes:?}");
         }

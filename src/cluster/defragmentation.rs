@@ -12,7 +12,7 @@ use tokio::time::{Instant, sleep};
 use super::{Survey, naming};
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::client::Connector;
-use crate::client::{self, Connection, Endpoint};
+use crate::client::{self, Connection, Endpoint, MemberId};
 
 const PAUSE: Duration = Duration::from_millis(500);
 /// A member may be restarted: after this time without a listening server, it counts as down.
@@ -114,7 +114,15 @@ impl Targets {
             let id = answer.as_ref().map_or(0, id);
             let member = listed.iter().find(|member| member.id == id);
             let name = member.map(|member| member.name.clone());
-            targets.add(text, name, answer.map(|status| (endpoint.clone(), status)));
+            match answer {
+                Ok(status) if status.is_learner => {
+                    targets.learners.push(member.map_or(text, naming::name));
+                }
+                answer => {
+                    let answer = answer.map(|it| (endpoint.for_member(MemberId::of(&it)), it));
+                    targets.add(text, name, answer);
+                }
+            }
         }
         targets.members.sort_by_key(Target::leads);
         targets

@@ -10,6 +10,7 @@ use crate::client::Connection;
 pub struct Sample {
     text: String,
     taken: Instant,
+    member: Option<u64>,
     clock_difference: Option<[f64; 2]>,
 }
 
@@ -18,6 +19,7 @@ impl Sample {
     pub async fn take(connection: &Connection) -> Result<Self> {
         let response = connection.metrics().await?;
         Ok(Self {
+            member: response.member(),
             clock_difference: response.clock_difference,
             ..Self::new(response.text, Instant::now())
         })
@@ -27,14 +29,14 @@ impl Sample {
         Self {
             text,
             taken,
+            member: None,
             clock_difference: None,
         }
     }
 
-    /// The ID of the member in hex. `None` if these are the metrics of something else.
-    pub fn member(&self) -> Option<String> {
-        let mut ids = self.series("etcd_server_id");
-        ids.find_map(|(labels, _)| labels.split('"').nth(1).map(str::to_owned))
+    /// The ID of the member. `None` if these are the metrics of something else.
+    pub fn member(&self) -> Option<u64> {
+        self.member
     }
 
     /// Clock of the member minus that of this machine, in seconds: the lowest and the highest possible value.
@@ -92,6 +94,16 @@ impl Sample {
         let before = earlier.value_where(name, &matches)?;
         let increase = self.value_where(name, &matches)? - before;
         (seconds > 0.0 && increase >= 0.0).then_some(increase / seconds)
+    }
+
+    /// The mean of the events that a histogram has counted since an earlier sample. `None` if there were too few.
+    pub fn mean_since(&self, earlier: &Self, name: &str, min_count: f64) -> Option<f64> {
+        let increase = |part: &str| {
+            let name = format!("{name}_{part}");
+            Some(self.value(&name)? - earlier.value(&name)?)
+        };
+        let count = increase("count").filter(|count| *count >= min_count)?;
+        Some(increase("sum")? / count)
     }
 
     /// A quantile of the events that a histogram has counted since an earlier sample, interpolated as in Prometheus.

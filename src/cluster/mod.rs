@@ -21,4 +21,4 @@ mod survey;
 pub mod thresholds;
 pub mod upgrade;
 
-pub use survey::{MemberStatus, Survey, client_urls, endpoints};
+pub use survey::{MemberStatus, Presence, Survey, client_urls, endpoints, endpoints_of_members};

@@ -6,6 +6,16 @@ use crate::base::error::{Error, Kind, Result};
 use crate::base::golang::integer::hex_digits;
 use crate::base::printable;
 
+/// The names of the members behind a list of endpoints, in its order. Several members can have the same endpoint.
+#[derive(Clone, Debug, Default)]
+pub struct Names(pub Vec<Option<String>>);
+
+impl Names {
+    pub fn get(&self, place: usize) -> Option<&str> {
+        self.0.get(place)?.as_deref()
+    }
+}
+
 /// Finds a member by ID or name.
 ///
 /// # Errors

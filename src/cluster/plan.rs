@@ -59,7 +59,8 @@ impl Plan {
 
     pub fn replace(survey: Survey, member: PbMember, peer_urls: &[String]) -> Self {
         let mut members = survey.members.iter();
-        let responds = members.any(|it| it.member.id == member.id && it.status().is_some());
+        let responds = members
+            .any(|it| it.member.id == member.id && (it.status().is_some() || it.is_healthy()));
         let urls = Some(peer_urls.to_vec());
         let mut plan = Self::new(survey, Change::Replace(member.id), member, urls);
         if responds && plan.assessment.refusal.is_none() {
@@ -108,7 +109,7 @@ impl Plan {
         let is_down = plan.assessment.warnings.contains(&Warning::LearnerDown);
         // A member gets its name at its first start.
         if is_down && plan.member.name.is_empty() && !is_awaited {
-            plan.assessment.refusal.get_or_insert(Refusal::NotStarted);
+            plan.assessment.refusal = Some(Refusal::NotStarted);
         }
         plan
     }
@@ -119,7 +120,12 @@ impl Plan {
         member: PbMember,
         new_urls: Option<Vec<String>>,
     ) -> Self {
-        let assessment = quorum::assess(&survey.peers(), change, survey.needs_all_to_add());
+        let peers = survey.peers(member.id);
+        let mut assessment = quorum::assess(&peers, change, survey.needs_all_to_add());
+        if survey.behind_proxy.is_some() {
+            assessment.refusal = Some(Refusal::Hidden);
+            assessment.warnings.clear();
+        }
         Self {
             change,
             member,
@@ -127,6 +133,14 @@ impl Plan {
             survey,
             assessment,
         }
+    }
+
+    /// Whether etcd refuses the change itself, so that --force does not help.
+    pub fn is_impossible(&self) -> bool {
+        matches!(
+            self.assessment.refusal,
+            Some(Refusal::NotStarted | Refusal::LastVoter)
+        )
     }
 
     /// Whether etcd makes the change as soon as its members have been connected for 5 seconds.

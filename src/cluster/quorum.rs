@@ -91,6 +91,8 @@ pub enum Refusal {
     PeerUnreachable(u64),
     /// The learner has never started.
     NotStarted,
+    /// The gRPC proxy hides the members.
+    Hidden,
 }
 
 /// A risk of a change.

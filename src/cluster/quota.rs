@@ -29,9 +29,9 @@ impl Quota {
     }
 }
 
-/// The quotas that only the members' metrics have, as before etcd 3.6: by member ID in hex.
+/// The quotas that only the members' metrics have, as before etcd 3.6: by member ID.
 #[derive(Debug)]
-pub struct Quotas(HashMap<String, f64>);
+pub struct Quotas(HashMap<u64, f64>);
 
 impl Quotas {
     /// Reads the metrics of these members if they are needed: at `addresses` or, without any, at the members' endpoints.
@@ -61,10 +61,7 @@ impl Quotas {
     pub fn of(&self, status: &PbStatusResponse) -> Quota {
         let member = status.header.unwrap_or_default().member_id;
         let bytes = match status.db_size_quota {
-            0 => self
-                .0
-                .get(&format!("{member:x}"))
-                .map(|bytes| *bytes as i64),
+            0 => self.0.get(&member).map(|bytes| *bytes as i64),
             bytes => Some(bytes),
         };
         match bytes {

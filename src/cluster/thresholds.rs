@@ -36,13 +36,15 @@ pub const QUOTA_USED_PERCENT: Threshold = threshold(75.0, 85.0);
 pub const RAFT_LAG: Threshold = threshold(1000.0, 5000.0);
 /// 99th percentile, in seconds.
 pub const WAL_FSYNC: Threshold = threshold(0.5, 1.0);
+/// In seconds: twice what etcd recommends for the 99th percentile.
+pub const WAL_FSYNC_MEAN: Threshold = threshold(0.02, f64::INFINITY);
 /// 99th percentile, in seconds.
 pub const BACKEND_COMMIT: Threshold = threshold(0.25, f64::INFINITY);
 /// 99th percentile, in seconds.
 pub const PEER_ROUND_TRIP: Threshold = threshold(0.15, f64::INFINITY);
 /// Duration of a linearizable read, in seconds.
 pub const READ: Threshold = threshold(1.0, f64::INFINITY);
-/// Median delay of the leader's responses, in seconds.
+/// Median delay of a member's responses, in seconds.
 pub const DELAY: Threshold = threshold(0.01, f64::INFINITY);
 /// Failed requests in percent of all.
 pub const FAILED_REQUESTS_PERCENT: Threshold = threshold(1.0, 5.0);

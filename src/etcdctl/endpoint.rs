@@ -6,16 +6,16 @@ use super::{Failure, Result};
 use crate::base::{Outcome, exit};
 use crate::client::{self, Connection, Endpoint};
 use crate::cluster::comparison::{self, Hashes};
+use crate::cluster::naming::Names;
 use crate::commands::maintenance::defrag::DefragArgs;
 use crate::commands::maintenance::defrag::output::DefragOutput;
+use crate::commands::maintenance::endpoint::EndpointArgs;
 use crate::commands::maintenance::endpoint::hashkv::HashkvArgs;
 use crate::commands::maintenance::endpoint::health::check;
 use crate::commands::maintenance::endpoint::health::output::{
     EndpointHealth, EndpointHealthOutput,
 };
 use crate::commands::maintenance::endpoint::status::output::EndpointStatusOutput;
-use crate::commands::maintenance::endpoint::{EndpointArgs, client_urls};
-use crate::commands::maintenance::shared::names::Names;
 use crate::output::{Printer, go_duration};
 use crate::settings::Format;
 use crate::settings::context::Context;
@@ -60,7 +60,7 @@ pub async fn status(args: &EndpointArgs, cx: &Context, printer: &mut Printer) ->
     let last = report_failures(&asked, "status", cx)?;
     printer.print(&EndpointStatusOutput {
         endpoints: asked,
-        names: Names::new(),
+        names: Names::default(),
     })?;
     match last {
         Some(_) => Err(Failure::already_reported()),
@@ -84,7 +84,7 @@ pub async fn hashkv(
     printer.print(&Hashes {
         endpoints: asked,
         rev: args.rev,
-        names: Names::new(),
+        names: Names::default(),
     })?;
     last.map_or(Ok(Outcome::DONE), Err)
 }
@@ -129,7 +129,12 @@ async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
         failure if failure.has_no_client() => failure.with_code(exit::etcdctl::ERROR),
         failure => failure.about("failed to fetch endpoints from etcd cluster member list"),
     })?;
-    Ok(client_urls(&listed.members, cx)?)
+    // As in etcdctl, any member may answer at an address.
+    let map = &cx.settings().connection.endpoint_map;
+    let urls = listed.members.iter().flat_map(|it| &it.client_ur_ls);
+    Ok(urls
+        .map(|url| map.reach(url))
+        .collect::<std::result::Result<_, _>>()?)
 }
 
 /// Prints a line for each endpoint that failed, and returns the last failure. Without a client, there is nothing to print.

@@ -4,6 +4,7 @@ pub(crate) mod endpoints;
 mod failover;
 mod fake_server;
 mod frozen_leader;
+mod http_status;
 mod key_commands;
 mod killed_member;
 mod latencies;

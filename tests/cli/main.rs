@@ -16,6 +16,7 @@ mod architecture;
 mod auth;
 mod client;
 mod cluster;
+mod deployments;
 mod diagnosis;
 mod errors;
 mod exit_codes;

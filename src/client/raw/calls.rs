@@ -16,9 +16,9 @@ use prost::Message;
 use tokio::sync::mpsc::Receiver;
 use tonic::Streaming;
 
-use crate::base::error::Result;
+use crate::base::error::{Result, ServerError};
 use crate::client::connection::Connection;
-use crate::client::request::HEALTH_KEY;
+use crate::client::request::{HEALTH_KEY, RangeRequest};
 use crate::client::rpc::{self, Rpc};
 
 #[derive(Clone, PartialEq, Message)]
@@ -49,6 +49,11 @@ pub async fn list_members(
     connection
         .call(rpc::MEMBER_LIST, MemberListRequest { linearizable })
         .await
+}
+
+/// Whether this is the list of etcd's gRPC proxy, which has the proxy instead of the members, and no header.
+pub fn is_of_proxy(list: &PbMemberListResponse) -> bool {
+    list.header.is_none() && !list.members.is_empty()
 }
 
 #[derive(Clone, Copy, PartialEq, Message)]
@@ -183,6 +188,24 @@ pub async fn status(connection: &Connection) -> Result<PbStatusResponse> {
     connection.call(rpc::STATUS, ()).await
 }
 
+/// A linearizable read, which shows that the cluster has a quorum.
+pub async fn read_from_majority(connection: &Connection) -> Result<()> {
+    let read = connection.call(rpc::RANGE, RangeRequest::for_health_key(false));
+    match read.await {
+        // A missing permission is noticed only after a majority has confirmed the read.
+        Err(error) if !error.is(ServerError::PermissionDenied) => Err(error),
+        Ok(()) | Err(_) => Ok(()),
+    }
+}
+
+/// A call that needs neither the disk nor other members.
+pub async fn check_process(connection: &Connection) -> Result<()> {
+    match connection.try_call::<_, ()>(rpc::PROCESS_CHECK, ()).await {
+        Err(error) if !error.is_refusal() => Err(error.into()),
+        _ => Ok(()),
+    }
+}
+
 /// Requests a watch, and ends it after the first response, which confirms or refuses it.
 pub(in crate::client) async fn open_any_watch(connection: &Connection) -> Result<()> {
     // The key is field 1 of `create_request`, which is field 1 of the request.
@@ -194,6 +217,9 @@ pub(in crate::client) async fn open_any_watch(connection: &Connection) -> Result
 
 /// Defragments the database of the connected member, which serves no other request meanwhile.
 pub async fn defragment(connection: &Connection) -> Result<()> {
+    if connection.member().is_some() {
+        Box::pin(connection.require_one_member()).await?;
+    }
     let mut maintenance = connection.client().await?.maintenance_client();
     maintenance.defragment().await?;
     Ok(())

@@ -12,6 +12,8 @@ use super::certificate::{Certificate, distinguished_name};
 #[derive(Clone, Debug, Default)]
 pub struct Handshake {
     pub chain: Vec<Certificate>,
+    /// The same as it was sent.
+    pub(super) encoded: Vec<CertificateDer<'static>>,
     /// Whether the certificate is trusted; `None` before it was checked.
     pub accepted: Option<bool>,
     /// Whether the server has requested a client certificate.
@@ -38,6 +40,7 @@ impl Recorder {
     ) {
         let chain = std::iter::once(certificate).chain(intermediates);
         let mut handshake = self.lock();
+        handshake.encoded = chain.clone().map(|it| it.clone().into_owned()).collect();
         handshake.chain = chain.map(Certificate::from).collect();
         handshake.accepted = Some(is_accepted);
     }

@@ -6,6 +6,7 @@ mod explain;
 mod files;
 mod handshake;
 mod p521;
+mod presented;
 mod verify;
 
 use std::path::PathBuf;

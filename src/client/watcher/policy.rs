@@ -96,7 +96,8 @@ fn is_transient_to_etcdctl(error: &CallError) -> bool {
 fn is_transient(error: &CallError) -> bool {
     match &error.failure {
         Failure::Lost { .. } | Failure::Dial(_) => true,
-        Failure::Status(_) => !error.refuses_request(),
+        Failure::Status(_) | Failure::Http(_) => !error.refuses_request(),
+        Failure::WrongMember(wrong) => wrong.is_of_same_cluster(),
         // A log-in needs a majority, which may return.
         Failure::LogIn(error) => {
             is_transient(error) || matches!(error.failure, Failure::Deadline { .. })

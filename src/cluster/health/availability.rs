@@ -1,11 +1,10 @@
 //! Quorum, members that are down, and the leader.
 
-use super::findings::{Finding, LEADER, Level, QUORUM, notable, readable};
+use super::findings::{Finding, LEADER, Level, MEMBERS, QUORUM, notable, readable};
 use super::observation::{Member, Observation, Problem, ProblemKind, has_quorum};
 use crate::base::counted;
+use crate::cluster::Presence;
 use crate::cluster::thresholds::{ELECTIONS, READ};
-
-const MEMBERS: &str = "members";
 
 /// The time in seconds that the threshold for elections is about.
 const UNSTABLE_WITHIN: f64 = 15.0 * 60.0;
@@ -15,8 +14,14 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         Ok(members) => members,
         Err(problem) => return vec![unlisted(problem)],
     };
-    let mut findings = vec![quorum(members)];
-    findings.extend(members.iter().filter_map(problem_of));
+    let mut findings = match &seen.proxy {
+        Some(proxy) => through_proxy(proxy, members).into(),
+        None => vec![quorum(members)],
+    };
+    let listed = members
+        .iter()
+        .filter(|it| seen.proxy.is_none() || it.is_up());
+    findings.extend(listed.filter_map(problem_of));
     if has_quorum(members) {
         findings.extend(notable(members.iter().filter_map(read)));
     }
@@ -48,6 +53,25 @@ fn unlisted(problem: &Problem) -> Finding {
     finding.command("ping")
 }
 
+/// The findings about the quorum and the members if only one of them is known.
+fn through_proxy(proxy: &str, members: &[Member]) -> [Finding; 2] {
+    let quorum = match members.iter().find_map(|it| it.read_seconds.as_ref().err()) {
+        None => Finding::new(Level::Ok, QUORUM, "the cluster has a quorum"),
+        Some(problem) => {
+            let level = match problem.kind {
+                ProblemKind::Refused => Level::Unknown,
+                _ => Level::Critical,
+            };
+            let message = format!("a read through the proxy has failed: {}", problem.reason);
+            Finding::new(level, QUORUM, message)
+        }
+    };
+    let message = format!(
+        "{proxy} is etcd's gRPC proxy, which hides the members: set --endpoints to their addresses to check them"
+    );
+    [quorum, Finding::new(Level::Unknown, MEMBERS, message)]
+}
+
 fn quorum(members: &[Member]) -> Finding {
     let voters = || members.iter().filter(|member| !member.is_learner);
     let (all, up) = (voters().count(), voters().filter(|it| it.is_up()).count());
@@ -58,14 +82,27 @@ fn quorum(members: &[Member]) -> Finding {
         if up == 1 { "s" } else { "" }
     );
     if has_quorum(members) {
-        let left = up.saturating_sub(needed);
         let untried = voters().filter(|it| it.is_untried()).count();
-        let message = match all {
-            _ if untried > 0 => format!("{respond}, and {untried} could not be asked"),
-            2 => format!("{respond}, 0 more may fail: add a third member"),
-            _ => format!("{respond}, {left} more may fail"),
+        let elsewhere = |presence| {
+            voters()
+                .filter(|it| it.is_unreached() && it.presence == presence)
+                .count()
         };
-        let level = if up < all || all == 2 {
+        let (seen, unknown) = (elsewhere(Presence::Up), elsewhere(Presence::Unknown));
+        let respond = match seen {
+            0 => respond,
+            _ => format!(
+                "{respond} here, {} up",
+                counted(seen, "other is", "others are")
+            ),
+        };
+        let message = match (up + seen).checked_sub(needed) {
+            _ if untried > 0 => format!("{respond}, and {untried} could not be asked"),
+            _ if all == 2 => format!("{respond}, 0 more may fail: add a third member"),
+            Some(left) if unknown == 0 => format!("{respond}, {left} more may fail"),
+            _ => format!("{respond}, and the cluster has a quorum"),
+        };
+        let level = if up + seen + unknown < all || all == 2 {
             Level::Warn
         } else {
             Level::Ok
@@ -125,6 +162,14 @@ fn problem_of(member: &Member) -> Option<Finding> {
         Ok(_) => None,
         Err(problem) if member.is_untried() => {
             Some(finding(&format!("was not asked: {}", problem.reason)).command("ping --cluster"))
+        }
+        Err(problem) if member.is_unreached() => {
+            let state = match member.presence {
+                Presence::Up => "is up, but was not checked",
+                _ => "was not checked",
+            };
+            let message = format!("{state}: {}", problem.reason);
+            Some(Finding::of(member, Level::Unknown, MEMBERS, message))
         }
         Err(problem) if !member.is_up() => {
             let finding = finding(&format!("does not respond: {}", problem.reason));

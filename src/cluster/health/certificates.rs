@@ -1,4 +1,4 @@
-//! The remaining time of the certificates that the connections use.
+//! The remaining time of the certificates that clients and members use.
 
 use super::findings::{Finding, Level, notable};
 use super::observation::Observation;
@@ -23,12 +23,23 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     });
     let of_client = seen.client_certificate_end.into_iter();
     let of_client = of_client.map(|end| (end, judge("the client certificate", end, seen.taken)));
+    let others = seen.certificates.iter().filter_map(|it| {
+        let end = *it.end.as_ref().ok()?;
+        Some((end, judge(&it.name, end, seen.taken)))
+    });
+    let unchecked = seen.certificates.iter().filter_map(|it| {
+        let message = format!(
+            "{} was not checked: {}",
+            it.name,
+            it.end.as_ref().err()?.reason
+        );
+        Some(Finding::new(Level::Unknown, CERTIFICATES, message))
+    });
     // The one that expires first counts most.
-    notable(
-        of_servers
-            .chain(of_client)
-            .map(|(end, finding)| (-end as f64, finding)),
-    )
+    let all = of_servers.chain(of_client).chain(others);
+    let mut findings = notable(all.map(|(end, finding)| (-end as f64, finding)));
+    findings.extend(unchecked);
+    findings
 }
 
 fn judge(subject: &str, end: i64, now: i64) -> Finding {

@@ -1,30 +1,23 @@
 //! Measures a cluster.
 
-use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
 use etcd_client::proto::PbStatusResponse;
 use futures_util::future::join_all;
-use futures_util::future::join3;
 
+use super::expiry::{self, end_of};
 use super::metrics::Metrics;
 use super::observation::{
-    Backups, Data, Member, Observation, Problem, Reading, Status, StrayAlarm,
+    Backups, CertificateEnd, Data, Member, Observation, Problem, ProblemKind, Reading, Status,
 };
-use crate::base::error::{Error, Kind, Result, ServerError};
-use crate::base::time;
-use crate::client::Connector;
-use crate::client::{self, Certificate, Connection, Deadline, Endpoint};
-use crate::cluster::backups;
+use super::timing::Timing;
+use crate::base::error::{Error, Kind, Result};
+use crate::client::{self, Connection, Connector, Endpoint};
 use crate::cluster::comparison::{self, Hashes, Verdict};
 use crate::cluster::metrics::Sample;
-use crate::cluster::{self, MemberStatus, Survey};
-
-/// The pause between two requests that measure the delay of a member.
-const PAUSE: Duration = Duration::from_millis(50);
-/// The number of responses from which on their median has a meaning.
-const MIN_RESPONSES: usize = 4;
+use crate::cluster::naming::{self, Names};
+use crate::cluster::{MemberStatus, Survey, backups};
 
 /// What to measure.
 #[derive(Clone, Debug, Default)]
@@ -41,149 +34,113 @@ pub struct Scope {
 
 /// Measures all members at the same time. Only wrong settings are an error.
 pub async fn collect(scope: &Scope, connector: &Connector) -> Result<Observation> {
-    let taken = time::now();
-    let deadline = connector.fresh_deadline();
-    let mut seen = Observation {
-        taken,
-        cluster_id: None,
-        sample_seconds: scope.sample.as_secs_f64(),
-        members: Ok(Vec::new()),
-        other_clusters: Vec::new(),
-        stray_alarms: Vec::new(),
-        client_certificate_end: None,
-        data: None,
-        backups: None,
-    };
-    let survey = match Survey::without_leader(connector, deadline).await {
+    let survey = match Survey::without_leader(connector, connector.fresh_deadline()).await {
         Ok(survey) => survey,
         Err(error) if error.kind() == Kind::Usage => return Err(error),
-        Err(error) => {
-            seen.members = Err(Problem::from(&error));
-            return Ok(seen);
-        }
+        Err(error) => return Ok(Observation::new(Err(Problem::from(&error)), scope.sample)),
     };
+    let mut backups = None;
     if let (Some(directory), Some(header)) = (&scope.backups, &survey.header) {
         let newest = backups::newest(directory, header.cluster_id)?;
-        seen.backups = Some(Backups {
+        backups = Some(Backups {
             directory: directory.display().to_string(),
             newest: newest.map(|backup| backup.name.time.as_second()),
         });
     }
-    seen.cluster_id = survey.header.as_ref().map(|it| hex(it.cluster_id));
-    seen.stray_alarms = stray_alarms(&survey);
-    let other_clusters = survey.other_clusters.iter();
-    seen.other_clusters = other_clusters.map(|it| it.as_str().to_owned()).collect();
-    let targets: Vec<_> = survey
-        .members
-        .iter()
-        .map(|it| Target::new(it, connector))
-        .collect();
-    let reads = join_all(
-        targets
-            .iter()
-            .map(|target| target.read(deadline, connector)),
+    let targets: Vec<_> = survey.visible().iter().map(Target).collect();
+    let (measured, metrics) = tokio::join!(
+        join_all(targets.iter().map(|it| it.measure(scope.sample, connector))),
+        metrics_of_each(&targets, scope, connector),
     );
-    let delays = join_all(
-        targets
-            .iter()
-            .map(|target| target.delay(scope.sample, connector)),
-    );
-    let metrics = metrics_of_each(&targets, scope, connector);
-    let (reads, metrics, delays) = join3(reads, metrics, delays).await;
-    let ends = reads.iter().filter_map(|read| read.client_certificate_end);
-    seen.client_certificate_end = ends.min();
-    let members = targets.iter().zip(reads).zip(metrics).zip(delays);
-    let members = members.map(|(((target, read), metrics), delay)| Member {
-        certificate_end: read.certificate_end,
-        delay_seconds: delay,
-        ..target.member(&survey, read.seconds, metrics)
+    let members = targets.iter().zip(&measured).zip(metrics);
+    let members = members.map(|((target, it), metrics)| Member {
+        certificate_end: it.certificate_end,
+        delay_seconds: it.timing.delay,
+        confirmation_seconds: it.timing.confirmation,
+        ..target.member(&survey, it.read_seconds.clone(), metrics)
     });
-    seen.members = Ok(members.collect());
+    let mut seen = Observation::of(&survey, members.collect(), scope.sample);
+    seen.backups = backups;
+    seen.client_certificate_end = measured
+        .iter()
+        .filter_map(|it| it.client_certificate_end)
+        .min();
+    for certificate in measured.into_iter().flat_map(|it| it.certificates) {
+        if !seen.certificates.contains(&certificate) {
+            seen.certificates.push(certificate);
+        }
+    }
     if scope.data {
-        seen.data = Some(data(&targets, connector).await);
+        seen.data = Some(data(&survey, connector).await);
     }
     Ok(seen)
 }
 
-/// A member, and where to measure it.
-pub struct Target<'a> {
-    listed: &'a MemberStatus,
-    /// Where the member responds, or its first client URL.
-    endpoint: Option<Endpoint>,
-}
+/// A member to measure.
+pub struct Target<'a>(pub &'a MemberStatus);
 
-/// A linearizable read through one member.
-struct Read {
-    seconds: Reading<f64>,
+/// What requests to one member show.
+struct Measured {
+    read_seconds: Reading<f64>,
+    timing: Timing,
     certificate_end: Option<i64>,
     client_certificate_end: Option<i64>,
+    certificates: Vec<CertificateEnd>,
 }
 
-impl<'a> Target<'a> {
-    pub fn new(listed: &'a MemberStatus, connector: &Connector) -> Self {
-        let advertised = || cluster::client_urls(&listed.member, connector).next();
-        let responding = listed.answer.as_ref().ok();
-        Self {
-            listed,
-            endpoint: responding.map(|(it, _)| it.clone()).or_else(advertised),
-        }
-    }
-
+impl Target<'_> {
     /// The endpoint of a member that responds, even if it refuses the user.
     pub fn reached(&self) -> Reading<&Endpoint> {
-        match &self.listed.answer {
-            Err(error) if error.kind() != Kind::Refused => Err(Problem::from(error)),
-            _ => {
-                let endpoint = self.endpoint.as_ref();
-                endpoint.ok_or_else(|| Problem::failed("it has no client URL"))
-            }
-        }
+        self.0.endpoint().map_err(|error| Problem::from(&error))
     }
 
-    async fn read(&self, deadline: Deadline, connector: &Connector) -> Read {
-        let mut read = Read {
-            seconds: Ok(0.0),
+    /// Duration of a linearizable read in seconds. A member without a leader is not asked: it would count each retry as a failed
+    /// request.
+    pub async fn time_of_read(&self, connection: &Connection) -> Reading<f64> {
+        if self.0.status().is_some_and(|status| status.leader == 0) {
+            let (kind, reason) = (ProblemKind::NoQuorum, "quorum: no leader".to_owned());
+            return Err(Problem { kind, reason });
+        }
+        let read = async {
+            connection.connect().await?;
+            let start = Instant::now();
+            client::read_from_majority(connection).await?;
+            Ok(start.elapsed().as_secs_f64())
+        };
+        read.await.map_err(|error: Error| Problem::from(&error))
+    }
+
+    async fn measure(&self, sample: Duration, connector: &Connector) -> Measured {
+        let mut measured = Measured {
+            read_seconds: self.reached().map(|_| 0.0),
+            timing: Timing::default(),
             certificate_end: None,
             client_certificate_end: None,
+            certificates: Vec::new(),
         };
-        let endpoint = match self.reached() {
-            Ok(endpoint) => endpoint.clone(),
-            Err(problem) => {
-                read.seconds = Err(problem);
-                return read;
-            }
+        let Ok(endpoint) = self.reached() else {
+            return measured;
         };
-        let connection = connector.connection_to_within(endpoint, deadline);
-        let seconds = time_of_read(&connection).await;
-        read.seconds = seconds.map_err(|error| Problem::from(&error));
+        let connection =
+            connector.connection_to_within(endpoint.clone(), connector.fresh_deadline());
+        let serves_reads = !self.0.member.is_learner && self.0.is_healthy();
+        (
+            measured.read_seconds,
+            measured.timing,
+            measured.certificates,
+        ) = tokio::join!(
+            self.time_of_read(&connection),
+            Timing::measure(&connection, sample, serves_reads),
+            expiry::of_peer(&self.0.member, connector),
+        );
         if let Some((server, own)) = connection.certificates().await {
-            read.certificate_end = end_of(&server);
-            read.client_certificate_end = own.as_ref().and_then(end_of);
+            measured.certificate_end = end_of(&server);
+            measured.client_certificate_end = own.as_ref().and_then(end_of);
         }
-        read
-    }
-
-    /// How much longer the member typically takes for a status than at best, in seconds. A status needs neither the disk nor
-    /// other members, so that only a member without CPU takes long. `None` if the sample is too short.
-    async fn delay(&self, sample: Duration, connector: &Connector) -> Option<f64> {
-        let connection = connector.endless_connection_to(self.reached().ok()?.clone());
-        let (end, mut times) = (Instant::now() + sample, Vec::new());
-        while Instant::now() < end {
-            let start = Instant::now();
-            client::status(&connection.with_command_timeout())
-                .await
-                .ok()?;
-            times.push(start.elapsed().as_secs_f64());
-            tokio::time::sleep(PAUSE).await;
-        }
-        // The first one includes the connection.
-        let mut times = times.split_off(1.min(times.len()));
-        if times.len() < MIN_RESPONSES {
-            return None;
-        }
-        times.sort_by(f64::total_cmp);
-        // A single slow response does not change the median.
-        Some(times.get(times.len() / 2)? - times.first()?)
+        measured
+            .certificates
+            .extend(expiry::of_authorities(&connection.authorities()));
+        measured
     }
 
     /// Adds what the survey found to the other measurements.
@@ -193,10 +150,10 @@ impl<'a> Target<'a> {
         read_seconds: Reading<f64>,
         metrics: Reading<Metrics>,
     ) -> Member {
-        let listed = &self.listed.member;
+        let listed = &self.0.member;
         let alarms = survey.alarms().into_iter();
         let alarms = alarms.filter(|alarm| alarm.member == listed.id);
-        let status = self.listed.answer.as_ref().map(|(_, status)| Status {
+        let status = self.0.answer.as_ref().map(|(_, status)| Status {
             version: status.version.clone(),
             leader: (status.leader != 0).then(|| hex(status.leader)),
             raft_term: status.raft_term,
@@ -218,19 +175,10 @@ impl<'a> Target<'a> {
             metrics,
             certificate_end: None,
             delay_seconds: None,
+            confirmation_seconds: None,
+            presence: self.0.presence,
         }
     }
-}
-
-/// The alarms of members that the cluster does not have.
-pub fn stray_alarms(survey: &Survey) -> Vec<StrayAlarm> {
-    let alarms = survey.alarms().into_iter();
-    let strays = alarms.filter(|alarm| !survey.has_member(alarm.member));
-    let stray = strays.map(|alarm| StrayAlarm {
-        member: hex(alarm.member),
-        name: alarm.name,
-    });
-    stray.collect()
 }
 
 fn hex(id: u64) -> String {
@@ -248,26 +196,10 @@ fn downgrade_target(status: &PbStatusResponse) -> Option<String> {
     downgrade.map(|downgrade| downgrade.target_version.clone())
 }
 
-fn end_of(certificate: &Certificate) -> Option<i64> {
-    let contents = certificate.contents.as_ref().ok()?;
-    Some(contents.not_after.unix())
-}
-
-/// Duration of a linearizable read in seconds.
-pub async fn time_of_read(connection: &Connection) -> Result<f64> {
-    connection.connect().await?;
-    let start = Instant::now();
-    let read = connection.kv().await?.get(client::HEALTH_KEY, None).await;
-    match read.map_err(Error::from) {
-        // A missing permission is noticed only after a majority has confirmed the read.
-        Err(error) if !error.is(ServerError::PermissionDenied) => Err(error),
-        _ => Ok(start.elapsed().as_secs_f64()),
-    }
-}
-
-/// Compares the data of the members that respond.
-async fn data(targets: &[Target<'_>], connector: &Connector) -> Data {
-    let endpoints = targets.iter().filter_map(|target| target.reached().ok());
+/// Compares the data of the voters. Those that respond can differ, but only all can be equal.
+async fn data(survey: &Survey, connector: &Connector) -> Data {
+    let voters = survey.members.iter().filter(|it| !it.member.is_learner);
+    let endpoints = voters.clone().filter_map(|it| it.endpoint().ok());
     let endpoints: Vec<_> = endpoints.cloned().collect();
     let hash_all = async |rev| {
         let hash = async |connection| comparison::hash(&connection, rev).await;
@@ -275,13 +207,28 @@ async fn data(targets: &[Target<'_>], connector: &Connector) -> Data {
         Hashes {
             endpoints: connector.ask_each_within(deadline, &endpoints, hash).await,
             rev,
-            names: BTreeMap::new(),
+            names: Names::default(),
         }
     };
-    match comparison::compare(None, hash_all, &endpoints, connector).await {
-        (_, Verdict::Equal) => Data::Equal,
-        (_, Verdict::Differ) => Data::Differs,
-        (_, open) => Data::Unknown(open.words().to_owned()),
+    let (hashes, verdict) = comparison::compare(None, hash_all, &endpoints, connector).await;
+    let unreached = voters.filter_map(|it| {
+        let (name, reason) = (
+            naming::short_name(&it.member),
+            it.endpoint().err()?.reason(),
+        );
+        Some(format!("none from {name}: {reason}"))
+    });
+    let errors = hashes
+        .endpoints
+        .iter()
+        .filter_map(|(_, it)| it.as_ref().err());
+    let is_refused = errors.into_iter().any(|it| it.kind() == Kind::Refused);
+    match (verdict, unreached.chain(hashes.missing()).next()) {
+        (Verdict::Differ, _) => Data::Differs,
+        (Verdict::Equal, None) => Data::Equal,
+        _ if is_refused => Data::Unknown("only a user with the role root may hash it".to_owned()),
+        (Verdict::NotComparable, _) | (_, None) => Data::Unknown(verdict.words().to_owned()),
+        (_, Some(missing)) => Data::Unknown(format!("{}: {missing}", Verdict::NoAnswer.words())),
     }
 }
 
@@ -306,7 +253,7 @@ async fn metrics_of_each(
     let read: Vec<_> = addresses.into_iter().zip(read).collect();
     let of_member = |target: &Target<'_>| {
         let endpoint = target.reached()?;
-        let id = hex(target.listed.member.id);
+        let id = target.0.member.id;
         for (address, read) in &read {
             match read {
                 Ok((server, metrics)) if *server == id => return Ok(*metrics),
@@ -330,7 +277,7 @@ async fn metrics(
     address: &Endpoint,
     pause: Duration,
     connector: &Connector,
-) -> Result<(String, Metrics)> {
+) -> Result<(u64, Metrics)> {
     let sample = async || {
         let connection =
             connector.connection_to_within(address.clone(), connector.fresh_deadline());
@@ -344,5 +291,7 @@ async fn metrics(
     let last = sample().await?;
     let id = last.member();
     let id = id.ok_or_else(|| Error::failed("these are not the metrics of an etcd member"))?;
+    // Behind a balancer, the samples can be those of two members.
+    let first = first.filter(|first| first.member() == Some(id));
     Ok((id, Metrics::new(first.as_ref(), &last)))
 }

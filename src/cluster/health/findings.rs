@@ -13,6 +13,10 @@ use crate::cluster::thresholds::Severity;
 /// The checks without whose results no verdict is possible.
 pub(super) const QUORUM: &str = "quorum";
 pub(super) const LEADER: &str = "leader";
+/// It runs only on request.
+pub(super) const DATA: &str = "data";
+
+pub(super) const MEMBERS: &str = "members";
 
 /// How bad a finding is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
@@ -21,6 +25,8 @@ pub enum Level {
     /// As it should be.
     #[default]
     Ok,
+    /// Within the limits of the verdict, but slower than it should be.
+    Note,
     /// Not measured.
     Unknown,
     /// The cluster works, but needs attention.
@@ -43,6 +49,7 @@ impl Level {
     pub fn name(self) -> &'static str {
         match self {
             Self::Ok => "ok",
+            Self::Note => "note",
             Self::Unknown => "unknown",
             Self::Warn => "warn",
             Self::Critical => "critical",
@@ -139,7 +146,7 @@ pub enum Verdict {
     Degraded,
     /// A finding is `critical`.
     Unhealthy,
-    /// It could not be measured whether the cluster has a quorum, or no member has returned its status.
+    /// The quorum, a member or the requested comparison of the data could not be checked.
     Unknown,
 }
 
@@ -163,15 +170,25 @@ impl Verdict {
 
 pub fn verdict(findings: &[Finding]) -> Verdict {
     let has = |level| findings.iter().any(|finding| finding.level == level);
-    let is_open = |finding: &Finding| {
-        [QUORUM, LEADER].contains(&finding.check) && finding.level == Level::Unknown
-    };
     match () {
         () if has(Level::Critical) => Verdict::Unhealthy,
-        () if findings.iter().any(is_open) => Verdict::Unknown,
+        () if !is_working(findings) => Verdict::Unknown,
         () if has(Level::Warn) => Verdict::Degraded,
+        () if is_unknown(findings, MEMBERS) => Verdict::Unknown,
         () => Verdict::Healthy,
     }
+}
+
+/// Whether the cluster was shown to work. Single members may be down, or not reached from here.
+pub fn is_working(findings: &[Finding]) -> bool {
+    let is_open = |check| is_unknown(findings, check);
+    let mut levels = findings.iter().map(|finding| finding.level);
+    levels.all(|it| it < Level::Critical) && ![QUORUM, LEADER, DATA].into_iter().any(is_open)
+}
+
+fn is_unknown(findings: &[Finding], check: &str) -> bool {
+    let mut findings = findings.iter();
+    findings.any(|it| it.check == check && it.level == Level::Unknown)
 }
 
 #[cfg(test)]
@@ -185,7 +202,12 @@ mod tests {
         let open = finding(Level::Unknown, QUORUM);
         let warning = finding(Level::Warn, "space");
         let critical = finding(Level::Critical, "alarms");
+        let unreached = finding(Level::Unknown, MEMBERS);
         for (findings, expected) in [
+            (vec![finding(Level::Note, "disk")], Verdict::Healthy),
+            (vec![finding(Level::Unknown, DATA)], Verdict::Unknown),
+            (vec![unreached.clone()], Verdict::Unknown),
+            (vec![unreached, warning.clone()], Verdict::Degraded),
             (vec![optional.clone()], Verdict::Healthy),
             (vec![optional, warning.clone()], Verdict::Degraded),
             (vec![open.clone(), warning.clone()], Verdict::Unknown),

@@ -9,18 +9,21 @@ mod bundle;
 mod certificates;
 mod clock;
 mod collect;
+mod expiry;
 mod findings;
 mod metrics;
 mod observation;
 mod performance;
 mod replication;
+mod slowness;
 mod space;
+mod timing;
 mod versions;
 
 pub(in crate::cluster) use backups::BACKUPS;
 pub use bundle::{load, save};
-pub use collect::{Scope, Target, collect, stray_alarms, time_of_read};
-pub use findings::{Finding, Level, Verdict, verdict};
+pub use collect::{Scope, Target, collect};
+pub use findings::{Finding, Level, Verdict, is_working, verdict};
 pub use metrics::Metrics;
 pub use observation::{
     Member, Observation, Problem, ProblemKind, Reading, Status, StrayAlarm, has_quorum,
@@ -35,6 +38,7 @@ pub fn judge(seen: &Observation) -> Vec<Finding> {
         space::check,
         replication::check,
         performance::check,
+        slowness::check,
         certificates::check,
         clock::check,
         versions::check,

@@ -1,9 +1,15 @@
 //! The measurements that the checks need. They have no keys, values or secrets.
 
+use std::time::Duration;
+
 use serde::{Deserialize, Serialize};
 
 use super::metrics::Metrics;
 use crate::base::error::{Error, Kind, Stage};
+use crate::base::time;
+use crate::client::Endpoint;
+use crate::cluster::alarms::Alarm;
+use crate::cluster::{Presence, Survey};
 
 /// A measured value, or the reason why it could not be measured.
 pub type Reading<T> = Result<T, Problem>;
@@ -20,6 +26,9 @@ pub struct Observation {
     pub sample_seconds: f64,
     #[serde(with = "ReadingForm")]
     pub members: Reading<Vec<Member>>,
+    /// The endpoint of the gRPC proxy, if it hides the members. Then the list has only one that has answered through it.
+    #[serde(default)]
+    pub proxy: Option<String>,
     /// The given endpoints that belong to another cluster than the one that was checked.
     #[serde(default)]
     pub other_clusters: Vec<String>,
@@ -28,6 +37,9 @@ pub struct Observation {
     pub stray_alarms: Vec<StrayAlarm>,
     /// Unix time at which the client certificate expires.
     pub client_certificate_end: Option<i64>,
+    /// The certificates of authorities, and those with which the members serve each other.
+    #[serde(default)]
+    pub certificates: Vec<CertificateEnd>,
     /// Whether all members have the same data; `None` if that was not requested.
     pub data: Option<Data>,
     /// `None` if no directory with backups was given.
@@ -57,6 +69,63 @@ pub struct Member {
     /// Median time that the member needs for a response beyond its shortest one.
     #[serde(default)]
     pub delay_seconds: Option<f64>,
+    /// Shortest time that the member needs to have a read confirmed by other members.
+    #[serde(default)]
+    pub confirmation_seconds: Option<f64>,
+    /// What another member shows about it, if it does not respond.
+    #[serde(default)]
+    pub presence: Presence,
+}
+
+/// The time at which a certificate expires.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CertificateEnd {
+    /// As in `the peer certificate of m1`.
+    pub name: String,
+    /// Unix time.
+    #[serde(with = "ReadingForm")]
+    pub end: Reading<i64>,
+}
+
+impl Observation {
+    /// An observation of these members, without any further check.
+    pub fn new(members: Reading<Vec<Member>>, sample: Duration) -> Self {
+        Self {
+            taken: time::now(),
+            cluster_id: None,
+            sample_seconds: sample.as_secs_f64(),
+            members,
+            proxy: None,
+            other_clusters: Vec::new(),
+            stray_alarms: Vec::new(),
+            client_certificate_end: None,
+            certificates: Vec::new(),
+            data: None,
+            backups: None,
+        }
+    }
+
+    /// The same with what the survey has found.
+    pub fn of(survey: &Survey, members: Vec<Member>, sample: Duration) -> Self {
+        let strays = survey.alarms().into_iter();
+        let strays = strays.filter(|alarm| !survey.has_member(alarm.member));
+        let stray = |alarm: Alarm| StrayAlarm {
+            member: format!("{:x}", alarm.member),
+            name: alarm.name,
+        };
+        let proxy = survey.behind_proxy.as_ref().map(|it| it.endpoint());
+        Self {
+            cluster_id: survey.header.map(|it| format!("{:x}", it.cluster_id)),
+            proxy: proxy.map(|it| it.map_or("the endpoint", Endpoint::as_str).to_owned()),
+            other_clusters: survey
+                .other_clusters
+                .iter()
+                .map(Endpoint::to_string)
+                .collect(),
+            stray_alarms: strays.map(stray).collect(),
+            ..Self::new(Ok(members), sample)
+        }
+    }
 }
 
 /// Whether a majority confirms requests: a linearizable read needs it, whichever members can be reached from here.
@@ -88,6 +157,11 @@ impl Member {
     pub fn is_untried(&self) -> bool {
         let is_untried = |problem: &Problem| problem.kind == ProblemKind::Untried;
         self.status.as_ref().is_err_and(is_untried)
+    }
+
+    /// Whether it does not respond here, although it is up or may be.
+    pub fn is_unreached(&self) -> bool {
+        self.presence != Presence::Down && !self.is_up() && !self.is_untried()
     }
 
     /// Whether it responds, even if it refuses the user.

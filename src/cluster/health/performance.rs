@@ -2,18 +2,14 @@
 
 use super::findings::{Finding, Level, notable, readable};
 use super::observation::{Member, Observation, has_quorum};
-use super::replication;
 use crate::cluster::activity::Activity;
 use crate::cluster::thresholds::{
-    BACKEND_COMMIT, DELAY, FAILED_PROPOSALS, FAILED_REQUESTS_PERCENT, PEER_ROUND_TRIP, Threshold,
+    BACKEND_COMMIT, FAILED_PROPOSALS, FAILED_REQUESTS_PERCENT, PEER_ROUND_TRIP, Threshold,
     WAL_FSYNC,
 };
 
 const METRICS: &str = "metrics";
 const REQUESTS: &str = "requests";
-const CPU: &str = "cpu";
-/// A leader lacks CPU if its delay is this many times that of any other member.
-const MIN_RATIO: f64 = 4.0;
 
 /// A 99th percentile in seconds.
 struct Percentile {
@@ -50,7 +46,11 @@ const MIN_FAILED: f64 = 10.0;
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
     let unread = members.iter().filter_map(|member| {
-        let problem = member.metrics.as_ref().err().filter(|_| member.is_up())?;
+        let problem = member
+            .metrics
+            .as_ref()
+            .err()
+            .filter(|_| member.is_up() && seen.proxy.is_none())?;
         let message = format!("returns no metrics: {}", problem.reason);
         Some(Finding::of(member, Level::Unknown, METRICS, message))
     });
@@ -65,7 +65,6 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
             Some((value, percentile.judge(member, value)))
         })));
     }
-    findings.extend(overload(members));
     findings.extend(notable(measured.clone().filter_map(proposals)));
     // Without a quorum, the requests of this command fail, too.
     if has_quorum(members) {
@@ -85,34 +84,6 @@ impl Percentile {
     }
 }
 
-/// Every write waits for the leader. On a busy machine with all members they are all slow, which is no reason to move it.
-fn overload(members: &[Member]) -> Option<Finding> {
-    let (leader, _) = replication::leader(members)?;
-    let delay = leader.delay_seconds?;
-    let others = members
-        .iter()
-        .filter(|it| it.id != leader.id && !it.is_learner);
-    let others = others.filter_map(|member| Some((member, member.delay_seconds?)));
-    let (fastest, _) = others
-        .clone()
-        .min_by(|one, other| one.1.total_cmp(&other.1))?;
-    let slowest = others.map(|(_, delay)| delay).fold(0.0, f64::max);
-    let level = if delay > slowest * MIN_RATIO {
-        DELAY.severity(delay).into()
-    } else {
-        Level::Ok
-    };
-    let [own, slowest] = [delay, slowest].map(readable);
-    let message = match level {
-        Level::Ok => format!("leads, and typically delays its responses by {own}"),
-        _ => format!(
-            "leads, but typically delays its responses by {own}, the others by {slowest} at most: it lacks CPU"
-        ),
-    };
-    let finding = Finding::of(leader, level, CPU, message);
-    Some(finding.command(format!("move-leader {}", fastest.shown_name())))
-}
-
 fn proposals((member, activity): (&Member, &Activity)) -> Option<(f64, Finding)> {
     let failed = activity.failed_proposals_per_second?;
     let message = format!("has {failed:.1} failed proposals per second");
@@ -125,16 +96,16 @@ fn requests(member: &Member, activity: &Activity, seconds: f64) -> Option<(f64, 
     let all = activity.requests_per_second? * seconds;
     let failed = activity.failed_requests_per_second? * seconds;
     let message = format!("has failed {failed:.0} of {all:.0} requests");
-    let level = failure_level(activity, seconds);
+    let level = failure_level(member, activity, seconds);
     let finding = Finding::of(member, level, REQUESTS, message);
     Some((failed / all.max(1.0), finding.command("top")))
 }
 
-/// The level of the failed requests in this time.
-pub fn failure_level(activity: &Activity, seconds: f64) -> Level {
+/// The level of the failed requests in this time. A learner refuses requests by design, and clients then ask another member.
+pub fn failure_level(member: &Member, activity: &Activity, seconds: f64) -> Level {
     let all = activity.requests_per_second.unwrap_or_default();
     let failed = activity.failed_requests_per_second.unwrap_or_default();
-    if failed * seconds < MIN_FAILED {
+    if member.is_learner || failed * seconds < MIN_FAILED {
         Level::Ok
     } else {
         FAILED_REQUESTS_PERCENT

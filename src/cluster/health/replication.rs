@@ -1,17 +1,16 @@
 //! Whether the members have the same log entries and the same data.
 
-use super::findings::{Finding, Level, notable};
+use super::findings::{DATA, Finding, Level, notable};
 use super::observation::{Data, Member, Observation, Status};
 use crate::base::counted;
 use crate::cluster::thresholds::RAFT_LAG;
 
 const LOG: &str = "raft_lag";
-const DATA: &str = "data";
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
     let mut findings = lags(members);
-    findings.extend(seen.data.as_ref().map(data));
+    findings.extend(seen.data.as_ref().map(|it| data(it, members)));
     findings
 }
 
@@ -44,9 +43,13 @@ fn lags(members: &[Member]) -> Vec<Finding> {
     notable(members.iter().filter_map(lag))
 }
 
-fn data(data: &Data) -> Finding {
+fn data(data: &Data, members: &[Member]) -> Finding {
     let finding = |level, message: &str| Finding::new(level, DATA, message);
     match data {
+        Data::Equal if members.iter().any(|it| it.is_learner) => finding(
+            Level::Ok,
+            "all voters have the same data; learners cannot be compared",
+        ),
         Data::Equal => finding(Level::Ok, "all members have the same data"),
         Data::Differs => finding(Level::Critical, "the members have different data")
             .command("endpoint hashkv --compare --cluster"),

@@ -26,7 +26,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         return Vec::new();
     }
     let mut findings: Vec<_> = members.iter().flat_map(alarms).collect();
-    findings.extend(seen.stray_alarms.iter().map(stray_alarm));
+    findings.extend(seen.stray_alarms.iter().map(|it| stray_alarm(it, seen)));
     if findings.is_empty() {
         findings.push(Finding::new(Level::Ok, ALARMS, "no alarm is raised"));
     }
@@ -56,7 +56,12 @@ fn alarms(member: &Member) -> impl Iterator<Item = Finding> {
 }
 
 /// It has the effect of any other alarm, but its cause is gone: a member that is full raises one of its own.
-fn stray_alarm(StrayAlarm { member, name }: &StrayAlarm) -> Finding {
+fn stray_alarm(StrayAlarm { member, name }: &StrayAlarm, seen: &Observation) -> Finding {
+    if seen.proxy.is_some() {
+        let message =
+            format!("{member} has raised the alarm {name}: the cluster accepts no more writes");
+        return Finding::new(Level::Critical, ALARMS, message).command("alarm list");
+    }
     let message = format!(
         "the alarm {name} of {member}, which is not a member, is left: the cluster accepts no more writes"
     );

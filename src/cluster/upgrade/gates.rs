@@ -13,9 +13,9 @@ const FIRST_PATCHES: &[(Minor, [u32; 3])] = &[
     (Minor::new(3, 7), [3, 6, 11]),
 ];
 
-/// Checks of the health whose warnings prevent an upgrade, too: a restart of another member could cost the quorum, and a
-/// failed upgrade needs a backup.
-const NEEDED: &[&str] = &["quorum", MEMBERS, "raft_lag", BACKUPS];
+/// Checks of the health whose warnings prevent an upgrade, too: a restart of another member could cost the quorum, only
+/// its status has the version of a member, and a failed upgrade needs a backup.
+const NEEDED: &[&str] = &["quorum", MEMBERS, "status", "raft_lag", BACKUPS];
 
 /// The versions of an upgrade.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

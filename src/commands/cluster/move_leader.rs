@@ -10,8 +10,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::error::{Error, Kind, Result, Stage};
-use crate::client::{self, Connection, MAJORITY};
-use crate::cluster::{MemberStatus, Survey, naming};
+use crate::client::{self, Connection, Endpoint, MAJORITY};
+use crate::cluster::{MemberStatus, Presence, Survey, naming};
 use crate::output::{Id, Output, Table, Text, etcdctl, table};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, WriteOut};
@@ -70,7 +70,7 @@ fn choose(survey: &Survey) -> Result<&MemberStatus> {
     let members = survey.members.iter();
     let followers = members.filter(|it| Some(it.member.id) != leader && obstacle(it).is_none());
     let index = |it: &MemberStatus| it.status().map_or(0, |status| status.raft_index);
-    let best = followers.max_by_key(|it| (index(it), Reverse(it.member.id)));
+    let best = followers.max_by_key(|it| (it.is_healthy(), index(it), Reverse(it.member.id)));
     best.ok_or_else(|| {
         let message = "no other voter is healthy, so no other member can become the leader";
         Error::new(Kind::ConditionNotMet, message)
@@ -82,11 +82,19 @@ fn obstacle(it: &MemberStatus) -> Option<String> {
     if it.member.is_learner {
         Some("it is a learner".to_owned())
     } else {
-        it.problem()
+        // The leader stays if the member is down after all.
+        it.problem().filter(|_| it.presence != Presence::Unknown)
     }
 }
 
 fn no_leader(survey: &Survey) -> Error {
+    let hidden = survey
+        .members
+        .first()
+        .filter(|_| survey.behind_proxy.is_some());
+    if let Some(Err(error)) = hidden.map(MemberStatus::endpoint) {
+        return error;
+    }
     let error = Error::new(Kind::Unreachable, "no reachable member has a leader").hint(MAJORITY);
     let members = survey.members.iter();
     members.fold(error, |error, it| match &it.answer {
@@ -96,18 +104,16 @@ fn no_leader(survey: &Survey) -> Error {
     })
 }
 
-/// Sends the request to the leader, and waits until the target reports that it leads.
+/// Sends the request to the leader, and waits until the target reports that it leads, or the old leader does.
 async fn hand_over(
     leader: &MemberStatus,
     target: &MemberStatus,
     cx: &Context,
 ) -> Result<PbMoveLeaderResponse> {
-    let connect = |it: &MemberStatus| match &it.answer {
-        Ok((endpoint, _)) => Ok(cx.connector().connection_to(endpoint.clone())),
-        Err(error) => Err(error.clone()),
-    };
-    let response = move_leader(&connect(leader)?, target.member.id).await?;
-    let connection = connect(target)?;
+    let connect = |endpoint: &Endpoint| cx.connector().connection_to(endpoint.clone());
+    let old = leader.endpoint()?;
+    let response = move_leader(&connect(old), target.member.id).await?;
+    let connection = connect(target.endpoint().unwrap_or(old));
     let leads = async {
         while client::status(&connection).await?.leader != target.member.id {
             tokio::time::sleep(PAUSE).await;

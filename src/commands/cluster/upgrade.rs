@@ -9,7 +9,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::{Kind, Result};
 use crate::base::files::read_small;
 use crate::client;
 use crate::cluster::health::{Finding, Level, Member, Observation, Scope, collect};
@@ -118,14 +118,12 @@ async fn authentication(upgrade: Upgrade, cx: &Context) -> Option<Finding> {
     if upgrade.from != Minor::new(3, 4) {
         return None;
     }
-    let connection = cx.silent_connection();
-    let mut kv = connection.kv().await.ok()?;
-    let read = kv.get(client::HEALTH_KEY, None).await.map_err(Error::from);
-    let is_on = read.is_err_and(|error| error.kind() == Kind::Refused);
-    is_on.then(|| {
-        let message = "authentication is on, so that members of 3.4 and 3.5 cannot run together: stop all members, then start them with 3.5";
-        Finding::new(Level::Critical, "authentication", message)
-    })
+    let message = match client::has_authentication(&cx.silent_connection()).await {
+        Ok(false) => return None,
+        Ok(true) => "authentication is on, so that members of 3.4 and 3.5 cannot run together: stop all members, then start them with 3.5".to_owned(),
+        Err(error) => format!("it is unknown whether authentication is on, which forbids a rolling upgrade: {}", error.reason()),
+    };
+    Some(Finding::new(Level::Critical, "authentication", message))
 }
 
 /// The output of `upgrade check`.

@@ -3,9 +3,11 @@
 mod alarms;
 mod backups;
 mod bundle;
+mod certificates;
 mod data;
 mod metrics;
 mod probes;
+mod slowness;
 mod unusual;
 
 use rustix::process::Signal;

@@ -78,6 +78,14 @@ impl Authority {
         Self::in_folder(folder, issuer)
     }
 
+    /// Creates a root authority whose own certificate has expired.
+    pub(crate) fn expired(folder: &Path, name: &str) -> Self {
+        let mut params = authority_certificate(name);
+        params.not_after = date_time_ymd(2020, 1, 1);
+        let issuer = CertifiedIssuer::self_signed(params, KeyPair::generate().unwrap());
+        Self::in_folder(folder, issuer.unwrap())
+    }
+
     /// Creates an intermediate authority, which this one signs, in a folder of its own.
     pub(crate) fn intermediate(&self, folder: &Path, name: &str) -> Self {
         let key = KeyPair::generate().unwrap();

@@ -1,6 +1,6 @@
 //! A cluster whose members a test can stop and restart, also with another version.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Stdio};
 
 use rustix::process::Signal;
@@ -14,7 +14,7 @@ use super::versions::Version;
 /// The members `m1`, `m2` and so on. They end when dropped, and with the test run at the latest.
 pub(crate) struct Members {
     pub(crate) client_urls: Vec<String>,
-    peer_urls: Vec<String>,
+    pub(crate) peer_urls: Vec<String>,
     folder: PathBuf,
     processes: Vec<Option<Child>>,
 }
@@ -22,14 +22,7 @@ pub(crate) struct Members {
 impl Members {
     /// Starts them with additional flags of etcd, and waits until each serves reads.
     pub(crate) fn start(version: &Version, size: usize, flags: &[&str]) -> Self {
-        let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR"));
-        let urls = || (0..size).map(|_| free_url()).collect();
-        let mut members = Self {
-            client_urls: urls(),
-            peer_urls: urls(),
-            folder: folder.unwrap().keep(),
-            processes: (0..size).map(|_| None).collect(),
-        };
+        let mut members = Self::planned(size);
         for place in 0..size {
             members.start_one(place, version, flags);
         }
@@ -42,12 +35,40 @@ impl Members {
         members
     }
 
+    /// Members that have their addresses, and do not run yet.
+    pub(crate) fn planned(size: usize) -> Self {
+        let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR"));
+        let urls = || (0..size).map(|_| free_url()).collect();
+        Self {
+            client_urls: urls(),
+            peer_urls: urls(),
+            folder: folder.unwrap().keep(),
+            processes: (0..size).map(|_| None).collect(),
+        }
+    }
+
+    /// It is removed with the members.
+    pub(crate) fn folder(&self) -> &Path {
+        &self.folder
+    }
+
+    pub(crate) fn pid(&self, place: usize) -> i32 {
+        self.processes[place].as_ref().unwrap().id() as i32
+    }
+
+    /// Ends a member at once, and waits for its end.
+    pub(crate) fn kill(&mut self, place: usize) {
+        let mut process = self.processes[place].take().unwrap();
+        process.kill().unwrap();
+        process.wait().unwrap();
+    }
+
     /// Our program, pointed at all members.
     pub(crate) fn tool<'a>(&self, words: impl IntoIterator<Item = &'a str>) -> Program {
         offline(words).env("ETCDTOOL_ENDPOINTS", self.client_urls.join(","))
     }
 
-    /// Starts a member that does not run, with the data that it has.
+    /// Starts a member that does not run, with the data that it has. Its flags override the usual ones.
     pub(crate) fn start_one(&mut self, place: usize, version: &Version, flags: &[&str]) {
         let name = |place: usize| format!("m{}", place + 1);
         let all = self.peer_urls.iter().enumerate();

@@ -27,7 +27,16 @@ pub(crate) fn calls_with_code(cluster: &Cluster, method: &str, code: &str) -> u6
     counts.sum()
 }
 
-fn metrics(endpoint: &str) -> String {
+/// The value of a metric without labels, at an address without TLS.
+pub(crate) fn metric(endpoint: &str, name: &str) -> f64 {
+    let metrics = metrics(endpoint);
+    let mut values = metrics
+        .lines()
+        .filter_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
+    values.next().unwrap().parse().unwrap()
+}
+
+pub(super) fn metrics(endpoint: &str) -> String {
     let address = endpoint.trim_start_matches("http://");
     let mut stream = TcpStream::connect(address).unwrap();
     let request = format!("GET /metrics HTTP/1.0\r\nHost: {address}\r\n\r\n");

@@ -20,6 +20,7 @@ mod program;
 mod proxy;
 mod screen;
 mod shorthand;
+mod site;
 mod slow_proxy;
 mod spawn;
 mod terminal;
@@ -53,6 +54,7 @@ pub(crate) use shorthand::{
     count_keys, file, lines, offline_line, put, revision, run_within, skipped, stderr_of,
     stdout_of, txn_from_file, txn_from_stdin,
 };
+pub(crate) use site::{Layout, Site};
 pub(crate) use slow_proxy::SlowProxy;
 pub(crate) use spawn::spawn;
 pub(crate) use terminal::Terminal;

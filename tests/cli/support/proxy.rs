@@ -31,13 +31,28 @@ pub(crate) struct Proxy {
 impl Proxy {
     /// `filters` returns the filters for requests and responses of a new connection from this client port.
     fn start(endpoint: &str, filters: impl Fn(u16) -> (Filter, Filter) + Send + 'static) -> Self {
-        let member = endpoint.trim_start_matches("http://").to_owned();
+        Self::to_each(&[endpoint], filters)
+    }
+
+    /// Connects each client to the next of these endpoints, whether its member runs or not.
+    pub(crate) fn balancing(endpoints: &[impl AsRef<str>]) -> Self {
+        Self::to_each(endpoints, |_| (forward_all(), forward_all()))
+    }
+
+    fn to_each(
+        endpoints: &[impl AsRef<str>],
+        filters: impl Fn(u16) -> (Filter, Filter) + Send + 'static,
+    ) -> Self {
+        let members = endpoints
+            .iter()
+            .map(|it| it.as_ref().trim_start_matches("http://").to_owned());
+        let members: Vec<_> = members.collect();
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let address = listener.local_addr().unwrap();
         thread::spawn(move || {
-            for client in listener.incoming().flatten() {
+            for (client, member) in listener.incoming().flatten().zip(members.iter().cycle()) {
                 // If the member refuses the connection, the client's is closed at once.
-                let (Ok(port), Ok(member)) = (client.peer_addr(), TcpStream::connect(&member))
+                let (Ok(port), Ok(member)) = (client.peer_addr(), TcpStream::connect(member))
                 else {
                     continue;
                 };

@@ -63,7 +63,7 @@ impl ChangeOptions {
     ) -> Result<Option<Confirmed>> {
         self.check_format::<MemberChangeOutput>(printer)?;
         let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
-        let member = survey.find(name)?.member.clone();
+        let member = survey.member_to_change(name)?;
         let id = member.id;
         let others = endpoints_without(id, &survey, cx);
         let plan = plan(survey, member).await;
@@ -94,7 +94,9 @@ impl ChangeOptions {
             plan.check_peer_urls()?;
             printer.print(plan)?;
             return match refusal {
-                Some(_) if !self.force => Err(Error::already_reported(Kind::ConditionNotMet)),
+                Some(_) if !self.force || plan.is_impossible() => {
+                    Err(Error::already_reported(Kind::ConditionNotMet))
+                }
                 _ => Ok(None),
             };
         }

@@ -8,9 +8,9 @@ use serde::Serialize;
 use crate::base::error::Error;
 use crate::base::{counted, printable};
 use crate::client::MAJORITY;
-use crate::cluster::naming;
 use crate::cluster::plan::Plan;
 use crate::cluster::quorum::{Change, Quorum, Refusal, Warning};
+use crate::cluster::{Presence, naming};
 use crate::output::{Cell, Id, Output, Table, Text, table};
 
 impl Plan {
@@ -52,6 +52,15 @@ impl Plan {
                 )
             }
             Refusal::NotStarted => "it has not started yet".to_owned(),
+            Refusal::Hidden => {
+                "etcd's gRPC proxy hides the members, so that the effect on the quorum is unknown"
+                    .to_owned()
+            }
+            Refusal::QuorumLost if self.has_unknown_members() => format!(
+                "the cluster could lose its quorum: only {} are known to stay healthy, and {} are needed",
+                of_voters(after),
+                after.needed()
+            ),
             Refusal::QuorumLost => format!(
                 "the cluster would lose its quorum: {} would be healthy, and {} are needed",
                 of_voters(after),
@@ -73,6 +82,12 @@ impl Plan {
         }
         let advice = match (self.change, self.assessment.refusal) {
             (_, Some(Refusal::NoQuorum)) => MAJORITY,
+            (_, Some(Refusal::Hidden)) => {
+                "set --endpoints to the addresses of the members; --force does it anyway"
+            }
+            (_, Some(Refusal::QuorumLost)) if self.has_unknown_members() => {
+                "use an endpoint of the leader, which shows the state of all members, or reach them with --endpoint-map; --force does it anyway"
+            }
             (Change::AddVoter, Some(Refusal::QuorumLost)) => {
                 "add it with --learner, start it, then promote it; or start the members that are down first; --force adds it anyway"
             }
@@ -104,6 +119,11 @@ impl Plan {
             _ => "start the members that are down first; --force does it anyway",
         };
         advice.to_owned()
+    }
+
+    fn has_unknown_members(&self) -> bool {
+        let mut members = self.survey.members.iter();
+        members.any(|it| it.presence == Presence::Unknown)
     }
 
     /// The question of the prompt.
@@ -139,6 +159,9 @@ impl Plan {
     /// The change, the members, the quorum before and after, and warnings.
     pub fn summary(&self) -> Vec<String> {
         let mut lines = vec![self.headline()];
+        if self.survey.behind_proxy.is_some() {
+            return lines;
+        }
         for member in &self.survey.members {
             let (name, role) = (naming::name(&member.member), self.role(member.member.id));
             let unreachable = Some(Refusal::PeerUnreachable(member.member.id));
@@ -146,7 +169,13 @@ impl Plan {
                 None if self.assessment.refusal == unreachable => {
                     format!("  {name}: {role}, unreachable at its peer URLs")
                 }
+                None if member.status().is_none() => {
+                    format!("  {name}: {role}, up, but not reached from here")
+                }
                 None => format!("  {name}: {role}"),
+                Some(problem) if member.presence == Presence::Unknown => {
+                    format!("  {name}: {role}, unknown: {problem}")
+                }
                 Some(problem) => format!("  {name}: {role}, down: {problem}"),
             });
         }
@@ -157,7 +186,7 @@ impl Plan {
     }
 
     fn role(&self, id: u64) -> &'static str {
-        let mut peers = self.survey.peers().into_iter();
+        let mut peers = self.survey.peers(self.member.id).into_iter();
         match peers.find(|peer| peer.id == id) {
             Some(peer) if peer.leads => "leader",
             Some(peer) if !peer.votes => "learner",
@@ -256,7 +285,7 @@ struct PlannedMember<'a> {
     name: &'a str,
     /// `leader`, `voter` or `learner`.
     role: &'static str,
-    /// Whether the member responds and has a leader.
+    /// Whether the member responds and has a leader, or exchanges heartbeats with one that does.
     healthy: bool,
     /// Why the member is not healthy; null if it is.
     problem: Option<String>,

@@ -56,7 +56,7 @@ pub(super) async fn run(
     let mut waiting = Waiting::new(args.wait);
     args.change.check_format::<MemberChangeOutput>(printer)?;
     let survey = started(args, &mut waiting, cx).await?;
-    let member = survey.find(&args.member)?.member.clone();
+    let member = survey.member_to_change(&args.member)?;
     let id = member.id;
     if !member.is_learner {
         return already_voter(survey, &member, cx, printer);

@@ -89,6 +89,12 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
             "skipping {learner}: a learner can't be defragmented"
         ));
     }
+    if targets.members.is_empty() && targets.failed.is_empty() {
+        let error = Error::failed("all endpoints are learners: none was defragmented");
+        return Err(
+            error.hint("stop the learner, and run `etcdtool defrag --data-dir DIR` on its machine")
+        );
+    }
     let failure = no_answer(
         &targets,
         if args.dry_run {

@@ -12,6 +12,7 @@ use etcd_client::proto::PbMember;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::client::{self, Endpoint};
+use crate::cluster;
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -46,7 +47,7 @@ impl EndpointArgs {
     }
 }
 
-/// The client URLs of all members, or --endpoints.
+/// The client URLs of all members, each for its member only, or --endpoints.
 pub(super) async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
     if !all {
         return Ok(cx.settings().connection.endpoints.clone());
@@ -57,18 +58,19 @@ pub(super) async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> 
         .members
         .iter()
         .filter(|it| it.client_ur_ls.is_empty());
-    let silent = silent.map(|member| {
-        let peer_urls = member.peer_ur_ls.join(",");
-        format!("the member at {peer_urls} has not started, and is left out")
-    });
-    warn(silent, cx);
-    client_urls(&listed.members, cx)
+    warn(silent.map(left_out), cx);
+    if client::is_of_proxy(&listed) {
+        let warning =
+            "the endpoint is etcd's gRPC proxy, which lists itself instead of the members";
+        cx.reporter().warn(warning);
+    }
+    cluster::endpoints_of_members(&listed, cx.connector()).await
 }
 
-pub(crate) fn client_urls(members: &[PbMember], cx: &Context) -> Result<Vec<Endpoint>> {
-    let map = &cx.settings().connection.endpoint_map;
-    let urls = members.iter().flat_map(|member| &member.client_ur_ls);
-    urls.map(|url| map.reach(url)).collect()
+/// The warning about a member without client URLs.
+fn left_out(member: &PbMember) -> String {
+    let peer_urls = member.peer_ur_ls.join(",");
+    format!("the member at {peer_urls} has not started, and is left out")
 }
 
 /// An error without a message, because the rows show the reasons. It has the hint that the rows lack if no endpoint

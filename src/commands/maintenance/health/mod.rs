@@ -35,7 +35,7 @@ Examples:
 
 The first line is the verdict: healthy, degraded, unhealthy or unknown. A line follows for each
 finding. Exit code 0 if the cluster is healthy, 6 if not. A value that cannot be measured is
-unknown; the verdict is unknown only if the quorum is.";
+unknown. So is the verdict if that is the quorum, a whole member, or the comparison of --deep.";
 
 /// The pause between two measurements with --wait.
 const PAUSE: Duration = Duration::from_millis(500);
@@ -75,6 +75,11 @@ pub struct HealthArgs {
     /// Check only that one member responds, for a liveness probe
     #[arg(long, conflicts_with_all = ["ready", "fail_on", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
     live: bool,
+    /// Peer URL of the member, for --live [default: port 2380 if the endpoint has 2379]
+    ///
+    /// A member that waits for a majority after its start responds only there.
+    #[arg(long, value_name = "URL", requires = "live")]
+    peer_url: Option<String>,
     /// Check only that one member serves requests, for a readiness probe
     #[arg(long, conflicts_with_all = ["fail_on", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
     ready: bool,
@@ -84,7 +89,7 @@ pub struct HealthArgs {
 enum FailOn {
     /// The cluster is degraded, unhealthy or unknown
     Warn,
-    /// The cluster is unhealthy or unknown
+    /// The cluster is unhealthy, or not known to work
     Critical,
 }
 
@@ -106,10 +111,11 @@ impl HealthArgs {
         self.live || self.ready
     }
 
-    fn nagios_code(&self, verdict: Verdict) -> u8 {
-        match verdict {
+    fn nagios_code(&self, seen: &Observation) -> u8 {
+        let findings = health::judge(seen);
+        match health::verdict(&findings) {
+            _ if self.fail_on == FailOn::Critical && health::is_working(&findings) => nagios::OK,
             Verdict::Healthy => nagios::OK,
-            Verdict::Degraded if self.fail_on == FailOn::Critical => nagios::OK,
             Verdict::Degraded => nagios::WARNING,
             Verdict::Unhealthy => nagios::CRITICAL,
             Verdict::Unknown => nagios::UNKNOWN,
@@ -120,7 +126,7 @@ impl HealthArgs {
 pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     if args.is_probe() {
         let probe = if args.live { Probe::Live } else { Probe::Ready };
-        return probe::run(probe, cx, printer).await;
+        return probe::run(probe, args.peer_url.as_deref(), cx, printer).await;
     }
     printer.check::<HealthOutput>()?;
     let seen = match &args.from {
@@ -129,7 +135,7 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
     };
     let mut health = HealthOutput::new(&seen, &cx.settings().cluster_flags());
     health.is_for_plugin = args.exit_codes == ExitCodes::Nagios;
-    let code = args.nagios_code(health.verdict);
+    let code = args.nagios_code(&seen);
     let failure = (code != nagios::OK).then_some(Kind::Unhealthy);
     let outcome = Outcome::of_verdict(printer.print(&health), failure);
     match (args.exit_codes, outcome) {
@@ -157,8 +163,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
     let start = Instant::now();
     let seen = loop {
         let seen = health::collect(&scope, cx.connector()).await?;
-        let verdict = health::verdict(&health::judge(&seen));
-        let is_good = args.nagios_code(verdict) == nagios::OK;
+        let is_good = args.nagios_code(&seen) == nagios::OK;
         if is_good || start.elapsed() >= args.wait {
             break seen;
         }

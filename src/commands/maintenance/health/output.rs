@@ -183,7 +183,7 @@ fn tone_of_verdict(verdict: Verdict) -> Tone {
 fn tone(level: Level) -> Tone {
     match level {
         Level::Ok => Tone::Good,
-        Level::Unknown => Tone::Plain,
+        Level::Note | Level::Unknown => Tone::Plain,
         Level::Warn | Level::Critical => Tone::Bad,
     }
 }

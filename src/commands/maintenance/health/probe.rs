@@ -1,12 +1,10 @@
 //! `health --live` and `--ready`: probes of one member, for Kubernetes and load balancers.
 
-use std::time::Duration;
-
 use tokio::time::sleep;
 
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
-use crate::client::{self, Connection};
+use crate::client::{self, Address, Connection, Endpoint};
 use crate::cluster::alarms::alarms;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -19,16 +17,22 @@ pub(super) enum Probe {
     Ready,
 }
 
-pub(super) async fn run(probe: Probe, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+pub(super) async fn run(
+    probe: Probe,
+    peer_url: Option<&str>,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
     printer.refuse_formats("the output of a probe")?;
     let endpoints = cx.settings().connection.endpoints.len();
     if endpoints != 1 {
         let message = format!("a probe is for one member, but there are {endpoints} endpoints");
         return Err(Error::usage(message).hint("set --endpoints to the member"));
     }
+    let peer = peer_port(peer_url, cx)?;
     let connection = cx.silent_connection();
     let (name, result) = match probe {
-        Probe::Live => ("live", live(&connection, cx.command_timeout() / 3).await),
+        Probe::Live => ("live", live(&connection, peer.as_ref()).await),
         Probe::Ready => ("ready", ready(&connection).await),
     };
     match result {
@@ -52,16 +56,42 @@ fn unless_refused<T>(answer: Result<T>) -> std::result::Result<Option<T>, String
     }
 }
 
-/// A member that defragments is live, though it does not respond for a long time: a restart would begin anew.
-async fn live(connection: &Connection, patience: Duration) -> std::result::Result<(), String> {
-    let defragmentation = async {
-        sleep(patience).await;
-        connection.defragmentation().await;
+/// The member's port for the other members, if it is given or etcd's default.
+fn peer_port(url: Option<&str>, cx: &Context) -> Result<Option<Connection>> {
+    let default = match cx
+        .settings()
+        .connection
+        .endpoints
+        .first()
+        .map(Endpoint::address)
+    {
+        Some(Address::Tcp(host, 2379)) if host.contains(':') => Some(format!("[{host}]:2380")),
+        Some(Address::Tcp(host, 2379)) => Some(format!("{host}:2380")),
+        _ => None,
+    };
+    let url = url
+        .or(default.as_deref())
+        .map(|url| Endpoint::parse(url, false));
+    Ok(url.transpose()?.map(|it| cx.connector().connection_to(it)))
+}
+
+/// Two kinds of members are live, though they do not respond for a long time, because a restart would begin anew: one that
+/// defragments, and one that has started and waits for a majority. The second accepts connections of clients, and sends nothing.
+async fn live(
+    connection: &Connection,
+    peer: Option<&Connection>,
+) -> std::result::Result<(), String> {
+    let is_excused = async {
+        sleep((connection.command_timeout() / 3).min(connection.dial_timeout() / 2)).await;
+        match peer {
+            Some(peer) if connection.endpoint().is_none() && peer.is_running().await => {}
+            _ => connection.defragmentation().await,
+        }
     };
     tokio::select! {
         biased;
         status = client::status(connection) => unless_refused(status).map(drop),
-        () = defragmentation => Ok(()),
+        () = is_excused => Ok(()),
     }
 }
 

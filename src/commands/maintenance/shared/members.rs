@@ -2,8 +2,9 @@
 
 use etcd_client::proto::{PbMember, PbMemberListResponse};
 
-use super::names::Names;
 use crate::client::{self, Connection, Endpoint};
+use crate::cluster;
+use crate::cluster::naming::Names;
 use crate::settings::context::Context;
 
 /// The members, or an empty list if only their names would be missing: after an error.
@@ -35,27 +36,32 @@ pub(crate) async fn ask_each<T, F: Future<Output = T>>(
         }
     };
     let answers = cx.connector().ask_each(endpoints, ask).await;
-    let mut names = Names::new();
     // The list of one member also has the names of members that are down.
     let members = answers.iter().flat_map(|(_, (_, listed))| &listed.members);
-    let map = &cx.settings().connection.endpoint_map;
-    for member in members.filter(|member| !member.name.is_empty()) {
-        for endpoint in member
-            .client_ur_ls
-            .iter()
-            .filter_map(|url| map.reach(url).ok())
-        {
-            names.insert(endpoint.as_str().to_owned(), member.name.clone());
-        }
-    }
-    let answers = answers.into_iter().map(|(endpoint, (answer, listed))| {
-        let own = listed.header.unwrap_or_default().member_id;
-        let mut members = listed.members.into_iter();
-        if let Some(member) = members.find(|member| member.id == own && !member.name.is_empty()) {
-            names.insert(endpoint.clone(), member.name);
-        }
-        (endpoint, answer)
-    });
-    let answers = answers.collect();
-    (answers, names)
+    let names = endpoints
+        .iter()
+        .zip(&answers)
+        .map(|(endpoint, (_, (_, listed)))| {
+            let id = endpoint.member().map(|it| it.member);
+            let id = id.or(listed.header.map(|it| it.member_id));
+            let is_meant = |member: &&PbMember| match id {
+                Some(id) => member.id == id,
+                None => cluster::client_urls(member, cx.connector())
+                    .any(|it| it.as_str() == endpoint.as_str()),
+            };
+            let member = listed
+                .members
+                .iter()
+                .chain(members.clone())
+                .find(is_meant)?;
+            Some(member.name.clone()).filter(|name| !name.is_empty())
+        });
+    let names = Names(names.collect());
+    let answers = answers.into_iter();
+    (
+        answers
+            .map(|(endpoint, (answer, _))| (endpoint, answer))
+            .collect(),
+        names,
+    )
 }

@@ -1,9 +1,6 @@
-//! Member names by endpoint.
+//! The names of the members in the rows of a table.
 
-use std::collections::{BTreeMap, HashSet};
-
-/// Member names by endpoint, without unknown names.
-pub type Names = BTreeMap<String, String>;
+use std::collections::HashSet;
 
 /// The columns that a narrow terminal hides. ENDPOINT is not among them if names don't identify the rows.
 pub(crate) fn expendable<'a>(

@@ -31,7 +31,7 @@ impl Styles {
     fn of(self, level: Level) -> Style {
         let style = Style::new();
         match (level, self.has_colors) {
-            (Level::Ok | Level::Unknown, _) => style,
+            (Level::Ok | Level::Note | Level::Unknown, _) => style,
             (Level::Warn, true) => style.fg(Color::Black).bg(Color::Yellow),
             (Level::Critical, true) => style.fg(Color::White).bg(Color::Red),
             (Level::Warn, false) => style.add_modifier(Modifier::UNDERLINED),

@@ -7,19 +7,16 @@ use etcd_client::proto::{PbMember, PbMemberListResponse, PbStatusResponse};
 use futures_util::future::{join, join_all};
 
 use crate::base::error::{Kind, Result};
-use crate::base::time;
 use crate::client::{self, Connection, Deadline, Endpoint};
-use crate::cluster::health::{
-    Metrics, Observation, Problem, Reading, Target, stray_alarms, time_of_read,
-};
+use crate::cluster::health::{Metrics, Observation, Problem, Reading, Target};
 use crate::cluster::metrics::Sample;
 use crate::cluster::{self, Survey};
 use crate::settings::context::Context;
 
 pub(super) struct Members<'c> {
     cx: &'c Context,
-    /// By endpoint. They stay open between two intervals.
-    connections: HashMap<String, Connection>,
+    /// By endpoint and member. They stay open between two intervals.
+    connections: HashMap<(String, Option<u64>), Connection>,
     survey: Survey,
     /// By member ID, without members that did not respond in the last interval.
     samples: HashMap<u64, Latest>,
@@ -53,7 +50,7 @@ impl<'c> Members<'c> {
         Ok(Self {
             cx,
             connections: HashMap::new(),
-            survey: Survey::new(listed, &[], cx.connector()),
+            survey: Survey::new(listed, &[], None, cx.connector()),
             samples: HashMap::new(),
         })
     }
@@ -71,67 +68,47 @@ impl<'c> Members<'c> {
         let responses = join_all(requests).await;
         let listed = self.newest_list(&responses);
         let answers = responses.into_iter().map(|it| (it.endpoint, it.status));
-        self.survey = Survey::new(listed, &answers.collect::<Vec<_>>(), self.cx.connector());
+        let (answers, connector): (Vec<_>, _) = (answers.collect(), self.cx.connector());
+        let mut survey = Survey::new(listed, &answers, None, connector);
+        survey.complete(connector, Deadline::soft(timeout)).await;
+        self.survey = survey.clone();
 
-        let survey = self.survey.clone();
-        let targets = survey
-            .members
-            .iter()
-            .map(|it| Target::new(it, self.cx.connector()));
-        let targets: Vec<_> = targets.collect();
-        let steps: Vec<_> = targets
-            .iter()
-            .map(|target| {
-                let endpoint = target.reached()?;
-                Ok(measure(
-                    self.connection(endpoint),
-                    endpoint,
-                    timeout,
-                    self.cx,
-                ))
-            })
-            .collect();
-        let measured = join_all(steps.into_iter().map(async |step: Reading<_>| match step {
-            Ok(step) => step.await,
-            Err(problem) => (Err(Problem::clone(&problem)), Err(problem)),
+        let targets: Vec<_> = survey.visible().iter().map(Target).collect();
+        let connections = targets.iter().map(|it| Ok(self.connection(it.reached()?)));
+        let connections: Vec<Reading<_>> = connections.collect();
+        let steps = targets.iter().zip(connections);
+        let measured = join_all(steps.map(async |(target, connection)| match connection {
+            Ok(connection) => measure(target, &connection, timeout).await,
+            Err(problem) => (Err(problem.clone()), Err(problem)),
         }));
         let measured = measured.await;
         let mut earlier = std::mem::take(&mut self.samples);
-        let members = survey.members.iter().zip(&targets).zip(measured);
-        let members = members.map(|((listed, target), (read, sample))| {
-            let id = listed.member.id;
+        let members = targets.iter().zip(measured);
+        let members = members.map(|(target, (read, sample))| {
+            let id = target.0.member.id;
             let metrics = sample.map(|sample| self.metrics(id, sample, earlier.remove(&id)));
             target.member(&survey, read, metrics)
         });
-        Observation {
-            taken: time::now(),
-            cluster_id: None,
-            sample_seconds: interval.as_secs_f64(),
-            members: Ok(members.collect()),
-            other_clusters: Vec::new(),
-            stray_alarms: stray_alarms(&survey),
-            client_certificate_end: None,
-            data: None,
-            backups: None,
-        }
+        Observation::of(&survey, members.collect(), interval)
     }
 
     fn connection(&mut self, endpoint: &Endpoint) -> Connection {
-        let name = endpoint.as_str().to_owned();
+        let name = (endpoint.to_string(), endpoint.member().map(|it| it.member));
         let connect = || self.cx.connector().endless_connection_to(endpoint.clone());
         self.connections.entry(name).or_insert_with(connect).clone()
     }
 
-    /// One endpoint of each member; all endpoints as long as a member does not respond.
+    /// The endpoint of each member that responds; also all other endpoints as long as one does not.
     fn endpoints(&self) -> Vec<Endpoint> {
         let members = self.survey.members.iter();
-        let working = members
-            .clone()
-            .map(|it| Some(it.answer.as_ref().ok()?.0.clone()));
-        match working.collect::<Option<Vec<_>>>() {
-            Some(working) if !working.is_empty() => working,
-            _ => cluster::endpoints(members.map(|it| &it.member), self.cx.connector()),
+        let working = members.clone().filter_map(|it| it.endpoint().ok());
+        let mut endpoints: Vec<_> = working.cloned().collect();
+        if endpoints.len() < members.len().max(1) {
+            let mut others = cluster::endpoints(members.map(|it| &it.member), self.cx.connector());
+            others.retain(|other| !endpoints.iter().any(|it| it.is_same_place(other)));
+            endpoints.extend(others);
         }
+        endpoints
     }
 
     /// The list of the member with the latest state. Members may have joined or left since the last one.
@@ -199,16 +176,11 @@ async fn ask(connection: Connection, endpoint: Endpoint, timeout: Duration) -> R
 
 /// Duration of a read through the member, and its metrics.
 async fn measure(
-    connection: Connection,
-    endpoint: &Endpoint,
+    target: &Target<'_>,
+    connection: &Connection,
     timeout: Duration,
-    cx: &Context,
 ) -> (Reading<f64>, Reading<Sample>) {
     let bounded = connection.with_fixed_timeout(timeout);
-    let metrics = cx
-        .connector()
-        .connection_to_within(endpoint.clone(), Deadline::after(timeout));
-    let (read, sample) = join(time_of_read(&bounded), Sample::take(&metrics)).await;
-    let problem = |error| Problem::from(&error);
-    (read.map_err(problem), sample.map_err(problem))
+    let (read, sample) = join(target.time_of_read(&bounded), Sample::take(&bounded)).await;
+    (read, sample.map_err(|error| Problem::from(&error)))
 }

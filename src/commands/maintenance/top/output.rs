@@ -7,6 +7,7 @@ use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
 use crate::base::{printable, time};
+use crate::cluster::Presence;
 use crate::cluster::health::{
     Finding, Level, Member, Observation, Status, failure_level, has_quorum, judge, leader,
 };
@@ -47,7 +48,8 @@ pub struct MemberLoad {
     pub id: String,
     /// Member name; empty if the member has never started.
     pub name: String,
-    /// `leader`, `follower`, `learner`, `down`, or `unknown` if the user may not read the status.
+    /// `leader`, `follower`, `learner`, `down`, or `unknown` if the user may not read the status, or if the member is not reached
+    /// from here.
     pub role: &'static str,
     /// Why the member does not return its status; null if it does.
     pub problem: Option<String>,
@@ -158,7 +160,8 @@ impl TopOutput {
 /// Whether it responds and has a leader, as far as the user may know.
 fn has_leader(member: &Member) -> bool {
     let status = member.status.as_ref();
-    member.is_up() && status.map_or(true, |status| status.leader.is_some())
+    member.presence == Presence::Up
+        || member.is_up() && status.map_or(true, |status| status.leader.is_some())
 }
 
 impl MemberLoad {
@@ -192,7 +195,7 @@ impl MemberLoad {
             requests_per_second: activity.requests_per_second,
             failed_requests_per_second: activity.failed_requests_per_second,
             failed_proposals_per_second: activity.failed_proposals_per_second,
-            failures: failure_level(&activity, seen.sample_seconds),
+            failures: failure_level(member, &activity, seen.sample_seconds),
             watchers: activity.watchers.map(|watchers| watchers as u64),
             alarms: member.alarms.clone(),
         }
@@ -212,7 +215,7 @@ fn role(member: &Member) -> &'static str {
         Ok(status) if status.leader.as_ref() == Some(&member.id) => "leader",
         Ok(_) if member.is_learner => "learner",
         Ok(_) => "follower",
-        Err(_) if member.is_up() => "unknown",
+        Err(_) if member.is_up() || member.is_unreached() => "unknown",
         Err(_) => "down",
     }
 }

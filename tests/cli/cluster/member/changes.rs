@@ -56,6 +56,11 @@ fn add_promote_and_remove(version: &Version) {
     let dry = run(&cluster, &format!("member promote {number} --dry-run")).expect(5);
     let reason = "refused without --force: it has not started yet";
     assert!(dry.stdout_text().contains(reason), "{dry}");
+    run(
+        &cluster,
+        &format!("member promote {number} --dry-run --force"),
+    )
+    .expect(5);
     run(&cluster, &format!("member promote {number}")).expect(5);
     let early = run(&cluster, &format!("member promote {number} --force")).expect(5);
     assert!(

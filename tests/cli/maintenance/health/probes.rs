@@ -2,7 +2,9 @@
 
 use rustix::process::Signal;
 
-use crate::support::{Cluster, Program, in_parallel, offline_line, signal, versions, wait_for};
+use crate::support::{
+    Cluster, Members, Program, in_parallel, offline_line, signal, versions, wait_for,
+};
 
 /// A probe of one member, without a user.
 fn probe(cluster: &Cluster, member: usize, flag: &str) -> Program {
@@ -39,6 +41,25 @@ fn live_member_is_ready_only_with_a_quorum() {
         let dead = probe(&cluster, 0, "--live").run().expect(6);
         assert!(dead.stdout_text().starts_with("not live: "), "{dead}");
         assert_eq!(dead.stderr_text(), "");
+    });
+}
+
+#[test]
+fn member_that_waits_for_a_majority_after_its_start_is_live() {
+    in_parallel(&versions(), |version| {
+        let mut members = Members::planned(3);
+        members.start_one(0, version, &[]);
+        let (url, peer_url) = (&members.client_urls[0], &members.peer_urls[0]);
+        let run = |line: &str| offline_line(&format!("{line} --endpoints {url}")).run();
+        let live = format!("health --live --peer-url {peer_url}");
+        wait_for("the peer port", || run(&live).code == 0);
+        let status = run("endpoint status --dial-timeout 300ms").expect(3);
+        assert!(
+            status.stderr_text().contains("until a majority"),
+            "{status}"
+        );
+        signal(members.pid(0), Signal::STOP);
+        run(&live).expect(6);
     });
 }
 

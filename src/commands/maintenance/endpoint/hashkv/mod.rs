@@ -12,8 +12,9 @@ use super::EndpointArgs;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::golang::integer;
-use crate::client::{self, Connection, Endpoint};
+use crate::client::{self, Connection, Endpoint, MemberId};
 use crate::cluster::comparison::{self, Hashes, Verdict};
+use crate::cluster::{Survey, client_urls};
 use crate::commands::maintenance::endpoint;
 use crate::commands::maintenance::shared::members;
 use crate::keys::KeySource;
@@ -96,10 +97,7 @@ async fn compare(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     printer.check::<HashkvCompareOutput>()?;
-    let mut endpoints = all.endpoints(cx).await?;
-    if endpoints.len() == 1 {
-        endpoints = endpoint::endpoints(true, cx).await?;
-    }
+    let endpoints = members_to_compare(all.cluster, cx).await?;
     let pinned = (args.rev > 0).then_some(args.rev);
     let hash_all = |rev| hash_each(&endpoints, rev, cx);
     let (hashes, verdict) = comparison::compare(pinned, hash_all, &endpoints, cx.connector()).await;
@@ -110,8 +108,8 @@ async fn compare(
     let kind = endpoint::common_failure(&hashes.endpoints).unwrap_or(Kind::Unhealthy);
     let found = match hashes.different() {
         Some((members, revision)) => {
-            let is_one = |it: &&Endpoint| members.contains(&it.as_str());
-            let members = endpoints.iter().filter(is_one).cloned().collect();
+            let members = members.iter().filter_map(|place| endpoints.get(*place));
+            let members = members.cloned().collect();
             find_different_keys(members, revision, cx).await
         }
         None => None,
@@ -129,6 +127,42 @@ async fn compare(
         Verdict::Equal => Ok(Outcome::DONE),
         _ => Err(error),
     }
+}
+
+/// An endpoint for each member at --endpoints or, if they lead to a single one, for each member of the cluster. No member is
+/// compared with itself.
+async fn members_to_compare(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
+    let (connector, given) = (cx.connector(), &cx.settings().connection.endpoints);
+    if !all && given.len() > 1 {
+        let ask = async |connection: Connection| client::status(&connection).await;
+        let answers = connector
+            .ask_each_within(connector.deadline(), given, ask)
+            .await;
+        let mut members: Vec<Endpoint> = Vec::new();
+        for (endpoint, (_, status)) in given.iter().zip(answers) {
+            let id = status.as_ref().ok().and_then(MemberId::of);
+            if id.is_none() || members.iter().all(|it| it.member() != id) {
+                members.push(endpoint.for_member(id));
+            }
+        }
+        if members.len() > 1 {
+            return Ok(members);
+        }
+    }
+    let survey = Survey::without_leader(connector, connector.deadline()).await?;
+    let mut members = Vec::new();
+    for it in &survey.members {
+        let id = MemberId::new(survey.header.unwrap_or_default().cluster_id, it.member.id);
+        let url = client_urls(&it.member, connector).next();
+        match (it.endpoint(), url) {
+            (Ok(endpoint), _) => members.push(endpoint.clone()),
+            (Err(error), _) if survey.behind_proxy.is_some() => return Err(error),
+            // Its row has the reason.
+            (Err(_), Some(url)) => members.push(url.for_member(id)),
+            (Err(_), None) => cx.reporter().warn(&endpoint::left_out(&it.member)),
+        }
+    }
+    Ok(members)
 }
 
 /// Compares the keys of two members up to the first differences. `None` if they can't be read.

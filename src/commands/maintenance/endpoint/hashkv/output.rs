@@ -54,6 +54,9 @@ impl DifferentKeys {
     /// The next command.
     pub fn hint(&self) -> String {
         let ([old, new], revision) = (&self.members, self.revision);
+        if old == new {
+            return "with the members' own addresses in --endpoints, the command names a `diff` that shows all differing keys".to_owned();
+        }
         format!("`etcdtool diff {old} {new} --rev {revision} --values` shows all differing keys")
     }
 }
@@ -110,22 +113,26 @@ struct MemberHash {
 }
 
 fn views(hashes: &Hashes) -> Vec<HashView<'_>> {
-    let endpoints = hashes.endpoints.iter().map(|(endpoint, answer)| HashView {
-        endpoint,
-        name: hashes.names.get(endpoint).map(String::as_str),
-        error: answer.as_ref().err().map(Error::reason),
-        hash: answer.as_ref().ok().map(|hash| {
-            let header = hash.header.unwrap_or_default();
-            MemberHash {
-                cluster_id: Id(header.cluster_id).to_string(),
-                member_id: Id(header.member_id).to_string(),
-                revision: header.revision,
-                hash: hash.hash,
-                hash_revision: hashed_revision(hash, hashes.rev),
-                compact_revision: compacted_at(hash),
-            }
-        }),
-    });
+    let endpoints = hashes
+        .endpoints
+        .iter()
+        .enumerate()
+        .map(|(place, (endpoint, answer))| HashView {
+            endpoint,
+            name: hashes.names.get(place),
+            error: answer.as_ref().err().map(Error::reason),
+            hash: answer.as_ref().ok().map(|hash| {
+                let header = hash.header.unwrap_or_default();
+                MemberHash {
+                    cluster_id: Id(header.cluster_id).to_string(),
+                    member_id: Id(header.member_id).to_string(),
+                    revision: header.revision,
+                    hash: hash.hash,
+                    hash_revision: hashed_revision(hash, hashes.rev),
+                    compact_revision: compacted_at(hash),
+                }
+            }),
+        });
     endpoints.collect()
 }
 
@@ -244,11 +251,10 @@ impl HashkvCompareOutput {
     /// The verdict, the members by their hashes, and the endpoints without a hash.
     pub fn sentence(&self) -> String {
         let mut groups: BTreeMap<_, Vec<&str>> = BTreeMap::new();
-        for (endpoint, hash) in self.hashes.answered() {
+        for (place, hash) in self.hashes.by_place() {
             let revision = hashed_revision(hash, self.hashes.rev);
             let group = groups.entry((revision, compacted_at(hash), hash.hash));
-            let name = self.hashes.names.get(endpoint).map(String::as_str);
-            group.or_default().push(name.unwrap_or(endpoint));
+            group.or_default().push(self.hashes.label(place));
         }
         let groups = groups.iter().map(|((revision, compacted, hash), names)| {
             let hash = format!("{}: hash {hash} at revision {revision}", names.join(", "));
@@ -257,12 +263,7 @@ impl HashkvCompareOutput {
                 None => hash,
             }
         });
-        let endpoints = self.hashes.endpoints.iter();
-        let missing = endpoints.filter_map(|(endpoint, hash)| {
-            let reason = hash.as_ref().err()?.reason();
-            Some(format!("none from {endpoint}: {reason}"))
-        });
-        let reasons: Vec<_> = groups.chain(missing).collect();
+        let reasons: Vec<_> = groups.chain(self.hashes.missing()).collect();
         format!("{}: {}", self.verdict.words(), reasons.join("; "))
     }
 }

@@ -13,9 +13,9 @@ use super::EndpointArgs;
 use crate::base::Outcome;
 use crate::base::error::{Kind, Result, ServerError};
 use crate::client::{self, Connection};
+use crate::cluster::naming::Names;
 use crate::commands::maintenance::endpoint;
 use crate::commands::maintenance::shared::members;
-use crate::commands::maintenance::shared::names::Names;
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -43,15 +43,16 @@ pub(super) async fn run(
         // These formats have no names.
         (
             cx.connector().ask_each(&endpoints, check).await,
-            Names::new(),
+            Names::default(),
         )
     } else {
         members::ask_each(&endpoints, cx, check).await
     };
     let answers = answers
         .into_iter()
-        .map(|(endpoint, health)| EndpointHealth {
-            name: names.get(&endpoint).cloned(),
+        .enumerate()
+        .map(|(place, (endpoint, health))| EndpointHealth {
+            name: names.get(place).map(str::to_owned),
             endpoint,
             ..health
         });

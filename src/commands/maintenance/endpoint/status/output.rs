@@ -9,7 +9,8 @@ use serde::Serialize;
 use crate::base::error::Error;
 use crate::base::golang::humanize;
 use crate::cluster::alarms::{Alarm, alarms, is_alarm};
-use crate::commands::maintenance::shared::names::{self, Names};
+use crate::cluster::naming::Names;
+use crate::commands::maintenance::shared::names;
 use crate::output::etcdctl::{self, fields, json};
 use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone, table};
 use crate::settings::options::WriteOut;
@@ -227,15 +228,19 @@ impl Output for EndpointStatusOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
 
     fn view(&self) -> EndpointStatusDocument<'_> {
-        let endpoints = self.endpoints.iter().map(|(endpoint, status)| {
-            let answered = status.as_ref().ok();
-            StatusView {
-                endpoint,
-                name: self.names.get(endpoint).map(String::as_str),
-                error: status.as_ref().err().map(Error::reason),
-                status: answered.map(|status| MemberStatus::new(status, self)),
-            }
-        });
+        let endpoints = self
+            .endpoints
+            .iter()
+            .enumerate()
+            .map(|(place, (endpoint, status))| {
+                let answered = status.as_ref().ok();
+                StatusView {
+                    endpoint,
+                    name: self.names.get(place),
+                    error: status.as_ref().err().map(Error::reason),
+                    status: answered.map(|status| MemberStatus::new(status, self)),
+                }
+            });
         EndpointStatusDocument {
             endpoints: endpoints.collect(),
         }
@@ -359,7 +364,7 @@ mod tests {
             .map(|status| (String::new(), Ok(status)));
         let statuses = EndpointStatusOutput {
             endpoints: endpoints.collect(),
-            names: Names::new(),
+            names: Names::default(),
         };
         let all = statuses.answered();
         all.map(|(_, status)| MemberStatus::new(status, &statuses).raft_lag)

@@ -160,7 +160,10 @@ pub(in crate::commands) async fn choose(cx: &Context) -> Result<(Endpoint, PbSta
             cx.reporter()
                 .warn(&format!("{endpoint} has no leader: its data may be old"));
         }
-        return Ok((endpoint.clone(), status.clone()));
+        return Ok((
+            endpoint.for_member(client::MemberId::of(status)),
+            status.clone(),
+        ));
     }
     let errors = answers.into_iter().filter_map(|(_, answer)| answer.err());
     let error = errors.reduce(|error, other| error.because(&other));

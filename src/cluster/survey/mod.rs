@@ -1,14 +1,22 @@
 //! The members of the cluster, each with its own status.
 
+mod member;
+mod places;
+mod presence;
+
 use std::time::Duration;
 
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbResponseHeader, PbStatusResponse};
 use futures_util::future::join_all;
 
+pub use self::member::MemberStatus;
+pub use self::places::{client_urls, endpoints, endpoints_of_members};
+pub use self::presence::Presence;
 use super::alarms::{Alarm, alarms};
 use super::naming;
-use super::quorum::Peer;
-use crate::base::error::{Error, Result};
+use super::quorum::{Peer, Quorum};
+use crate::base::error::{Error, Kind, Result};
+use crate::base::golang::integer::hex_digits;
 use crate::client::Connector;
 use crate::client::{self, Connection, Deadline, Endpoint};
 
@@ -21,18 +29,16 @@ const MAX_PEER_DIAL: Duration = Duration::from_secs(2);
 #[derive(Clone, Debug)]
 pub struct Survey {
     pub header: Option<PbResponseHeader>,
-    /// In etcd's order.
+    /// In etcd's order. etcd's gRPC proxy lists only itself, as a member that is not reached.
     pub members: Vec<MemberStatus>,
     /// The given endpoints that belong to other clusters.
     pub other_clusters: Vec<Endpoint>,
-}
-
-#[derive(Clone, Debug)]
-pub struct MemberStatus {
-    /// As the cluster lists it.
-    pub member: PbMember,
-    /// The endpoint and the status of the member, or the reason why it doesn't respond.
-    pub answer: Result<(Endpoint, PbStatusResponse)>,
+    /// The member that has answered through the gRPC proxy, if that has listed the members.
+    pub behind_proxy: Option<MemberStatus>,
+    /// Whether a linearizable read has shown a quorum, although too few voters respond here.
+    has_unseen_quorum: bool,
+    /// The endpoints that may lead to any member.
+    shared: Vec<Endpoint>,
 }
 
 impl Survey {
@@ -58,23 +64,28 @@ impl Survey {
     }
 
     async fn query(connector: &Connector, deadline: Deadline, linearizable: bool) -> Result<Self> {
-        let listed =
-            client::list_members(&connector.connection_within(deadline), linearizable).await?;
+        let connection = connector.connection_within(deadline);
+        let listed = client::list_members(&connection, linearizable).await?;
         let endpoints = endpoints(&listed.members, connector);
-        // Leaves time for the change itself if a member doesn't respond.
-        let timeout = deadline.left().unwrap_or(deadline.allowed()) / 2;
+        let timeout = time_for_step(deadline);
         let ask = async |connection: Connection| {
             client::status(&connection.with_fixed_timeout(timeout)).await
         };
         let answers = connector.ask_each_within(deadline, &endpoints, ask).await;
         let answers = answers.into_iter().map(|(_, answer)| answer);
         let answers: Vec<_> = endpoints.into_iter().zip(answers).collect();
-        let mut survey = Self::new(listed, &answers, connector);
+        let mut survey = Self::new(
+            listed,
+            &answers,
+            connection.endpoint().as_deref(),
+            connector,
+        );
+        Box::pin(survey.complete(connector, deadline)).await;
         let header = survey.header.as_ref();
         for given in &connector.settings().endpoints {
             let answer = answers.iter().find(|(endpoint, _)| endpoint == given);
             if let Some((_, Ok(status))) = answer
-                && is_of_other_cluster(status, header)
+                && places::is_of_other_cluster(status, header)
             {
                 let warning = format!("{given} is not used: it belongs to another cluster");
                 connector.reporter().warn(&warning);
@@ -84,22 +95,40 @@ impl Survey {
         Ok(survey)
     }
 
-    /// Finds the status of each listed member among the responses of the endpoints.
+    /// Finds the status of each listed member among the responses of the endpoints. `lister` has returned the list.
     pub fn new(
         listed: PbMemberListResponse,
         answers: &[(Endpoint, Result<PbStatusResponse>)],
+        lister: Option<&str>,
         connector: &Connector,
     ) -> Self {
-        let PbMemberListResponse { header, members } = listed;
-        let members = members.into_iter().map(|member| MemberStatus {
-            answer: answer_of(&member, header.as_ref(), answers, connector),
-            member,
-        });
+        let places = places::Places::new(&listed, answers, connector);
+        let behind_proxy = client::is_of_proxy(&listed).then(|| places.behind_proxy(lister));
+        let members = listed.members.iter().map(|it| places.status_of(it));
+        let (members, shared) = (members.collect(), places.shared(lister));
+        let status = behind_proxy.as_ref().and_then(MemberStatus::status);
         Self {
-            members: members.collect(),
-            header,
+            header: listed.header.or(status.and_then(|it| it.header)),
+            members,
             other_clusters: Vec::new(),
+            behind_proxy,
+            has_unseen_quorum: false,
+            shared,
         }
+    }
+
+    /// Searches the members that have not responded at the shared endpoints. Then asks another member about those that are
+    /// left.
+    pub async fn complete(&mut self, connector: &Connector, deadline: Deadline) {
+        if self.behind_proxy.is_some() {
+            return;
+        }
+        let cluster = self.header.unwrap_or_default().cluster_id;
+        let limit = Deadline::after(time_for_step(deadline));
+        let missing = self.members.iter_mut().filter(|it| it.is_missing());
+        join_all(missing.map(|it| it.search(cluster, &self.shared, connector, limit))).await;
+        let limit = Deadline::after(time_for_step(deadline));
+        self.has_unseen_quorum = presence::find(&mut self.members, connector, limit).await;
     }
 
     /// The healthy voters that can't be reached from here at any of their peer URLs. One such member continues to work, since
@@ -113,7 +142,8 @@ impl Survey {
             / 4;
         let deadline = Deadline::after(time.min(MAX_PEER_DIAL));
         let voters = self.members.iter();
-        let voters = voters.filter(|it| it.is_healthy() && !it.member.is_learner);
+        let voters =
+            voters.filter(|it| it.status().is_some() && it.is_healthy() && !it.member.is_learner);
         let unreachable = join_all(voters.map(async |voter| {
             let urls = voter.member.peer_ur_ls.iter();
             let urls: Vec<_> = urls.flat_map(|url| Endpoint::parse(url, false)).collect();
@@ -127,10 +157,32 @@ impl Survey {
 
     /// Finds a member by ID or name.
     pub fn find(&self, text: &str) -> Result<&MemberStatus> {
+        if self.behind_proxy.is_some() {
+            let error = Error::new(Kind::NotFound, places::HIDDEN);
+            return Err(error.hint(places::HIDDEN_HINT));
+        }
         let members: Vec<_> = self.members.iter().map(|it| it.member.clone()).collect();
         let id = naming::find(&members, text)?.id;
         let found = self.members.iter().find(|it| it.member.id == id);
         found.ok_or_else(|| Error::failed("the member is gone"))
+    }
+
+    /// The member to change. Through the gRPC proxy only its ID is known, and the server decides whether it is a learner.
+    pub fn member_to_change(&self, text: &str) -> Result<PbMember> {
+        match u64::from_str_radix(hex_digits(text), 16) {
+            Ok(id) if self.behind_proxy.is_some() => Ok(PbMember {
+                id,
+                is_learner: true,
+                ..PbMember::default()
+            }),
+            _ => Ok(self.find(text)?.member.clone()),
+        }
+    }
+
+    /// The members that can be measured.
+    pub fn visible(&self) -> &[MemberStatus] {
+        let behind_proxy = self.behind_proxy.as_ref();
+        behind_proxy.map_or(&self.members, std::slice::from_ref)
     }
 
     pub fn has_unstarted_learner(&self) -> bool {
@@ -171,13 +223,13 @@ impl Survey {
 
     /// All alarms that the cluster stores. A member that is down can have some, too.
     pub fn alarms(&self) -> Vec<Alarm> {
-        let statuses = self.members.iter().filter_map(MemberStatus::status);
+        let statuses = self.visible().iter().filter_map(MemberStatus::status);
         alarms(statuses.flat_map(|status| &status.errors))
     }
 
     /// Whether the cluster has a member with this ID.
     pub fn has_member(&self, id: u64) -> bool {
-        self.members.iter().any(|it| it.member.id == id)
+        self.visible().iter().any(|it| it.member.id == id)
     }
 
     /// The endpoints of the healthy voters other than `id`; learners refuse most calls.
@@ -199,7 +251,9 @@ impl Survey {
         members.find(|it| it.member.id == latest.leader)
     }
 
-    pub fn peers(&self) -> Vec<Peer> {
+    /// The members for a change of the one with this ID. If a quorum needs members whose state is unknown, the worst case
+    /// is assumed: the changed member is one of them.
+    pub fn peers(&self, changed: u64) -> Vec<Peer> {
         let leader = self.leader().map(|it| it.member.id);
         let peer = |it: &MemberStatus| Peer {
             id: it.member.id,
@@ -207,82 +261,26 @@ impl Survey {
             healthy: it.is_healthy(),
             leads: Some(it.member.id) == leader,
         };
-        self.members.iter().map(peer).collect()
-    }
-}
-
-impl MemberStatus {
-    pub fn status(&self) -> Option<&PbStatusResponse> {
-        self.answer.as_ref().ok().map(|(_, status)| status)
-    }
-
-    /// Whether it responds and has a leader.
-    pub fn is_healthy(&self) -> bool {
-        self.problem().is_none()
-    }
-
-    /// The reason why it isn't healthy.
-    pub fn problem(&self) -> Option<String> {
-        match &self.answer {
-            Ok((_, status)) if status.leader != 0 => None,
-            Ok(_) => Some("it has no leader".to_owned()),
-            Err(error) => Some(error.reason()),
+        let mut peers: Vec<_> = self.members.iter().map(peer).collect();
+        let quorum = Quorum::of(&peers);
+        if self.has_unseen_quorum {
+            let unknown = peers.iter_mut().zip(&self.members);
+            let unknown =
+                unknown.filter(|(peer, it)| peer.votes && it.presence == Presence::Unknown);
+            let mut unknown: Vec<_> = unknown.map(|(peer, _)| peer).collect();
+            unknown.sort_by_key(|peer| peer.id != changed);
+            let unseen = quorum.needed().saturating_sub(quorum.healthy);
+            unknown
+                .into_iter()
+                .take(unseen)
+                .for_each(|peer| peer.healthy = true);
         }
+        peers
     }
 }
 
-/// All endpoints at which these members may respond: --endpoints and their client URLs.
-pub fn endpoints<'a>(
-    members: impl IntoIterator<Item = &'a PbMember>,
-    connector: &Connector,
-) -> Vec<Endpoint> {
-    let settings = &connector.settings();
-    settings
-        .endpoint_map
-        .with_advertised(&settings.endpoints, members)
-}
-
-/// The status that the member itself has returned at any endpoint, or the error of its first client URL.
-fn answer_of(
-    member: &PbMember,
-    cluster: Option<&PbResponseHeader>,
-    answers: &[(Endpoint, Result<PbStatusResponse>)],
-    connector: &Connector,
-) -> Result<(Endpoint, PbStatusResponse)> {
-    for (endpoint, answer) in answers {
-        if let Ok(status) = answer
-            && status
-                .header
-                .as_ref()
-                .is_some_and(|it| it.member_id == member.id)
-        {
-            return Ok((endpoint.clone(), status.clone()));
-        }
-    }
-    let urls: Vec<_> = client_urls(member, connector).collect();
-    let is_own = |endpoint: &Endpoint| urls.iter().any(|url| url.is_same_place(endpoint));
-    Err(
-        match answers.iter().find(|(endpoint, _)| is_own(endpoint)) {
-            Some((_, Err(error))) => error.clone(),
-            Some((endpoint, Ok(status))) if is_of_other_cluster(status, cluster) => Error::failed(
-                format!("a member of another cluster responds at {endpoint}"),
-            ),
-            Some((endpoint, Ok(_))) => {
-                Error::failed(format!("another member responds at {endpoint}"))
-            }
-            None => Error::failed("it has not started yet"),
-        },
-    )
-}
-
-fn is_of_other_cluster(status: &PbStatusResponse, cluster: Option<&PbResponseHeader>) -> bool {
-    let id = |header: &PbResponseHeader| header.cluster_id;
-    status.header.as_ref().map(id) != cluster.map(id)
-}
-
-/// The client URLs of a member as they are reached from here.
-pub fn client_urls(member: &PbMember, connector: &Connector) -> impl Iterator<Item = Endpoint> {
-    let map = &connector.settings().endpoint_map;
-    let urls = member.client_ur_ls.iter();
-    urls.filter_map(|url| map.reach(url).ok())
+/// Leaves time for the next step and for the change itself if a member doesn't respond.
+fn time_for_step(deadline: Deadline) -> Duration {
+    let left = deadline.left().filter(|_| !deadline.is_soft());
+    left.unwrap_or(deadline.allowed()) / 2
 }

@@ -1,0 +1,55 @@
+//! Probes the port at which a member serves the other members. Only the start of a TLS handshake is sent: it needs no
+//! certificate, and a port without TLS answers it, too.
+
+use tokio_rustls::rustls::pki_types::ServerName;
+
+use super::dialer::uses_tls;
+use super::stream::Stream;
+use super::trace::Trace;
+use super::{Certificate, Connection, socket};
+use crate::base::error::{Error, Kind, Result};
+use crate::base::no_response_within;
+
+impl Connection {
+    /// Whether anything accepts connections at the first endpoint, with its scheme.
+    pub async fn is_listening(&self) -> bool {
+        let (Ok(endpoint), Ok((socket, name))) = (self.first_endpoint(), self.socket().await)
+        else {
+            return false;
+        };
+        let uses_tls = uses_tls(socket, name, self.deadline).await;
+        uses_tls.is_none_or(|uses_tls| uses_tls == endpoint.is_tls())
+    }
+
+    /// Whether a process answers at the first endpoint. The system also accepts connections for one that is frozen.
+    pub async fn is_running(&self) -> bool {
+        let Ok((socket, name)) = self.socket().await else {
+            return false;
+        };
+        uses_tls(socket, name, self.deadline).await.is_some()
+    }
+
+    /// The certificate at the first endpoint, and its authorities as far as they are known. Nothing is verified.
+    pub async fn presented_certificates(&self) -> Result<Vec<Certificate>> {
+        let (socket, name) = self.socket().await?;
+        let tls = &self.shared.settings.tls;
+        let chain = self.deadline.limit(tls.presented_by(socket, name)).await;
+        chain.ok_or_else(|| {
+            Error::new(
+                Kind::Unreachable,
+                no_response_within(self.deadline.allowed()),
+            )
+        })
+    }
+
+    async fn socket(&self) -> Result<(Box<dyn Stream>, ServerName<'static>)> {
+        let endpoint = self.first_endpoint()?;
+        let (proxy, trace) = (self.shared.settings.proxy.as_ref(), &mut Trace::default());
+        let socket = socket::connect(endpoint, proxy, self.deadline, trace).await;
+        let socket = socket.map_err(|error| Error::new(Kind::Unreachable, error.message))?;
+        // Without a name, the handshake has none.
+        let none = ServerName::from(std::net::Ipv4Addr::UNSPECIFIED);
+        let name = endpoint.server_name().to_owned().try_into();
+        Ok((socket, name.unwrap_or(none)))
+    }
+}

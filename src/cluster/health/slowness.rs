@@ -1,0 +1,133 @@
+//! Members that slow requests down. Each finding names a cause that was measured by itself: the CPU, the disk or the network.
+//!
+//! Every write waits for the leader, so that a slow leader is a warning. A follower slows only its own clients.
+
+use super::findings::{Finding, Level, readable};
+use super::observation::{Member, Observation};
+use super::replication;
+use crate::cluster::thresholds::{DELAY, PEER_ROUND_TRIP, Severity, WAL_FSYNC_MEAN};
+
+/// A member stands out if it needs this many times as long as any other. On a busy machine with all members they are all slow.
+const MIN_RATIO: f64 = 4.0;
+/// With more log entries to apply, reads wait for those.
+const MAX_BACKLOG: u64 = 100;
+
+type Measure = fn(&Member) -> Option<f64>;
+
+const CPU: Measure = |member| member.delay_seconds;
+const DISK: Measure = |member| member.metrics.as_ref().ok()?.activity.wal_fsync_mean;
+
+pub(super) fn check(seen: &Observation) -> Vec<Finding> {
+    let members = seen.members.as_deref().unwrap_or_default();
+    let leader = replication::leader(members).map(|(leader, _)| leader);
+    let voters = members.iter().filter(|it| !it.is_learner);
+    let checks = voters.map(|member| {
+        let it = Compared {
+            member,
+            members,
+            leader,
+        };
+        [it.cpu(), it.disk(), it.network()]
+    });
+    checks.flatten().flatten().collect()
+}
+
+/// A member among all.
+struct Compared<'a> {
+    member: &'a Member,
+    members: &'a [Member],
+    leader: Option<&'a Member>,
+}
+
+impl Compared<'_> {
+    fn cpu(&self) -> Option<Finding> {
+        let (delay, slowest) = (CPU(self.member)?, self.slowest_other(CPU)?);
+        let [own, others] = [delay, slowest].map(readable);
+        if DELAY.severity(delay) == Severity::Normal || delay <= slowest * MIN_RATIO {
+            let message = format!("leads, and typically delays its responses by {own}");
+            return self
+                .leads()
+                .then(|| Finding::of(self.member, Level::Ok, "cpu", message));
+        }
+        let message = format!(
+            "typically delays its responses by {own}, the others by {others} at most: it lacks CPU"
+        );
+        Some(self.outlier("cpu", &message, CPU))
+    }
+
+    fn disk(&self) -> Option<Finding> {
+        let sync = DISK(self.member).filter(|it| *it >= WAL_FSYNC_MEAN.warning)?;
+        let message = format!(
+            "needs {} on average to sync its log to the disk",
+            readable(sync)
+        );
+        Some(match self.slowest_other(DISK) {
+            Some(slowest) if sync > slowest * MIN_RATIO => {
+                let message = format!("{message}, the others {} at most", readable(slowest));
+                self.outlier("disk", &message, DISK)
+            }
+            _ => Finding::of(self.member, Level::Note, "disk", message).command("top"),
+        })
+    }
+
+    /// The leader confirms a read with one round trip to a majority, and a follower asks the leader. The members' own measurement
+    /// is taken only every 30 seconds.
+    fn network(&self) -> Option<Finding> {
+        if self.members.iter().any(is_slow_by_itself) {
+            return None;
+        }
+        let own = self.member.confirmation_seconds?;
+        let (time, level, partner) = if self.leads() {
+            (own, Level::Warn, "a majority of the members")
+        } else {
+            let time = own - self.leader?.confirmation_seconds?;
+            // A read can also wait for the round trip of an earlier one.
+            let level = Level::from(PEER_ROUND_TRIP.severity(own / 2.0 - (own - time)));
+            (time, level.max(Level::Note), "the leader")
+        };
+        let message = format!(
+            "needs about {} for a round trip to {partner}",
+            readable(time)
+        );
+        let finding = Finding::of(self.member, level, "network", message);
+        (time >= PEER_ROUND_TRIP.warning).then(|| finding.command("ping --cluster"))
+    }
+
+    fn leads(&self) -> bool {
+        self.leader.is_some_and(|it| it.id == self.member.id)
+    }
+
+    fn others(&self, measure: Measure) -> impl Iterator<Item = (&Member, f64)> {
+        let others = self.members.iter();
+        let others = others.filter(|it| it.id != self.member.id && !it.is_learner);
+        others.filter_map(move |it| Some((it, measure(it)?)))
+    }
+
+    fn slowest_other(&self, measure: Measure) -> Option<f64> {
+        self.others(measure).map(|(_, it)| it).reduce(f64::max)
+    }
+
+    fn outlier(&self, check: &'static str, message: &str, measure: Measure) -> Finding {
+        let fastest = self
+            .others(measure)
+            .min_by(|one, other| one.1.total_cmp(&other.1));
+        match fastest.filter(|_| self.leads()) {
+            Some((fastest, _)) => {
+                let message = format!("leads, but {message}");
+                let finding = Finding::of(self.member, Level::Warn, check, message);
+                finding.command(format!("move-leader {}", fastest.shown_name()))
+            }
+            None => Finding::of(self.member, Level::Note, check, message).command("top"),
+        }
+    }
+}
+
+/// Whether reads can wait for something else than the network.
+fn is_slow_by_itself(member: &Member) -> bool {
+    let status = member.status.as_ref();
+    let backlog = status.map_or(0, |it| it.raft_index.saturating_sub(it.raft_applied_index));
+    backlog > MAX_BACKLOG
+        || member.status.is_ok() && member.metrics.is_err()
+        || CPU(member).is_some_and(|it| it >= DELAY.warning)
+        || DISK(member).is_some_and(|it| it >= WAL_FSYNC_MEAN.warning)
+}

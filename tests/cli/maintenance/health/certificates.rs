@@ -1,0 +1,83 @@
+//! Certificates that have expired although the connections of this command work.
+
+use rcgen::date_time_ymd;
+
+use super::{expect, findings};
+use crate::support::{
+    Authority, Members, NAMES, Version, certificate, free_url, newest, versions, wait_for, words,
+};
+
+/// A single member with these flags, and with TLS for clients or for peers.
+fn member(mut members: Members, version: &Version, flags: &str, trust: &str) -> Members {
+    members.start_one(0, version, &words(flags).collect::<Vec<_>>());
+    let ready = format!("get k {trust}");
+    wait_for("the member", || {
+        members.tool(words(ready.trim())).run().code == 0
+    });
+    members
+}
+
+fn with_tls(url: &mut String) {
+    *url = url.replace("http:", "https:");
+}
+
+#[test]
+fn expired_authority_is_critical() {
+    let mut members = Members::planned(1);
+    with_tls(&mut members.client_urls[0]);
+    let authority = Authority::expired(members.folder(), "old");
+    let pair = authority.sign("server", &certificate(NAMES, "server"));
+    let flags = format!(
+        "--cert-file {} --key-file {}",
+        pair.cert.display(),
+        pair.key.display()
+    );
+    let members = member(members, &newest(), &flags, &authority.flag());
+    let line = format!("health --sample 0 -o json {}", authority.flag());
+    let health = members.tool(words(&line)).run().expect(6);
+    expect(
+        &health,
+        "certificates",
+        "critical",
+        "the authority CN=old has expired",
+    );
+}
+
+#[test]
+fn peer_certificate_is_checked_or_named_as_unchecked() {
+    for version in versions() {
+        let mut members = Members::planned(1);
+        with_tls(&mut members.peer_urls[0]);
+        let authority = Authority::new(members.folder(), "ca");
+        let mut expired = certificate(NAMES, "peer");
+        expired.not_after = date_time_ymd(2020, 1, 1);
+        let pair = authority.sign("peer", &expired);
+        let flags = format!(
+            "--peer-cert-file {} --peer-key-file {} --peer-trusted-ca-file {} --peer-client-cert-auth",
+            pair.cert.display(),
+            pair.key.display(),
+            authority.file("ca.pem").display()
+        );
+        let members = member(members, &version, &flags, "");
+        wait_for("the peer port", || {
+            let health = members.tool(words("health --sample 0 -o json")).run();
+            findings(&health, "certificates")
+                == [(
+                    "critical".to_owned(),
+                    "the peer certificate of m1 has expired".to_owned(),
+                )]
+        });
+        let closed = free_url().replace("http://", "");
+        let line = format!(
+            "health --sample 0 -o json --endpoint-map {}={closed}",
+            members.peer_urls[0]
+        );
+        let health = members.tool(words(&line)).run();
+        expect(
+            &health,
+            "certificates",
+            "unknown",
+            "the peer certificate of m1 was not checked",
+        );
+    }
+}

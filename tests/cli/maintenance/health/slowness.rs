@@ -1,0 +1,165 @@
+//! Slow links and slow disks: the finding names the cause that was measured.
+
+use std::process::{Command, Stdio};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::thread::sleep;
+use std::time::Duration;
+
+use super::findings;
+use crate::support::{
+    Finished, Members, Proxy, both, installed, newest, offline_line, skipped, spawn, wait_for,
+    words,
+};
+
+fn has(health: &Finished, check: &str, level: &str, start: &str) -> bool {
+    let mut found = findings(health, check).into_iter();
+    found.any(|(of, message)| of == level && message.starts_with(start))
+}
+
+/// Three members that reach each other through proxies, which call `wait` with the place of their member. m1 leads.
+fn relayed(wait: impl Fn(usize) + Clone + Send + 'static) -> Members {
+    let mut members = Members::planned(3);
+    let listening = members.peer_urls.clone();
+    for (place, url) in members.peer_urls.iter_mut().enumerate() {
+        let wait = wait.clone();
+        *url = Proxy::gated(url, move |_| wait(place)).url();
+    }
+    for (place, url) in listening.iter().enumerate() {
+        members.start_one(place, &newest(), &["--listen-peer-urls", url]);
+    }
+    for line in ["endpoint health", "move-leader m1"] {
+        wait_for(line, || members.tool(words(line)).run().code == 0);
+    }
+    members
+}
+
+#[test]
+fn slow_network_is_a_warning() {
+    let is_slow = Arc::new(AtomicBool::new(false));
+    let slows = Arc::clone(&is_slow);
+    let members = relayed(move |_| {
+        if slows.load(Ordering::SeqCst) {
+            sleep(Duration::from_millis(90));
+        }
+    });
+    let health = || members.tool(words("health --sample 3s -o json")).run();
+    is_slow.store(true, Ordering::SeqCst);
+    // On a busy machine, the members lack CPU for a while, which hides the network.
+    wait_for("the finding", || {
+        has(&health(), "network", "warn", "m1 needs about ")
+    });
+}
+
+#[test]
+fn member_without_a_leader_does_not_count_the_requests_of_the_check() {
+    let is_cut = Arc::new(AtomicBool::new(false));
+    let cuts = Arc::clone(&is_cut);
+    // A member receives on the connections that it has opened: m3 gets nothing from m1.
+    let members = relayed(move |place| {
+        while place != 1 && cuts.load(Ordering::SeqCst) {
+            sleep(Duration::from_millis(50));
+        }
+    });
+    is_cut.store(true, Ordering::SeqCst);
+    wait_for("a member without a leader", || {
+        let health = members.tool(words("health -o json")).run();
+        let is_cut = findings(&health, "members")
+            .iter()
+            .any(|it| it.1.ends_with("has no leader"));
+        assert!(!has(&health, "requests", "critical", ""), "{health}");
+        is_cut
+    });
+    is_cut.store(false, Ordering::SeqCst);
+}
+
+/// Delays each sync of a process while it exists.
+struct SlowDisk(std::process::Child);
+
+impl SlowDisk {
+    /// `None` if this machine cannot trace processes.
+    fn of(pid: i32, delay: &str) -> Option<Self> {
+        Command::new("strace").arg("-V").output().ok()?;
+        let mut strace = Self(spawn(|command| {
+            command
+                .args([
+                    "strace",
+                    "-f",
+                    "-qq",
+                    "-o",
+                    "/dev/null",
+                    "-e",
+                    "trace=fdatasync",
+                    "-e",
+                ])
+                .arg(format!("inject=fdatasync:delay_enter={delay}"))
+                .args(["-p", &pid.to_string()])
+                .stderr(Stdio::null());
+        }));
+        loop {
+            let status = std::fs::read_to_string(format!("/proc/{pid}/status")).ok()?;
+            if !status.contains("TracerPid:\t0") {
+                return Some(strace);
+            }
+            if strace.0.try_wait().unwrap().is_some() {
+                return None;
+            }
+            sleep(Duration::from_millis(20));
+        }
+    }
+}
+
+impl Drop for SlowDisk {
+    fn drop(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+/// Three members that sync their disks, as etcd 3.4 always does. m1 leads.
+fn syncing() -> Members {
+    let members = Members::start(&installed(&[3, 4]), 3, &[]);
+    wait_for("the leader", || {
+        members.tool(words("move-leader m1")).run().code == 0
+    });
+    members
+}
+
+#[test]
+fn slow_disk_of_the_leader_is_a_warning() {
+    let members = syncing();
+    let Some(_disk) = SlowDisk::of(members.pid(0), "80ms") else {
+        return skipped("strace is missing or not allowed");
+    };
+    wait_for("the finding", || {
+        let writes = || (0..12).for_each(|_| drop(members.tool(["put", "k", "v"]).run()));
+        let (health, ()) = both(|| members.tool(words("health -o json")).run(), writes);
+        assert!(
+            !has(&health, "network", "warn", "m1 needs about "),
+            "{health}"
+        );
+        has(&health, "disk", "warn", "m1 leads, but needs ")
+    });
+}
+
+#[test]
+fn commands_end_if_the_disk_of_a_follower_hangs() {
+    let members = syncing();
+    let Some(_disk) = SlowDisk::of(members.pid(2), "600s") else {
+        return skipped("strace is missing or not allowed");
+    };
+    let at = |place: usize, line: &str| {
+        offline_line(&format!(
+            "{line} --endpoints {}",
+            members.client_urls[place]
+        ))
+        .run()
+    };
+    wait_for("the disk to hang", || {
+        at(0, "put k v").expect(0);
+        at(2, "get k --command-timeout 1s").code != 0
+    });
+    let (health, get) = both(|| at(0, "health --sample 0"), || at(2, "get k"));
+    assert!(health.expect(6).stdout_text().starts_with("degraded\n"));
+    get.expect(3);
+}

@@ -12,7 +12,7 @@ pub(super) fn run(bytes: &[u8]) {
         Ok(certificates) => assert!(!certificates.is_empty()),
         Err(error) => is_reported(&error),
     }
-    if let Err(error) = client::private_key_in(file, bytes) {
+    if let Err(error) = client::private_key_in(file, bytes, None) {
         is_reported(&error);
     }
 }

@@ -144,7 +144,11 @@ impl Dialer {
         trace: &mut Trace,
     ) -> Result<Box<dyn Stream>, DialError> {
         let name = self.server_name(endpoint)?;
-        let connector = TlsConnector::from(Arc::clone(config));
+        let mut config = Arc::clone(config);
+        if tls::is_substitute(&name) {
+            Arc::make_mut(&mut config).enable_sni = false;
+        }
+        let connector = TlsConnector::from(config);
         let error = match connector.connect(name, socket).await {
             Ok(stream) => {
                 trace.tls = Some(TlsSession::new(stream.get_ref().1));
@@ -171,7 +175,7 @@ impl Dialer {
     fn server_name(&self, endpoint: &Endpoint) -> Result<ServerName<'static>, DialError> {
         let wanted = self.settings.tls.settings().server_name.as_deref();
         let name = wanted.unwrap_or_else(|| endpoint.server_name());
-        ServerName::try_from(name.to_owned()).map_err(|_| {
+        tls::server_name(name).ok_or_else(|| {
             let message = format!("'{name}' is not a valid name for a certificate");
             DialError::new(Stage::Tls, message)
                 .hint("--tls-server-name NAME sets the expected name")

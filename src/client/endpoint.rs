@@ -153,7 +153,10 @@ impl Endpoint {
     /// Scheme and authority of requests. For a socket the authority is the file's name, as in etcdctl.
     pub fn origin(&self) -> Result<Uri> {
         let authority = match &self.address {
-            Address::Tcp(host, port) if host.contains(':') => format!("[{host}]:{port}"),
+            Address::Tcp(host, port) if host.contains(':') => {
+                let address = host.split('%').next().unwrap_or(host);
+                format!("[{address}]:{port}")
+            }
             Address::Tcp(host, port) => format!("{host}:{port}"),
             Address::Unix(path) => {
                 let name = path.file_name().and_then(|name| name.to_str());
@@ -217,7 +220,15 @@ fn host_and_port(text: &str) -> std::result::Result<Address, String> {
             .parse()
             .map_err(|_| format!("'{port}' is not a port"))?,
     };
-    Ok(Address::Tcp(host.to_owned(), port))
+    Ok(Address::Tcp(with_plain_zone(host), port))
+}
+
+/// In a URL, the zone of an IPv6 address follows `%25`.
+fn with_plain_zone(host: &str) -> String {
+    match host.split_once("%25") {
+        Some((address, zone)) if !zone.is_empty() => format!("{address}%{zone}"),
+        _ => host.to_owned(),
+    }
 }
 
 /// The text without user and password, for error messages.

@@ -17,6 +17,8 @@ const PAUSE: Duration = Duration::from_millis(5);
 
 #[derive(Clone, Debug)]
 pub struct PasswordCommand {
+    /// The key in the config file.
+    pub setting: &'static str,
     /// The program and its arguments. No shell is involved.
     pub words: Vec<String>,
     /// The line of the config file, for errors.
@@ -30,7 +32,10 @@ impl PasswordCommand {
         let (start, allowed) = (Instant::now(), self.allowed.unwrap_or(TIMEOUT));
         let late = || {
             self.failed(&format!("it printed no password within {allowed:?}"))
-                .hint("check that it does not wait for input, or increase password-command-timeout")
+                .hint(format!(
+                    "check that it does not wait for input, or increase {}-timeout",
+                    self.setting
+                ))
         };
         let [program, arguments @ ..] = self.words.as_slice() else {
             return Err(self.failed("there is no program"));
@@ -90,10 +95,11 @@ impl PasswordCommand {
 
     fn failed(&self, reason: &str) -> Error {
         let program = self.words.first().map_or("", String::as_str);
-        let place = &self.place;
-        Error::usage(format!(
-            "{place}: password-command {program} gave no password"
-        ))
-        .cause(Stage::Settings, None, reason)
+        let (place, setting) = (&self.place, self.setting);
+        Error::usage(format!("{place}: {setting} {program} gave no password")).cause(
+            Stage::Settings,
+            None,
+            reason,
+        )
     }
 }

@@ -1,6 +1,6 @@
 //! Connects to an address: host name lookup, proxy, TCP or Unix socket.
 
-use std::net::SocketAddr;
+use std::net::{Ipv6Addr, SocketAddr};
 
 use tokio::net::TcpStream;
 
@@ -89,7 +89,7 @@ async fn tcp(
 ) -> Result<TcpStream, DialError> {
     trace.begin(Step::Dns);
     let lookup = async {
-        let found = tokio::net::lookup_host((host, port)).await;
+        let found = tokio::net::lookup_host((without_needless_zone(host), port)).await;
         let found = found.map_err(|error| unknown_host(host, &error))?;
         Ok(found.collect::<Vec<SocketAddr>>())
     };
@@ -104,6 +104,15 @@ async fn tcp(
     // Requests are small, and each waits for its response.
     let _ = stream.set_nodelay(true);
     Ok(stream)
+}
+
+/// Only a link-local address needs its zone. The system refuses the name of an interface after any other.
+fn without_needless_zone(host: &str) -> &str {
+    let address = host.split('%').next().unwrap_or(host);
+    match address.parse::<Ipv6Addr>() {
+        Ok(parsed) if !parsed.is_unicast_link_local() => address,
+        _ => host,
+    }
 }
 
 #[cfg(unix)]

@@ -46,9 +46,9 @@ impl Chosen {
         Some((text, self.origin(entry)))
     }
 
-    /// The program that prints the password.
-    pub(super) fn password_command(&self) -> Option<PasswordCommand> {
-        let entry = self.context.get("password-command")?;
+    /// The program of this setting, which prints a password or a passphrase.
+    pub(super) fn command(&self, setting: &'static str) -> Option<PasswordCommand> {
+        let entry = self.context.get(setting)?;
         let mut words = entry.items.clone();
         // A name without a folder is looked up in the PATH.
         if let Some(program) = words
@@ -57,8 +57,9 @@ impl Chosen {
         {
             *program = self.path(program);
         }
-        let timeout = self.context.text("password-command-timeout");
+        let timeout = self.context.text(&format!("{setting}-timeout"));
         Some(PasswordCommand {
+            setting,
             words,
             place: self.origin(entry).place(),
             allowed: timeout.and_then(|timeout| values::duration(&timeout, true).ok()),

@@ -8,7 +8,7 @@ use super::merge::Values;
 use super::options::{ColorChoice, OutputChoice, WriteOut};
 use super::origin::{Origin, Rank};
 use super::table::setting_named;
-use super::{Format, values};
+use super::{Format, identity, values};
 use crate::base::env::Environment;
 use crate::base::error::{Error, Result};
 use crate::base::exit;
@@ -115,9 +115,11 @@ fn tls(values: &Values) -> Result<TlsSettings> {
     Ok(TlsSettings {
         cert: values.file("cert")?,
         key: values.file("key")?,
+        passphrase: identity::passphrase(values)?,
         cacert: values.file("cacert")?,
         server_name: values.text("tls-server-name").map(str::to_owned),
         skip_verify: values.is_on("insecure-skip-tls-verify"),
+        is_pem_only: values.mode.is_drop_in(),
     })
 }
 

@@ -81,13 +81,23 @@ impl Context {
         self.terminals.stdin
     }
 
-    /// Reads the password of the user or prompts for it, unless it is known.
+    /// Gets the passphrase of the key, if that is encrypted and the passphrase is not known. `instead` is as for
+    /// [`Context::ask_secret`].
+    pub fn unlock_key(&self, settings: &ConnectionSettings, instead: &str) -> Result<()> {
+        settings.tls.unlock(|key| {
+            let prompt = format!("Passphrase of {}: ", key.display());
+            self.ask_secret(&prompt, instead)
+        })
+    }
+
+    /// Reads the password of the user and the passphrase of the key or prompts for them, unless they are known.
     pub fn identify(&self) -> Result<()> {
         if self.connector.get().is_some() {
             return Ok(());
         }
         self.settings.check_password()?;
         let mut settings = self.settings.connection.clone();
+        self.unlock_key(&settings, client::PASSPHRASE_SOURCES)?;
         if let Some(Identity::User { name, password }) = &mut settings.identity {
             let known = match password {
                 Password::Known(known) => known.clone(),

@@ -1,4 +1,4 @@
-//! The user and the password, or the token, that the cluster gets.
+//! The user and the password, or the token, that the cluster gets, and the passphrase of the client's key.
 
 use std::path::Path;
 
@@ -8,7 +8,7 @@ use super::merge::{Values, readable};
 use super::origin::Origin;
 use crate::base::error::{Error, Result};
 use crate::base::prompt;
-use crate::client::{Identity, Password};
+use crate::client::{Identity, Passphrase, Password};
 
 /// Sources of a token and of a password. With the same rank the last one wins.
 const TOKENS: &[&str] = &["auth-jwt-token-file", "auth-jwt-token"];
@@ -17,6 +17,11 @@ const PASSWORDS: &[&str] = &[
     "password-stdin",
     "password-file",
     "password",
+];
+const PASSPHRASES: &[&str] = &[
+    "key-passphrase-command",
+    "key-passphrase-file",
+    "key-passphrase",
 ];
 
 /// The identity, and why the password file of the context cannot be read: that is an error only for commands that log in.
@@ -59,7 +64,7 @@ pub(super) fn identity(values: &mut Values) -> Result<(Option<Identity>, Option<
             values.text("password").unwrap_or_default().into(),
         )),
         Some("password-stdin") => known(Password::FirstLine),
-        Some("password-command") => match values.context.and_then(|it| it.password_command()) {
+        Some(name @ "password-command") => match values.context.and_then(|it| it.command(name)) {
             Some(command) => known(Password::Command(command)),
             None => known(Password::Asked),
         },
@@ -89,6 +94,23 @@ pub(super) fn identity(values: &mut Values) -> Result<(Option<Identity>, Option<
             Ok((Some(Identity::User { name, password }), None))
         }
     }
+}
+
+/// The source of the passphrase for an encrypted key. etcdctl does not prompt for it.
+pub(super) fn passphrase(values: &Values) -> Result<Option<Passphrase>> {
+    let text = |name| values.text(name).unwrap_or_default();
+    Ok(match strongest(values, PASSPHRASES)? {
+        _ if values.text("key").is_none() => None,
+        Some(name @ "key-passphrase") => Some(Passphrase::Known(text(name).into())),
+        Some(name @ "key-passphrase-file") => {
+            Some(Passphrase::Known(first_line_of(Path::new(text(name)))?))
+        }
+        Some(name) => values
+            .context
+            .and_then(|it| it.command(name))
+            .map(Passphrase::Command),
+        None => values.mode.is_native().then_some(Passphrase::Prompt),
+    })
 }
 
 /// The source with the highest rank. Several flags are an error; the grammar cannot check that, because clap reads those

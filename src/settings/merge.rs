@@ -163,7 +163,7 @@ pub(super) fn given(
         return Some((value.to_owned(), Origin::Flag(setting.name)));
     }
     let found = environment.get(setting.variable());
-    let found = found.filter(|_| setting.sources.flag)?;
+    let found = found.filter(|_| setting.sources.has_variable())?;
     Some((found.value, Origin::Variable(found.name)))
 }
 

@@ -145,10 +145,11 @@ impl Settings {
         self.given.settings.of_cluster()
     }
 
-    /// Without a user whose password would have to be read or asked for.
+    /// Without a user whose password would have to be read or asked for, and without a prompt for a passphrase.
     #[must_use]
     pub fn without_prompt(mut self) -> Self {
         self.password_error = None;
+        self.connection.tls.disable_prompt();
         self.connection.identity.take_if(|identity| match identity {
             Identity::User { password, .. } => password.known().is_none(),
             Identity::Token(_) => false,
@@ -196,7 +197,11 @@ fn warnings(
                 .to_owned(),
         );
     }
-    let files = ["password-file", "auth-jwt-token-file"];
+    let files = [
+        "password-file",
+        "key-passphrase-file",
+        "auth-jwt-token-file",
+    ];
     let files = files.iter().filter_map(|name| values.text(name));
     warnings.extend(files.filter_map(|path| prompt::exposure(Path::new(path))));
     if let Some(chosen) = chosen.filter(|chosen| chosen.leaves_out()) {

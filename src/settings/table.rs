@@ -52,13 +52,19 @@ pub enum Kind {
     Choice(&'static str, fn() -> Vec<PossibleValue>),
 }
 
-/// Where a setting can come from. Each flag has a variable `ETCDTOOL_*`.
+/// Where a setting can come from. There is a variable `ETCDTOOL_*`, unless only the config file has it.
 #[derive(Clone, Copy, Debug)]
 pub struct Sources {
     pub flag: bool,
     /// Whether there is a variable `ETCDCTL_*`, too.
     pub etcdctl: bool,
     pub config_file: bool,
+}
+
+impl Sources {
+    pub fn has_variable(self) -> bool {
+        self.flag || !self.config_file
+    }
 }
 
 const fn sources(flag: bool, etcdctl: bool, config_file: bool) -> Sources {
@@ -74,6 +80,7 @@ const OURS: Sources = sources(true, false, true);
 const NO_FILE: Sources = sources(true, true, false);
 const OURS_NO_FILE: Sources = sources(true, false, false);
 const FILE: Sources = sources(false, false, true);
+const VARIABLE: Sources = sources(false, false, false);
 
 const fn setting(
     name: &'static str,
@@ -108,6 +115,10 @@ const SECTIONS: &[(&str, &[Setting])] = &[
         setting("cacert", Path, "", ALL, "Trusted CA certificates (PEM file), instead of the system's"),
         setting("cert", Path, "", ALL, "Client certificate (PEM file)"),
         setting("key", Path, "", ALL, "Private key of the client certificate (PEM file)"),
+        setting("key-passphrase", Secret("PASSPHRASE"), "", VARIABLE, "Passphrase of the key"),
+        setting("key-passphrase-file", Path, "", OURS, "File whose first line is the passphrase of the key\nETCDTOOL_KEY_PASSPHRASE can hold the passphrase itself. Without either, the command prompts."),
+        setting("key-passphrase-command", Command, "", FILE, "Program that prints the passphrase of the key"),
+        setting("key-passphrase-command-timeout", Duration, "1m", FILE, "Timeout for that program"),
         setting("tls-server-name", Text("NAME"), "", OURS, "Host name in the server certificate, if not that of the endpoint"),
         setting("insecure-transport", Switch, "true", ALL, "Connect without TLS unless an endpoint or TLS flag asks for it"),
         setting("insecure-skip-tls-verify", Switch, "false", ALL, "Don't verify the server certificate (insecure)"),
@@ -267,7 +278,7 @@ impl Setting {
     pub fn redacted(&self, value: &str) -> String {
         let hidden = "(hidden)";
         match (self.name, value.split_once(':')) {
-            ("password" | "auth-jwt-token", _) => hidden.to_owned(),
+            ("password" | "key-passphrase" | "auth-jwt-token", _) => hidden.to_owned(),
             // It may be a password that was meant for another flag.
             ("password-stdin", _) if boolean::parse(value).is_none() => hidden.to_owned(),
             ("user", Some((name, _))) => format!("{name}:{hidden}"),

@@ -48,7 +48,7 @@ fn settings_page_has_every_setting() {
         let row = format!(
             "\n| {}| {}| {}| {}",
             cell(setting.sources.flag, flag),
-            cell(setting.sources.flag, variable),
+            cell(setting.sources.has_variable(), variable),
             cell(setting.sources.config_file, key),
             cell(
                 !setting.default.is_empty(),

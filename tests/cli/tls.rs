@@ -3,7 +3,9 @@
 mod advertised;
 mod errors;
 mod expiry;
+mod files;
 mod keys;
+mod like_etcdctl;
 mod ping;
 mod trust;
 

@@ -6,9 +6,11 @@ use std::time::Duration;
 use sha2::{Digest, Sha256};
 use tokio_rustls::rustls::pki_types::CertificateDer;
 use x509_cert::der::Decode;
-use x509_cert::der::asn1::ObjectIdentifier;
+use x509_cert::der::asn1::{AnyRef, ObjectIdentifier, UintRef};
 use x509_cert::ext::pkix::name::GeneralName;
-use x509_cert::ext::pkix::{ExtendedKeyUsage, SubjectAltName};
+use x509_cert::ext::pkix::{
+    AuthorityKeyIdentifier, ExtendedKeyUsage, SubjectAltName, SubjectKeyIdentifier,
+};
 use x509_cert::name::Name;
 use x509_cert::time::Time;
 
@@ -17,7 +19,7 @@ use crate::base::{counted, time, to_hex};
 const DAY: i64 = 24 * 60 * 60;
 
 const CLIENT_AUTHENTICATION: ObjectIdentifier = ObjectIdentifier::new_unwrap("1.3.6.1.5.5.7.3.2");
-const ANY_PURPOSE: ObjectIdentifier = ObjectIdentifier::new_unwrap("2.5.29.37.0");
+pub(super) const ANY_PURPOSE: ObjectIdentifier = ObjectIdentifier::new_unwrap("2.5.29.37.0");
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Certificate {
@@ -38,6 +40,10 @@ pub struct CertificateFields {
     pub not_before: Timestamp,
     pub not_after: Timestamp,
     pub is_for_clients: bool,
+    pub(super) key_id: Option<Vec<u8>>,
+    pub(super) issuer_key_id: Option<Vec<u8>>,
+    /// The size of the key, if it is RSA.
+    pub(super) rsa_bits: Option<usize>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -118,7 +124,17 @@ fn read(der: &[u8]) -> Result<CertificateFields, x509_cert::der::Error> {
     let validity = certificate.validity();
     // Some old string types cannot be decoded.
     let common_name = certificate.subject().common_name().ok().flatten();
+    let key_id = certificate.get_extension::<SubjectKeyIdentifier>();
+    let issuer = certificate.get_extension::<AuthorityKeyIdentifier>();
+    let issuer_key_id = issuer.ok().flatten().and_then(|(_, it)| it.key_identifier);
+    let key = &certificate.subject_public_key_info().subject_public_key;
     Ok(CertificateFields {
+        key_id: key_id
+            .ok()
+            .flatten()
+            .map(|(_, id)| id.0.as_bytes().to_vec()),
+        issuer_key_id: issuer_key_id.map(|id| id.as_bytes().to_vec()),
+        rsa_bits: rsa_bits(key.raw_bytes(), 0),
         subject: certificate.subject().to_string(),
         common_name: common_name.map(String::from),
         issuer: certificate.issuer().to_string(),
@@ -131,6 +147,14 @@ fn read(der: &[u8]) -> Result<CertificateFields, x509_cert::der::Error> {
             purposes.any(|purpose| [CLIENT_AUTHENTICATION, ANY_PURPOSE].contains(purpose))
         }),
     })
+}
+
+/// The size of a key in PKCS#1, whose modulus is the field at this index.
+pub(super) fn rsa_bits(key: &[u8], index: usize) -> Option<usize> {
+    let fields = Vec::<AnyRef<'_>>::from_der(key).ok()?;
+    let modulus = fields.get(index)?.decode_as::<UintRef<'_>>().ok()?;
+    let modulus = modulus.as_bytes();
+    Some(modulus.len() * 8 - modulus.first()?.leading_zeros() as usize)
 }
 
 /// A host name or an address; other names do not matter for servers.

@@ -1,13 +1,14 @@
 //! Explains TLS errors and suggests what to do.
 
-use std::io;
 use std::net::IpAddr;
+use std::sync::Arc;
+use std::{fmt, io};
 
-use tokio_rustls::rustls::pki_types::{ServerName, UnixTime};
-use tokio_rustls::rustls::{AlertDescription, CertificateError, Error};
+use tokio_rustls::rustls::pki_types::UnixTime;
+use tokio_rustls::rustls::{AlertDescription, CertificateError, Error, OtherError};
 
-use super::certificate::{Certificate, CertificateFields};
-use super::words_of;
+use super::certificate::{Certificate, CertificateFields, Timestamp};
+use super::{names, words_of};
 use crate::base::error::Stage;
 use crate::base::time;
 use crate::client::dial_error::DialError;
@@ -16,6 +17,12 @@ use crate::client::dial_error::NOT_ETCD;
 const NO_CERTIFICATE: &str = "set the client certificate with --cert and --key";
 const NOT_TRUSTED: &str = "use a certificate from the authority in the server's --trusted-ca-file";
 const AUTHORITY: &str = "set --cacert to the certificate of the authority that signed it";
+
+const REISSUE: &str =
+    "the server needs a new certificate; --insecure-skip-tls-verify connects without checking it";
+
+/// The smallest RSA key that works with every signature algorithm.
+const RSA_BITS: usize = 2048;
 
 /// Maximum number of names of a certificate in a message.
 const MOST_NAMES: usize = 8;
@@ -45,20 +52,81 @@ pub(crate) fn is_no_tls(error: &io::Error) -> bool {
 
 type Explained = (String, Option<&'static str>);
 
+/// A reason that the errors of rustls cannot express.
+#[derive(Debug)]
+struct Refusal(Explained);
+
+impl fmt::Display for Refusal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0.0)
+    }
+}
+
+impl std::error::Error for Refusal {}
+
+fn refusal(message: String, hint: &'static str) -> Error {
+    CertificateError::Other(OtherError(Arc::new(Refusal((message, Some(hint)))))).into()
+}
+
+/// Names the authority that caused an error of the chain, if one did. rustls does not report the certificate.
+pub(super) fn with_authority(error: Error, authorities: &[Certificate]) -> Error {
+    let Error::InvalidCertificate(reason) = &error else {
+        return error;
+    };
+    let is = |time: &Timestamp, other: &UnixTime| time.unix().unsigned_abs() == other.as_secs();
+    let mut authorities = authorities.iter().flat_map(|it| &it.contents);
+    let found = authorities.find_map(|it| {
+        let fault = match reason {
+            CertificateError::ExpiredContext { not_after, .. } if is(&it.not_after, not_after) => {
+                format!("has expired on {}", it.not_after.day())
+            }
+            CertificateError::BadSignature => {
+                let bits = it.rsa_bits.filter(|bits| *bits < RSA_BITS)?;
+                format!("has not signed it in a way that is supported for RSA with {bits} bits: PKCS#1 v1.5 with SHA-256 or SHA-512, from 1024 bits on")
+            }
+            _ => return None,
+        };
+        let name = &it.subject;
+        let message = format!("the server's certificate is from the authority '{name}', which {fault}");
+        Some(refusal(message, REISSUE))
+    });
+    found.unwrap_or(error)
+}
+
+/// Explains why the signature of the handshake was refused. rustls reports it like that of a certificate.
+pub(super) fn of_handshake(error: Error, certificate: &Certificate) -> Error {
+    let bits = certificate
+        .contents
+        .as_ref()
+        .ok()
+        .and_then(|it| it.rsa_bits);
+    let message = match (&error, bits.filter(|bits| *bits < RSA_BITS)) {
+        (Error::InvalidCertificate(_), Some(bits)) => {
+            format!("the server's key is RSA with {bits} bits, but {RSA_BITS} is the minimum")
+        }
+        (Error::InvalidCertificate(CertificateError::BadSignature), None) => {
+            "the server has not signed the handshake with the key of its certificate".to_owned()
+        }
+        _ => return error,
+    };
+    refusal(message, REISSUE)
+}
+
 fn server_certificate(error: &CertificateError) -> Explained {
     use CertificateError::{
         BadSignature, ExpiredContext, InvalidPurposeContext, NotValidForNameContext,
         NotValidYetContext, UnknownIssuer,
     };
+    if let CertificateError::Other(other) = error
+        && let Some(Refusal(explained)) = other.0.downcast_ref()
+    {
+        return explained.clone();
+    }
     let whose = "the server's certificate";
     match error {
         UnknownIssuer => (
             format!("{whose} is signed by an unknown authority"),
             Some(AUTHORITY),
-        ),
-        error if is_authority(error) => (
-            format!("{whose} is that of an authority, and not trusted itself"),
-            Some("--cacert FILE can name this certificate"),
         ),
         BadSignature => (
             format!("{whose} is not signed by the trusted authority of that name"),
@@ -78,7 +146,7 @@ fn server_certificate(error: &CertificateError) -> Explained {
         } => (
             format!(
                 "{whose} is not for {}, but for {}",
-                name(expected),
+                names::shown(expected),
                 names(presented)
             ),
             Some("set --tls-server-name to one of its names"),
@@ -87,8 +155,46 @@ fn server_certificate(error: &CertificateError) -> Explained {
             format!("{whose} is not for servers"),
             Some("the server needs a certificate for server authentication"),
         ),
-        other => (format!("{whose} is not accepted: {other}"), None),
+        other => (
+            format!("{whose} is not accepted: {}", fault(other)),
+            Some(REISSUE),
+        ),
     }
+}
+
+/// The rarer faults of a certificate or its chain, for which rustls has no text.
+fn fault(error: &CertificateError) -> String {
+    use CertificateError as C;
+    use webpki::Error as W;
+    let inner = match error {
+        C::Other(other) => other.0.downcast_ref(),
+        _ => None,
+    };
+    let text = match (error, inner) {
+        (C::NotValidForName, _) => "it is for another name",
+        (C::BadEncoding | C::Expired, _) => "it is malformed",
+        (C::UnsupportedSignatureAlgorithmContext { .. }, _) => {
+            "its chain has a signature with SHA-1 or another unsupported algorithm"
+        }
+        (C::UnsupportedSignatureAlgorithmForPublicKeyContext { .. }, _) => {
+            "its signature is not from the trusted authority of that name, or the type of that key is not supported"
+        }
+        (_, Some(W::UnsupportedCertVersion)) => {
+            "it has version 1, and so no subject alternative name"
+        }
+        (_, Some(W::UnsupportedCriticalExtension)) => {
+            "its chain has an unsupported critical extension"
+        }
+        (_, Some(W::EndEntityUsedAsCa)) => "it is signed by a certificate without CA:TRUE",
+        (_, Some(W::PathLenConstraintViolated)) => "its chain is longer than an authority allows",
+        (_, Some(W::NameConstraintViolation)) => "it has a name that its authority must not sign",
+        (_, Some(W::MalformedDnsIdentifier)) => {
+            "its authority has name constraints, which are not supported for a name such as *.etcd or 123"
+        }
+        (_, Some(other)) => return other.to_string(),
+        (other, None) => return other.to_string(),
+    };
+    text.to_owned()
 }
 
 /// The server ends the handshake with an alert, mostly because of the client certificate.
@@ -183,13 +289,6 @@ fn incompatible(reason: &str) -> Explained {
     (message, Some("TLS 1.2 with an ECDHE cipher is the minimum"))
 }
 
-fn name(name: &ServerName<'_>) -> String {
-    match name {
-        ServerName::IpAddress(address) => IpAddr::from(*address).to_string(),
-        other => other.to_str().into_owned(),
-    }
-}
-
 /// rustls lists names as `DnsName("a.b")` and `IpAddress(127.0.0.1)`.
 fn names(presented: &[String]) -> String {
     let bare = presented.iter().map(|name| {
@@ -209,15 +308,6 @@ fn names(presented: &[String]) -> String {
             format!("{} and {} more", names.join(", "), all - MOST_NAMES)
         }
     }
-}
-
-/// Whether the server shows an authority's certificate as its own.
-pub(super) fn is_authority(error: &CertificateError) -> bool {
-    let CertificateError::Other(other) = error else {
-        return false;
-    };
-    let inner = other.0.downcast_ref();
-    matches!(inner, Some(webpki::Error::CaUsedAsEndEntity))
 }
 
 fn date(time: UnixTime) -> String {

@@ -1,77 +1,84 @@
-//! Reads PEM files with certificates and keys, in every format that etcd's own tools accept.
+//! Reads files with certificates and keys.
 
 use std::fs::File;
 use std::path::Path;
-use std::sync::Arc;
 
-use tokio_rustls::rustls::crypto::ring::sign::any_supported_type;
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use memchr::memmem;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
-use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer, pem};
-use tokio_rustls::rustls::sign::{CertifiedKey, SigningKey};
-use tokio_rustls::rustls::{Error as TlsError, InconsistentKeys};
+use tokio_rustls::rustls::pki_types::{CertificateDer, pem};
 
-use super::{p521, unusable, words_of};
+use super::unusable;
 use crate::base::error::{Error, Result};
-use crate::base::files::{SMALL, read_at_most};
+use crate::base::files::{SMALL, decode, read_at_most};
+use crate::base::shell_word;
 
-const ENCRYPTED: [&str; 2] = ["BEGIN ENCRYPTED PRIVATE KEY", "Proc-Type: 4,ENCRYPTED"];
+/// A PKCS#12 file has this after its length: version 3, and the start of a sequence.
+const PKCS12: &[u8] = b"\x02\x01\x03\x30";
 
-pub(super) fn certificates(file: &Path) -> Result<Vec<CertificateDer<'static>>> {
-    certificates_in(file, &read(file)?)
-}
-
-pub fn certificates_in(file: &Path, text: &[u8]) -> Result<Vec<CertificateDer<'static>>> {
-    let certificates: std::result::Result<Vec<_>, _> =
-        CertificateDer::pem_slice_iter(text).collect();
-    let certificates = certificates.map_err(|error| unreadable(file, error))?;
-    if certificates.is_empty() {
-        return Err(unreadable(file, "it holds no PEM certificate"));
-    }
-    Ok(certificates)
-}
-
-pub(super) fn certified_key(cert: &Path, key: &Path) -> Result<CertifiedKey> {
-    let pair = CertifiedKey::new(certificates(cert)?, private_key_in(key, &read(key)?)?);
-    match pair.keys_match() {
-        // Certificates of version 1 cannot be read, but servers accept them.
-        Ok(()) | Err(TlsError::InvalidCertificate(_)) => Ok(pair),
-        Err(TlsError::InconsistentKeys(InconsistentKeys::Unknown)) => Ok(pair),
-        Err(TlsError::InconsistentKeys(InconsistentKeys::KeyMismatch)) => Err(unusable(
-            &format!("{} with {}", key.display(), cert.display()),
-            "it is another certificate's key",
-        )),
-        Err(error) => Err(unreadable(cert, words_of(&error))),
-    }
-}
-
-pub fn private_key_in(file: &Path, text: &[u8]) -> Result<Arc<dyn SigningKey>> {
-    let shown = String::from_utf8_lossy(text);
-    if ENCRYPTED.iter().any(|sign| shown.contains(sign)) {
-        let name = file.display();
-        return Err(unreadable(file, "the key has a passphrase").hint(format!(
-            "openssl pkey -in {name} -out NEWFILE asks for it and writes the key without"
-        )));
-    }
-    let key = PrivateKeyDer::from_pem_slice(text).map_err(|error| match error {
-        pem::Error::NoItemsFound => unreadable(file, "it holds no PEM private key"),
-        error => unreadable(file, error),
-    })?;
-    if let Some(key) = p521::signing_key(&key) {
-        return Ok(key);
-    }
-    any_supported_type(&key).map_err(|_| {
-        unreadable(
-            file,
-            "it is not supported: expected RSA with 2048 to 4096 bits, P-256, P-384, P-521 or Ed25519",
-        )
-    })
-}
-
-fn read(file: &Path) -> Result<Vec<u8>> {
+/// The content of a file, as PEM or DER if it has another encoding. etcdctl reads only PEM.
+pub(super) fn read(file: &Path, is_pem_only: bool) -> Result<Vec<u8>> {
     let read = File::open(file).and_then(|file| read_at_most(SMALL, file));
-    read.map_err(|error| unreadable(file, error))
+    let bytes = read.map_err(|error| unreadable(file, error))?;
+    let bytes = if is_pem_only { bytes } else { decoded(bytes) };
+    if memmem::find(bytes.get(..10).unwrap_or_default(), PKCS12).is_some() {
+        let name = quoted(file);
+        let hint = format!("convert it to PEM: openssl pkcs12 -in {name} -out NEWFILE");
+        return Err(unreadable(file, "it is a PKCS#12 file").hint(hint));
+    }
+    if is_pem_only && memmem::find(&bytes, b"-----BEGIN ").is_none() {
+        return Err(unreadable(file, "it is not a PEM file"));
+    }
+    Ok(bytes)
 }
 
-fn unreadable(file: &Path, reason: impl ToString) -> Error {
+/// Removes UTF-16, byte-order marks, and base64 as in a kubeconfig. Joined files have a mark before each part.
+fn decoded(bytes: Vec<u8>) -> Vec<u8> {
+    let Ok(text) = decode(&bytes) else {
+        return bytes;
+    };
+    let text = text.replace('\u{feff}', "");
+    from_base64(&text).unwrap_or_else(|| text.into_bytes())
+}
+
+pub(super) fn from_base64(text: &str) -> Option<Vec<u8>> {
+    let text: String = text.split_whitespace().collect();
+    STANDARD.decode(text).ok()
+}
+
+pub fn certificates_in(file: &Path, bytes: &[u8]) -> Result<Vec<CertificateDer<'static>>> {
+    let certificates: std::result::Result<Vec<_>, _> =
+        CertificateDer::pem_slice_iter(bytes).collect();
+    let certificates = certificates.map_err(|_| damaged(file))?;
+    if !certificates.is_empty() {
+        return Ok(certificates);
+    }
+    let der = CertificateDer::from(bytes);
+    match webpki::anchor_from_trusted_cert(&der) {
+        Ok(_) => Ok(vec![der.clone().into_owned()]),
+        Err(_) => Err(unreadable(file, "it holds no certificate in PEM or DER")),
+    }
+}
+
+/// The first section of this type, if the file is PEM and has one.
+pub(super) fn section<T: PemObject>(file: &Path, bytes: &[u8]) -> Result<Option<T>> {
+    match T::from_pem_slice(bytes) {
+        Ok(section) => Ok(Some(section)),
+        Err(pem::Error::NoItemsFound) => Ok(None),
+        Err(_) => Err(damaged(file)),
+    }
+}
+
+/// The errors of the parser would show the bytes of a line, which may be part of a key.
+fn damaged(file: &Path) -> Error {
+    unreadable(file, "a PEM section is incomplete or damaged")
+}
+
+pub(super) fn quoted(file: &Path) -> String {
+    shell_word(&file.display().to_string()).to_string()
+}
+
+pub(super) fn unreadable(file: &Path, reason: impl ToString) -> Error {
     unusable(&file.display().to_string(), reason)
 }

@@ -1,30 +1,39 @@
 //! TLS: which servers are trusted, and the client certificate.
 
+mod adapted;
+mod algorithms;
 mod authorities;
 mod certificate;
 mod explain;
 mod files;
 mod handshake;
+mod key;
+mod names;
 mod p521;
 mod presented;
 mod verify;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
+use secrecy::SecretString;
 use tokio_rustls::rustls::client::ResolvesClientCert;
 use tokio_rustls::rustls::crypto::{self, CryptoProvider};
-use tokio_rustls::rustls::sign::SingleCertAndKey;
-use tokio_rustls::rustls::{self, ClientConfig};
+use tokio_rustls::rustls::pki_types::CertificateDer;
+use tokio_rustls::rustls::sign::{CertifiedKey, SingleCertAndKey};
+use tokio_rustls::rustls::{self, ClientConfig, InconsistentKeys};
 
 pub(super) use self::certificate::expiry_warnings;
 pub use self::certificate::{Certificate, CertificateFields};
 pub(super) use self::explain::{explain, is_no_tls};
-pub use self::files::{certificates_in, private_key_in};
+pub use self::files::certificates_in;
 pub(super) use self::handshake::{Handshake, Recorder};
+pub use self::key::{PASSPHRASE_SOURCES, private_key_in};
+pub(super) use self::names::{is_substitute, server_name};
 use self::verify::Verifier;
 pub use self::verify::judge_certificate;
 use crate::base::error::{Error, Result, Stage};
+use crate::client::password_command::PasswordCommand;
 
 #[derive(Clone, Debug, Default)]
 pub struct TlsSettings {
@@ -33,8 +42,19 @@ pub struct TlsSettings {
     /// File with the client certificate and its intermediates. Needs `key`.
     pub cert: Option<PathBuf>,
     pub key: Option<PathBuf>,
+    /// For `key`, if that is encrypted.
+    pub passphrase: Option<Passphrase>,
     pub server_name: Option<String>,
     pub skip_verify: bool,
+    /// Whether files must be PEM, as for etcdctl.
+    pub is_pem_only: bool,
+}
+
+#[derive(Clone, Debug)]
+pub enum Passphrase {
+    Known(SecretString),
+    Command(PasswordCommand),
+    Prompt,
 }
 
 impl TlsSettings {
@@ -48,8 +68,10 @@ impl TlsSettings {
             cacert,
             cert,
             key,
+            passphrase: _,
             server_name,
             skip_verify,
+            is_pem_only: _,
         } = self;
         vec![
             format!("{cacert:?}"),
@@ -66,6 +88,8 @@ impl TlsSettings {
 pub struct Tls {
     settings: TlsSettings,
     built: OnceLock<Built>,
+    /// The passphrase from a prompt or a command. Clones share it.
+    passphrase: Arc<OnceLock<SecretString>>,
 }
 
 #[derive(Clone, Debug)]
@@ -81,7 +105,7 @@ impl Tls {
     }
 
     pub(super) fn own_certificate(&self) -> Option<Certificate> {
-        let chain = files::certificates(self.settings.cert.as_ref()?).ok()?;
+        let chain = self.certificates(self.settings.cert.as_ref()?).ok()?;
         chain.first().map(Certificate::from)
     }
 
@@ -94,11 +118,39 @@ impl Tls {
         Self {
             settings,
             built: OnceLock::new(),
+            passphrase: Arc::default(),
         }
     }
 
     pub fn settings(&self) -> &TlsSettings {
         &self.settings
+    }
+
+    /// Prompts for the passphrase with `ask`, or runs its command, if the key is encrypted.
+    pub fn unlock(&self, ask: impl FnOnce(&Path) -> Result<SecretString>) -> Result<()> {
+        // A pipe can be read only once.
+        let key = self.settings.key.as_deref().filter(|key| key.is_file());
+        let is_locked = |key: &Path| self.read(key).is_ok_and(|it| key::needs_passphrase(&it));
+        let passphrase = match (key, &self.settings.passphrase) {
+            (Some(key), Some(Passphrase::Prompt)) if is_locked(key) => ask(key)?,
+            (Some(key), Some(Passphrase::Command(command))) if is_locked(key) => command.run()?,
+            _ => return Ok(()),
+        };
+        self.passphrase.get_or_init(|| passphrase);
+        Ok(())
+    }
+
+    /// Makes [`Tls::unlock`] do nothing.
+    pub fn disable_prompt(&mut self) {
+        let passphrase = &mut self.settings.passphrase;
+        passphrase.take_if(|it| !matches!(it, Passphrase::Known(_)));
+    }
+
+    /// The intermediates of `chain`, which starts with the server's certificate, and then its root in `--cacert`.
+    /// Of several certificates that fit, the one that expires last is returned. If servers are not verified, only `chain` is searched.
+    pub fn authorities_of(&self, chain: &[CertificateDer<'_>]) -> Vec<Certificate> {
+        let roots = self.built().map(|built| built.verifier.trusted.as_slice());
+        authorities::path(chain, roots.unwrap_or_default())
     }
 
     pub(super) fn config(&self) -> Result<Arc<ClientConfig>> {
@@ -121,7 +173,7 @@ impl Tls {
         }
         let verifier = self.verifier()?;
         let certificate = match (&self.settings.cert, &self.settings.key) {
-            (Some(cert), Some(key)) => Some(files::certified_key(cert, key)?.into()),
+            (Some(cert), Some(key)) => Some(self.certified_key(cert, key)?.into()),
             _ => None,
         };
         let config = client_config(verifier.clone(), certificate)?;
@@ -133,7 +185,7 @@ impl Tls {
             return Ok(Verifier::trusting_all());
         }
         match &self.settings.cacert {
-            Some(file) => Verifier::of_file(files::certificates(file)?).map_err(|reason| {
+            Some(file) => Verifier::of_file(self.certificates(file)?).map_err(|reason| {
                 unusable(&format!("the certificates of {}", file.display()), reason)
             }),
             None => Verifier::of_system().map_err(|reason| {
@@ -141,6 +193,33 @@ impl Tls {
                     .hint("--cacert FILE names the authority to trust")
             }),
         }
+    }
+
+    fn certified_key(&self, cert: &Path, key: &Path) -> Result<CertifiedKey> {
+        let passphrase = match &self.settings.passphrase {
+            Some(Passphrase::Known(passphrase)) => Some(passphrase),
+            _ => self.passphrase.get(),
+        };
+        let chain = self.certificates(cert)?;
+        let pair = CertifiedKey::new(chain, private_key_in(key, &self.read(key)?, passphrase)?);
+        match pair.keys_match() {
+            // Certificates of version 1 cannot be read, but servers accept them.
+            Ok(()) | Err(rustls::Error::InvalidCertificate(_)) => Ok(pair),
+            Err(rustls::Error::InconsistentKeys(InconsistentKeys::Unknown)) => Ok(pair),
+            Err(rustls::Error::InconsistentKeys(InconsistentKeys::KeyMismatch)) => Err(unusable(
+                &format!("{} with {}", key.display(), cert.display()),
+                "it is another certificate's key",
+            )),
+            Err(error) => Err(files::unreadable(cert, words_of(&error))),
+        }
+    }
+
+    fn certificates(&self, file: &Path) -> Result<Vec<CertificateDer<'static>>> {
+        certificates_in(file, &self.read(file)?)
+    }
+
+    fn read(&self, file: &Path) -> Result<Vec<u8>> {
+        files::read(file, self.settings.is_pem_only)
     }
 }
 
@@ -171,7 +250,7 @@ fn client_config(
 
 fn provider() -> Arc<CryptoProvider> {
     let mut provider = crypto::ring::default_provider();
-    provider.signature_verification_algorithms = p521::with_ring();
+    provider.signature_verification_algorithms = algorithms::supported();
     Arc::new(provider)
 }
 

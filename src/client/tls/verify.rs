@@ -6,23 +6,26 @@ use std::sync::Arc;
 use tokio_rustls::rustls::client::danger::{
     HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier,
 };
-use tokio_rustls::rustls::client::{WebPkiServerVerifier, verify_server_name};
+use tokio_rustls::rustls::client::verify_server_cert_signed_by_trust_anchor;
+use tokio_rustls::rustls::crypto::{verify_tls12_signature, verify_tls13_signature};
 use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use tokio_rustls::rustls::server::ParsedCertificate;
 use tokio_rustls::rustls::{
     CertificateError, DigitallySignedStruct, Error, RootCertStore, SignatureScheme,
 };
 
+use super::adapted::{Adapted, OnOriginals};
 use super::handshake::Recorder;
-use super::{explain, provider, words_of};
+use super::{algorithms, authorities, explain, names};
 use crate::client::dial_error::DialError;
 
 /// Like Go, trusts not only what the authorities signed, but also the certificates in the CA file themselves.
-/// webpki alone requires a chain to another certificate, and a server certificate that is not an authority's.
 #[derive(Clone, Debug)]
 pub(super) struct Verifier {
-    authorities: Option<Arc<WebPkiServerVerifier>>,
-    trusted: Vec<CertificateDer<'static>>,
+    /// `None` if every certificate is accepted.
+    roots: Option<Arc<RootCertStore>>,
+    /// The certificates of the CA file.
+    pub(super) trusted: Vec<CertificateDer<'static>>,
     recorder: Option<Recorder>,
 }
 
@@ -31,9 +34,9 @@ impl Verifier {
         let mut roots = RootCertStore::empty();
         for certificate in &certificates {
             let added = roots.add(certificate.clone());
-            added.map_err(|error| words_of(&error))?;
+            added.map_err(|_| "one of them is malformed")?;
         }
-        Self::new(roots, certificates)
+        Ok(Self::new(Some(roots), certificates))
     }
 
     pub(super) fn of_system() -> Result<Self, String> {
@@ -44,24 +47,19 @@ impl Verifier {
             let reason = system.errors.first().map(ToString::to_string);
             return Err(reason.unwrap_or_else(|| "there are none".to_owned()));
         }
-        Self::new(roots, Vec::new())
+        Ok(Self::new(Some(roots), Vec::new()))
     }
 
     pub(super) fn trusting_all() -> Self {
-        Self {
-            authorities: None,
-            trusted: Vec::new(),
-            recorder: None,
-        }
+        Self::new(None, Vec::new())
     }
 
-    fn new(roots: RootCertStore, trusted: Vec<CertificateDer<'static>>) -> Result<Self, String> {
-        let builder = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider());
-        Ok(Self {
-            authorities: Some(builder.build().map_err(|error| error.to_string())?),
+    fn new(roots: Option<RootCertStore>, trusted: Vec<CertificateDer<'static>>) -> Self {
+        Self {
+            roots: roots.map(Arc::new),
             trusted,
             recorder: None,
-        })
+        }
     }
 
     pub(super) fn recorded(self, recorder: Recorder) -> Self {
@@ -70,6 +68,65 @@ impl Verifier {
             ..self
         }
     }
+
+    fn verify(
+        &self,
+        certificate: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
+        name: &ServerName<'_>,
+        now: UnixTime,
+    ) -> Result<(), Error> {
+        let Some(roots) = &self.roots else {
+            return Ok(());
+        };
+        let server = Adapted::server(certificate);
+        if self.trusted.contains(certificate) {
+            // webpki checks the dates and the purpose before it looks for the authority.
+            match verify_chain(&server, &[], &RootCertStore::empty(), now) {
+                Err(Error::InvalidCertificate(CertificateError::UnknownIssuer)) => {}
+                other => other?,
+            }
+        } else {
+            verify_chain(&server, intermediates, roots, now).map_err(|error| {
+                let chain = [std::slice::from_ref(certificate), intermediates].concat();
+                explain::with_authority(error, &authorities::path(&chain, &self.trusted))
+            })?;
+        }
+        names::verify(&server.der, name)
+    }
+
+    /// Verifies the signature of the handshake with `verify`.
+    fn verify_handshake(
+        &self,
+        certificate: &CertificateDer<'_>,
+        verify: impl FnOnce(&CertificateDer<'_>) -> Result<HandshakeSignatureValid, Error>,
+    ) -> Result<HandshakeSignatureValid, Error> {
+        // An attacker who can replace an unchecked certificate can also sign with it.
+        if self.roots.is_none() {
+            return Ok(HandshakeSignatureValid::assertion());
+        }
+        let verified = verify(&Adapted::server(certificate).der);
+        verified.map_err(|error| explain::of_handshake(error, &certificate.into()))
+    }
+}
+
+/// Checks signatures, dates, purposes and constraints, from the server's certificate up to one of the roots.
+fn verify_chain(
+    server: &Adapted,
+    intermediates: &[CertificateDer<'_>],
+    roots: &RootCertStore,
+    now: UnixTime,
+) -> Result<(), Error> {
+    let intermediates: Vec<_> = intermediates.iter().map(Adapted::intermediate).collect();
+    let chain: &Vec<_> = &std::iter::once(server).chain(&intermediates).collect();
+    let algorithms = algorithms::supported().all.iter();
+    let algorithms: Vec<_> = algorithms
+        .map(|&algorithm| OnOriginals { algorithm, chain })
+        .collect();
+    let algorithms: Vec<_> = algorithms.iter().map(|it| it as _).collect();
+    let intermediates: Vec<_> = intermediates.iter().map(|it| it.der.clone()).collect();
+    let server = ParsedCertificate::try_from(&server.der)?;
+    verify_server_cert_signed_by_trust_anchor(&server, roots, &intermediates, now, &algorithms)
 }
 
 impl ServerCertVerifier for Verifier {
@@ -78,40 +135,25 @@ impl ServerCertVerifier for Verifier {
         certificate: &CertificateDer<'_>,
         intermediates: &[CertificateDer<'_>],
         name: &ServerName<'_>,
-        ocsp: &[u8],
+        _ocsp: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        let verified = match &self.authorities {
-            None => Ok(ServerCertVerified::assertion()),
-            Some(authorities) => {
-                authorities.verify_server_cert(certificate, intermediates, name, ocsp, now)
-            }
-        };
-        let verified = match verified {
-            Err(error) if is_only_untrusted(&error) && self.trusted.contains(certificate) => {
-                ParsedCertificate::try_from(certificate)
-                    .and_then(|parsed| verify_server_name(&parsed, name))
-                    .map(|()| ServerCertVerified::assertion())
-            }
-            verified => verified,
-        };
+        let verified = self.verify(certificate, intermediates, name, now);
         if let Some(recorder) = &self.recorder {
             recorder.server_certificate(certificate, intermediates, verified.is_ok());
         }
-        verified
+        verified.map(|()| ServerCertVerified::assertion())
     }
 
-    // An attacker who can replace an unchecked certificate can also sign with it.
     fn verify_tls12_signature(
         &self,
         message: &[u8],
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        match &self.authorities {
-            None => Ok(HandshakeSignatureValid::assertion()),
-            Some(one) => one.verify_tls12_signature(message, certificate, signature),
-        }
+        self.verify_handshake(certificate, |certificate| {
+            verify_tls12_signature(message, certificate, signature, &algorithms::supported())
+        })
     }
 
     fn verify_tls13_signature(
@@ -120,24 +162,13 @@ impl ServerCertVerifier for Verifier {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        match &self.authorities {
-            None => Ok(HandshakeSignatureValid::assertion()),
-            Some(one) => one.verify_tls13_signature(message, certificate, signature),
-        }
+        self.verify_handshake(certificate, |certificate| {
+            verify_tls13_signature(message, certificate, signature, &algorithms::supported())
+        })
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        let algorithms = provider().signature_verification_algorithms;
-        algorithms.supported_schemes()
-    }
-}
-
-/// Whether only the chain is wrong. webpki checks the dates before it looks for the authority.
-fn is_only_untrusted(error: &Error) -> bool {
-    match error {
-        Error::InvalidCertificate(CertificateError::UnknownIssuer) => true,
-        Error::InvalidCertificate(error) => explain::is_authority(error),
-        _ => false,
+        algorithms::supported().supported_schemes()
     }
 }
 

@@ -69,7 +69,7 @@ impl NamedContext {
 impl Entry {
     /// The value as the flag of that name takes it.
     pub fn text(&self) -> String {
-        let is_command = self.key == "password-command";
+        let is_command = self.key.ends_with("-command");
         self.items.join(if is_command { " " } else { "," })
     }
 
@@ -168,6 +168,10 @@ const INSTEAD: &[(&str, &str)] = &[
     (
         "password",
         "the config file holds no passwords: name their source by password-file or password-command, or type them when asked",
+    ),
+    (
+        "key-passphrase",
+        "the config file holds no passphrases: set key-passphrase-file or key-passphrase-command",
     ),
     (
         "auth-jwt-token",
@@ -316,6 +320,7 @@ fn to_toml(setting: &Setting, items: &[String]) -> TomlValue {
 const EXCLUSIVE: &[(&str, &str)] = &[
     ("endpoints", "discovery-srv"),
     ("password-file", "password-command"),
+    ("key-passphrase-file", "key-passphrase-command"),
     ("user", "auth-jwt-token-file"),
     ("output", "write-out"),
 ];
@@ -325,6 +330,7 @@ const NEEDS: &[(&str, &str)] = &[
     ("password-command-timeout", "password-command"),
     ("cert", "key"),
     ("key", "cert"),
+    ("key-passphrase-command-timeout", "key-passphrase-command"),
     ("discovery-srv-name", "discovery-srv"),
 ];
 

@@ -23,6 +23,7 @@ const CLUSTER_FLAGS: &[&str] = &[
     "cacert",
     "cert",
     "key",
+    "key-passphrase-file",
     "tls-server-name",
     "insecure-transport",
     "insecure-skip-tls-verify",

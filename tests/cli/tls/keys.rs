@@ -184,14 +184,6 @@ fn unusable_certificate_files_are_usage_errors() {
     let folder = server.authority.file("");
     openssl(
         &folder,
-        "pkcs8 -topk8 -in ours-key.pem -passout pass:secret -out pkcs8.pem",
-    );
-    openssl(
-        &folder,
-        "genrsa -traditional -aes128 -passout pass:secret -out pkcs1.pem 2048",
-    );
-    openssl(
-        &folder,
         "ecparam -name secp256k1 -genkey -noout -out odd.pem",
     );
     std::fs::write(folder.join("empty.pem"), "").unwrap();
@@ -208,55 +200,42 @@ fn unusable_certificate_files_are_usage_errors() {
     let file = |name: &str| folder.join(name).display().to_string();
     let cert = ours.cert.display().to_string();
     let key = |key: &str| format!("--cert {cert} --key {key}");
-    for (flags, words, hint) in [
+    for (flags, words) in [
+        (key(&file("odd.pem")), "it is not supported: expected RSA"),
         (
-            key(&file("pkcs8.pem")),
-            "the key has a passphrase",
-            "openssl pkey -in",
+            key(&file("empty.pem")),
+            "it holds no private key in PEM or DER",
         ),
-        (
-            key(&file("pkcs1.pem")),
-            "the key has a passphrase",
-            "openssl pkey -in",
-        ),
-        (
-            key(&file("odd.pem")),
-            "it is not supported: expected RSA",
-            "",
-        ),
-        (key(&file("empty.pem")), "it holds no PEM private key", ""),
-        (key(&cert), "it holds no PEM private key", ""),
+        (key(&cert), "it holds no private key in PEM or DER"),
         (
             key(&other.key.display().to_string()),
             "it is another certificate's key",
-            "",
         ),
-        (key(&file("none.pem")), "no such file or directory", ""),
+        (key(&file("none.pem")), "no such file or directory"),
         (
             format!("--cert {} --key {}", ours.key.display(), ours.key.display()),
-            "it holds no PEM certificate",
-            "",
+            "it holds no certificate in PEM or DER",
         ),
         (
             format!("--cacert {}", file("empty.pem")),
-            "it holds no PEM certificate",
-            "",
+            "it holds no certificate in PEM or DER",
         ),
-        (format!("--cacert {}", file("torn.pem")), "", ""),
-        (format!("--cacert {}", file("garbage.pem")), "", ""),
+        (
+            format!("--cacert {}", file("torn.pem")),
+            "incomplete or damaged",
+        ),
+        (format!("--cacert {}", file("garbage.pem")), "is malformed"),
     ] {
         for scheme in ["https", "http"] {
             let failed = server
                 .get(&format!("--endpoints {scheme}://{{tls}} -o json {flags}"))
                 .run()
                 .expect(2);
-            let (cause, advice) = cause_and_hint(&failed);
+            let (cause, _) = cause_and_hint(&failed);
             assert!(
                 cause.starts_with("settings: ") && cause.contains(words),
                 "{flags}: {cause}"
             );
-            assert!(advice.contains(hint), "{flags}: {advice}");
-            assert!(!failed.stderr_text().contains("secret"), "{failed}");
         }
     }
 }

@@ -31,6 +31,7 @@ pub(in crate::commands) async fn connect_with(
     cx: &Context,
 ) -> Result<Connection> {
     settings.discover(cx.reporter()).await?;
+    cx.unlock_key(&settings, "use a context with key-passphrase-file")?;
     if let Some(Identity::User { name, password }) = &mut settings.identity
         && password.known().is_none()
     {

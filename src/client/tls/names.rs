@@ -1,0 +1,79 @@
+//! Checks the name of a server.
+//!
+//! rustls refuses `*.etcd` and names that end in a number. With one more label on both sides it compares them as Go does.
+
+use std::net::IpAddr;
+
+use tokio_rustls::rustls::client::verify_server_name;
+use tokio_rustls::rustls::pki_types::{CertificateDer, DnsName, ServerName};
+use tokio_rustls::rustls::server::ParsedCertificate;
+use tokio_rustls::rustls::{CertificateError, Error};
+use x509_cert::der::asn1::{Ia5String, OctetString};
+use x509_cert::der::oid::AssociatedOid;
+use x509_cert::der::{Decode, Encode};
+use x509_cert::ext::pkix::SubjectAltName;
+use x509_cert::ext::pkix::name::GeneralName;
+
+use super::adapted::Adapted;
+
+/// No real name ends like this.
+const SUFFIX: &str = ".etcdtool.invalid";
+
+/// The name for rustls; `None` if the text is not a host name or an address.
+pub(crate) fn server_name(text: &str) -> Option<ServerName<'static>> {
+    // The zone of an address only selects an interface of this machine.
+    let address = text.split('%').next()?.parse::<IpAddr>();
+    let name = address.map(ServerName::from);
+    let name = name.or_else(|_| text.to_owned().try_into());
+    name.ok().or_else(|| with_suffix(text))
+}
+
+/// Whether the name stands for one that rustls refuses. It must not be sent to the server.
+pub(crate) fn is_substitute(name: &ServerName<'_>) -> bool {
+    name.to_str().ends_with(SUFFIX)
+}
+
+/// The name as the user wrote it.
+pub(super) fn shown(name: &ServerName<'_>) -> String {
+    match name {
+        ServerName::IpAddress(address) => IpAddr::from(*address).to_string(),
+        other => other.to_str().trim_end_matches(SUFFIX).to_owned(),
+    }
+}
+
+fn with_suffix(name: &str) -> Option<ServerName<'static>> {
+    let name = name.strip_suffix('.').unwrap_or(name);
+    Some(DnsName::try_from(format!("{name}{SUFFIX}")).ok()?.into())
+}
+
+pub(super) fn verify(certificate: &CertificateDer<'_>, name: &ServerName<'_>) -> Result<(), Error> {
+    let plain = verify_server_name(&ParsedCertificate::try_from(certificate)?, name);
+    let is_host = matches!(name, ServerName::DnsName(_));
+    match plain {
+        Ok(()) if !is_substitute(name) => Ok(()),
+        _ if is_host && matches_with_suffix(certificate, &shown(name)) => Ok(()),
+        _ => plain.and(Err(CertificateError::NotValidForName.into())),
+    }
+}
+
+fn matches_with_suffix(certificate: &CertificateDer<'_>, name: &str) -> bool {
+    let copy = Adapted::new(certificate, |extensions| {
+        let mut extensions = extensions.iter_mut();
+        let extension = extensions.find(|it| it.extn_id == SubjectAltName::OID)?;
+        let mut names = SubjectAltName::from_der(extension.extn_value.as_bytes()).ok()?;
+        for name in &mut names.0 {
+            // In Go, `*` alone matches no name.
+            if let GeneralName::DnsName(name) = name
+                && name.as_bytes() != b"*"
+            {
+                *name = Ia5String::new(&format!("{name}{SUFFIX}")).ok()?;
+            }
+        }
+        extension.extn_value = OctetString::new(names.to_der().ok()?).ok()?;
+        Some(())
+    });
+    match (ParsedCertificate::try_from(&copy.der), with_suffix(name)) {
+        (Ok(parsed), Some(name)) if copy.is_copy() => verify_server_name(&parsed, &name).is_ok(),
+        _ => false,
+    }
+}

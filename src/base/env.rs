@@ -32,6 +32,11 @@ impl Variable {
         ETCDCTLS.chars().chain(self.name()).collect()
     }
 
+    /// Whether the variable has this full name.
+    pub fn has_name(&self, name: &str) -> bool {
+        self.is_named(name, OURS) || self.etcdctl && self.is_named(name, ETCDCTLS)
+    }
+
     /// The name without a prefix.
     fn name(&self) -> impl Iterator<Item = char> {
         self.setting.chars().map(|letter| match letter {
@@ -55,6 +60,9 @@ pub const WATCH_RANGE_END: Variable = Variable::new("watch-range-end", true);
 /// The user at the destination of a copy or a mirror: `NAME` or `NAME:PASSWORD`.
 pub const DEST_USER: Variable = Variable::new("dest-user", false);
 pub const DEST_PASSWORD: Variable = Variable::new("dest-password", false);
+
+/// The variables that are not in the table of settings.
+pub const OF_COMMANDS: [Variable; 4] = [WATCH_KEY, WATCH_RANGE_END, DEST_USER, DEST_PASSWORD];
 
 /// Variables that don't describe a cluster.
 const WITHOUT_CLUSTER: [&str; 6] = ["DEBUG", "WRITE_OUT", "HEX", "OUTPUT", "COLOR", "CONFIG"];
@@ -165,6 +173,12 @@ impl Environment {
             let (name, value) = (name.clone(), value.clone());
             (!value.is_empty()).then_some(Found { name, value })
         })
+    }
+
+    /// The variables with the prefix of this program or of etcdctl, known or not, that have a value.
+    pub fn with_prefix(&self) -> impl Iterator<Item = (&str, &str)> {
+        let set = self.settings.iter().filter(|(_, value)| !value.is_empty());
+        set.map(|(name, value)| (name.as_str(), value.as_str()))
     }
 
     /// The name of etcdctl's variable if it is set, even to an empty value.

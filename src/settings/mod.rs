@@ -9,6 +9,7 @@ mod debug;
 mod destination;
 mod identity;
 mod merge;
+mod misspelled;
 pub mod options;
 mod origin;
 pub mod table;
@@ -116,10 +117,9 @@ impl Settings {
             None => contexts.protected(confirmed.as_ref()),
         };
         let (warnings, visible_secrets) = if mode.is_native() {
-            (
-                warnings(&values, &connection, chosen),
-                visible_secrets(&values),
-            )
+            let mut all = misspelled::warnings(environment);
+            all.extend(warnings(&values, &connection, chosen));
+            (all, visible_secrets(&values))
         } else {
             (Vec::new(), Vec::new())
         };

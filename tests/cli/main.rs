@@ -40,5 +40,6 @@ mod smoke;
 mod tables;
 mod tls;
 mod values;
+mod variables;
 mod verbosity;
 mod watch;

@@ -1,0 +1,57 @@
+//! Finds variables that have no effect because their name is slightly wrong.
+
+use super::table::settings;
+use crate::base::env::{self, ETCDCTLS, Environment, OURS, Variable};
+use crate::base::nearest;
+
+/// Names from etcdctl 2, etcd and other clients that are too different for a guess, with the right ones.
+const SYNONYMS: &[(&str, &str)] = &[
+    ("CA", "CACERT"),
+    ("CA_FILE", "CACERT"),
+    ("CACERT_FILE", "CACERT"),
+    ("TRUSTED_CA_FILE", "CACERT"),
+    ("CERT_FILE", "CERT"),
+    ("KEY_FILE", "KEY"),
+    ("HOST", "ENDPOINTS"),
+    ("PEERS", "ENDPOINTS"),
+    ("URL", "ENDPOINTS"),
+    ("USERNAME", "USER"),
+    ("TIMEOUT", "COMMAND_TIMEOUT"),
+];
+
+/// A warning for each unknown variable that resembles a known one. It never has the value, which may be a secret.
+pub(super) fn warnings(environment: &Environment) -> Vec<String> {
+    let known = settings().filter(|it| it.sources.has_variable());
+    let known: Vec<_> = known
+        .map(|it| it.variable())
+        .chain(env::OF_COMMANDS)
+        .collect();
+    let warnings = environment.with_prefix().filter_map(|(name, value)| {
+        if known.iter().any(|it| it.has_name(name)) {
+            return None;
+        }
+        let meant = meant(name, &known)?;
+        // A profile may set both names, for several versions of etcdctl.
+        if environment.get(meant).is_some_and(|it| it.value == value) {
+            return None;
+        }
+        let same_prefix =
+            Some(meant.of_etcdctl()).filter(|it| name.starts_with(ETCDCTLS) && meant.has_name(it));
+        let right = same_prefix.unwrap_or_else(|| meant.of_etcdtool());
+        Some(format!(
+            "the variable {name} is ignored: did you mean {right}?"
+        ))
+    });
+    warnings.collect()
+}
+
+fn meant(name: &str, known: &[Variable]) -> Option<Variable> {
+    let bare = |name: &str| name.replacen(OURS, "", 1).replacen(ETCDCTLS, "", 1);
+    let name = bare(name).to_uppercase();
+    let names: Vec<_> = known.iter().map(|it| bare(&it.of_etcdtool())).collect();
+    let synonyms = SYNONYMS.iter().map(|(synonym, _)| *synonym);
+    let guess = nearest(&name, names.iter().map(String::as_str).chain(synonyms))?;
+    let synonym = SYNONYMS.iter().find(|(synonym, _)| *synonym == guess);
+    let right = format!("{OURS}{}", synonym.map_or(guess, |(_, right)| right));
+    known.iter().copied().find(|it| it.has_name(&right))
+}

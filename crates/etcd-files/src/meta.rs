@@ -87,13 +87,18 @@ impl Meta {
 
     /// The later of the two. The other one may be damaged: bbolt writes only one at a time.
     pub(crate) fn latest(file: &[u8]) -> Option<Self> {
+        let both = Self::both(file).into_iter().flatten();
+        both.max_by_key(|meta| meta.transaction)
+    }
+
+    /// The first two pages, each if it is intact.
+    pub(crate) fn both(file: &[u8]) -> [Option<Self>; 2] {
         let first = Self::parse(file);
         let second = PAGE_SIZES.iter().find_map(|&size| {
             let meta = Self::parse(file.get(size..)?)?;
             (meta.page_size == size).then_some(meta)
         });
-        let both = [first, second].into_iter().flatten();
-        both.max_by_key(|meta| meta.transaction)
+        [first, second]
     }
 }
 

@@ -2,6 +2,7 @@ use std::io;
 
 use crate::index::Builder;
 use crate::leaf::damaged_entries;
+use crate::meta::Meta;
 use crate::page_layout::{ELEMENT, LEAF, u16_at, u64_at};
 use crate::page_set::PageSet;
 use crate::{Backend, Database, Index, Record, Revision};
@@ -25,8 +26,9 @@ pub struct Salvage {
 pub struct Loss {
     /// Number of pages and entries with keys that can't be read.
     pub damaged: u64,
-    /// Number of changes since the last compaction that are missing between the others; none if the last compaction is
-    /// unknown.
+    /// Number of changes since the last compaction that are missing between the others. It is a lower limit: a
+    /// transaction does not record its number of changes. None if the last compaction or the latest change is unknown, or if
+    /// there is damage and no missing change can be counted.
     pub changes: Option<u64>,
 }
 
@@ -47,12 +49,16 @@ impl Salvage {
         revisions.sort_unstable();
         revisions.dedup();
         let compacted = Backend::of_damaged(database).compact_revision().ok();
+        // Without one of the first two pages, the tree can be that of the previous transaction.
+        let has_end = Meta::both(file).iter().all(Option::is_some)
+            && reader.gaps.last().is_none_or(|(_, end)| end.is_some());
+        let changes = compacted.map(|compacted| missing(&revisions, compacted));
         Ok(Self {
             index: reader.index.finish()?,
             revision: revisions.last().map_or(1, |last| last.main),
             loss: Loss {
                 damaged: reader.damaged,
-                changes: compacted.map(|compacted| missing(&revisions, compacted)),
+                changes: changes.filter(|count| has_end && (*count > 0 || reader.damaged == 0)),
             },
         })
     }

@@ -270,11 +270,11 @@ fn keys_of_a_damaged_backup_are_salvaged() {
         check("snapshot-salvage", &document);
         let import = tool(server, ["import", keys.to_str().unwrap(), "--dry-run"]);
         import.run().expect(0);
-        ["keys", "damaged", "lost_changes"].map(|field| document[field].as_u64().unwrap())
+        ["keys", "damaged", "lost_changes"].map(|field| document[field].as_u64())
     };
     let [all, damaged, lost] = salvaged();
-    assert_eq!((damaged, lost), (0, 0));
-    assert!(all >= 200);
+    assert_eq!((damaged, lost), (Some(0), Some(0)));
+    assert!(all >= Some(200));
 
     // The page with a value from the middle.
     let mut damaged = sound.clone();
@@ -292,7 +292,9 @@ fn keys_of_a_damaged_backup_are_salvaged() {
     assert!(!exported.exists());
     // An older copy of the page can have some of its keys.
     let [left, damaged, lost] = salvaged();
-    assert_eq!(damaged, 1);
+    assert_eq!(damaged, Some(1));
+    // If it has all of them, the loss is unknown.
+    let (left, all, lost) = (left.unwrap(), all.unwrap(), lost.unwrap_or(0));
     assert!(
         lost < 15 && left + lost >= all,
         "{left} of {all}, {lost} lost"

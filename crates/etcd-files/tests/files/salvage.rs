@@ -25,12 +25,15 @@ fn keys(file: &[u8]) -> Vec<(String, String)> {
 #[test]
 fn only_keys_on_damaged_pages_are_lost() {
     type Case<'a> = (&'a [usize], u64, Option<u64>, usize);
-    let cases: [Case<'_>; 6] = [
+    let cases: [Case<'_>; 9] = [
         (&[], 0, Some(0), 100),
-        // A leaf; the first and the last one; the branch.
         (&[4], 1, Some(10), 90),
-        (&[2, 11], 2, Some(10), 80),
-        (&[12], 1, Some(0), 100),
+        (&[2, 4], 2, Some(20), 80),
+        // Without the last leaf, the branch or a transaction's page, the latest change is not known.
+        (&[11], 1, None, 90),
+        (&[2, 11], 2, None, 80),
+        (&[12], 1, None, 100),
+        (&[1], 0, None, 100),
         // Without the list of buckets, the last compaction is not known.
         (&[13], 1, None, 100),
         (&[0, 1, 5, 12, 13], 1, None, 90),

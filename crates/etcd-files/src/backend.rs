@@ -115,6 +115,13 @@ impl<'a> Backend<'a> {
         Ok(version.map(text))
     }
 
+    /// Index of the last entry of the log that the database has applied; 0 if there is none.
+    pub fn applied_index(&self) -> Result<u64, Damage> {
+        let index = self.value("meta", "consistent_index")?;
+        let index = index.and_then(<[u8]>::first_chunk);
+        Ok(index.copied().map_or(0, u64::from_be_bytes))
+    }
+
     /// Whether the database has the term of its last entry.
     pub(crate) fn has_term(&self) -> Result<bool, Damage> {
         let term = self.value("meta", "term")?;

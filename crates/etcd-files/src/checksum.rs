@@ -1,5 +1,7 @@
 use sha2::{Digest, Sha256};
 
+use crate::Damage;
+
 /// The SHA-256 that etcd appends to a snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Checksum {
@@ -23,6 +25,17 @@ impl Checksum {
             }
             (_, Some(_)) => Self::Wrong,
             (_, None) => Self::Missing,
+        }
+    }
+
+    /// Fails if the length of a file fits neither a database nor a database with a checksum. etcd finds no checksum then.
+    pub fn check_length(file: &[u8]) -> Result<(), Damage> {
+        match file.len() % SECTOR {
+            0 | 32 => Ok(()),
+            ..32 => Err(Damage::of_file("the file ends within its checksum")),
+            _ => Err(Damage::of_file(
+                "other bytes follow the end of the snapshot",
+            )),
         }
     }
 

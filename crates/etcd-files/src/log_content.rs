@@ -1,72 +1,165 @@
+//! All files of a write-ahead log together.
+
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use crate::protobuf::{self, Value};
-use crate::{Error, FileError, Log, LogRecord, RaftSnapshot};
+use crate::{Damage, Error, FileError, Log, LogRecord, RaftSnapshot};
 
-/// What the files of a write-ahead log contain.
+/// The state of a write-ahead log whose checksums are correct.
+///
+/// Only one file is in memory at a time. Nothing is written or locked, so the member may be running. Reading can then fail,
+/// and succeed at the next attempt.
 #[derive(Debug)]
-pub(crate) struct LogContent<T> {
-    /// The positions of the raft snapshots that the log can continue, oldest first.
-    pub(crate) snapshots: Vec<RaftSnapshot>,
-    /// The indexes of entries, and what was found in them.
-    found: Vec<(u64, T)>,
+pub struct LogContent {
+    /// The raft snapshots that the log can continue, oldest first.
+    pub snapshots: Vec<RaftSnapshot>,
+    /// Index after which the log has all entries up to `last_index`.
+    pub start_index: u64,
+    /// Index of the last entry, or of a later snapshot.
+    pub last_index: u64,
+    /// Index of the last entry that is recorded as committed. Later entries can be committed, too.
+    pub commit_index: u64,
+    /// The oldest first.
+    files: Vec<PathBuf>,
+    /// Number of entries in the files, including replaced ones.
+    written: u64,
+    /// Where a new leader has replaced entries: the position among all written entries, and the first replaced index. Both
+    /// numbers ascend.
+    replacements: Vec<(u64, u64)>,
 }
 
-impl<T> LogContent<T> {
-    /// Reads all files in a directory. `find` gets the request in an entry.
-    pub(crate) fn read(
-        directory: &Path,
-        find: impl Fn(&[u8]) -> Option<T>,
-    ) -> Result<Self, FileError> {
+/// An entry of the write-ahead log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LogEntry<'a> {
+    /// Raft index.
+    pub index: u64,
+    /// Raft term.
+    pub term: u64,
+    /// etcd's `InternalRaftRequest`, which can contain hashes of passwords. Empty for a new leader and for changes of members.
+    pub request: &'a [u8],
+}
+
+impl LogContent {
+    /// Verifies all files in a directory. Fails with `NotFound` if it has no log.
+    pub fn read(directory: &Path) -> Result<Self, FileError> {
         let files = log_files(directory).map_err(|error| FileError::new(directory, error))?;
-        let (mut snapshots, mut committed, mut found) = (Vec::new(), 0, Vec::new());
-        for (place, path) in (1..).zip(&files) {
-            let damaged = |error: Error| FileError::new(path, error);
-            // A running etcd may cut off the file meanwhile, so that it must not be mapped.
-            let file = fs::read(path).map_err(|error| damaged(error.into()))?;
-            let records = if place == files.len() {
-                Log::new_last(&file)
-            } else {
-                Log::new(&file)
-            };
-            for record in records {
-                match record.map_err(|damage| damaged(damage.into()))? {
-                    LogRecord::Snapshot(message) => snapshots.extend(snapshot(message)),
-                    LogRecord::State(message) => committed = number(message, 3),
-                    LogRecord::Entry(message) => {
-                        let (index, request) = entry(message);
-                        // A new leader can replace entries that were not committed.
-                        while found.pop_if(|(known, _)| *known >= index).is_some() {}
-                        found.extend(find(request).map(|it| (index, it)));
-                    }
-                    LogRecord::Metadata(_) => {}
-                }
-            }
+        let mut log = Self {
+            snapshots: Vec::new(),
+            start_index: 0,
+            last_index: 0,
+            commit_index: 0,
+            files: files.clone(),
+            written: 0,
+            replacements: Vec::new(),
+        };
+        read_records(&files, |record| match record {
+            LogRecord::Snapshot(message) => log.snapshots.extend(snapshot(message)),
+            LogRecord::State(message) => log.commit_index = number(message, 3),
+            LogRecord::Entry(message) => log.append(entry(message).index),
+            LogRecord::Metadata(_) => {}
+        })?;
+        log.snapshots.retain(|it| it.index <= log.commit_index);
+        // A snapshot from the leader replaces all entries.
+        let snapshot = log.last_snapshot().index;
+        if snapshot > log.last_index {
+            (log.start_index, log.last_index) = (snapshot, snapshot);
         }
-        snapshots.retain(|snapshot: &RaftSnapshot| snapshot.index <= committed);
-        Ok(Self { snapshots, found })
+        Ok(log)
     }
 
-    /// What was found in the entries that follow a snapshot.
-    pub(crate) fn found_after(self, snapshot: RaftSnapshot) -> impl Iterator<Item = T> {
-        let found = self.found.into_iter();
-        let later = found.filter(move |(index, _)| *index > snapshot.index);
-        later.map(|(_, found)| found)
+    fn append(&mut self, index: u64) {
+        if index <= self.last_index {
+            self.replacements.retain(|(_, first)| *first < index);
+            self.replacements.push((self.written, index));
+        }
+        let previous = index.saturating_sub(1);
+        if !(self.start_index..=self.last_index).contains(&previous) {
+            self.start_index = previous;
+        }
+        self.last_index = index;
+        self.written += 1;
+    }
+
+    /// The newest raft snapshot; index 0 if there is none.
+    pub fn last_snapshot(&self) -> RaftSnapshot {
+        self.snapshots.last().copied().unwrap_or_default()
+    }
+
+    /// The lowest index of a snapshot for which etcd finds a file of the log.
+    pub(crate) fn first_file_index(&self) -> u64 {
+        let first = self.files.first();
+        first.and_then(|path| index_in_name(path)).unwrap_or(0)
+    }
+
+    /// Reads the files again, and passes each entry after an index to `visit`, in their order. It skips entries that a new
+    /// leader has replaced, and those outside of `start_index` and `last_index`.
+    pub fn entries_after(
+        &self,
+        index: u64,
+        mut visit: impl FnMut(LogEntry<'_>),
+    ) -> Result<(), FileError> {
+        let after = index.max(self.start_index);
+        if after >= self.last_index {
+            return Ok(());
+        }
+        let mut position = 0;
+        read_records(&self.files, |record| {
+            let LogRecord::Entry(message) = record else {
+                return;
+            };
+            let entry = entry(message);
+            let next = self.replacements.partition_point(|(at, _)| *at <= position);
+            let next = self.replacements.get(next);
+            let is_replaced = next.is_some_and(|(_, first)| *first <= entry.index);
+            if position < self.written && entry.index > after && !is_replaced {
+                visit(entry);
+            }
+            position += 1;
+        })
     }
 }
 
-/// The files of a log, the oldest first.
+fn read_records(files: &[PathBuf], mut visit: impl FnMut(LogRecord<'_>)) -> Result<(), FileError> {
+    let mut checksum = 0;
+    for (place, path) in (1..).zip(files) {
+        let mut read = || -> Result<u32, Error> {
+            // A running etcd may cut off the file meanwhile, so that it must not be mapped.
+            let file = fs::read(path)?;
+            let mut records = Log::continuing(&file, checksum, place == files.len());
+            records.try_for_each(|record| record.map(&mut visit))?;
+            match records.checksum() {
+                // Each file begins with the IDs of the member and the cluster.
+                unchanged if unchanged == checksum => {
+                    Err(Damage::of_file("the file of the log has no records").into())
+                }
+                checksum => Ok(checksum),
+            }
+        };
+        checksum = read().map_err(|error| FileError::new(path, error))?;
+    }
+    Ok(())
+}
+
+/// The files of a log, the oldest first. Like etcd, it ignores files with other names.
 fn log_files(directory: &Path) -> Result<Vec<PathBuf>, Error> {
     let files = directory.read_dir()?.map(|entry| Ok(entry?.path()));
     let mut files = files.collect::<io::Result<Vec<_>>>()?;
-    files.retain(|path| path.extension().is_some_and(|it| it == "wal"));
+    files.retain(|path| index_in_name(path).is_some());
     files.sort();
     if files.is_empty() {
         Err(io::Error::from(io::ErrorKind::NotFound).into())
     } else {
         Ok(files)
     }
+}
+
+/// The second number in `SEQUENCE-INDEX.wal`.
+fn index_in_name(path: &Path) -> Option<u64> {
+    let name = path.file_name()?.to_str()?.strip_suffix(".wal")?;
+    let (sequence, index) = name.split_once('-')?;
+    u64::from_str_radix(sequence, 16).ok()?;
+    u64::from_str_radix(index, 16).ok()
 }
 
 fn number(message: &[u8], wanted: u64) -> u64 {
@@ -86,14 +179,56 @@ fn snapshot(message: &[u8]) -> Option<RaftSnapshot> {
     (index > 0).then_some(RaftSnapshot { index, term })
 }
 
-/// The index of an entry and its request, which is empty in changes of the cluster's members.
-fn entry(message: &[u8]) -> (u64, &[u8]) {
-    let (mut is_request, mut index, mut data) = (true, 0, &[][..]);
+fn entry(message: &[u8]) -> LogEntry<'_> {
+    let (mut is_request, mut term, mut index, mut data) = (true, 0, 0, &[][..]);
     protobuf::fields(message, |field, value| match (field, value) {
         (1, Value::Number(kind)) => is_request = kind == 0,
+        (2, Value::Number(number)) => term = number,
         (3, Value::Number(number)) => index = number,
         (4, Value::Bytes(bytes)) => data = bytes,
         _ => (),
     });
-    (index, if is_request { data } else { &[] })
+    LogEntry {
+        index,
+        term,
+        request: if is_request { data } else { &[] },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protobuf::Message;
+    use crate::wal;
+
+    /// Writes entries with the terms 1, 2 and so on; returns the indexes and terms that are read.
+    fn read(indexes: &[u64], after: u64) -> Vec<(u64, u64)> {
+        let entries = (1..).zip(indexes);
+        let entries = entries.map(|(term, it)| Message::default().number(2, term).number(3, *it).0);
+        let entries: Vec<_> = entries.collect();
+        let file = wal::write(entries.iter().map(|entry| LogRecord::Entry(entry)));
+        let folder = tempfile::tempdir().unwrap();
+        fs::write(folder.path().join("0-0.wal"), file).unwrap();
+        fs::write(folder.path().join("copy.wal"), "no part of the log").unwrap();
+        let mut found = Vec::new();
+        let log = LogContent::read(folder.path()).unwrap();
+        let visit = |entry: LogEntry<'_>| found.push((entry.index, entry.term));
+        log.entries_after(after, visit).unwrap();
+        found
+    }
+
+    #[test]
+    fn replaced_entries_are_skipped() {
+        assert_eq!(read(&[1, 2, 3], 1), [(2, 2), (3, 3)]);
+        assert_eq!(read(&[1, 2, 3, 4, 2], 0), [(1, 1), (2, 5)]);
+        assert_eq!(read(&[1, 2, 2, 3, 3], 0), [(1, 1), (2, 3), (3, 5)]);
+        assert_eq!(read(&[1, 2, 3, 3, 2, 3], 0), [(1, 1), (2, 5), (3, 6)]);
+        assert_eq!(read(&[5, 6, 4], 0), [(4, 3)]);
+    }
+
+    #[test]
+    fn entries_before_a_gap_are_skipped() {
+        assert_eq!(read(&[1, 2, 7, 8], 0), [(7, 3), (8, 4)]);
+        assert_eq!(read(&[u64::MAX, 0, 0], 0), []);
+    }
 }

@@ -1,9 +1,8 @@
 use std::fmt;
 use std::path::Path;
 
-use crate::log_content::LogContent;
 use crate::protobuf::{self, Value};
-use crate::{Backend, Damage, Edit, Error, FileError, MappedFile};
+use crate::{Backend, Damage, Edit, Error, FileError, LogContent, MappedFile};
 
 /// The version of etcd for which a database is written, without the patch level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -109,9 +108,12 @@ pub fn migrate(
 
 /// The version of etcd that the entries of the write-ahead log since its last snapshot need, if any of them needs one.
 fn needed_version(log: &Path) -> Result<Option<StorageVersion>, FileError> {
-    let log = LogContent::read(log, version_of_request)?;
-    let snapshot = log.snapshots.last().copied().unwrap_or_default();
-    Ok(log.found_after(snapshot).max())
+    let log = LogContent::read(log)?;
+    let mut needed = None;
+    log.entries_after(log.last_snapshot().index, |entry| {
+        needed = needed.max(version_of_request(entry.request));
+    })?;
+    Ok(needed)
 }
 
 /// The number of a request since etcd 3.6 that only names the version which can read the log.
@@ -162,7 +164,7 @@ mod tests {
             let records = entries.iter().map(|entry| LogRecord::Entry(entry));
             let state = Message::default().number(1, 1).number(3, 9).0;
             let records = records.chain([LogRecord::Snapshot(&snapshot), LogRecord::State(&state)]);
-            std::fs::write(folder.path().join("0.wal"), wal::write(records)).unwrap();
+            std::fs::write(folder.path().join("0-0.wal"), wal::write(records)).unwrap();
             let version = needed_version(folder.path()).unwrap();
             version.map(|version| version.to_string())
         };

@@ -115,11 +115,11 @@ impl Restore<'_> {
             return Err(RestoreError::InUse);
         }
         let edit = self.edit(&Backend::parse(snapshot)?)?;
-        check_empty(self.data_dir)?;
+        Self::check_empty(self.data_dir)?;
         let member_dir = absolute(self.data_dir)?.join("member");
         let wal_dir = match self.wal_dir {
             Some(wal_dir) => {
-                check_empty(wal_dir)?;
+                Self::check_empty(wal_dir)?;
                 absolute(wal_dir)?
             }
             None => member_dir.join("wal"),
@@ -162,6 +162,20 @@ impl Restore<'_> {
         log.as_ref().map_or(Ok(()), Staging::finish)?;
         let finished = data.finish();
         Ok(finished.inspect_err(|_| log.iter().for_each(Staging::revert))?)
+    }
+
+    /// Fails unless the directory is missing or empty. It may have the `lost+found` of a new file system.
+    pub fn check_empty(directory: &Path) -> Result<(), RestoreError> {
+        let entries = match directory.read_dir() {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(()),
+            entries => entries?,
+        };
+        for entry in entries {
+            if entry?.file_name() != "lost+found" {
+                return Err(RestoreError::NotEmpty(directory.to_owned()));
+            }
+        }
+        Ok(())
     }
 
     fn verify(&self, snapshot: &[u8]) -> Result<(), RestoreError> {
@@ -265,17 +279,6 @@ fn copy_chunks(
         end += copied;
     }
     Ok(end)
-}
-
-fn check_empty(directory: &Path) -> Result<(), RestoreError> {
-    match directory.read_dir() {
-        Ok(mut entries) => match entries.next() {
-            Some(_) => Err(RestoreError::NotEmpty(directory.to_owned())),
-            None => Ok(()),
-        },
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
-        Err(error) => Err(error.into()),
-    }
 }
 
 /// `size` is that of the file with zeros at its end.

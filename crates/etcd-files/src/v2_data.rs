@@ -3,9 +3,8 @@ use std::path::Path;
 
 use serde_json::{Map, Value as Json};
 
-use crate::log_content::LogContent;
 use crate::protobuf::{self, Value};
-use crate::{Damage, FileError, RaftSnapshot};
+use crate::{Damage, FileError, LogContent, RaftSnapshot};
 
 /// Where the files of a member have data of the v2 API. etcd 3.6 does not start with data that users have written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,7 +21,7 @@ impl V2Data {
     /// Searches the files of a member, which may be running.
     pub fn find(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Self, FileError> {
         let default = data_dir.join("member/wal");
-        let log = LogContent::read(wal_dir.unwrap_or(&default), Sender::of_v2_request)?;
+        let log = LogContent::read(wal_dir.unwrap_or(&default))?;
         let mut snapshots = log.snapshots.iter().rev();
         let directory = data_dir.join("member/snap");
         // Like etcd, use the newest snapshot that can be read.
@@ -33,11 +32,16 @@ impl V2Data {
         });
         let (snapshot, in_snapshot) = newest.unwrap_or((RaftSnapshot::default(), Ok(false)));
         let path = directory.join(snapshot.file_name());
-        let senders: Vec<_> = log.found_after(snapshot).collect();
+        let (mut in_log, mut has_requests) = (false, false);
+        log.entries_after(snapshot.index, |entry| {
+            let sender = Sender::of_v2_request(entry.request);
+            in_log |= sender == Some(Sender::User);
+            has_requests |= sender.is_some();
+        })?;
         Ok(Self {
             in_snapshot: in_snapshot.map_err(|damage| FileError::new(&path, damage.into()))?,
-            in_log: senders.contains(&Sender::User),
-            has_requests: !senders.is_empty(),
+            in_log,
+            has_requests,
         })
     }
 }
@@ -61,6 +65,11 @@ fn children(node: &Json) -> impl Iterator<Item = (&String, &Json)> {
     let children = node.get("Children").and_then(Json::as_object);
     let children = children.into_iter().flat_map(Map::iter);
     children.filter(|(name, _)| !name.starts_with('_'))
+}
+
+/// Whether the request of an entry belongs to the v2 API.
+pub(crate) fn is_v2_request(request: &[u8]) -> bool {
+    Sender::of_v2_request(request).is_some()
 }
 
 /// The sender of a request of the v2 API.

@@ -62,6 +62,20 @@ impl<'a> Log<'a> {
         }
     }
 
+    /// Starts at a file that follows files with this checksum, which is 0 for the first file.
+    pub(crate) fn continuing(file: &'a [u8], checksum: u32, is_last: bool) -> Self {
+        Self {
+            checksum,
+            is_last,
+            ..Self::new(file)
+        }
+    }
+
+    /// The checksum of all records up to here.
+    pub(crate) fn checksum(&self) -> u32 {
+        self.checksum
+    }
+
     /// Returns the next record without decoding it, or `None` at the end of the log.
     fn frame(&mut self) -> Result<Option<Frame<'a>>, Damage> {
         let rest = self.file.get(self.position..).unwrap_or_default();
@@ -112,6 +126,9 @@ impl<'a> Log<'a> {
         })
         .ok_or_else(|| damage("a record of the log can't be decoded"))?;
         if kind == CHECKSUM {
+            if self.checksum != 0 && u64::from(self.checksum) != checksum {
+                return Err(damage("records of the log are missing before this file"));
+            }
             self.checksum = checksum as u32;
             return Ok(None);
         }

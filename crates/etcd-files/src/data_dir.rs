@@ -1,0 +1,184 @@
+//! Compares the files of a member with each other, by the rules that etcd follows at its start.
+
+use std::path::Path;
+use std::{fmt, fs, io};
+
+use crate::protobuf;
+use crate::v2_data::is_v2_request;
+use crate::{
+    Backend, Error, FileError, LogContent, LogEntry, MappedFile, RaftSnapshot, StorageVersion,
+};
+
+/// The result of comparing the log, the `.snap` files and the database of a member.
+#[derive(Debug)]
+pub struct DataDir {
+    /// The write-ahead log.
+    pub log: LogContent,
+    /// Index of the last entry that the database has applied.
+    pub applied_index: u64,
+    /// Number of entries that the database lacks. Of those that the log still has, only writes of keys, leases, users and
+    /// roles count. It is above 0 after most crashes: etcd applies them at its next start.
+    pub missing_entries: u64,
+    /// The first contradiction between the files.
+    pub mismatch: Option<Mismatch>,
+}
+
+/// A contradiction between the files of a member. The numbers are raft indexes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mismatch {
+    /// The log has this snapshot, but no `.snap` file that it can continue is readable.
+    SnapFileMissing(u64),
+    /// The log lacks entries that follow this one.
+    EntriesMissing(u64),
+    /// The database is older than this snapshot.
+    DatabaseBehind(u64),
+    /// The log ends at this entry, and the database has later ones. etcd starts. The cause is a crash before the log reached
+    /// the disk, or the loss of its end.
+    LogBehind(u64),
+}
+
+/// A running etcd can append to a file or remove it while it is read. Damage is found at each attempt.
+const ATTEMPTS: usize = 3;
+/// The first version that starts without `.snap` files.
+const WITHOUT_SNAP_FILES: StorageVersion = StorageVersion { major: 3, minor: 7 };
+
+impl DataDir {
+    /// Checks the files of a member, which may be running. `wal_dir` is the directory of the log, if it is not in the data
+    /// directory. Fails if the log is damaged or missing, or if the database can't be read.
+    ///
+    /// Of the database it reads only the index: [`Summary`](crate::Summary) checks all pages.
+    pub fn check(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Self, FileError> {
+        let (snap_dir, default) = (data_dir.join("member/snap"), data_dir.join("member/wal"));
+        let check = || Self::compare(&snap_dir, wal_dir.unwrap_or(&default));
+        let mut earlier = (1..ATTEMPTS).filter_map(|_| check().ok());
+        let sound = earlier.find(|it| it.mismatch.is_none());
+        sound.map_or_else(check, Ok)
+    }
+
+    fn compare(snap_dir: &Path, wal_dir: &Path) -> Result<Self, FileError> {
+        // The log comes first: etcd commits the database before it records a snapshot.
+        let log = LogContent::read(wal_dir)?;
+        let path = snap_dir.join("db");
+        let database = DatabaseState::read(&path).map_err(|it| FileError::new(&path, it))?;
+        let applied_index = database.applied_index;
+        let mut missing_entries = log.start_index.saturating_sub(applied_index);
+        log.entries_after(applied_index, |entry| {
+            missing_entries = missing_entries.saturating_add(is_write(entry).into());
+        })?;
+        Ok(Self {
+            mismatch: find_mismatch(&log, &database, snap_dir)?,
+            log,
+            applied_index,
+            missing_entries,
+        })
+    }
+}
+
+struct DatabaseState {
+    applied_index: u64,
+    needs_snap_file: bool,
+    is_in_use: bool,
+}
+
+impl DatabaseState {
+    fn read(path: &Path) -> Result<Self, Error> {
+        let file = MappedFile::open(path)?;
+        let backend = Backend::parse(&file)?;
+        let applied_index = backend.applied_index();
+        // A new cluster records its storage version only after some seconds.
+        let version = match backend.storage_version() {
+            Ok(None) => backend.cluster_version(),
+            version => version,
+        };
+        file.check_complete()?;
+        if file.is_in_use() && file.has_changed(backend.database().transaction())? {
+            return Err(io::Error::other("it changes while it is read").into());
+        }
+        let version = version?.as_deref().and_then(StorageVersion::parse);
+        Ok(Self {
+            applied_index: applied_index?,
+            needs_snap_file: version < Some(WITHOUT_SNAP_FILES),
+            is_in_use: file.is_in_use(),
+        })
+    }
+}
+
+fn find_mismatch(
+    log: &LogContent,
+    database: &DatabaseState,
+    snap_dir: &Path,
+) -> Result<Option<Mismatch>, FileError> {
+    let newest = log.last_snapshot().index;
+    let start = if database.needs_snap_file {
+        newest_snap_file(log, snap_dir)?
+    } else {
+        newest
+    };
+    let is_continued = |index| log.first_file_index().max(log.start_index) <= index;
+    // etcd replaces its database by one that it has received from the leader.
+    let has_received = || snap_dir.join(format!("{start:016x}.snap.db")).exists();
+    Ok(if !is_continued(newest) {
+        Some(Mismatch::EntriesMissing(newest))
+    } else if !is_continued(start) {
+        Some(Mismatch::SnapFileMissing(newest))
+    } else if log.last_index < log.commit_index {
+        Some(Mismatch::EntriesMissing(log.last_index))
+    } else if database.applied_index < start && !has_received() {
+        Some(Mismatch::DatabaseBehind(start))
+    } else if log.last_index < database.applied_index && !database.is_in_use {
+        Some(Mismatch::LogBehind(log.last_index))
+    } else {
+        None
+    })
+}
+
+/// The index of the newest snapshot of the log that has an intact file; 0 if there is none.
+fn newest_snap_file(log: &LogContent, snap_dir: &Path) -> Result<u64, FileError> {
+    for snapshot in log.snapshots.iter().rev() {
+        let path = snap_dir.join(snapshot.file_name());
+        match fs::read(&path) {
+            Ok(file) if RaftSnapshot::parse(&file) == Ok(*snapshot) => return Ok(snapshot.index),
+            Err(error) if error.kind() != io::ErrorKind::NotFound => {
+                return Err(FileError::new(&path, error.into()));
+            }
+            _ => {}
+        }
+    }
+    Ok(0)
+}
+
+/// Whether the request writes keys, leases, users or roles. etcd does not save its index after each of the other requests.
+fn is_write(entry: LogEntry<'_>) -> bool {
+    let mut is_write = false;
+    protobuf::fields(entry.request, |field, _| {
+        let is_data = matches!(field, 4..=6 | 8 | 9);
+        let is_user = matches!(field, 1000 | 1011 | 1100 | 1101 | 1103..=1105);
+        let is_role = matches!(field, 1200 | 1201 | 1203 | 1204);
+        is_write |= is_data || is_user || is_role;
+    });
+    // Requests of the v2 API use the same field numbers.
+    is_write && !is_v2_request(entry.request)
+}
+
+impl fmt::Display for Mismatch {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::SnapFileMissing(index) => {
+                write!(f, "the .snap file of entry {index} is missing or damaged")
+            }
+            Self::EntriesMissing(index) => write!(f, "the log lacks entries after entry {index}"),
+            Self::DatabaseBehind(index) => {
+                write!(
+                    f,
+                    "the database is older than the log's snapshot at entry {index}"
+                )
+            }
+            Self::LogBehind(index) => {
+                write!(
+                    f,
+                    "the log ends at entry {index}, but the database has later entries"
+                )
+            }
+        }
+    }
+}

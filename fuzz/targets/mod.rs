@@ -4,6 +4,7 @@
 //! `tests/cli/fuzz.rs` feeds them seeded inputs, `scripts/fuzz` runs them under cargo-fuzz.
 
 mod answer;
+mod archive;
 mod backend;
 mod certificate;
 mod command_line;
@@ -36,6 +37,7 @@ type Target = (&'static str, fn(&[u8]));
 
 pub(crate) const TARGETS: &[Target] = &[
     ("answer", answer::run),
+    ("archive", archive::run),
     ("backend", backend::run),
     ("certificate", certificate::run),
     ("command_line", command_line::run),

@@ -13,8 +13,8 @@ use etcd_files::{Backend, Checksum, Index, Loss, MappedFile, Record, Salvage};
 use prost::Message;
 
 use super::snapshot_error::{cannot_read, damaged, in_use};
-use super::snapshot_file::{check_complete, database_path, inspect};
-use super::snapshot_source::open_damaged;
+use super::snapshot_file::{check_complete, database_path, inspect_with};
+use super::snapshot_source::{SnapshotSource, open_damaged};
 use crate::base::Reporter;
 use crate::base::error::{Error, Result, Stage, system_reason};
 use crate::client::request::{GetRequest, KeyRange};
@@ -25,8 +25,7 @@ const PIECE: usize = 256 << 10;
 
 /// A file that is read instead of a cluster.
 pub struct KeyFile {
-    path: PathBuf,
-    reporter: Reporter,
+    source: SnapshotSource,
     /// Whether the checksum is verified even for a single key, which is much faster to read.
     is_always_verified: bool,
     /// Commands ask several times for parts of the same range.
@@ -62,8 +61,7 @@ impl KeyFile {
     /// Nothing is read yet. `path` can be a member's data directory.
     pub fn new(path: &Path, reporter: &Reporter) -> Self {
         Self {
-            path: database_path(path),
-            reporter: reporter.clone(),
+            source: SnapshotSource::new(&database_path(path), reporter),
             is_always_verified: false,
             opened: Mutex::default(),
         }
@@ -102,8 +100,7 @@ impl KeyFile {
         };
         let opened = Mutex::new(Some(Arc::new(opened)));
         let file = Self {
-            path,
-            reporter: reporter.clone(),
+            source: SnapshotSource::new(&path, reporter),
             is_always_verified: false,
             opened,
         };
@@ -131,14 +128,14 @@ impl KeyFile {
 
     fn open(&self, range: &KeyRange, revision: i64) -> Result<Opened> {
         let is_verified = self.is_always_verified || !range.is_single();
-        let read = |backend: &Backend<'_>| {
+        let read = |_: &MappedFile, backend: &Backend<'_>| {
             let compacted = backend.compact_revision()?;
             let until = if revision == 0 { i64::MAX } else { revision };
             let index = Index::read(backend, until, |key| range.contains(key))?;
             let latest = backend.revision()?;
             Ok((backend.database().transaction(), compacted, latest, index))
         };
-        let inspected = inspect(&self.path, &self.reporter, is_verified, read)?;
+        let inspected = inspect_with(&self.source, is_verified, read)?;
         if inspected.checksum == Checksum::Wrong {
             return Err(self.damaged("its checksum is wrong"));
         }
@@ -146,12 +143,15 @@ impl KeyFile {
             .content
             .map_err(|damage| self.damaged(&damage.to_string()))?;
         if revision > latest || (revision > 0 && revision < compacted) {
-            let message = format!("{} has no revision {revision}", self.path.display());
+            let message = format!(
+                "{} has no revision {revision}",
+                self.source.path().display()
+            );
             let hint = format!("it has the revisions {} to {latest}", compacted.max(1));
             return Err(Error::failed(message).hint(hint));
         }
         Ok(Opened {
-            path: self.path.clone(),
+            path: self.source.path().to_owned(),
             file: inspected.file,
             transaction,
             range: range.clone(),
@@ -162,7 +162,7 @@ impl KeyFile {
     }
 
     fn damaged(&self, reason: &str) -> Error {
-        damaged(&self.path, reason)
+        damaged(self.source.path(), reason)
     }
 }
 

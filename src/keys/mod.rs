@@ -21,6 +21,7 @@ pub mod records;
 mod scan;
 pub mod snapshot_error;
 pub mod snapshot_file;
+mod snapshot_kind;
 pub mod snapshot_source;
 mod sorted_keys;
 pub mod space;

@@ -9,7 +9,7 @@ use etcd_files::{Alarm, Backend, Checksum, Damage, MappedFile, Member, Record, S
 
 use super::prefixes::{KeySizes, Prefix, Prefixes};
 use super::snapshot_error::cannot_read;
-use super::snapshot_source;
+use super::snapshot_source::SnapshotSource;
 use crate::base::error::{Error, Result, Stage, system_reason};
 use crate::base::{Reporter, Unit};
 
@@ -69,18 +69,19 @@ pub fn inspect<T: Send>(
     is_verified: bool,
     read: impl Fn(&Backend<'_>) -> std::result::Result<T, etcd_files::Error>,
 ) -> Result<Inspected<T>> {
-    inspect_with(path, reporter, is_verified, |_, backend| read(backend))
+    let source = SnapshotSource::new(path, reporter);
+    inspect_with(&source, is_verified, |_, backend| read(backend))
 }
 
-/// The same, for a function that needs the file, too.
+/// The same, for a source that may be open already. `read` gets the file, too.
 pub fn inspect_with<T: Send>(
-    path: &Path,
-    reporter: &Reporter,
+    source: &SnapshotSource,
     is_verified: bool,
     read: impl Fn(&MappedFile, &Backend<'_>) -> std::result::Result<T, etcd_files::Error>,
 ) -> Result<Inspected<T>> {
+    let path = source.path();
     for _ in 0..ATTEMPTS {
-        let file = snapshot_source::open(path, reporter)?;
+        let file = source.file()?;
         let backend = Backend::parse(&file);
         let mut checksum = Checksum::Missing;
         let content = thread::scope(|scope| {
@@ -108,7 +109,7 @@ pub fn inspect_with<T: Send>(
             };
         if !has_changed {
             return Ok(Inspected {
-                file: file.into(),
+                file,
                 checksum,
                 content,
             });

@@ -1,24 +1,22 @@
 //! Opens snapshots as people have them: also compressed, or from a pipe.
 
+use std::borrow::Cow;
 use std::fs::File;
 use std::io::{self, BufReader, IsTerminal, Read, Seek, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
 
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD;
 use etcd_files::MappedFile;
 
-use super::records::EXPORT;
 use super::snapshot_error::{cannot_read, damaged};
+use super::snapshot_kind::{can_be_database, container_of, is_database, kind_of};
 use crate::base::error::{Error, Kind, Result, Stage, system_reason};
-use crate::base::files::{Compression, peek};
-use crate::base::{Reporter, Unit, printable, shell_word};
+use crate::base::files::{Compression, is_unsupported, peek};
+use crate::base::{Reporter, Unit, shell_word};
 
 /// The number of bytes by which other kinds of files are detected.
 const SAMPLE: usize = 512;
 const BUFFER: usize = 1 << 20;
-/// bbolt's number in the first page.
-const MAGIC: u32 = 0xED0C_DAED;
 
 /// Whether the file is a database, perhaps a compressed one.
 pub fn is_snapshot(path: &Path) -> bool {
@@ -26,7 +24,7 @@ pub fn is_snapshot(path: &Path) -> bool {
         let (start, input) = peek(BufReader::new(File::open(path)?), SAMPLE)?;
         match Compression::of(&start) {
             Some(compression) => {
-                let decoder = BufReader::new(compression.decoder(input)?);
+                let decoder = BufReader::new(compression.decoder(input, can_be_database)?);
                 Ok(peek(decoder, SAMPLE)?.0)
             }
             None => Ok(start),
@@ -36,11 +34,41 @@ pub fn is_snapshot(path: &Path) -> bool {
     path.is_file() && start().is_ok_and(|start| is_database(&start))
 }
 
+/// A file that is opened at the first use, and only once: a pipe has its content only once, and unpacking takes long.
+pub struct SnapshotSource {
+    path: PathBuf,
+    reporter: Reporter,
+    opened: OnceLock<Result<Arc<MappedFile>>>,
+}
+
+impl SnapshotSource {
+    pub fn new(path: &Path, reporter: &Reporter) -> Self {
+        Self {
+            path: path.to_owned(),
+            reporter: reporter.clone(),
+            opened: OnceLock::new(),
+        }
+    }
+
+    pub fn path(&self) -> &Path {
+        &self.path
+    }
+
+    /// The content. The database of a running member is opened again each time, because it grows.
+    pub fn file(&self) -> Result<Arc<MappedFile>> {
+        let open = || open(&self.path, &self.reporter).map(Arc::new);
+        match self.opened.get_or_init(open) {
+            Ok(file) if file.is_in_use() => open(),
+            opened => opened.clone(),
+        }
+    }
+}
+
 /// Opens a file that may be damaged, or in use by etcd. `-` is standard input.
 pub fn open(path: &Path, reporter: &Reporter) -> Result<MappedFile> {
     match open_start(path, reporter)? {
         (file, None) => Ok(file),
-        (_, Some(error)) => Err(damaged(path, &undecompressed(&error))),
+        (_, Some(error)) => Err(undecodable(path, &error)),
     }
 }
 
@@ -91,13 +119,15 @@ fn unpack(
     size: Option<u64>,
     reporter: &Reporter,
 ) -> Result<(MappedFile, Option<io::Error>)> {
-    let broken = |error: io::Error| damaged(path, &undecompressed(&error));
+    let broken = |error: io::Error| undecodable(path, &error);
     let progress = reporter.progress("reading", size, Unit::Bytes);
     let input = BufReader::with_capacity(BUFFER, progress.reading(input));
     let (start, input) = peek(input, SAMPLE).map_err(|error| cannot_read(path, &error))?;
     let (start, mut content): (_, Box<dyn Read>) = match Compression::of(&start) {
         Some(compression) => {
-            let decoder = compression.decoder(input).map_err(broken)?;
+            let decoder = compression
+                .decoder(input, can_be_database)
+                .map_err(broken)?;
             let (start, mut content) = peek(BufReader::new(decoder), SAMPLE).map_err(broken)?;
             if start.is_empty() {
                 // Fails unless the compressed file was empty.
@@ -132,6 +162,42 @@ fn unpack(
     Ok((file, end))
 }
 
+/// The error of a decoder. Only errors in the data are damage.
+fn undecodable(path: &Path, error: &io::Error) -> Error {
+    if error.raw_os_error().is_some() {
+        cannot_read(path, error)
+    } else if error.kind() == io::ErrorKind::NotFound {
+        no_snapshot(path)
+            .cause(Stage::Local, None, "it is a zip archive without a snapshot")
+            .hint("`unzip -l` lists its files")
+    } else if is_unsupported(error) {
+        unsupported(path)
+            .cause(Stage::Local, None, system_reason(error))
+            .hint("unpack it, and name the snapshot")
+    } else {
+        damaged(path, &undecompressed(error))
+    }
+}
+
+/// The error for a file that can contain an intact snapshot.
+fn unsupported(path: &Path) -> Error {
+    Error::failed(format!("{} has an unsupported format", name_of(path)))
+}
+
+fn no_snapshot(path: &Path) -> Error {
+    Error::new(
+        Kind::Unhealthy,
+        format!("{} is not a snapshot", name_of(path)),
+    )
+}
+
+fn name_of(path: &Path) -> Cow<'_, str> {
+    match path.to_string_lossy() {
+        name if name == "-" => "standard input".into(),
+        name => name,
+    }
+}
+
 fn undecompressed(error: &io::Error) -> String {
     match error.kind() {
         io::ErrorKind::UnexpectedEof => "the compressed file is incomplete".to_owned(),
@@ -141,175 +207,16 @@ fn undecompressed(error: &io::Error) -> String {
 
 /// Fails if the first bytes show that the content is something else than a database.
 fn check_kind(path: &Path, start: &[u8]) -> Result<()> {
-    let Some((kind, hint)) = kind_of(start) else {
-        return Ok(());
+    let (error, (kind, hint)) = match (container_of(start), kind_of(start)) {
+        (Some(container), _) => (unsupported(path), container),
+        (None, Some(kind)) => (no_snapshot(path), kind),
+        (None, None) => return Ok(()),
     };
-    let (name, file) = match path.to_string_lossy() {
-        name if name == "-" => ("standard input".into(), String::new()),
-        name => (name.clone(), format!(" {}", shell_word(&name))),
+    let file = match path.to_string_lossy() {
+        name if name == "-" => String::new(),
+        name => format!(" {}", shell_word(&name)),
     };
-    Err(
-        Error::new(Kind::Unhealthy, format!("{name} is not a snapshot"))
-            .cause(Stage::Local, None, format!("it is {kind}"))
-            .hint(hint.replace(" {file}", &file)),
-    )
-}
-
-/// How other files begin, what they are, and what to do with them.
-const KINDS: &[(&[u8], &str, &str)] = &[
-    (
-        b"BZh",
-        "a bzip2 file",
-        "`bzip2 -dc {file} | etcdtool snapshot check -`",
-    ),
-    (
-        b"\x04\x22\x4d\x18",
-        "an lz4 file",
-        "`lz4 -dc {file} | etcdtool snapshot check -`",
-    ),
-    (
-        b"7z\xbc\xaf\x27\x1c",
-        "a 7z archive",
-        "`7z x -so {file} | etcdtool snapshot check -`",
-    ),
-    (
-        b"age-encryption.org/",
-        "encrypted by age",
-        "`age -d -i KEYS {file} | etcdtool snapshot check -`",
-    ),
-    (
-        b"-----BEGIN AGE",
-        "encrypted by age",
-        "`age -d -i KEYS {file} | etcdtool snapshot check -`",
-    ),
-    (
-        b"-----BEGIN PGP",
-        "encrypted by GnuPG",
-        "`gpg -d {file} | etcdtool snapshot check -`",
-    ),
-    (
-        b"Salted__",
-        "encrypted by OpenSSL",
-        "decrypt it with `openssl enc -d`",
-    ),
-    (
-        EXPORT,
-        "an export of keys",
-        "`etcdtool import {file} --dry-run` compares it with the cluster",
-    ),
-];
-
-const DOWNLOAD: &str = "download it again, with `curl --fail` or a new link";
-
-fn kind_of(start: &[u8]) -> Option<(String, &'static str)> {
-    if is_database(start) {
-        return None;
-    }
-    if start.is_empty() {
-        let hint = "copy or download it again, or use another backup";
-        return Some(("empty".to_owned(), hint));
-    }
-    if start.get(257..262) == Some(b"ustar") {
-        let hint = "`tar -xOf {file} | etcdtool snapshot check -`, if it has one file";
-        return Some(("a tar archive".to_owned(), hint));
-    }
-    if let Some((_, kind, hint)) = KINDS.iter().find(|(magic, ..)| start.starts_with(magic)) {
-        return Some(((*kind).to_owned(), hint));
-    }
-    // The last character can be incomplete.
-    let chunk = start.utf8_chunks().next()?;
-    let is_text = chunk.valid().len() + chunk.invalid().len() == start.len();
-    let text = chunk.valid().trim_start_matches('\u{feff}').trim_start();
-    if !is_text || text.is_empty() || text.contains(|c: char| c.is_control() && !c.is_whitespace())
-    {
-        return None;
-    }
-    if is_base64(text) {
-        let hint = "`base64 -d {file} | etcdtool snapshot check -`";
-        return Some(("a snapshot in base64".to_owned(), hint));
-    }
-    let element = |name: &str| {
-        let (_, rest) = text.split_once(&format!("<{name}>"))?;
-        Some(rest.split('<').next().unwrap_or_default())
-    };
-    let lower = text
-        .get(..text.len().min(15))
-        .unwrap_or_default()
-        .to_lowercase();
-    Some(match element("Code") {
-        Some(code) => {
-            let message = element("Message").unwrap_or_default();
-            let answer = printable(format!("{code}: {message}").as_bytes()).into_owned();
-            (
-                format!("an error message of an object store, {answer}"),
-                DOWNLOAD,
-            )
-        }
-        None if lower.starts_with("<!doctype html") || lower.starts_with("<html") => {
-            ("a web page".to_owned(), DOWNLOAD)
-        }
-        None => {
-            let line: String = text
-                .lines()
-                .next()
-                .unwrap_or_default()
-                .chars()
-                .take(60)
-                .collect();
-            let line = printable(line.as_bytes()).into_owned();
-            (
-                format!("text that begins with {line}"),
-                "use the file that `snapshot save` wrote",
-            )
-        }
-    })
-}
-
-/// Whether it is a database, perhaps of a machine with another byte order.
-fn is_database(start: &[u8]) -> bool {
-    let magic = start.get(16..20);
-    magic == Some(&MAGIC.to_le_bytes()) || magic == Some(&MAGIC.to_be_bytes())
-}
-
-/// Whether the text encodes a snapshot, perhaps a compressed one.
-fn is_base64(text: &str) -> bool {
-    let start = text
-        .as_bytes()
-        .get(..32)
-        .map(|start| STANDARD.decode(start));
-    matches!(start, Some(Ok(start)) if is_database(&start) || Compression::of(&start).is_some())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn other_files_are_named() {
-        let database = [&[0; 16], &MAGIC.to_ne_bytes()[..], &[0; 100]].concat();
-        let tar = [&[b'x'; 257][..], b"ustar\0", &[0; 100]].concat();
-        for (start, expected) in [
-            (&b""[..], "empty"),
-            (b"BZh91AY&SY", "a bzip2 file"),
-            (&tar, "a tar archive"),
-            (STANDARD.encode(&database).as_bytes(), "a snapshot in base64"),
-            (b"H4sIAAAAAAAAA+3BMQEAAADCoPVPbQ0PoAAAAAAA", "a snapshot in base64"),
-            (
-                b"<?xml version=\"1.0\"?>\n<Error><Code>NoSuchKey</Code><Message>Gone\x1b</Message>",
-                "",
-            ),
-            (
-                b"<Error><Code>NoSuchKey</Code><Message>It is gone</Message>",
-                "an error message of an object store, NoSuchKey: It is gone",
-            ),
-            (b"<!DOCTYPE HTML>\n", "a web page"),
-            (b"{\"a\": 1}\n", "text that begins with {\"a\": 1}"),
-            (&database, ""),
-            (&[0; 512], ""),
-            (&[7; 512], ""),
-        ] {
-            let kind = kind_of(start).map(|(kind, _)| kind);
-            assert_eq!(kind.unwrap_or_default(), expected, "{start:?}");
-        }
-    }
+    Err(error
+        .cause(Stage::Local, None, format!("it is {kind}"))
+        .hint(hint.replace(" {file}", &file)))
 }

@@ -2,13 +2,17 @@
 
 use std::io::{self, BufRead, Read};
 
-use flate2::bufread::MultiGzDecoder;
 use lzma_rust2::XzReader;
 
+use super::gzip::Gzip;
 use super::zip;
 
 /// More than any level of xz needs, in KiB. A damaged file can ask for more.
 const XZ_MEMORY: u32 = 512 << 10;
+/// The largest window of `zstd --long`, as a power of two. Memory is used only as far as the content fills the window.
+const ZSTD_WINDOW: u32 = if usize::BITS == 64 { 31 } else { 30 };
+/// The errors of zstd for intact files. It has no error codes in Rust.
+const ZSTD_LIMITS: [&str; 3] = ["too much memory", "Allocation error", "Dictionary mismatch"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Compression {
@@ -31,18 +35,32 @@ impl Compression {
         }
     }
 
-    /// Decompresses the input from its beginning.
+    /// Decompresses the input from its beginning. Of an archive, it returns the only file for which `is_wanted` is true.
     pub fn decoder<'r>(
         self,
         input: impl BufRead + Send + 'r,
+        is_wanted: fn(&[u8]) -> bool,
     ) -> io::Result<Box<dyn Read + Send + 'r>> {
         // With one type of input, the program has each decoder only once.
         let input: Box<dyn BufRead + Send + 'r> = Box::new(input);
         Ok(match self {
-            Self::Gzip => Box::new(MultiGzDecoder::new(input)),
-            Self::Zstd => Box::new(zstd::Decoder::with_buffer(input)?),
+            Self::Gzip => Box::new(Gzip::new(input)),
+            Self::Zstd => {
+                let mut decoder = zstd::Decoder::with_buffer(input)?;
+                decoder.window_log_max(ZSTD_WINDOW)?;
+                Box::new(decoder)
+            }
             Self::Xz => Box::new(XzReader::new_mem_limit(input, true, XZ_MEMORY)),
-            Self::Zip => Box::new(zip::open(input)?),
+            Self::Zip => Box::new(zip::open(input, is_wanted)?),
         })
     }
+}
+
+/// Whether a decoder has failed because of its own limits, so that the file can be intact.
+pub fn is_unsupported(error: &io::Error) -> bool {
+    let message = error.to_string();
+    matches!(
+        error.kind(),
+        io::ErrorKind::Unsupported | io::ErrorKind::OutOfMemory
+    ) || ZSTD_LIMITS.iter().any(|limit| message.contains(limit))
 }

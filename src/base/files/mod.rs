@@ -2,6 +2,7 @@
 
 mod compression;
 mod draft;
+mod gzip;
 mod links;
 mod locked;
 mod peek;
@@ -11,7 +12,7 @@ mod target;
 mod text;
 mod zip;
 
-pub use compression::Compression;
+pub use compression::{Compression, is_unsupported};
 pub use draft::{Draft, exists, sync_folder_of};
 pub use links::behind_links;
 pub use locked::{Locked, NotLocked};

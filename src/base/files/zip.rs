@@ -1,27 +1,94 @@
-//! Reads the file in a zip archive from its beginning, so that the archive can come from a pipe.
+//! Reads one file of a zip archive without the list of files at its end. So the archive can come from a pipe, or be incomplete.
+//! The `zip` crate needs that list for archives that Go and macOS write.
 
-use std::io::{self, BufRead, Read, Take};
+use std::io::{self, BufRead, Cursor, ErrorKind, Read, Take};
 
 use flate2::Crc;
 use flate2::bufread::DeflateDecoder;
 
-const FILE: &[u8] = b"PK\x03\x04";
+const FILE: [u8; 4] = *b"PK\x03\x04";
 /// Begins the list of files at the end.
-const LIST: &[u8] = b"PK\x01\x02";
+const LIST: [u8; 4] = *b"PK\x01\x02";
 /// Begins the optional checksum and sizes after a file.
-const DESCRIPTOR: &[u8] = b"PK\x07\x08";
-/// The maximum number of bytes from the end of a file to the beginning of the next one.
-const BETWEEN_FILES: u64 = 24 + 4;
-/// A size that does not fit into the header.
-const LARGE: u32 = u32::MAX;
+const DESCRIPTOR: [u8; 4] = *b"PK\x07\x08";
+/// The ID of the extra field with sizes that do not fit into the header.
+const ZIP64: u64 = 1;
+/// The number of bytes by which a file is selected.
+const SAMPLE: u64 = 512;
 
-/// The only file of an archive.
+/// Selects a file by its first bytes.
+type Selector = fn(&[u8]) -> bool;
+
+/// The only selected file of an archive.
 pub(super) struct ZippedFile<R> {
+    /// The bytes by which it was selected.
+    start: Cursor<Vec<u8>>,
+    /// None after its end.
+    rest: Option<Entry<R>>,
+    is_wanted: Selector,
+}
+
+/// Skips to the first selected file. Fails with `NotFound` if there is none.
+pub(super) fn open<R: BufRead>(mut input: R, is_wanted: Selector) -> io::Result<ZippedFile<R>> {
+    let signature = array(&mut input)?;
+    let file = find(input, signature, is_wanted)?;
+    file.ok_or_else(|| io::Error::new(ErrorKind::NotFound, "the archive has no file"))
+}
+
+/// `signature` is the beginning of the next part of the archive, which was read already.
+fn find<R: BufRead>(
+    mut input: R,
+    mut signature: [u8; 4],
+    is_wanted: Selector,
+) -> io::Result<Option<ZippedFile<R>>> {
+    while signature == FILE {
+        let mut entry = Entry::open(input)?;
+        let mut start = Vec::new();
+        match entry.by_ref().take(SAMPLE).read_to_end(&mut start) {
+            Err(error) if error.kind() != ErrorKind::UnexpectedEof => return Err(error),
+            // The next read reports an incomplete file again.
+            _ => {}
+        }
+        if entry.is_content && is_wanted(&start) {
+            return Ok(Some(ZippedFile {
+                start: Cursor::new(start),
+                rest: Some(entry),
+                is_wanted,
+            }));
+        }
+        (input, signature) = entry.finish()?;
+    }
+    if signature == LIST {
+        Ok(None)
+    } else {
+        Err(damaged())
+    }
+}
+
+impl<R: BufRead> Read for ZippedFile<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let Some(rest) = &mut self.rest else {
+            return Ok(0);
+        };
+        let read = (&mut self.start).chain(rest).read(buffer)?;
+        if let Some(entry) = self.rest.take_if(|_| read == 0 && !buffer.is_empty()) {
+            let (input, signature) = entry.finish()?;
+            if find(input, signature, self.is_wanted)?.is_some() {
+                return Err(unsupported("the archive has several files"));
+            }
+        }
+        Ok(read)
+    }
+}
+
+/// A file or a folder in the archive.
+struct Entry<R> {
     data: Data<R>,
     crc: Crc,
-    /// None if the checksum follows the file.
-    expected_crc: Option<u32>,
-    is_checked: bool,
+    /// None if the checksum follows the data.
+    expected_crc: Option<u64>,
+    /// False for folders, and for the files that the Finder of macOS adds.
+    is_content: bool,
 }
 
 enum Data<R> {
@@ -29,104 +96,106 @@ enum Data<R> {
     Stored(Take<R>),
 }
 
-/// Reads the header of the first file. Folders before it are skipped.
-pub(super) fn open<R: BufRead>(mut input: R) -> io::Result<ZippedFile<R>> {
-    loop {
-        let mut header = [0; 30];
-        input.read_exact(&mut header)?;
-        let [
-            p,
-            k,
-            three,
-            four,
-            _,
-            _,
-            flags,
-            _,
-            method,
-            method_high,
-            _,
-            _,
-            _,
-            _,
-            numbers @ ..,
-        ] = header;
-        let [c0, c1, c2, c3, s0, s1, s2, s3, _, _, _, _, n0, n1, e0, e1] = numbers;
-        if [p, k, three, four] != FILE {
-            return Err(invalid("the archive has no file"));
-        }
-        let crc = u32::from_le_bytes([c0, c1, c2, c3]);
-        let size = u32::from_le_bytes([s0, s1, s2, s3]);
-        let mut name = vec![0; u16::from_le_bytes([n0, n1]).into()];
+impl<R: BufRead> Entry<R> {
+    /// Reads the header after its signature.
+    fn open(mut input: R) -> io::Result<Self> {
+        let header: [u8; 26] = array(&mut input)?;
+        let field = |start, length| number(&header, start, length);
+        let (flags, method, crc, size) = (field(2, 2), field(4, 2), field(10, 4), field(14, 4));
+        let mut name = vec![0; field(22, 2) as usize];
+        let mut extra = vec![0; field(24, 2) as usize];
         input.read_exact(&mut name)?;
-        let extra = u64::from(u16::from_le_bytes([e0, e1]));
-        io::copy(&mut input.by_ref().take(extra), &mut io::sink())?;
-        if name.ends_with(b"/") {
-            continue;
-        }
+        input.read_exact(&mut extra)?;
+        let size = large_size(&extra)
+            .filter(|_| size == u64::from(u32::MAX))
+            .unwrap_or(size);
         let (is_encrypted, has_descriptor) = (flags & 1 != 0, flags & 8 != 0);
-        let data = match u16::from_le_bytes([method, method_high]) {
-            _ if is_encrypted => return Err(invalid("the archive is encrypted")),
+        let is_folder = name.ends_with(b"/");
+        let data = match method {
+            _ if is_encrypted => return Err(unsupported("the archive is encrypted")),
             8 => Data::Deflated(DeflateDecoder::new(input)),
-            0 if !has_descriptor && size != LARGE => Data::Stored(input.take(size.into())),
-            _ => {
-                return Err(invalid(
-                    "the archive has an unusual format: unpack it with unzip",
-                ));
-            }
+            0 if size > 0 || is_folder || !has_descriptor => Data::Stored(input.take(size)),
+            _ => return Err(unsupported("the archive has an unusual format")),
         };
-        return Ok(ZippedFile {
+        let is_of_finder = name.starts_with(b"__MACOSX/") || name.ends_with(b".DS_Store");
+        Ok(Self {
             data,
             crc: Crc::new(),
             expected_crc: (!has_descriptor).then_some(crc),
-            is_checked: false,
-        });
+            is_content: !is_folder && !is_of_finder,
+        })
     }
-}
 
-impl<R: BufRead> ZippedFile<R> {
-    /// Fails if the checksum is wrong, if another file follows, or if the archive ends here.
-    fn check_end(&mut self) -> io::Result<()> {
-        let input = match &mut self.data {
-            Data::Deflated(data) => data.get_mut(),
-            Data::Stored(data) => data.get_mut(),
+    /// Skips the rest of the data and verifies the checksum. Returns the input, and the signature that follows.
+    fn finish(mut self) -> io::Result<(R, [u8; 4])> {
+        io::copy(&mut self, &mut io::sink())?;
+        let mut input = match self.data {
+            Data::Deflated(data) => data.into_inner(),
+            Data::Stored(data) => data.into_inner(),
         };
-        let mut rest = Vec::new();
-        if input.take(BETWEEN_FILES).read_to_end(&mut rest)? == 0 {
-            return Err(io::ErrorKind::UnexpectedEof.into());
+        let mut next = array(&mut input)?;
+        let mut expected_crc = self.expected_crc;
+        if expected_crc.is_none() {
+            if next == DESCRIPTOR {
+                next = array(&mut input)?;
+            }
+            expected_crc = Some(number(&next, 0, 4));
+            // Two sizes follow. The header does not always show whether each has 4 or 8 bytes.
+            array::<8>(&mut input)?;
+            next = array(&mut input)?;
+            if ![FILE, LIST].contains(&next) {
+                array::<4>(&mut input)?;
+                next = array(&mut input)?;
+            }
         }
-        let descriptor = rest.strip_prefix(DESCRIPTOR).unwrap_or(&rest);
-        let following = descriptor.first_chunk().copied().map(u32::from_le_bytes);
-        if self.expected_crc.or(following) != Some(self.crc.sum()) {
-            return Err(invalid("the archive is damaged"));
-        }
-        let begins = |part: &[u8]| rest.windows(part.len()).any(|it| it == part);
-        if begins(FILE) {
-            Err(invalid("the archive has several files: unpack it"))
-        } else if begins(LIST) {
-            Ok(())
+        if expected_crc == Some(self.crc.sum().into()) {
+            Ok((input, next))
         } else {
-            Err(io::ErrorKind::UnexpectedEof.into())
+            Err(damaged())
         }
     }
 }
 
-impl<R: BufRead> Read for ZippedFile<R> {
+impl<R: BufRead> Read for Entry<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let read = match &mut self.data {
             Data::Deflated(data) => data.read(buffer)?,
             Data::Stored(data) => data.read(buffer)?,
         };
         self.crc.update(buffer.get(..read).unwrap_or_default());
-        if read == 0 && !buffer.is_empty() && !std::mem::replace(&mut self.is_checked, true) {
-            self.check_end()?;
-        }
         Ok(read)
     }
 }
 
-fn invalid(reason: &str) -> io::Error {
-    io::Error::new(io::ErrorKind::InvalidData, reason)
+/// The first size in the extra fields of a header. Both are equal for a stored file.
+fn large_size(mut extra: &[u8]) -> Option<u64> {
+    while number(extra, 0, 2) != ZIP64 {
+        extra = extra.get(4 + number(extra, 2, 2) as usize..)?;
+    }
+    Some(number(extra, 4, 8))
+}
+
+/// A little-endian number.
+fn number(bytes: &[u8], start: usize, length: usize) -> u64 {
+    let bytes = bytes.iter().skip(start).take(length).rev();
+    bytes.fold(0, |number, byte| number << 8 | u64::from(*byte))
+}
+
+fn array<const N: usize>(input: &mut impl Read) -> io::Result<[u8; N]> {
+    let mut bytes = [0; N];
+    input.read_exact(&mut bytes)?;
+    Ok(bytes)
+}
+
+fn damaged() -> io::Error {
+    io::Error::new(ErrorKind::InvalidData, "the archive is damaged")
+}
+
+fn unsupported(reason: &str) -> io::Error {
+    io::Error::new(
+        ErrorKind::Unsupported,
+        format!("{reason}: unpack it with unzip"),
+    )
 }
 
 #[cfg(test)]
@@ -152,14 +221,14 @@ mod tests {
         let name_length = [name.len() as u8, 0];
         if is_deflated {
             [
-                FILE,
+                &FILE[..],
                 &[20, 0, 8, 0, 8, 0, 0, 0, 0, 0],
                 &[0; 12],
                 &name_length,
                 &[0; 2],
                 name.as_bytes(),
                 &deflated,
-                DESCRIPTOR,
+                &DESCRIPTOR,
                 &crc,
                 &(deflated.len() as u32).to_le_bytes(),
                 &size,
@@ -167,7 +236,7 @@ mod tests {
             .concat()
         } else {
             [
-                FILE,
+                &FILE[..],
                 &[20, 0, 0, 0, 0, 0, 0, 0, 0, 0],
                 &crc,
                 &size,
@@ -183,14 +252,14 @@ mod tests {
 
     fn read(archive: &[u8]) -> Result<Vec<u8>, String> {
         let mut content = Vec::new();
-        let read = open(archive).and_then(|mut file| file.read_to_end(&mut content));
+        let read = open(archive, |_| true).and_then(|mut file| file.read_to_end(&mut content));
         read.map_err(|error| error.to_string())?;
         Ok(content)
     }
 
     #[test]
     fn only_file_is_read() {
-        let folder = [FILE, &[0; 22], &[2, 0, 0, 0], b"a/"].concat();
+        let folder = [&FILE[..], &[0; 22], &[2, 0, 0, 0], b"a/"].concat();
         let end = b"PK\x01\x02 and so on";
         for is_deflated in [true, false] {
             let file = file("a/b", is_deflated);

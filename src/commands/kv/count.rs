@@ -90,7 +90,7 @@ pub async fn run(args: &CountArgs, cx: &Context, printer: &mut Printer) -> Resul
         connection = cx.connection();
     }
     let source = KeySource::new(args.source.file(), connection);
-    let scan = Scan::start(source, request.clone(), options).await?;
+    let scan = Scan::start(source.clone(), request.clone(), options).await?;
     let mut scan = scan
         .filtered(&args.filter.patterns(), 0)
         .with_progress(cx.reporter());
@@ -100,7 +100,7 @@ pub async fn run(args: &CountArgs, cx: &Context, printer: &mut Printer) -> Resul
         count: scan.count(),
     })?;
     if scan.count() == 0 {
-        let source = KeySource::new(args.source.file(), cx.endless_connection());
+        let source = source.with_connection(cx.endless_connection());
         missing::mention_prefix(source, &request, cx).await;
     }
     Ok(Outcome::DONE)

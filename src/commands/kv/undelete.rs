@@ -9,6 +9,7 @@ use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, Unit, counted, printable};
 use crate::client::Pair;
 use crate::client::request::{GetRequest, KeyRange};
+use crate::keys::KeySource;
 use crate::keys::deletion::{Deletion, LastDeletion, last_deletion};
 use crate::keys::diff::KeyDifference;
 use crate::output::Printer;
@@ -52,10 +53,11 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
     };
     let before = deletion.as_ref().map(|it| it.revisions.0 - 1);
     let revision = args.rev.or(before).unwrap_or(0);
-    let changes = options.changes(revision, cx).await?;
+    let source = options.source(cx);
+    let changes = options.changes(source.clone(), revision, cx).await?;
     let (then, now) = changes.keys;
     if then == 0 && (now == 0 || !range.is_single()) {
-        return Err(nothing_to_restore(options, revision, cx).await);
+        return Err(nothing_to_restore(options, source, revision, cx).await);
     }
     let (mut differences, filter) = (changes.differences, args.filter.patterns());
     differences.retain(|difference| match difference {
@@ -81,7 +83,12 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
     restore(options, differences, cx, printer).await
 }
 
-async fn nothing_to_restore(options: &RestoreOptions, revision: i64, cx: &Context) -> Error {
+async fn nothing_to_restore(
+    options: &RestoreOptions,
+    source: KeySource,
+    revision: i64,
+    cx: &Context,
+) -> Error {
     let state = match &options.from {
         Some(file) => file.display().to_string(),
         None => format!("revision {revision}"),
@@ -90,7 +97,7 @@ async fn nothing_to_restore(options: &RestoreOptions, revision: i64, cx: &Contex
         revision,
         ..GetRequest::of(options.range())
     };
-    missing::mention_prefix(options.source(cx), &read, cx).await;
+    missing::mention_prefix(source, &read, cx).await;
     let keys = describe(&read.range);
     Error::new(Kind::NotFound, format!("{state} does not have {keys}"))
 }

@@ -58,7 +58,7 @@ pub fn open_text<'r>(
     let Some(compression) = Compression::of(&start) else {
         return Ok(decode(&start, input, encoding));
     };
-    let decoder = compression.decoder(input).map_err(unreadable)?;
+    let decoder = compression.decoder(input, |_| true).map_err(unreadable)?;
     let input = BufReader::with_capacity(BUFFER, decoder);
     let (start, input) = peek(input, SAMPLE).map_err(unreadable)?;
     Ok(decode(&start, input, encoding))

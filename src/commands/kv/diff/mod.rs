@@ -35,7 +35,7 @@ Examples:
   etcdtool diff backup.db --limit 1 > /dev/null || echo changed
 
 OLD and NEW are the current cluster if omitted, or one of these:
-  FILE          a backup, or the data directory of a member
+  FILE          a backup, or the data directory of a member; - is standard input
   @NAME         a context
   HOST:PORT     endpoints, separated by commas
   rev=REVISION  the current cluster as of REVISION
@@ -111,6 +111,11 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     // With a variable that is not set, any two sources would be equal.
     if args.exclude.iter().any(|prefix| prefix.is_empty()) {
         return Err(Error::usage("--exclude: an empty prefix excludes all keys"));
+    }
+    if args.sources().iter().all(Source::is_stdin) {
+        return Err(Error::usage(
+            "only one of OLD and NEW can be standard input",
+        ));
     }
     // Refuses a wrong format before anything is sent.
     printer.check::<DiffSummaryOutput>()?;

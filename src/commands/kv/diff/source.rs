@@ -53,6 +53,10 @@ impl Source {
         matches!(self, Self::Endpoints(list) if !list.contains(','))
     }
 
+    pub(crate) fn is_stdin(&self) -> bool {
+        matches!(self, Self::File(path) if path == Path::new("-"))
+    }
+
     pub(crate) fn is_file(&self) -> bool {
         matches!(self, Self::File(_))
     }
@@ -63,7 +67,7 @@ impl Source {
             Self::Context(name) => connect(of_context(name, cx)?, cx).await?,
             Self::Endpoints(list) => connect(of_endpoints(list, cx)?, cx).await?,
             Self::File(path) => {
-                if !path.exists() {
+                if !self.is_stdin() && !path.exists() {
                     let message = format!("there is no file {}", path.display());
                     let hint = "a context is written @NAME, and an endpoint HOST:PORT";
                     return Err(Error::usage(message).hint(hint));

@@ -96,8 +96,10 @@ async fn growth(args: &DuArgs, cx: &Context, printer: &mut Printer) -> Result<Ou
     let names = args.levels.names(&source, printer, cx).await;
     let mut show = ShowRows::new(names, printer)?;
     let earlier = match &args.since {
-        Some(file) => KeySource::new(Some(file), cx.endless_connection()),
-        None => source.clone(),
+        Some(file) if args.source().file() != Some(file) => {
+            KeySource::new(Some(file), cx.endless_connection())
+        }
+        _ => source.clone(),
     };
     let earlier_request = GetRequest {
         revision: args.since_rev.unwrap_or(0),

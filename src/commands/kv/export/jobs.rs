@@ -12,18 +12,23 @@ use crate::base::files::Draft;
 use crate::base::{Progress, Unit};
 use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::keys;
+use crate::keys::KeySource;
 use crate::keys::records::FilePart;
 use crate::output::Printer;
 use crate::settings::context::Context;
 
-pub(super) async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Result<()> {
+pub(super) async fn run(
+    args: &ExportArgs,
+    source: KeySource,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<()> {
     let file = args
         .file()
         .ok_or_else(|| Error::usage("--jobs needs FILE: the names of the parts derive from it"))?;
     printer.check::<ExportJobsOutput>()?;
     // Fails before anything is read if the files cannot be written.
     drop(Draft::beside(file)?);
-    let source = args.open(cx);
     let mut request = args.request();
     let dividing = cx.reporter().live();
     dividing.say("counting the keys of each part");

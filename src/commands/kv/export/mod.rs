@@ -72,10 +72,6 @@ impl ExportArgs {
         &self.source
     }
 
-    pub(super) fn open(&self, cx: &Context) -> KeySource {
-        KeySource::new(self.source.file(), cx.endless_connection())
-    }
-
     pub(super) fn request(&self) -> GetRequest {
         GetRequest {
             revision: self.rev.unwrap_or(0),
@@ -108,8 +104,9 @@ pub fn check_name(file: &Path) -> Result<()> {
 }
 
 pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    let source = KeySource::new(args.source.file(), cx.endless_connection());
     if let Some(file) = args.file() {
-        swapped::check(args, file, cx).await?;
+        swapped::check(args, &source, file, cx).await?;
         check_name(file)?;
         let files = jobs::names(file, args.jobs);
         args.overwrite.confirm(files, args.source.file(), cx)?;
@@ -117,7 +114,7 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
     let mut signals = Signals::for_command()?;
     // A signal drops the export, which removes the incomplete file.
     let exported = tokio::select! {
-        exported = export(args, cx, printer) => exported,
+        exported = export(args, source, cx, printer) => exported,
         signal = signals.next() => {
             if let Some(file) = args.file() {
                 let file = file.display();
@@ -131,12 +128,17 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
     exported.map(|()| Outcome::DONE)
 }
 
-async fn export(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Result<()> {
+async fn export(
+    args: &ExportArgs,
+    source: KeySource,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<()> {
     if args.jobs > 1 {
-        return jobs::run(args, cx, printer).await;
+        return jobs::run(args, source, cx, printer).await;
     }
     let work = Work {
-        source: args.open(cx),
+        source,
         request: args.request(),
         filter: args.filter.clone(),
         part: None,

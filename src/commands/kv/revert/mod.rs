@@ -40,7 +40,10 @@ pub struct RevertArgs {
 
 pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ImportOutput>()?;
-    let changes = args.options.changes(args.rev.unwrap_or(0), cx).await?;
+    let changes = args
+        .options
+        .changes(args.options.source(cx), args.rev.unwrap_or(0), cx)
+        .await?;
     let differences = changes.differences;
     // The earlier state may have no keys because its revision or the prefix is wrong.
     if args.options.range().is_whole_keyspace() && matches!(changes.keys, (0, 1..)) {

@@ -58,14 +58,18 @@ impl RestoreOptions {
     }
 
     /// The keys whose state at the revision differs from the current one.
-    pub(crate) async fn changes(&self, revision: i64, cx: &Context) -> Result<Changes> {
+    pub(crate) async fn changes(
+        &self,
+        source: KeySource,
+        revision: i64,
+        cx: &Context,
+    ) -> Result<Changes> {
         if revision == 0 && self.from.is_none() {
             return Err(Error::usage(
                 "--rev 0 is the current state: revisions count from 1",
             ));
         }
         let cluster = cx.endless_connection();
-        let source = self.source(cx);
         let (range, timeout) = (self.range(), cx.command_timeout());
         let progress = cx.reporter().progress("comparing", None, Unit::Items);
         let changes = changes_since(source, revision, &cluster, &range, timeout, &progress).await;

@@ -13,6 +13,7 @@ use crate::base::Reporter;
 use crate::base::error::{Error, Result};
 use crate::keys::snapshot_error::{damaged, in_use};
 use crate::keys::snapshot_file::{Inspected, inspect_with, is_kubernetes, summarize_with};
+use crate::keys::snapshot_source::SnapshotSource;
 
 pub(super) const RUN_ONCE: &str = "run --members only once, and use its result on all machines: the revision depends on the time, so each run makes another cluster";
 
@@ -41,7 +42,8 @@ impl Backup {
     ) -> Result<(Self, Arc<MappedFile>)> {
         let check =
             |file: &_, backend: &Backend<'_>| Self::check(file, backend, directory, reporter);
-        let Inspected { file, content, .. } = inspect_with(path, reporter, false, check)?;
+        let Inspected { file, content, .. } =
+            inspect_with(&SnapshotSource::new(path, reporter), false, check)?;
         if file.is_in_use() {
             return Err(in_use(path));
         }

@@ -2,6 +2,7 @@
 
 pub mod bulk;
 pub mod copy_rename;
+pub mod data_dir;
 pub mod deletion;
 pub mod diff;
 pub mod earlier;

@@ -2,10 +2,12 @@
 
 mod compressed;
 mod contents;
+mod data_directory;
 pub(crate) mod interrupted;
 mod replaced;
 mod restored;
 mod stopped;
+mod zip;
 
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};

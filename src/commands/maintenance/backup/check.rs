@@ -81,8 +81,8 @@ async fn check(
     if !file.exists() {
         return Ok(Ok(()));
     }
-    let verdict = match check_file(&file, &args.boot, cx).await {
-        Ok(Ok(checked)) if checked.inspected.is_sound() => Ok(checked.verdict()),
+    let verdict = match check_file(&file, None, &args.boot, cx).await {
+        Ok(Ok(checked)) if checked.failure().is_none() => Ok(checked.verdict()),
         Ok(Ok(checked)) => Err(checked.verdict()),
         Ok(Err(interrupted)) => return Ok(Err(interrupted)),
         Err(error) if error.kind() == Kind::Unhealthy => Err(error.to_string()),

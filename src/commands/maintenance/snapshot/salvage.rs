@@ -17,6 +17,8 @@ use crate::client::request::{GetRequest, KeyRange};
 use crate::commands::kv::export::output::ExportOutput;
 use crate::commands::kv::export::{self, Work};
 use crate::commands::shared::overwrite::OverwriteOptions;
+use crate::keys::data_dir::LogCheck;
+use crate::keys::snapshot_file::database_path;
 use crate::keys::{KeyFile, KeySource};
 use crate::output::{FilePath, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
@@ -60,7 +62,13 @@ pub(super) async fn run(
     args.overwrite
         .confirm([&args.keys], Some(&args.damaged), cx)?;
     printer.check::<SnapshotSalvageOutput>()?;
-    let (file, loss) = KeyFile::salvage(&args.damaged, cx.reporter())?;
+    let (file, mut loss) = KeyFile::salvage(&args.damaged, cx.reporter())?;
+    let log = LogCheck::warn_of_loss(&database_path(&args.damaged), cx.reporter());
+    // An entry can have any number of changes.
+    if log.as_ref().is_some_and(|log| !log.is_complete()) {
+        loss.changes = None;
+    }
+    let missing_entries = log.and_then(|log| log.missing_entries);
     let work = Work {
         source: KeySource::File(file.into()),
         request: GetRequest::of(KeyRange::prefix("")),
@@ -73,7 +81,7 @@ pub(super) async fn run(
         written = work.write(&args.keys, args.overwrite, cx) => written?,
         signal = signals.next() => return Ok(Outcome::exit_code(signal.exit_code())),
     };
-    printer.print(&SnapshotSalvageOutput::new(written, &loss))?;
+    printer.print(&SnapshotSalvageOutput::new(written, &loss, missing_entries))?;
     Ok(Outcome::DONE)
 }
 
@@ -88,20 +96,23 @@ pub struct SnapshotSalvageOutput {
     revision: i64,
     /// Number of pages and entries of the backup that cannot be read.
     damaged: u64,
-    /// Number of changes since the last compaction that are missing; null if the last compaction is not known.
+    /// Number of changes since the last compaction that are missing, as a lower limit; null if it is unknown.
     lost_changes: Option<u64>,
+    /// Number of entries of the log that the database lacks; null without a readable log.
+    missing_entries: Option<u64>,
     #[serde(skip)]
     written: ExportOutput,
 }
 
 impl SnapshotSalvageOutput {
-    pub fn new(written: ExportOutput, loss: &Loss) -> Self {
+    pub fn new(written: ExportOutput, loss: &Loss, missing_entries: Option<u64>) -> Self {
         Self {
             file: written.file.clone(),
             keys: written.keys,
             revision: written.revision,
             damaged: loss.damaged,
             lost_changes: loss.changes,
+            missing_entries,
             written,
         }
     }
@@ -116,7 +127,8 @@ impl Output for SnapshotSalvageOutput {
         self.written.plain(out)?;
         let damaged = counted(self.damaged, "page or entry", "pages or entries");
         let changes = match self.lost_changes {
-            Some(changes) => counted(changes, "change", "changes"),
+            Some(0) => "0 changes".to_owned(),
+            Some(changes) => format!("at least {}", counted(changes, "change", "changes")),
             None => "an unknown number of changes".to_owned(),
         };
         writeln!(

@@ -133,9 +133,8 @@ fn set_cluster_version(data: &Path, version: &str) {
 }
 
 /// Adds a record of which only the first part is on the disk, as a crash leaves it.
-fn interrupt_last_record(log: &Path) {
-    let path = log.read_dir().unwrap().next().unwrap().unwrap().path();
-    let content = std::fs::read(&path).unwrap();
+pub(super) fn interrupt_last_record(path: &Path) {
+    let content = std::fs::read(path).unwrap();
     let end = content.iter().rposition(|byte| *byte != 0).unwrap();
     let file = std::fs::File::options().write(true).open(path).unwrap();
     let end = (end as u64 + 1).next_multiple_of(8);
@@ -171,7 +170,7 @@ fn migrated_member_starts_with_the_previous_version() {
         migrate(target).expect(2);
     }
     let log = data.join("member/wal");
-    interrupt_last_record(&log);
+    interrupt_last_record(&log.read_dir().unwrap().next().unwrap().unwrap().path());
     let moved = folder.path("wal");
     std::fs::rename(&log, &moved).unwrap();
     let missing = migrate("3.6").expect(2);

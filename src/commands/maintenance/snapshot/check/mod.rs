@@ -6,12 +6,14 @@ pub mod output;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use etcd_files::Checksum;
 
 use self::boot::boot;
 use self::output::SnapshotCheckOutput;
-use super::file::{FileArg, outcome, read};
+use super::file::{FileArg, read};
 use crate::base::Outcome;
-use crate::base::error::Result;
+use crate::base::error::{Error, Result};
+use crate::keys::data_dir::LogCheck;
 use crate::keys::snapshot_error::in_use;
 use crate::keys::snapshot_file::summarize;
 use crate::output::Printer;
@@ -22,6 +24,8 @@ use crate::settings::context::Context;
 /// Verifies the checksum, every page, the order of the keys, and that every entry can be decoded. FILE is a snapshot,
 /// the `db` file of a member, or a member's data directory. These have no checksum: damage inside of values is then not
 /// detected. FILE can be compressed by gzip, zstd, xz or zip; - is standard input.
+///
+/// In a data directory, it also verifies the log, and compares the log, the `.snap` files and the database.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -29,14 +33,19 @@ Examples:
   etcdtool snapshot check backup.db.gz
   curl --fail https://example.com/backup.db.zst | etcdtool snapshot check -
   etcdtool snapshot check backup.db --boot
+  etcdtool snapshot check /var/lib/etcd
 
 With --boot, etcd runs on a restored copy in a temporary directory until all
 keys have been read from it. Other users of the machine can't read them.
 
-Exit code 6 if the file is damaged, or if etcd can't use it.")]
+Exit code 6 if the file is damaged, or if etcd can't use it; 1 if the result
+is unknown, for example without the log of a data directory.")]
 pub struct CheckArgs {
     #[command(flatten)]
     file: FileArg,
+    /// Directory of the write-ahead log, if etcd runs with --wal-dir
+    #[arg(long, value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
+    wal_dir: Option<PathBuf>,
     #[command(flatten)]
     boot: BootOptions,
 }
@@ -69,38 +78,63 @@ pub(super) async fn check(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     printer.check::<SnapshotCheckOutput>()?;
-    match check_file(&args.file.file, &args.boot, cx).await? {
+    let (file, wal_dir) = (&args.file.file, args.wal_dir.as_deref());
+    if wal_dir.is_some() && !file.is_dir() {
+        let message = format!(
+            "--wal-dir needs a data directory, and {} is none",
+            file.display()
+        );
+        return Err(Error::usage(message));
+    }
+    match check_file(file, wal_dir, &args.boot, cx).await? {
         Ok(checked) => {
             let shown = printer.print(&checked);
-            outcome(shown, checked.inspected.is_sound())
+            if checked.unknown().is_some() && wal_dir.is_none() && !file.join("member/wal").exists()
+            {
+                let hint = "hint: name the log with --wal-dir, or check only the `db` file";
+                cx.reporter().status(hint);
+            }
+            Outcome::of_verdict(shown, checked.failure())
         }
         Err(interrupted) => Ok(interrupted),
     }
 }
 
-/// Checks a file. After a signal, returns its exit code instead.
+/// Checks a file or a data directory. After a signal, returns its exit code instead.
 pub(in crate::commands) async fn check_file(
-    file: &Path,
+    path: &Path,
+    wal_dir: Option<&Path>,
     options: &BootOptions,
     cx: &Context,
 ) -> Result<std::result::Result<SnapshotCheckOutput, Outcome>> {
     let reporter = cx.reporter();
-    let (file, inspected) = read(file, reporter, |backend| summarize(backend, reporter))?;
+    let (file, mut inspected) = read(path, reporter, |backend| summarize(backend, reporter))?;
     if options.boot && inspected.file.is_in_use() {
         return Err(in_use(&file));
     }
-    let boot = match &inspected.content {
-        Ok(summary) if options.boot && inspected.is_sound() => {
-            match boot(&file, &inspected.file, summary, &options.etcd, cx).await? {
-                Ok(booted) => Some(booted),
-                Err(interrupted) => return Ok(Err(interrupted)),
-            }
-        }
-        _ => None,
-    };
-    Ok(Ok(SnapshotCheckOutput {
+    let mut log = None;
+    if path.is_dir() {
+        log = inspected.is_sound().then(|| LogCheck::run(path, wal_dir));
+    } else if let (Ok(_), Err(damage)) =
+        (&inspected.content, Checksum::check_length(&inspected.file))
+    {
+        inspected.content = Err(damage);
+    }
+    let mut checked = SnapshotCheckOutput {
         file,
         inspected,
-        boot,
-    }))
+        log,
+        boot: None,
+    };
+    if let Ok(summary) = &checked.inspected.content
+        && options.boot
+        && checked.failure().is_none()
+    {
+        let file = &checked.inspected.file;
+        match boot(&checked.file, file, summary, &options.etcd, cx).await? {
+            Ok(booted) => checked.boot = Some(booted),
+            Err(interrupted) => return Ok(Err(interrupted)),
+        }
+    }
+    Ok(Ok(checked))
 }

@@ -4,11 +4,13 @@ use std::borrow::Cow;
 use std::io::{self, Write};
 use std::path::PathBuf;
 
-use etcd_files::{Checksum, Damage, Summary};
+use etcd_files::{Checksum, Summary};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::base::error::Kind;
 use crate::commands::maintenance::snapshot::status::output::{ChecksumView, shown, writer};
+use crate::keys::data_dir::{LogCheck, LogVerdict};
 use crate::keys::snapshot_file::Inspected;
 use crate::output::{Cell, Output, Table, Text, table};
 
@@ -16,6 +18,8 @@ use crate::output::{Cell, Output, Table, Text, table};
 pub struct SnapshotCheckOutput {
     pub file: PathBuf,
     pub inspected: Inspected<Summary>,
+    /// Only for a data directory whose database is sound.
+    pub log: Option<LogCheck>,
     pub boot: Option<Booted>,
 }
 
@@ -33,7 +37,7 @@ pub struct Booted {
 pub struct SnapshotCheckDocument<'a> {
     /// The file.
     file: Cow<'a, str>,
-    /// Whether no damage was found.
+    /// Whether everything was checked, and no damage was found.
     sound: bool,
     /// Whether the checksum at the end of the file is correct. Without one, damage inside of values is not detected.
     checksum: ChecksumView,
@@ -41,7 +45,11 @@ pub struct SnapshotCheckDocument<'a> {
     in_use: bool,
     /// The first damage in the structure; null if there is none.
     damage: Option<DamageView<'a>>,
-    /// The result of `--boot`; null without it, and for a damaged file.
+    /// Why it is unknown whether a data directory is sound; null if it is known.
+    unknown: Option<&'a str>,
+    /// Number of entries of the log that the database lacks; null if no log was read.
+    missing_entries: Option<u64>,
+    /// The result of `--boot`; null without it, and unless `sound` is true.
     boot: Option<&'a Booted>,
 }
 
@@ -57,13 +65,52 @@ struct DamageView<'a> {
 }
 
 impl SnapshotCheckOutput {
-    fn damage(&self) -> Option<&Damage> {
-        self.inspected.content.as_ref().err()
+    fn damage(&self) -> Option<DamageView<'_>> {
+        match (&self.inspected.content, self.log_verdict()) {
+            (Err(damage), _) => Some(DamageView {
+                page: damage.page,
+                bucket: damage.bucket.as_deref(),
+                message: damage.to_string(),
+            }),
+            (_, Some(LogVerdict::Damaged(reason))) => Some(DamageView {
+                page: None,
+                bucket: None,
+                message: reason.clone(),
+            }),
+            _ => None,
+        }
+    }
+
+    fn log_verdict(&self) -> Option<&LogVerdict> {
+        self.log.as_ref().map(|log| &log.verdict)
+    }
+
+    /// The reason why there is no verdict.
+    pub fn unknown(&self) -> Option<&str> {
+        match self.log_verdict()? {
+            LogVerdict::Unknown(reason) => Some(reason),
+            _ => None,
+        }
+    }
+
+    /// The kind of the exit code; none if everything is sound.
+    pub fn failure(&self) -> Option<Kind> {
+        if !self.inspected.is_sound() || self.damage().is_some() {
+            Some(Kind::Unhealthy)
+        } else {
+            self.unknown().map(|_| Kind::Failed)
+        }
     }
 
     /// The result in a few words.
     pub fn verdict(&self) -> String {
-        let verdict = self.verdict_without_boot() + writer(self.inspected.file.is_in_use());
+        let mut verdict = self.verdict_without_boot() + writer(self.inspected.file.is_in_use());
+        if let Some(lack) = self.log.as_ref().and_then(LogCheck::lack) {
+            verdict = match self.failure() {
+                Some(_) => format!("{verdict}; {lack}"),
+                None => format!("{verdict}; {lack}, which etcd applies but a restore does not"),
+            };
+        }
         match &self.boot {
             Some(Booted { version, keys }) => {
                 format!(
@@ -75,8 +122,11 @@ impl SnapshotCheckOutput {
     }
 
     fn verdict_without_boot(&self) -> String {
+        if let Some(reason) = self.unknown() {
+            return format!("unknown: {reason}");
+        }
         match (self.damage(), self.inspected.checksum) {
-            (Some(damage), _) => format!("damaged: {damage}"),
+            (Some(damage), _) => format!("damaged: {}", damage.message),
             (None, Checksum::Wrong) => "damaged: the checksum is wrong".to_owned(),
             (None, Checksum::Correct) => "no damage".to_owned(),
             (None, Checksum::Missing) => "no damage found, but there is no checksum".to_owned(),
@@ -88,14 +138,12 @@ impl Output for SnapshotCheckOutput {
     fn view(&self) -> SnapshotCheckDocument<'_> {
         SnapshotCheckDocument {
             file: self.file.to_string_lossy(),
-            sound: self.inspected.is_sound(),
+            sound: self.failure().is_none(),
             checksum: self.inspected.checksum.into(),
             in_use: self.inspected.file.is_in_use(),
-            damage: self.damage().map(|damage| DamageView {
-                page: damage.page,
-                bucket: damage.bucket.as_deref(),
-                message: damage.to_string(),
-            }),
+            damage: self.damage(),
+            unknown: self.unknown(),
+            missing_entries: self.log.as_ref().and_then(|log| log.missing_entries),
             boot: self.boot.as_ref(),
         }
     }
@@ -108,7 +156,7 @@ impl Output for SnapshotCheckOutput {
         table!(
             "FILE" => shown(&self.file),
             "CHECKSUM" => ChecksumView::from(self.inspected.checksum).cell(),
-            "RESULT" => Cell::verdict(self.verdict(), self.inspected.is_sound()),
+            "RESULT" => Cell::verdict(self.verdict(), self.failure().is_none()),
         )
     }
 }

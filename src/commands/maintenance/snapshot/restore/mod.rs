@@ -20,6 +20,7 @@ use super::file::FileArg;
 use crate::base::error::{Error, Result};
 use crate::base::{Outcome, Reporter};
 use crate::cluster::new_members;
+use crate::keys::data_dir::LogCheck;
 use crate::keys::snapshot_file::database_path;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -110,6 +111,7 @@ pub(super) async fn run(
     let file = database_path(&args.file.file);
     let (mut backup, snapshot) =
         Backup::read(&file, directory.as_deref(), args.skip_hash_check, reporter)?;
+    LogCheck::warn_of_loss(&file, reporter);
     let bump = match args.bump_revision {
         Some(revisions) => Bump::of(revisions),
         None if !backup.is_kubernetes => Bump::NONE,

@@ -43,7 +43,9 @@ impl Job {
         };
         let fail = |error| unwritten(into, &error);
         let into = &absolute(into).map_err(fail)?;
-        let folder = into.parent().unwrap_or(into);
+        // An existing directory can be a mount point, which can't be replaced.
+        let exists = into.is_dir();
+        let folder = into.parent().filter(|_| !exists).unwrap_or(into);
         let draft = tempfile::Builder::new()
             .prefix(".restore")
             .suffix(".part")
@@ -53,8 +55,15 @@ impl Job {
             let data_dir = draft.path().join(&member.member.name);
             self.write(member, &data_dir, early_copy.take(), proceed)?;
         }
-        std::fs::rename(draft.path(), into).map_err(fail)?;
-        sync_folder_of(into).map_err(fail)
+        let publish = |from: &Path, to: &Path| {
+            std::fs::rename(from, to).map_err(fail)?;
+            sync_folder_of(to).map_err(fail)
+        };
+        if !exists {
+            return publish(draft.path(), into);
+        }
+        let mut names = self.members.iter().map(|it| &it.member.name);
+        names.try_for_each(|name| publish(&draft.path().join(name), &into.join(name)))
     }
 
     fn write(
@@ -105,11 +114,9 @@ pub(super) fn unwritten(directory: &Path, error: &io::Error) -> Error {
 }
 
 pub(super) fn check_empty(directory: &Path) -> Result<()> {
-    let entries = directory.read_dir();
-    if entries.is_ok_and(|mut entries| entries.next().is_some()) {
-        Err(explain(RestoreError::NotEmpty(directory.into()), directory))
-    } else {
-        Ok(())
+    match Restore::check_empty(directory) {
+        Err(error @ RestoreError::NotEmpty(_)) => Err(explain(error, directory)),
+        _ => Ok(()),
     }
 }
 

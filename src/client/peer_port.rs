@@ -6,7 +6,7 @@ use tokio_rustls::rustls::pki_types::ServerName;
 use super::dialer::uses_tls;
 use super::stream::Stream;
 use super::trace::Trace;
-use super::{Certificate, Connection, socket};
+use super::{Certificate, Connection, socket, tls};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::no_response_within;
 
@@ -32,8 +32,8 @@ impl Connection {
     /// The certificate at the first endpoint, and its authorities as far as they are known. Nothing is verified.
     pub async fn presented_certificates(&self) -> Result<Vec<Certificate>> {
         let (socket, name) = self.socket().await?;
-        let tls = &self.shared.settings.tls;
-        let chain = self.deadline.limit(tls.presented_by(socket, name)).await;
+        let presented = self.shared.settings.tls.presented_by(socket, name);
+        let chain = self.deadline.limit(presented).await;
         chain.ok_or_else(|| {
             Error::new(
                 Kind::Unreachable,
@@ -49,7 +49,8 @@ impl Connection {
         let socket = socket.map_err(|error| Error::new(Kind::Unreachable, error.message))?;
         // Without a name, the handshake has none.
         let none = ServerName::from(std::net::Ipv4Addr::UNSPECIFIED);
-        let name = endpoint.server_name().to_owned().try_into();
+        let name = tls::server_name(endpoint.server_name());
+        let name = name.filter(|name| !tls::is_substitute(name));
         Ok((socket, name.unwrap_or(none)))
     }
 }

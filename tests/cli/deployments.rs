@@ -114,8 +114,8 @@ impl Trial {
                 "{upgrade}"
             );
         }
-        let top = site.run("top -n 1 --no-writes -o json").expect(0);
-        assert_eq!(top.json()["has_quorum"], true, "{top}");
+        let top = site.run("top --count 1 --no-writes -o json").expect(0);
+        assert_eq!(top.json()[0]["has_quorum"], true, "{top}");
         let plan = site.run(&format!(
             "member remove {} --dry-run",
             self.site.member_id(2)
@@ -136,7 +136,8 @@ impl Trial {
             if layout == Layout::GrpcProxy {
                 assert!(all.expect(0).stderr_text().contains("gRPC proxy"));
             } else if layout.hides_addresses() {
-                assert!(format!("{}", all.expect(3)).contains("--endpoint-map"));
+                let all = site.run(line.trim_end_matches(" -o json")).expect(3);
+                assert!(all.to_string().contains("--endpoint-map"), "{all}");
             } else {
                 assert!(all.code == 0 || layout == Layout::Learner, "{all}");
                 assert!(member_ids(&all.json()).is_superset(&voters), "{all}");
@@ -163,7 +164,8 @@ impl Trial {
         let moved = site.run("move-leader m2");
         match self.layout {
             Layout::GrpcProxy => assert!(moved.expect(3).stderr_text().contains("gRPC proxy")),
-            Layout::PrefixUser => {
+            // Older versions allow it to each user.
+            Layout::PrefixUser if moved.code != 0 => {
                 moved.expect(7);
                 let line = format!("move-leader {} {}", self.site.member_id(1), site.flags);
                 assert_ne!(offline_etcdctl(&self.version, words(&line)).run().code, 0);

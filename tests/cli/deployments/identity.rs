@@ -31,7 +31,7 @@ fn member_with_other_data_is_found_through_a_balancer() {
         let deep = deep.run().expect(6);
         assert!(deep.stdout_text().contains("different data"), "{deep}");
     }
-    let compare = format!("endpoint hashkv --compare --endpoints {balancer},{balancer}");
+    let compare = format!("endpoint hashkv --compare --endpoints {balancer}");
     let compared = offline_line(&compare).run().expect(6);
     assert!(
         compared.stderr_text().contains("first in the keys k"),

@@ -182,5 +182,12 @@ async fn measure(
 ) -> (Reading<f64>, Reading<Sample>) {
     let bounded = connection.with_fixed_timeout(timeout);
     let (read, sample) = join(target.time_of_read(&bounded), Sample::take(&bounded)).await;
-    (read, sample.map_err(|error| Problem::from(&error)))
+    let sample = match sample {
+        // The gRPC proxy returns those of any member.
+        Ok(sample) if sample.member().is_some_and(|id| id != target.0.member.id) => {
+            Err(Problem::failed("they are those of another member"))
+        }
+        sample => sample.map_err(|error| Problem::from(&error)),
+    };
+    (read, sample)
 }

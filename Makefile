@@ -1,5 +1,5 @@
 .NOTPARALLEL:
-.PHONY: help tools etcd build demo test test-all test-kubernetes packages test-packages test-windows lint bench generated clean
+.PHONY: help tools etcd build demo test test-all test-kubernetes test-kine packages test-packages test-windows lint bench generated clean
 
 # Most tests spend most of their time waiting for servers.
 TEST_THREADS ?= $(shell expr $$(nproc) \* 2)
@@ -30,6 +30,10 @@ test-all: tools etcd ## Run all tests on all installed versions of etcd, and tes
 test-kubernetes: tools etcd ## Delete objects of a real API server, and bring them back
 	cargo build
 	scripts/test-kubernetes
+
+test-kine: tools etcd ## Run the tests that need kine, which is built with Go
+	scripts/get-kine
+	cargo test --test cli kine:: -- --ignored
 
 packages: ## Build packages for all platforms in target/packages
 	scripts/packages

@@ -39,6 +39,10 @@ pub enum ServerError {
     TimedOut,
     /// The member shuts down.
     WatchCanceled,
+    /// The server lacks the feature: it is older, or not etcd.
+    Unsupported,
+    /// The same, and the server is kine.
+    Kine,
 }
 
 impl ServerError {

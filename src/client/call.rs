@@ -76,9 +76,8 @@ impl Connection {
         let (head, body) = request.into_parts();
         if rpc.endless && !rpc.in_pieces {
             let requests = StreamRequests::new(body).await;
-            return self
-                .first_answer(rpc, head, Content::Stream(requests))
-                .await;
+            let send = self.first_answer(rpc, head, Content::Stream(requests));
+            return self.adapt_to_kine(rpc, &[], Box::pin(send)).await;
         }
         let body = body
             .collect()
@@ -94,10 +93,8 @@ impl Connection {
             let value = HeaderValue::from_static("true");
             head.headers.insert(REQUIRE_LEADER, value);
         }
-        match self
-            .first_answer(rpc, head, Content::Whole(body.clone()))
-            .await
-        {
+        let send = self.first_answer(rpc, head, Content::Whole(body.clone()));
+        match self.adapt_to_kine(rpc, &body, Box::pin(send)).await {
             Err(error) if self.is_native() => Err(self.explain_denial(error, &body).await),
             answer => answer,
         }

@@ -68,6 +68,7 @@ impl CallError {
         match &self.failure {
             Failure::Status(status) => refusals::identify(status.message()),
             Failure::Denied(denied) => refusals::identify(denied.status.message()),
+            Failure::Settings(error) => error.server_error(),
             Failure::Http(status) if status.is_too_large() => Some(ServerError::TooLarge),
             _ => None,
         }
@@ -102,6 +103,7 @@ impl CallError {
     pub fn is_refusal(&self) -> bool {
         matches!(&self.failure, Failure::Status(_) | Failure::Unreadable(_))
             || self.refuses_request()
+            || self.is(ServerError::Kine)
     }
 
     /// The endpoint that failed, also if it failed in the log-in.

@@ -42,6 +42,7 @@ pub(super) struct Shared {
     pub(super) turns: HashMap<String, Mutex<()>>,
     /// Whether all members check permissions in nested transactions, once that is known.
     pub(super) checks_nested: OnceCell<bool>,
+    pub(super) is_kine: Arc<OnceCell<bool>>,
     messages: Arc<Lock<HashMap<String, Instant>>>,
 }
 
@@ -76,6 +77,7 @@ impl Connection {
             reporter,
             sessions: Lock::default(),
             checks_nested: OnceCell::new(),
+            is_kine: Arc::default(),
             messages: Arc::default(),
         };
         Self {
@@ -97,6 +99,7 @@ impl Connection {
             reporter: shared.reporter.clone(),
             sessions: Lock::default(),
             checks_nested: OnceCell::new(),
+            is_kine: Arc::clone(&shared.is_kine),
             messages: Arc::clone(&shared.messages),
         };
         Self {

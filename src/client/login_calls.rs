@@ -7,12 +7,11 @@ use secrecy::SecretString;
 use tonic::Code;
 
 use super::call_error::{CallError, Failure};
-use super::connection::Connection;
 use super::deadline::Deadline;
 use super::request::RangeRequest;
 use super::rpc;
 use super::session::Session;
-use crate::base::error::{Result, ServerError};
+use crate::base::error::ServerError;
 
 /// Whether the member accepts the token, whatever its user may do.
 pub(super) async fn accepts_token(
@@ -40,15 +39,6 @@ struct AuthenticateRequest {
     name: String,
     #[prost(string, tag = "2")]
     password: String,
-}
-
-/// Whether authentication is on. Unlike the call for its status, a log-in without a name shows that on etcd 3.4, too.
-pub async fn has_authentication(connection: &Connection) -> Result<bool> {
-    match connection.try_call::<_, ()>(rpc::AUTHENTICATE, ()).await {
-        Err(error) if error.is(ServerError::AuthDisabled) => Ok(false),
-        Err(error) if !error.refuses_request() => Err(error.into()),
-        _ => Ok(true),
-    }
 }
 
 /// A token for the user; `None` if authentication is off in this cluster.

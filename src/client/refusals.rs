@@ -83,6 +83,11 @@ const REFUSALS: &[Refusal] = {
         ("leader changed", Some(LeaderChanged), None),
         ("request timed out", Some(TimedOut), None),
         ("watch canceled", Some(WatchCanceled), None),
+        ("not implemented", Some(Unsupported), None),
+        ("is not supported", Some(Unsupported), None),
+        ("unsupported operations", Some(Unsupported), None),
+        ("unknown method", Some(Unsupported), None),
+        ("unknown service", Some(Unsupported), None),
     ]
 };
 

@@ -140,6 +140,8 @@ pub const RANGE_STREAM: Rpc = read("/etcdserverpb.KV/RangeStream", "reading keys
 pub const STATUS: Rpc = read("/etcdserverpb.Maintenance/Status", "reading the status");
 /// gRPC's own service, which is not part of etcd's API.
 pub(super) const PROCESS_CHECK: Rpc = read("/grpc.health.v1.Health/Check", "checking the process");
+pub const PUT: Rpc = write("/etcdserverpb.KV/Put", "writing the key");
+pub const COMPACT: Rpc = write("/etcdserverpb.KV/Compact", "compacting").long();
 pub const TXN: Rpc = write("/etcdserverpb.KV/Txn", "the transaction");
 /// A transaction that only reads.
 pub const READING_TXN: Rpc = read("/etcdserverpb.KV/Txn", "reading keys");
@@ -199,10 +201,10 @@ pub const DOWNGRADE_CANCEL: Rpc = Rpc {
 pub const KNOWN: &[Rpc] = &[
     RANGE,
     RANGE_STREAM,
-    write("/etcdserverpb.KV/Put", "writing the key"),
+    PUT,
     write("/etcdserverpb.KV/DeleteRange", "deleting keys"),
     TXN,
-    write("/etcdserverpb.KV/Compact", "compacting").long(),
+    COMPACT,
     WATCH,
     LEASE_GRANT,
     LEASE_REVOKE,

@@ -14,7 +14,7 @@ const INTERVAL: Duration = Duration::from_millis(100);
 pub async fn wait_for_server(connection: &Connection) -> Result<()> {
     loop {
         let error = match raw::status(connection).await {
-            Ok(status) if status.leader != 0 => return Ok(()),
+            Ok(status) if status.leader != 0 || connection.is_kine().await => return Ok(()),
             Ok(_) => Error::new(Kind::Unreachable, "the member has no leader"),
             Err(error) if can_pass(&error) => error,
             // The server is running; the command itself reports this error.

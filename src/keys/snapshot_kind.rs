@@ -13,6 +13,11 @@ const MAGIC: u32 = 0xED0C_DAED;
 /// How files begin that can contain a snapshot, what they are, and what to do with them.
 const CONTAINERS: &[(&[u8], &str, &str)] = &[
     (
+        b"SQLite format 3\0",
+        "an SQLite file, in which kine stores the data of k3s and k0s",
+        "read it through kine instead: --endpoints unix:///var/lib/rancher/k3s/server/kine.sock, or unix:///run/k0s/kine/kine.sock:2379",
+    ),
+    (
         b"BZh",
         "a bzip2 file",
         "`bzip2 -dc {file} | etcdtool snapshot check -`",

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use super::{ObjectRange, ObjectReader, StoredObject};
 use crate::base::error::{Error, Result, Stage, system_reason};
-use crate::client::Pair;
+use crate::client::{DELETE, Pair};
 use crate::keys::{self, KeySource};
 
 /// The key in a [`History`] of a deletion whose revision is compacted.
@@ -94,15 +94,15 @@ pub async fn each_change(
                 continue;
             };
             let pair = Pair::from(&kv);
-            let is_known = event.prev_kv.is_some() || kv.version > 0;
+            let is_write = event.r#type != DELETE;
+            let is_known = event.prev_kv.is_some() || is_write;
             let selected = |pair: &Pair<'_>| {
                 Some(cluster.object(pair)).filter(|object| range.contains(object))
             };
             let change = Change {
                 key: cluster.key_of(&pair).into_owned(),
                 old: event.prev_kv.and_then(|kv| selected(&(&kv).into())),
-                // A deletion has no version.
-                new: (kv.version > 0).then(|| selected(&pair)).flatten(),
+                new: is_write.then(|| selected(&pair)).flatten(),
                 revision: kv.mod_revision,
             };
             if change.old.is_some() || change.new.is_some() || !is_known {

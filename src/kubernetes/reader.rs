@@ -16,6 +16,8 @@ use crate::keys::{KeySource, ReadMode, Scan, ScanOptions, read_keys};
 pub(super) const PREFIXES: &[&str] = &["/registry", "/kubernetes.io"];
 /// Every cluster has this object: the API server makes it again.
 pub(super) const ALWAYS_THERE: &str = "/namespaces/default";
+/// kine writes this key, which is no object.
+const KINE_HEALTH: &[u8] = b"/registry/health";
 
 pub struct ObjectReader {
     source: KeySource,
@@ -208,7 +210,10 @@ impl ObjectReader {
         let mut scan = Scan::start(self.source.clone(), request, options).await?;
         while let Some(piece) = scan.next().await? {
             for pair in piece.pairs() {
-                handle(pair?)?;
+                let pair = pair?;
+                if pair.key != KINE_HEALTH {
+                    handle(pair)?;
+                }
             }
         }
         Ok(())

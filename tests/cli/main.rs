@@ -24,6 +24,7 @@ mod faults;
 mod fuzz;
 mod generated;
 mod keys;
+mod kine;
 mod kube;
 mod kv;
 mod lease;

@@ -35,6 +35,15 @@ pub async fn auth_status(connection: &Connection) -> Result<AuthStatusResponse> 
     connection.call(rpc::AUTH_STATUS, ()).await
 }
 
+/// Whether authentication is on. Unlike the call for its status, a log-in without a name shows that on etcd 3.4, too.
+pub async fn has_authentication(connection: &Connection) -> Result<bool> {
+    match connection.try_call::<_, ()>(rpc::AUTHENTICATE, ()).await {
+        Err(error) if error.is(ServerError::AuthDisabled) => Ok(false),
+        Err(error) if !error.refuses_request() => Err(error.into()),
+        _ => Ok(true),
+    }
+}
+
 #[derive(Clone, Copy, PartialEq, Message)]
 pub(in crate::client) struct MemberListRequest {
     #[prost(bool, tag = "1")]

@@ -11,31 +11,31 @@ pub const HEALTH_KEY: &str = "health";
 #[derive(Clone, PartialEq, Message)]
 pub(in crate::client) struct RangeRequest {
     #[prost(bytes = "bytes", tag = "1")]
-    key: Bytes,
+    pub(in crate::client) key: Bytes,
     #[prost(bytes = "bytes", tag = "2")]
-    range_end: Bytes,
+    pub(in crate::client) range_end: Bytes,
     #[prost(int64, tag = "3")]
-    limit: i64,
+    pub(in crate::client) limit: i64,
     #[prost(int64, tag = "4")]
-    revision: i64,
+    pub(in crate::client) revision: i64,
     #[prost(int32, tag = "5")]
-    sort_order: i32,
+    pub(in crate::client) sort_order: i32,
     #[prost(int32, tag = "6")]
-    sort_target: i32,
+    pub(in crate::client) sort_target: i32,
     #[prost(bool, tag = "7")]
     pub(in crate::client) serializable: bool,
     #[prost(bool, tag = "8")]
-    keys_only: bool,
+    pub(in crate::client) keys_only: bool,
     #[prost(bool, tag = "9")]
-    count_only: bool,
+    pub(in crate::client) count_only: bool,
     #[prost(int64, tag = "10")]
-    min_mod_revision: i64,
+    pub(in crate::client) min_mod_revision: i64,
     #[prost(int64, tag = "11")]
-    max_mod_revision: i64,
+    pub(in crate::client) max_mod_revision: i64,
     #[prost(int64, tag = "12")]
-    min_create_revision: i64,
+    pub(in crate::client) min_create_revision: i64,
     #[prost(int64, tag = "13")]
-    max_create_revision: i64,
+    pub(in crate::client) max_create_revision: i64,
 }
 
 impl RangeRequest {

@@ -2,6 +2,7 @@
 //! twice.
 
 mod history;
+mod kine;
 mod message;
 mod policy;
 mod reconnect;
@@ -45,6 +46,7 @@ pub struct Watcher {
     /// Whether the member is behind that state: it lags, or the cluster was restored from a snapshot.
     is_behind: bool,
     is_rolled_back: bool,
+    is_kine: bool,
     /// Whether watches end rather than miss a deletion (`history.rs`).
     needs_all_events: bool,
     at_compaction: Option<AtCompaction>,
@@ -100,6 +102,7 @@ impl Watcher {
             furthest: Furthest::default(),
             is_behind: false,
             is_rolled_back: false,
+            is_kine: false,
             needs_all_events: false,
             at_compaction: None,
             reporter,
@@ -194,9 +197,13 @@ impl Watcher {
         if self.requested.is_none() && self.policy.is_native() {
             self.find_start().await?;
         }
-        let request = match self.requested {
-            Some(_) => None,
-            None => self.unconfirmed(),
+        self.check_for_kine().await;
+        let request = match self.requested.map_or_else(|| self.unconfirmed(), |_| None) {
+            Some((number, request)) if self.is_kine => Some((
+                number,
+                Box::pin(self.request_for_kine(number, request)).await?,
+            )),
+            request => request,
         };
         // An unconfirmed watch would get no progress notification.
         let may_request_progress = self.requested.is_none() && request.is_none();

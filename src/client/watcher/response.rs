@@ -38,11 +38,13 @@ impl Watcher {
         if let Some(stream) = self.stream.as_ref().filter(|_| response.canceled) {
             stream.cancel(response.watch_id);
         }
-        let divides_revisions = self.divides_revisions;
+        let (divides_revisions, is_kine) = (self.divides_revisions, self.is_kine);
         let Some(watch) = self.watch(number) else {
             return Ok(());
         };
-        let joined = if divides_revisions {
+        let joined = if is_kine {
+            watch.response_of_kine(response)
+        } else if divides_revisions {
             Some(response)
         } else {
             watch.fragments.join(response)
@@ -50,7 +52,7 @@ impl Watcher {
         let Some(response) = joined else {
             return Ok(());
         };
-        if watch.is_at_compaction(&response) {
+        if !is_kine && watch.is_at_compaction(&response) {
             self.at_compaction = Some(AtCompaction {
                 watch: number,
                 refusal: response,

@@ -7,12 +7,13 @@ use etcd_client::proto::PbStatusResponse;
 use futures_util::future::join_all;
 
 use super::expiry::{self, end_of};
+use super::kine;
 use super::metrics::Metrics;
 use super::observation::{
     Backups, CertificateEnd, Data, Member, Observation, Problem, ProblemKind, Reading, Status,
 };
 use super::timing::Timing;
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::client::{self, Connection, Connector, Endpoint};
 use crate::cluster::comparison::{self, Hashes, Verdict};
 use crate::cluster::metrics::Sample;
@@ -37,6 +38,10 @@ pub async fn collect(scope: &Scope, connector: &Connector) -> Result<Observation
     let survey = match Survey::without_leader(connector, connector.fresh_deadline()).await {
         Ok(survey) => survey,
         Err(error) if error.kind() == Kind::Usage => return Err(error),
+        Err(error) if error.is(ServerError::Kine) && scope.backups.is_some() => return Err(error),
+        Err(error) if error.is(ServerError::Kine) => {
+            return Ok(kine::collect(scope.data, connector).await);
+        }
         Err(error) => return Ok(Observation::new(Err(Problem::from(&error)), scope.sample)),
     };
     let mut backups = None;

@@ -11,6 +11,7 @@ mod clock;
 mod collect;
 mod expiry;
 mod findings;
+mod kine;
 mod metrics;
 mod observation;
 mod performance;
@@ -33,6 +34,9 @@ pub use replication::leader;
 
 /// The findings of all checks, the worst first.
 pub fn judge(seen: &Observation) -> Vec<Finding> {
+    if seen.is_kine {
+        return kine::check(seen);
+    }
     let checks = [
         availability::check,
         space::check,

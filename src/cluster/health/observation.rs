@@ -29,6 +29,9 @@ pub struct Observation {
     /// The endpoint of the gRPC proxy, if it hides the members. Then the list has only one that has answered through it.
     #[serde(default)]
     pub proxy: Option<String>,
+    /// Whether the server is kine. Then the list has only it.
+    #[serde(default)]
+    pub is_kine: bool,
     /// The given endpoints that belong to another cluster than the one that was checked.
     #[serde(default)]
     pub other_clusters: Vec<String>,
@@ -96,6 +99,7 @@ impl Observation {
             sample_seconds: sample.as_secs_f64(),
             members,
             proxy: None,
+            is_kine: false,
             other_clusters: Vec::new(),
             stray_alarms: Vec::new(),
             client_certificate_end: None,

@@ -3,8 +3,8 @@
 use etcd_client::proto::{PbMember, PbStatusResponse};
 use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
+use serde::{Deserialize, Serialize};
 
-use super::presence::Presence;
 use crate::base::error::{Error, Kind, Result};
 use crate::client::{self, Connector, Deadline, Endpoint, MemberId};
 
@@ -18,6 +18,19 @@ pub struct MemberStatus {
     pub(super) refused_at: Option<Endpoint>,
     /// Of a member that does not respond here.
     pub presence: Presence,
+}
+
+/// The state of a member that does not respond here.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Presence {
+    /// Nothing shows that it runs.
+    #[default]
+    Down,
+    /// It may run: the quorum needs it or another such member, or it is connected to a member that responds.
+    Unknown,
+    /// It exchanges heartbeats with a member that responds.
+    Up,
 }
 
 impl MemberStatus {

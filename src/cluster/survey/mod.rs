@@ -9,9 +9,8 @@ use std::time::Duration;
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbResponseHeader, PbStatusResponse};
 use futures_util::future::join_all;
 
-pub use self::member::MemberStatus;
+pub use self::member::{MemberStatus, Presence};
 pub use self::places::{client_urls, endpoints, endpoints_of_members};
-pub use self::presence::Presence;
 use super::alarms::{Alarm, alarms};
 use super::naming;
 use super::quorum::{Peer, Quorum};
@@ -66,6 +65,12 @@ impl Survey {
     async fn query(connector: &Connector, deadline: Deadline, linearizable: bool) -> Result<Self> {
         let connection = connector.connection_within(deadline);
         let listed = client::list_members(&connection, linearizable).await?;
+        if client::is_of_kine(&listed) {
+            return Err(client::missing_in_kine(
+                "checking the members",
+                connection.endpoint(),
+            ));
+        }
         let endpoints = endpoints(&listed.members, connector);
         let timeout = time_for_step(deadline);
         let ask = async |connection: Connection| {

@@ -2,10 +2,9 @@
 
 use std::time::Duration;
 
-use serde::{Deserialize, Serialize};
 use tokio::time::sleep;
 
-use super::{MemberStatus, client_urls};
+use super::{MemberStatus, Presence, client_urls};
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::client::{self, Connection, Connector, Deadline};
 use crate::cluster::metrics::Sample;
@@ -17,19 +16,6 @@ const CONNECTED: &str = "etcd_network_active_peers";
 /// etcd's default election timeout.
 const MAX_SILENCE: Duration = Duration::from_secs(1);
 const PAUSE: Duration = Duration::from_millis(120);
-
-/// The state of a member that does not respond here.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Presence {
-    /// Nothing shows that it runs.
-    #[default]
-    Down,
-    /// It may run: the quorum needs it or another such member, or it is connected to a member that responds.
-    Unknown,
-    /// It exchanges heartbeats with a member that responds.
-    Up,
-}
 
 /// Sets the presence of the members that are not reached. Returns whether the cluster has a quorum although too few voters respond.
 pub(super) async fn find(

@@ -69,6 +69,9 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
         ..Scope::default()
     };
     let seen = collect(&scope, cx.connector()).await?;
+    if seen.is_kine {
+        return Err(client::missing_in_kine("checking the upgrade", None));
+    }
     let upgrade = Upgrade::new(&seen, args.to);
     let mut findings = gates(&seen, upgrade);
     if let Some(upgrade) = upgrade {

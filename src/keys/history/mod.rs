@@ -257,7 +257,8 @@ impl History {
         self.compact_revision = compacted;
         self.header.revision = self.header.revision.max(compacted);
         if !self.has_compacted {
-            self.watch(compacted);
+            // kine refuses a watch of the compacted revision.
+            self.watch(compacted + i64::from(self.connection.is_kine().await));
             return Ok(());
         }
         self.watch(compacted.saturating_add(1));

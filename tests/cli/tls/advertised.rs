@@ -41,7 +41,7 @@ fn plain_advertised_addresses_get_no_password() {
         "space",
         "upgrade check",
         "move-leader",
-        "member remove m2",
+        "member remove m2 --dry-run",
         "member promote m2",
         "endpoint status --cluster",
         "endpoint hashkv --cluster",
@@ -58,9 +58,14 @@ fn plain_advertised_addresses_get_no_password() {
     ] {
         assert!(health.stdout_text().contains(&finding), "{health}");
     }
-    let refused = run("member add m3 --peer-urls http://127.0.0.1:1").expect(5);
+    let plan = run("member add m3 --peer-urls http://127.0.0.1:1 --dry-run").expect(0);
+    assert!(
+        plan.stdout_text().contains("up, but not reached from here"),
+        "{plan}"
+    );
     let map = format!("--endpoint-map {address}=http://{address}");
-    assert!(refused.stderr_text().contains(&map), "{refused}");
+    let refused = run("ping --cluster");
+    assert!(refused.to_string().contains(&map), "{refused}");
 
     // The member, and not the user, would choose to do without TLS.
     run(&format!(

@@ -8,7 +8,7 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use bytes::Bytes;
-use http::{HeaderValue, Method, StatusCode, Uri, Version, header};
+use http::{HeaderValue, Method, Uri, Version, header};
 use http_body_util::{BodyExt, Full};
 use prost::Message;
 use tonic::body::Body;
@@ -84,23 +84,16 @@ impl Connection {
     ) -> Result<RangeAnswer, CallError> {
         let rpc = call.rpc();
         let answer = self.service().call(framed(rpc, request)).await?;
-        let (status, header) = (answer.status(), answer.headers().get(ENDPOINT));
+        let header = answer.headers().get(ENDPOINT);
         let endpoint = header.and_then(|endpoint| endpoint.to_str().ok());
-        let answer = RangeAnswer {
+        Ok(RangeAnswer {
             rpc,
             endpoint: endpoint.map(str::to_owned),
             timeout,
             body: answer.into_body(),
             decoder: Decoder::new(call == RangeCall::Streamed, self.max_recv_bytes()),
             pieces: VecDeque::new(),
-        };
-        match status {
-            StatusCode::OK => Ok(answer),
-            // The same text as tonic's for other calls.
-            other => {
-                Err(answer.unreadable(format!("mapped from HTTP status code {}", other.as_u16())))
-            }
-        }
+        })
     }
 }
 

@@ -71,7 +71,7 @@ impl Plan {
 
     /// The hint for a refusal.
     pub fn advice(&self) -> String {
-        let problems = self.survey.members.iter();
+        let problems = self.survey.members.iter().filter(|it| !it.is_healthy());
         let mut problems = problems.filter_map(|it| it.answer.as_ref().err());
         // A member that the settings keep from being asked may be healthy.
         if let Some(hint) = problems

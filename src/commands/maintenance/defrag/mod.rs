@@ -91,9 +91,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
     if targets.members.is_empty() && targets.failed.is_empty() {
         let error = Error::failed("all endpoints are learners: none was defragmented");
-        return Err(
-            error.hint("stop the learner, and run `etcdtool defrag --data-dir DIR` on its machine")
-        );
+        return Err(error.hint("promote the learner, or stop it and use --data-dir on its machine"));
     }
     let failure = no_answer(
         &targets,

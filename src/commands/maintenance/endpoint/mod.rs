@@ -54,6 +54,10 @@ pub(super) async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> 
     }
     // A serializable read works without a majority.
     let listed = client::list_members(&cx.connection(), false).await?;
+    if client::is_of_kine(&listed) {
+        // It makes up its address.
+        return Ok(cx.settings().connection.endpoints.clone());
+    }
     let silent = listed
         .members
         .iter()

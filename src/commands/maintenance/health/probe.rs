@@ -96,7 +96,10 @@ async fn live(
 }
 
 async fn ready(connection: &Connection) -> std::result::Result<(), String> {
-    if let Some(status) = unless_refused(client::status(connection).await)? {
+    let status = client::status(connection).await;
+    if !connection.is_kine().await
+        && let Some(status) = unless_refused(status)?
+    {
         if status.leader == 0 {
             return Err("the member has no leader".to_owned());
         }

@@ -45,6 +45,9 @@ impl<'c> Members<'c> {
                 client::status(&cx.connection()).await?;
                 PbMemberListResponse::default()
             }
+            Ok(listed) if client::is_of_kine(&listed) => {
+                return Err(client::missing_in_kine("measuring the members", None));
+            }
             listed => listed?,
         };
         Ok(Self {

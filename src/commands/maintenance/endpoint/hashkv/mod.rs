@@ -129,29 +129,35 @@ async fn compare(
     }
 }
 
-/// An endpoint for each member at --endpoints or, if they lead to a single one, for each member of the cluster. No member is
-/// compared with itself.
+/// The members at --endpoints or, if those lead to a single one, all members: no member is compared with itself alone. Two
+/// endpoints with the same IDs are both kept, since a copy of a cluster has them, too.
 async fn members_to_compare(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
     let (connector, given) = (cx.connector(), &cx.settings().connection.endpoints);
+    let mut members: Vec<Endpoint> = Vec::new();
     if !all && given.len() > 1 {
         let ask = async |connection: Connection| client::status(&connection).await;
         let answers = connector
             .ask_each_within(connector.deadline(), given, ask)
             .await;
-        let mut members: Vec<Endpoint> = Vec::new();
-        for (endpoint, (_, status)) in given.iter().zip(answers) {
-            let id = status.as_ref().ok().and_then(MemberId::of);
-            if id.is_none() || members.iter().all(|it| it.member() != id) {
-                members.push(endpoint.for_member(id));
-            }
-        }
-        if members.len() > 1 {
+        let ids = answers
+            .iter()
+            .map(|(_, it)| it.as_ref().ok().and_then(MemberId::of));
+        members.extend(given.iter().zip(ids).map(|(it, id)| it.for_member(id)));
+        let first = members.first().and_then(Endpoint::member);
+        if first.is_none() || members.iter().any(|it| it.member() != first) {
             return Ok(members);
         }
     }
     let survey = Survey::without_leader(connector, connector.deadline()).await?;
-    let mut members = Vec::new();
-    for it in &survey.members {
+    let given = members
+        .first()
+        .and_then(Endpoint::member)
+        .map(|it| it.member);
+    for it in survey
+        .members
+        .iter()
+        .filter(|it| Some(it.member.id) != given)
+    {
         let id = MemberId::new(survey.header.unwrap_or_default().cluster_id, it.member.id);
         let url = client_urls(&it.member, connector).next();
         match (it.endpoint(), url) {

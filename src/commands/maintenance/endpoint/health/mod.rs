@@ -106,6 +106,8 @@ async fn read(connection: &Connection) -> Result<()> {
 fn problem_with(alarms: Result<PbAlarmResponse>) -> Option<Problem> {
     let raised = match alarms {
         Ok(response) => response.alarms,
+        // kine has no alarms.
+        Err(error) if error.is(ServerError::Kine) => return None,
         Err(error) => return Some(Problem::AlarmsUnknown(error)),
     };
     let names: Vec<_> = raised

@@ -1,7 +1,5 @@
 //! Values that the API server has encrypted with the keys of its `EncryptionConfiguration`.
 
-use std::fmt;
-
 use aes::{Aes128, Aes192, Aes256};
 use aes_gcm::AesGcm;
 use aes_gcm::aead::consts::U12;
@@ -14,10 +12,11 @@ use salsa20::XSalsa20;
 use secrecy::{ExposeSecret, SecretSlice};
 use serde_json::Value;
 
+use crate::wire::bytes_field;
 use crate::{Error, is_stored};
 
-/// The providers whose keys are in the configuration.
-const PROVIDERS: &[&str] = &["aescbc", "aesgcm", "secretbox"];
+/// What follows the hour of a time in RFC 3339, with the colon that ends a name. Each 0 stands for a digit.
+const TIME_ENDS: &[&[u8]] = &[b":00:00Z:", b":00:00+00:00:", b":00:00-00:00:"];
 
 /// An encrypted value: `k8s:enc:PROVIDER:VERSION:KEY:DATA`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,23 +25,60 @@ pub struct Envelope<'a> {
     pub provider: &'a str,
     /// The name of the key, or of the KMS plugin.
     pub key: &'a str,
-    data: &'a [u8],
+    pub(crate) version: &'a str,
+    /// `KEY:DATA`.
+    rest: &'a [u8],
 }
 
 impl<'a> Envelope<'a> {
-    /// Returns none for values that are not encrypted.
+    /// Returns none for values that are not encrypted. The name of the key ends at the first colon outside of a time: k3s
+    /// names its keys after their creation. Only [`EncryptionKeys::envelope`](crate::EncryptionKeys::envelope) finds other
+    /// names with colons.
     #[must_use]
     pub fn of(value: &'a [u8]) -> Option<Self> {
         let mut parts = value
             .strip_prefix(b"k8s:enc:")?
-            .splitn(4, |byte| *byte == b':');
-        let mut text = || std::str::from_utf8(parts.next()?).ok();
-        let (provider, _version, key) = (text()?, text()?, text()?);
+            .splitn(3, |byte| *byte == b':');
+        let mut text = || str::from_utf8(parts.next()?).ok();
+        let (provider, version) = (text()?, text()?);
+        let rest = parts.next()?;
+        let colon = rest.iter().position(|byte| *byte == b':')?;
+        let has_form = |start: usize, form: &[u8]| {
+            let form_of = |byte: &u8| if byte.is_ascii_digit() { b'0' } else { *byte };
+            let found = rest.iter().skip(start).take(form.len()).map(form_of);
+            found.eq(form.iter().copied())
+        };
+        let has_hour = colon >= 3 && has_form(colon - 3, b"T00");
+        let time = TIME_ENDS.iter().find(|it| has_hour && has_form(colon, it));
+        let end = colon + time.map_or(0, |time| time.len() - 1);
         Some(Self {
             provider,
-            key,
-            data: parts.next()?,
+            key: str::from_utf8(rest.get(..end)?).ok()?,
+            version,
+            rest,
         })
+    }
+
+    /// The ID of the key of a KMS v2 plugin. A rotation changes it, and keeps the name of the plugin.
+    #[must_use]
+    pub fn key_id(&self) -> Option<&'a str> {
+        if (self.provider, self.version) != ("kms", "v2") {
+            return None;
+        }
+        // A damaged value must not look like one of a provider without IDs.
+        let id = bytes_field(self.data(), 2).unwrap_or_default();
+        Some(str::from_utf8(id).unwrap_or_default())
+    }
+
+    /// The same value, if the name of its key can be this one.
+    pub(crate) fn named(self, name: &str) -> Option<Self> {
+        let (key, rest) = self.rest.split_at_checked(name.len())?;
+        let key = str::from_utf8(key).ok()?;
+        (key == name && rest.starts_with(b":")).then_some(Self { key, ..self })
+    }
+
+    pub(crate) fn data(&self) -> &'a [u8] {
+        self.rest.get(self.key.len() + 1..).unwrap_or_default()
     }
 }
 
@@ -55,84 +91,21 @@ impl From<Envelope<'_>> for Error {
     }
 }
 
-/// The keys of an `EncryptionConfiguration`.
-#[derive(Default)]
-pub struct EncryptionKeys(Vec<Key>);
-
-struct Key {
-    provider: &'static str,
-    name: String,
+/// A key of `aescbc`, `aesgcm` or `secretbox`.
+#[derive(Clone)]
+pub(crate) struct Key {
+    pub(crate) provider: &'static str,
+    pub(crate) name: String,
     secret: SecretSlice<u8>,
 }
 
-/// Without the secrets.
-impl fmt::Debug for EncryptionKeys {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let names = self.0.iter().map(|key| (key.provider, &key.name));
-        f.debug_list().entries(names).finish()
-    }
-}
-
-impl EncryptionKeys {
-    /// Collects the keys of all resources. The error names the field that is missing or wrong.
-    pub fn from_config(config: &Value) -> Result<Self, String> {
-        if config.get("kind").and_then(Value::as_str) != Some("EncryptionConfiguration") {
-            return Err("its kind is not EncryptionConfiguration".to_owned());
-        }
-        let resources = config.get("resources").and_then(Value::as_array);
-        let resources = resources.ok_or("it has no list 'resources'")?;
-        let mut keys = Vec::new();
-        for resource in resources {
-            let providers = resource.get("providers").and_then(Value::as_array);
-            for provider in providers.ok_or("an item of 'resources' has no list 'providers'")? {
-                for name in PROVIDERS {
-                    let Some(settings) = provider.get(name) else {
-                        continue;
-                    };
-                    let listed = settings.get("keys").and_then(Value::as_array);
-                    let listed =
-                        listed.ok_or_else(|| format!("the provider {name} has no keys"))?;
-                    for key in listed {
-                        keys.push(Key::from_config(name, key)?);
-                    }
-                }
-            }
-        }
-        Ok(Self(keys))
-    }
-
-    /// Adds the keys of another configuration.
-    #[must_use]
-    pub fn with(mut self, mut other: Self) -> Self {
-        self.0.append(&mut other.0);
-        self
-    }
-
-    /// Decrypts the value of a key of etcd.
-    pub fn decrypt(&self, etcd_key: &[u8], envelope: Envelope<'_>) -> Result<Vec<u8>, Error> {
-        let is_named = |key: &&Key| key.provider == envelope.provider && key.name == envelope.key;
-        let candidates: Vec<_> = self.0.iter().filter(is_named).collect();
-        if candidates.is_empty() {
-            return Err(envelope.into());
-        }
-        // Resources can have different keys of the same name.
-        let mut values = candidates
-            .iter()
-            .map(|key| key.decrypt(etcd_key, envelope.data));
-        values.find_map(|value| value).ok_or_else(|| {
-            let name = format!("{} key {}", envelope.provider, envelope.key);
-            Error::Decryption(format!(
-                "the {name} of the configuration is another one, or the value is damaged"
-            ))
-        })
-    }
-}
-
 impl Key {
-    fn from_config(provider: &'static str, key: &Value) -> Result<Self, String> {
-        let text = |name| key.get(name).and_then(Value::as_str);
-        let name = text("name").ok_or_else(|| format!("a key of {provider} has no name"))?;
-        let secret = text("secret").ok_or_else(|| format!("the key {name} has no secret"))?;
+    pub(crate) fn from_config(provider: &'static str, key: &Value) -> Result<Self, String> {
+        let name = name_in(key).ok_or_else(|| format!("a key of {provider} has no name"))?;
+        let secret = key.get("secret").and_then(Value::as_str);
+        let secret = secret.ok_or_else(|| format!("the key {name} has no secret"))?;
+        // Go's decoder skips line breaks, which a block scalar has.
+        let secret = secret.replace(['\r', '\n'], "");
         let secret = base64_simd::STANDARD.decode_to_vec(secret);
         let secret = secret.map_err(|_| format!("the secret of the key {name} is not base64"))?;
         let is_valid = match provider {
@@ -147,12 +120,12 @@ impl Key {
         }
         Ok(Self {
             provider,
-            name: name.to_owned(),
+            name,
             secret: secret.into(),
         })
     }
 
-    fn decrypt(&self, etcd_key: &[u8], data: &[u8]) -> Option<Vec<u8>> {
+    pub(crate) fn decrypt(&self, etcd_key: &[u8], data: &[u8]) -> Option<Vec<u8>> {
         let secret = self.secret.expose_secret();
         let value = match (self.provider, secret.len()) {
             ("aescbc", 16) => aes_cbc::<Aes128>(secret, data),
@@ -165,6 +138,15 @@ impl Key {
         };
         // AES-CBC cannot detect a wrong key.
         value.filter(|value| value.starts_with(b"{") || is_stored(value))
+    }
+}
+
+/// The name of a key or a plugin. YAML reads some names as numbers.
+pub(crate) fn name_in(settings: &Value) -> Option<String> {
+    match settings.get("name")? {
+        Value::String(name) => Some(name.clone()),
+        Value::Number(name) => Some(name.to_string()),
+        _ => None,
     }
 }
 
@@ -213,6 +195,24 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+    use crate::EncryptionKeys;
+
+    #[test]
+    fn only_a_time_continues_the_name_after_a_colon() {
+        for (rest, name) in [
+            ("key1:15:00Z:data", "key1"),
+            ("k-2026-03-01T10:15:00Z:da:ta", "k-2026-03-01T10:15:00Z"),
+            (
+                "k-2026-03-01T10:15:00-05:00:",
+                "k-2026-03-01T10:15:00-05:00",
+            ),
+            ("k-2026-03-01T10:15:data", "k-2026-03-01T10"),
+            (":data", ""),
+        ] {
+            let value = format!("k8s:enc:aescbc:v1:{rest}");
+            assert_eq!(Envelope::of(value.as_bytes()).unwrap().key, name);
+        }
+    }
 
     #[test]
     fn aes_gcm_decrypts_with_keys_of_each_length() {

@@ -32,6 +32,7 @@ fn every_kind_decodes_to_the_json_of_kubernetes() {
         if let Some(metadata) = expected.get_mut("metadata").and_then(Value::as_object_mut) {
             metadata.insert("resourceVersion".into(), "7".into());
         }
+        assert_eq!(kube_objects::validate(&expected), Ok(()), "{kind}");
         match kube_objects::decode(stored, 7) {
             Ok(object) if object.json == expected && object.unknown_fields == 0 => {}
             Ok(object) => different.push(format!("{kind}\n{expected}\n{}", object.json)),

@@ -1,0 +1,264 @@
+//! The `EncryptionConfiguration` of an API server, and its choice of a provider for each value.
+
+use std::fmt;
+
+use serde_json::Value;
+
+use crate::encryption::{Key, name_in};
+use crate::{Envelope, Error};
+
+/// The providers whose keys are in the configuration.
+const PROVIDERS: &[&str] = &["aescbc", "aesgcm", "secretbox"];
+/// Talos writes the second, older name.
+const KINDS: &[&str] = &["EncryptionConfiguration", "EncryptionConfig"];
+
+/// The entries of an `EncryptionConfiguration`. Resources are named as there: `secrets`, `deployments.apps`.
+#[derive(Clone, Default)]
+pub struct EncryptionKeys(Vec<Entry>);
+
+#[derive(Clone)]
+struct Entry {
+    resources: Vec<String>,
+    providers: Vec<Provider>,
+}
+
+#[derive(Clone)]
+enum Provider {
+    Identity,
+    Kms { version: String, name: String },
+    Key(Key),
+}
+
+/// The reason why an API server with a configuration cannot read a value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    /// The value is encrypted, and no entry has its resource.
+    NotListed,
+    /// The value is plain, and its resource lacks the provider `identity`.
+    NoIdentity,
+    /// Its resource has no key with the name that is in the value.
+    NoKey,
+    /// The keys with that name do not decrypt the value.
+    WrongKey,
+}
+
+/// Without the secrets.
+impl fmt::Debug for EncryptionKeys {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let names = self.all().filter_map(Provider::name);
+        f.debug_list().entries(names).finish()
+    }
+}
+
+impl EncryptionKeys {
+    /// Reads a configuration. The error names the field that is missing or wrong.
+    pub fn from_config(config: &Value) -> Result<Self, String> {
+        let kind = config.get("kind").and_then(Value::as_str);
+        if !KINDS.contains(&kind.unwrap_or_default()) {
+            return Err("its kind is not EncryptionConfiguration".to_owned());
+        }
+        let entries = list(config, "resources").ok_or("it has no list 'resources'")?;
+        let entries = entries.iter().map(Entry::from_config);
+        entries.collect::<Result<_, _>>().map(Self)
+    }
+
+    /// Adds the keys of another configuration.
+    #[must_use]
+    pub fn with(mut self, mut other: Self) -> Self {
+        self.0.append(&mut other.0);
+        self
+    }
+
+    /// The envelope of an encrypted value. If the configuration has its key, the name is exact, also with colons.
+    #[must_use]
+    pub fn envelope<'a>(&self, value: &'a [u8]) -> Option<Envelope<'a>> {
+        let envelope = Envelope::of(value)?;
+        let named = self.all().filter_map(|it| it.accept(envelope));
+        named.max_by_key(|it| it.key.len()).or(Some(envelope))
+    }
+
+    /// Decrypts the value of a key of etcd with the keys of all resources, also if the API server would not.
+    pub fn decrypt(&self, etcd_key: &[u8], envelope: Envelope<'_>) -> Result<Vec<u8>, Error> {
+        match decrypt(self.all(), etcd_key, envelope) {
+            Ok(Some(value)) => Ok(value),
+            Err(Refusal::WrongKey) => Err(Error::Decryption(format!(
+                "the {} key {} of the configuration is another one, or the value is damaged",
+                envelope.provider, envelope.key
+            ))),
+            _ => Err(envelope.into()),
+        }
+    }
+
+    /// Why the API server cannot read a value of this resource; none if it can. Of a KMS plugin, only the name is checked.
+    #[must_use]
+    pub fn refusal(&self, resource: &str, etcd_key: &[u8], value: &[u8]) -> Option<Refusal> {
+        let providers = self.providers(resource);
+        match (Envelope::of(value), providers.is_empty()) {
+            (None, true) => None,
+            (Some(_), true) => Some(Refusal::NotListed),
+            (None, false) => {
+                let has_identity = providers.iter().any(|it| matches!(it, Provider::Identity));
+                (!has_identity).then_some(Refusal::NoIdentity)
+            }
+            (Some(envelope), false) => decrypt(providers, etcd_key, envelope).err(),
+        }
+    }
+
+    /// Whether the API server encrypts the objects of this resource when it writes them.
+    #[must_use]
+    pub fn encrypts(&self, resource: &str) -> bool {
+        let providers = self.providers(resource);
+        providers.first().is_some_and(|it| it.name().is_some())
+    }
+
+    /// Whether a value has the provider and the key with which the API server writes this resource: the first ones.
+    #[must_use]
+    pub fn is_current(&self, resource: &str, etcd_key: &[u8], value: &[u8]) -> bool {
+        let first = self.providers(resource).first().copied();
+        match Envelope::of(value) {
+            Some(envelope) => decrypt(first, etcd_key, envelope).is_ok(),
+            None => !self.encrypts(resource),
+        }
+    }
+
+    /// The API server takes the entries with the resource's own name, otherwise those with `*.GROUP`, otherwise those with
+    /// `*.*`. It joins the providers of several entries with the same name.
+    fn providers(&self, resource: &str) -> Vec<&Provider> {
+        let (plural, group) = split(resource);
+        let of_name = |name| {
+            let has_name = |entry: &&Entry| entry.resources.iter().any(|it| split(it) == name);
+            let entries = self.0.iter().filter(has_name);
+            entries.flat_map(|it| &it.providers).collect::<Vec<_>>()
+        };
+        let names = [(plural, group), ("*", group), ("*", "*")].into_iter();
+        let found = names.map(of_name).find(|it| !it.is_empty());
+        found.unwrap_or_default()
+    }
+
+    fn all(&self) -> impl Iterator<Item = &Provider> {
+        self.0.iter().flat_map(|entry| &entry.providers)
+    }
+}
+
+/// Tries each provider that has the name in the value. Returns none if only a KMS plugin can decrypt it.
+fn decrypt<'a>(
+    providers: impl IntoIterator<Item = &'a Provider>,
+    etcd_key: &[u8],
+    envelope: Envelope<'_>,
+) -> Result<Option<Vec<u8>>, Refusal> {
+    let mut refusal = Refusal::NoKey;
+    for provider in providers {
+        let Some(envelope) = provider.accept(envelope) else {
+            continue;
+        };
+        let Provider::Key(key) = provider else {
+            return Ok(None);
+        };
+        match key.decrypt(etcd_key, envelope.data()) {
+            Some(value) => return Ok(Some(value)),
+            None => refusal = Refusal::WrongKey,
+        }
+    }
+    Err(refusal)
+}
+
+/// The plural and the group.
+fn split(resource: &str) -> (&str, &str) {
+    resource.split_once('.').unwrap_or((resource, ""))
+}
+
+fn list<'a>(value: &'a Value, name: &str) -> Option<&'a Vec<Value>> {
+    value.get(name)?.as_array()
+}
+
+impl Entry {
+    fn from_config(entry: &Value) -> Result<Self, String> {
+        let listed = list(entry, "providers");
+        let mut providers = Vec::new();
+        for provider in listed.ok_or("an item of 'resources' has no list 'providers'")? {
+            let settings = |name| provider.get(name).filter(|it| !it.is_null());
+            providers.extend(settings("identity").map(|_| Provider::Identity));
+            if let Some(kms) = settings("kms") {
+                let version = kms.get("apiVersion").and_then(Value::as_str);
+                providers.push(Provider::Kms {
+                    version: version.unwrap_or("v1").to_owned(),
+                    name: name_in(kms).ok_or("the provider kms has no name")?,
+                });
+            }
+            for name in PROVIDERS {
+                let Some(settings) = settings(name) else {
+                    continue;
+                };
+                let keys = list(settings, "keys");
+                for key in keys.ok_or_else(|| format!("the provider {name} has no keys"))? {
+                    providers.push(Provider::Key(Key::from_config(name, key)?));
+                }
+            }
+        }
+        let resources = list(entry, "resources").into_iter().flatten();
+        let resources = resources.filter_map(Value::as_str).map(str::to_owned);
+        Ok(Self {
+            resources: resources.collect(),
+            providers,
+        })
+    }
+}
+
+impl Provider {
+    /// The provider and the name of the key or plugin.
+    fn name(&self) -> Option<(&str, &str)> {
+        match self {
+            Self::Identity => None,
+            Self::Kms { name, .. } => Some(("kms", name)),
+            Self::Key(key) => Some((key.provider, &key.name)),
+        }
+    }
+
+    /// The envelope with this provider's name, if the value begins with its prefix.
+    fn accept<'a>(&self, envelope: Envelope<'a>) -> Option<Envelope<'a>> {
+        let (provider, name) = self.name()?;
+        let version = match self {
+            Self::Kms { version, .. } => version,
+            _ => "v1",
+        };
+        let is_same = (provider, version) == (envelope.provider, envelope.version);
+        envelope.named(name).filter(|_| is_same)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_resource_has_the_providers_of_its_most_specific_name() {
+        let entry = |resource: &str, name: &str| json!({"resources": [resource], "providers": [{"kms": {"apiVersion": "v2", "name": name}}]});
+        let entries = [
+            entry("secrets", "first"),
+            entry("secrets", "second"),
+            entry("*.", "core"),
+            entry("*.apps", "apps"),
+            entry("*.*", "all"),
+        ];
+        let config = json!({"kind": "EncryptionConfig", "resources": entries});
+        let keys = EncryptionKeys::from_config(&config).unwrap();
+        for (resource, expected) in [
+            ("secrets", &["first", "second"][..]),
+            ("pods", &["core"]),
+            ("deployments.apps", &["apps"]),
+            ("secrets.example.com", &["all"]),
+        ] {
+            for name in ["first", "second", "core", "apps", "all"] {
+                let value = format!("k8s:enc:kms:v2:{name}:").into_bytes();
+                let refusal = (!expected.contains(&name)).then_some(Refusal::NoKey);
+                assert_eq!(keys.refusal(resource, b"", &value), refusal, "{resource}");
+                assert_eq!(keys.is_current(resource, b"", &value), name == expected[0]);
+            }
+        }
+        let refusal = |value| keys.refusal("secrets", b"", value);
+        assert_eq!(refusal(b"k8s:enc:kms:v1:first:"), Some(Refusal::NoKey));
+        assert_eq!(refusal(b"{}"), Some(Refusal::NoIdentity));
+    }
+}

@@ -4,6 +4,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 const PROGRAM: &str = "kube-apiserver";
+/// The default of `--etcd-prefix`.
+pub const DEFAULT_PREFIX: &str = "/registry";
 
 /// A running API server and its flags.
 #[derive(Clone, Debug)]
@@ -46,6 +48,12 @@ impl ApiServer {
             }
         }
         None
+    }
+
+    /// The prefix of its keys, without a slash at the end.
+    pub fn prefix(&self) -> String {
+        let prefix = self.flag("etcd-prefix").unwrap_or(DEFAULT_PREFIX);
+        format!("/{}", prefix.trim_matches('/'))
     }
 
     /// The file that a flag names. The server may run in a container.

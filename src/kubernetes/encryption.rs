@@ -8,39 +8,94 @@ use kube_objects::EncryptionKeys;
 use super::api_server::ApiServer;
 use super::config_yaml;
 use super::installations::{INSTALLATIONS, existing};
+use crate::base::Reporter;
 use crate::base::error::{Error, Result, Stage};
 use crate::base::files::read_small;
+use crate::client::Endpoint;
 
 const FLAG: &str = "encryption-provider-config";
 
 /// The keys of a configuration file, or those that are found on this machine when the first encrypted value is read.
-#[derive(Debug, Default)]
-pub struct KeyRing(OnceLock<EncryptionKeys>);
+pub struct KeyRing {
+    given: Option<EncryptionKeys>,
+    found: OnceLock<EncryptionKeys>,
+    reporter: Reporter,
+}
 
 impl KeyRing {
-    pub fn open(config: Option<&Path>) -> Result<Self> {
-        let keys = config.map(read).transpose()?;
-        Ok(Self(keys.map_or_else(OnceLock::new, OnceLock::from)))
+    pub fn open(config: Option<&Path>, reporter: &Reporter) -> Result<Self> {
+        Ok(Self {
+            given: config.map(read).transpose()?,
+            found: OnceLock::new(),
+            reporter: reporter.clone(),
+        })
     }
 
     /// Without any key.
     pub fn empty() -> Self {
-        Self(OnceLock::from(EncryptionKeys::default()))
+        Self {
+            given: None,
+            found: OnceLock::from(EncryptionKeys::default()),
+            reporter: Reporter::silent(),
+        }
     }
 
+    /// The keys to try. Those that were found can belong to another cluster.
     pub fn keys(&self) -> &EncryptionKeys {
-        self.0.get_or_init(|| find(Path::new("/")))
+        let found = || find(Path::new("/"), &self.reporter);
+        let given = self.given.as_ref();
+        given.unwrap_or_else(|| self.found.get_or_init(found))
+    }
+
+    /// The configuration of the API server that stores its objects at these endpoints with this prefix; none if it is unknown.
+    pub fn configuration(
+        &self,
+        endpoints: &[Endpoint],
+        prefix: &str,
+    ) -> Result<Option<EncryptionKeys>> {
+        match &self.given {
+            Some(given) => Ok(Some(given.clone())),
+            None => in_use(Path::new("/"), endpoints, prefix),
+        }
     }
 }
 
 /// The keys of the running API servers and of the installations below `root`.
-fn find(root: &Path) -> EncryptionKeys {
+fn find(root: &Path, reporter: &Reporter) -> EncryptionKeys {
     let named = ApiServer::running(root).filter_map(|server| server.file(FLAG));
     let installed = INSTALLATIONS.iter().filter_map(|it| it.encryption_config);
     let installed = installed.flat_map(|file| existing(root, file));
-    // Another user's file is not readable. The errors of encrypted objects then name the flag.
-    let readable = named.chain(installed).filter_map(|file| read(&file).ok());
+    let warn = |error: Error| reporter.warn(&format!("{}: {}", error.message(), error.reason()));
+    let files = named.chain(installed);
+    let readable = files.filter_map(|file| read(&file).map_err(warn).ok());
     readable.fold(EncryptionKeys::default(), EncryptionKeys::with)
+}
+
+fn in_use(root: &Path, endpoints: &[Endpoint], prefix: &str) -> Result<Option<EncryptionKeys>> {
+    let is_cluster = |list: &str| has_one_of(list, endpoints);
+    let mut servers = ApiServer::running(root).filter(|it| it.prefix() == prefix);
+    if let Some(server) = servers.find(|it| it.flag("etcd-servers").is_some_and(is_cluster)) {
+        let keys = server.file(FLAG).map(|file| read(&file)).transpose()?;
+        return Ok(Some(keys.unwrap_or_default()));
+    }
+    let installed = INSTALLATIONS.iter().filter(|it| is_cluster(it.endpoint));
+    let files = installed.filter_map(|it| it.encryption_config);
+    let files = files.flat_map(|file| existing(root, file));
+    // OpenShift has a numbered folder for each revision.
+    let newest = files.max_by_key(|file| (file.as_os_str().len(), file.clone()));
+    newest.map(|file| read(&file)).transpose()
+}
+
+/// Whether a list of URLs with commas has one of the endpoints.
+fn has_one_of(list: &str, endpoints: &[Endpoint]) -> bool {
+    let address = |text: &str| {
+        let endpoint = Endpoint::parse(&text.replace("localhost:", "127.0.0.1:"), false);
+        Some(endpoint.ok()?.address().clone())
+    };
+    let ours = endpoints.iter().filter_map(|it| address(it.as_str()));
+    let ours: Vec<_> = ours.collect();
+    let mut listed = list.split(',').filter_map(address);
+    listed.any(|it| ours.contains(&it))
 }
 
 fn read(file: &Path) -> Result<EncryptionKeys> {
@@ -86,7 +141,7 @@ mod tests {
             for (number, file) in files.iter().enumerate() {
                 add(root.path(), file, &format!("key{number}"));
             }
-            let found = format!("{:?}", find(root.path()));
+            let found = format!("{:?}", find(root.path(), &Reporter::silent()));
             let expected: Vec<_> = (0..files.len())
                 .map(|number| ("aescbc", format!("key{number}")))
                 .collect();
@@ -101,8 +156,41 @@ mod tests {
         let line = "/usr/local/bin/kube-apiserver\0--encryption-provider-config=/etc/enc.yaml\0";
         fs::write(root.path().join("proc/7/cmdline"), line).unwrap();
         assert_eq!(
-            format!("{:?}", find(root.path())),
+            format!("{:?}", find(root.path(), &Reporter::silent())),
             r#"[("aescbc", "mine")]"#
         );
+    }
+
+    #[test]
+    fn only_the_configuration_of_the_same_cluster_is_in_use() {
+        let root = tempfile::tempdir().unwrap();
+        let k3s = "var/lib/rancher/k3s/server/cred/encryption-config.json";
+        add(root.path(), k3s, "k3s");
+        for (process, flags) in [
+            (
+                7,
+                "--etcd-servers=http://a:1,http://b:1\0--encryption-provider-config=/enc",
+            ),
+            (8, "--etcd-servers=http://b:1\0--etcd-prefix=other/"),
+        ] {
+            add(root.path(), &format!("proc/{process}/root/enc"), "mine");
+            let line = root.path().join(format!("proc/{process}/cmdline"));
+            fs::write(line, format!("kube-apiserver\0{flags}\0")).unwrap();
+        }
+        for (endpoint, prefix, expected) in [
+            ("b:1", "/registry", r#"Some([("aescbc", "mine")])"#),
+            ("b:1", "/other", "Some([])"),
+            ("a:1", "/other", "None"),
+            (
+                "https://localhost:2379",
+                "/registry",
+                r#"Some([("aescbc", "k3s")])"#,
+            ),
+            ("c:1", "/registry", "None"),
+        ] {
+            let endpoints = [Endpoint::parse(endpoint, false).unwrap()];
+            let found = in_use(root.path(), &endpoints, prefix).unwrap();
+            assert_eq!(format!("{found:?}"), expected, "{endpoint}{prefix}");
+        }
     }
 }

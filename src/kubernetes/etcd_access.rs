@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::api_server::ApiServer;
+use super::api_server::{ApiServer, DEFAULT_PREFIX};
 use super::installations::{INSTALLATIONS, Installation, existing};
 
 /// The endpoints and certificates of an etcd cluster.
@@ -15,6 +15,10 @@ pub struct EtcdAccess {
     pub cacert: Option<PathBuf>,
     pub cert: Option<PathBuf>,
     pub key: Option<PathBuf>,
+    /// The API server's `--etcd-prefix`, unless it is the default.
+    pub prefix: Option<String>,
+    /// The API server's `--etcd-servers-overrides`: resources in other clusters.
+    pub overrides: Option<String>,
 }
 
 /// The clusters of the running API servers below `root`; if there are none, those of the installed files.
@@ -41,6 +45,8 @@ fn of_server(server: &ApiServer) -> Option<EtcdAccess> {
         cacert: file("etcd-cafile"),
         cert: file("etcd-certfile"),
         key: file("etcd-keyfile"),
+        prefix: Some(server.prefix()).filter(|prefix| prefix != DEFAULT_PREFIX),
+        overrides: server.flag("etcd-servers-overrides").map(str::to_owned),
     })
 }
 
@@ -52,6 +58,8 @@ fn of_files(installation: &Installation, root: &Path) -> Option<EtcdAccess> {
         cacert: Some(installation.cacerts.iter().copied().find_map(first)?),
         cert: Some(first(installation.cert)?),
         key: Some(first(installation.key)?),
+        prefix: None,
+        overrides: None,
     })
 }
 
@@ -159,6 +167,8 @@ mod tests {
             cacert: Some("/ca.crt".into()),
             cert: None,
             key: None,
+            prefix: None,
+            overrides: None,
         };
         assert_eq!(find(machine.path()), [expected]);
     }

@@ -8,12 +8,14 @@ pub mod etcd_access;
 pub mod history;
 mod installations;
 mod key_names;
+mod key_resource;
 mod range;
 mod reader;
 mod selection;
 
 pub use encryption::KeyRing;
 pub use key_names::KeyNames;
+pub use key_resource::KeyResource;
 pub use range::{ObjectRange, StoredObject};
 pub use reader::ObjectReader;
 pub use selection::{Selected, Selection};

@@ -10,7 +10,7 @@ use super::{KeyRing, ObjectRange, StoredObject};
 use crate::base::error::Result;
 use crate::client::Pair;
 use crate::client::request::{GetRequest, KeyRange};
-use crate::keys::{KeySource, ReadMode, Scan, ScanOptions, read_keys};
+use crate::keys::{KeySource, ReadMode, Scan, ScanOptions, count_keys, read_keys};
 
 /// The prefixes of Kubernetes and of `OpenShift`.
 pub(super) const PREFIXES: &[&str] = &["/registry", "/kubernetes.io"];
@@ -69,6 +69,23 @@ impl ObjectReader {
     #[must_use]
     pub fn at(self, revision: i64) -> Self {
         Self { revision, ..self }
+    }
+
+    /// Reads a cluster as of its current revision from now on, so that several reads have the same objects.
+    pub async fn at_current_revision(self) -> Result<Self> {
+        let KeySource::Cluster(_) = self.source else {
+            return Ok(self);
+        };
+        let request = GetRequest {
+            serializable: self.serializable,
+            ..GetRequest::of(KeyRange::single(self.full_key(ALWAYS_THERE)))
+        };
+        let counted = count_keys(self.source.clone(), request, self.timeout).await?;
+        Ok(self.at(counted.revision))
+    }
+
+    pub fn key_ring(&self) -> &KeyRing {
+        &self.key_ring
     }
 
     pub fn revision(&self) -> i64 {

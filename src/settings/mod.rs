@@ -36,6 +36,8 @@ pub struct Settings {
     pub mode: Mode,
     pub connection: ConnectionSettings,
     pub output: OutputSettings,
+    /// The key prefix of the Kubernetes API server in the context.
+    pub etcd_prefix: Option<String>,
     /// Empty for the drop-in.
     pub warnings: Vec<String>,
     /// The flags that show a secret in the process list, as (secret, flag). Empty for the drop-in.
@@ -123,6 +125,7 @@ impl Settings {
         } else {
             (Vec::new(), Vec::new())
         };
+        let etcd_prefix = values.text("etcd-prefix").map(str::to_owned);
         contexts.explain(&mut values);
         let mut explained = values.explain();
         explained.extend(explain_proxy(&connection, environment));
@@ -130,6 +133,7 @@ impl Settings {
             mode,
             connection,
             output,
+            etcd_prefix,
             warnings,
             visible_secrets,
             contexts,

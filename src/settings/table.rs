@@ -110,6 +110,7 @@ const SECTIONS: &[(&str, &[Setting])] = &[
         setting("dns-server", Address, "", OURS, "DNS server for the SRV records, instead of the system's"),
         setting("insecure-discovery", Switch, "true", ALL, "Accept discovered endpoints without TLS\n=false also checks that the certificates are for the domain."),
         setting("endpoint-map", EndpointMap, "", OURS, "Connect to REACHABLE instead of the advertised address ADVERTISED\nFor members whose advertised addresses cannot be reached from here."),
+        setting("etcd-prefix", Text("PREFIX"), "", FILE, "Key prefix of the Kubernetes API server"),
     ]),
     ("TLS", &[
         setting("cacert", Path, "", ALL, "Trusted CA certificates (PEM file), instead of the system's"),

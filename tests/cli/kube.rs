@@ -3,6 +3,8 @@
 
 mod checking;
 mod comparing;
+mod encrypting;
+mod judging;
 mod reading;
 mod restoring;
 

@@ -1,19 +1,20 @@
 //! `kube encryption`: shows which objects are encrypted.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
 use clap::Args;
-use kube_objects::{Envelope, ObjectName};
+use kube_objects::{EncryptionKeys, Envelope, ObjectName};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::options::PrefixOptions;
-use crate::base::error::Result;
-use crate::base::{counted, printable, shell_word};
+use super::inspection::{Sample, configuration, no_objects, rewrite_command};
+use super::options::ReaderOptions;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::{counted, printable};
 use crate::client::Pair;
 use crate::keys::KeySource;
-use crate::kubernetes::ObjectRange;
+use crate::kubernetes::{KeyResource, ObjectRange};
 use crate::output::{Auto, Lines, Output, Table, Text, table};
 use crate::settings::context::Context;
 use crate::settings::options::SourceOptions;
@@ -22,9 +23,13 @@ const EXAMPLES: &str = "\
 Examples:
   etcdtool kube encryption
   etcdtool kube encryption --from backup.db -o json
+  etcdtool kube encryption --check   # is the rotation complete?
+  etcdtool kube encryption --check --current-key key2
 
 Before an old key is removed from the API server's configuration, no object may need it.
-The values themselves are neither decrypted nor shown.";
+The current key is the first one of that configuration. The values are never shown.";
+
+const HISTORY: &str = "earlier values, plain or with old keys, stay in backups, and in etcd until `etcdtool compaction --latest` and `etcdtool defrag --cluster`";
 
 /// Show which objects are encrypted, and with which key
 #[derive(Args, Clone, Debug)]
@@ -33,7 +38,13 @@ pub struct KubeEncryptionArgs {
     #[command(flatten)]
     source: SourceOptions,
     #[command(flatten)]
-    prefix: PrefixOptions,
+    reader: ReaderOptions,
+    /// Exit with code 6 unless all objects have the current key
+    #[arg(long)]
+    check: bool,
+    /// Name of the current key; for KMS v2 its ID
+    #[arg(long, value_name = "NAME")]
+    current_key: Option<String>,
 }
 
 impl KubeEncryptionArgs {
@@ -42,67 +53,145 @@ impl KubeEncryptionArgs {
     }
 }
 
+/// The kind, the provider with the name of the key, and the ID of the key.
+type GroupName = (String, Option<(String, String)>, Option<String>);
+
+/// The objects of a kind that have the same key.
+#[derive(Default)]
+struct Group {
+    objects: u64,
+    outdated: Sample,
+    /// Whether the current key is unknown.
+    is_undecided: bool,
+    /// Whether kubectl can write the objects.
+    is_served: bool,
+}
+
+/// What is known about the current key.
+struct Current<'a> {
+    config: Option<EncryptionKeys>,
+    name: Option<&'a str>,
+}
+
+impl Current<'_> {
+    fn envelope<'a>(&self, value: &'a [u8]) -> Option<Envelope<'a>> {
+        match &self.config {
+            Some(config) => config.envelope(value),
+            None => Envelope::of(value),
+        }
+    }
+
+    fn encrypts(&self, resource: &str) -> bool {
+        self.config.as_ref().is_some_and(|it| it.encrypts(resource))
+    }
+
+    /// Whether a value has the current key; none if that is unknown.
+    fn is_used(&self, resource: &str, pair: &Pair<'_>) -> Option<bool> {
+        let envelope = self.envelope(pair.value);
+        let key = envelope.map(|it| it.key_id().unwrap_or(it.key));
+        let has_name = self.name.map(|name| key == Some(name));
+        let Some(config) = &self.config else {
+            return has_name;
+        };
+        let is_first = config.is_current(resource, pair.key, pair.value);
+        match envelope {
+            // Only the plugin has the current ID.
+            Some(envelope) if is_first && envelope.key_id().is_some() => has_name,
+            // Other resources can be plain on purpose.
+            None if resource != "secrets" => Some(is_first),
+            _ => Some(is_first && has_name.unwrap_or(true)),
+        }
+    }
+}
+
 pub(super) async fn run(args: &KubeEncryptionArgs, cx: &Context) -> Result<KubeEncryptionOutput> {
     let source = KeySource::new(args.source.file(), cx.endless_connection());
     let reader = args
-        .prefix
+        .reader
         .open(source, args.source.is_serializable(), cx)
         .await?;
-    let mut counts: BTreeMap<(String, Option<(String, String)>), u64> = BTreeMap::new();
+    let config = configuration(&reader, cx).unwrap_or_else(|error| {
+        let message = format!("{}: {}", error.message(), error.reason());
+        cx.reporter().warn(&message);
+        None
+    });
+    let name = args.current_key.as_deref();
+    let current = Current { config, name };
+    let mut groups: BTreeMap<GroupName, Group> = BTreeMap::new();
+    let mut shown = BTreeSet::from(["secret".to_owned()]);
     let count = |key: &str, pair: &Pair<'_>| {
-        let envelope = Envelope::of(pair.value);
-        let key_name = envelope.map(|it| (it.provider.to_owned(), it.key.to_owned()));
-        *counts.entry((kind_of(key), key_name)).or_default() += 1;
+        let (object, resource) = (ObjectName::of_key(key), KeyResource::of(key));
+        let envelope = current.envelope(pair.value);
+        if envelope.is_some() || resource.is_known() && current.encrypts(&resource.name) {
+            shown.insert(object.kind.clone());
+        }
+        let key = envelope.map(|it| (it.provider.to_owned(), it.key.to_owned()));
+        let id = envelope.and_then(|it| it.key_id()).map(str::to_owned);
+        let group = groups.entry((object.kind.clone(), key, id)).or_default();
+        group.objects += 1;
+        group.is_served = resource.is_known();
+        match current.is_used(&resource.name, pair) {
+            Some(true) => {}
+            Some(false) => group.outdated.add(&object),
+            None => group.is_undecided = true,
+        }
         Ok(())
     };
     reader.each_value(&ObjectRange::all(), count).await?;
-    let encrypted = counts.keys().filter(|(_, key)| key.is_some());
-    let mut shown: HashSet<_> = encrypted.map(|(kind, _)| kind.clone()).collect();
-    shown.insert("secret".to_owned());
-    let kinds = counts
-        .into_iter()
-        .filter(|((kind, _), _)| shown.contains(kind));
-    let kinds: Vec<_> = kinds
-        .map(|((kind, key), objects)| {
-            let (provider, key) = key.unzip();
-            EncryptedKind {
-                kind,
-                provider,
-                key,
-                objects,
-            }
-        })
-        .collect();
-    let rewrite = rewrite(&kinds);
-    if let Some(command) = &rewrite {
-        let message = format!("to encrypt all of them with the current key: {command}");
-        cx.reporter().status(&message);
+    if groups.is_empty() {
+        return Err(no_objects(&reader));
     }
-    Ok(KubeEncryptionOutput { kinds, rewrite })
+    groups.retain(|(kind, ..), _| shown.contains(kind));
+    let has_outdated = groups.values().any(|it| it.outdated.count > 0);
+    if args.check && !has_outdated {
+        require_proof(&groups)?;
+    }
+    let rewrite = rewrite(&groups);
+    report(&groups, rewrite.as_deref(), cx);
+    Ok(KubeEncryptionOutput {
+        kinds: groups.into_iter().map(EncryptedKind::of).collect(),
+        rewrite,
+        has_failed: args.check && has_outdated,
+    })
 }
 
-/// The kind in an object's key.
-fn kind_of(key: &str) -> String {
-    ObjectName::of_key(key).kind
+/// Fails if the lack of outdated objects proves nothing.
+fn require_proof(groups: &BTreeMap<GroupName, Group>) -> Result<()> {
+    if groups.keys().all(|(_, key, _)| key.is_none()) {
+        return Err(Error::new(Kind::Unhealthy, "no object is encrypted"));
+    }
+    if groups.values().any(|it| it.is_undecided) {
+        let hint = "name it with --current-key, for KMS v2 by its ID, or use --encryption-config";
+        return Err(Error::failed("the current key is unknown").hint(hint));
+    }
+    Ok(())
 }
 
-/// Each write encrypts an object with the current key.
-fn rewrite(kinds: &[EncryptedKind]) -> Option<String> {
-    let pairs = kinds.iter().zip(kinds.iter().skip(1));
-    let mut mixed: Vec<_> = pairs
-        .filter(|(kind, next)| kind.kind == next.kind)
-        .map(|(kind, _)| &*kind.kind)
-        .collect();
-    mixed.dedup();
-    let kinds = mixed.join(",");
-    let kinds = printable(kinds.as_bytes());
-    let command = || {
-        format!(
-            "kubectl get {} -A -o json | kubectl replace -f -",
-            shell_word(&kinds)
-        )
-    };
-    (!mixed.is_empty()).then(command)
+/// The command for the kinds with outdated objects or with several keys.
+fn rewrite(groups: &BTreeMap<GroupName, Group>) -> Option<String> {
+    let has_several = |kind| groups.keys().filter(|(it, ..)| it == kind).count() > 1;
+    let served = groups.iter().filter(|(_, group)| group.is_served);
+    let kinds = served.filter(|((kind, ..), group)| group.outdated.count > 0 || has_several(kind));
+    let mut kinds: Vec<_> = kinds.map(|((kind, ..), _)| kind.as_str()).collect();
+    kinds.dedup();
+    (!kinds.is_empty()).then(|| rewrite_command(&kinds.join(",")))
+}
+
+fn report(groups: &BTreeMap<GroupName, Group>, rewrite: Option<&str>, cx: &Context) {
+    let reporter = cx.reporter();
+    for ((kind, key, _), group) in groups.iter().filter(|(_, it)| it.outdated.count > 0) {
+        let state = key.as_ref().map_or("not encrypted", |_| "with an old key");
+        let line = format!("{kind} {state}: {}", group.outdated.listed());
+        reporter.status(&printable(line.as_bytes()));
+    }
+    if let Some(command) = rewrite {
+        reporter.status(&format!(
+            "to encrypt all of them with the current key: {command}"
+        ));
+    }
+    if groups.keys().any(|(_, key, _)| key.is_some()) {
+        reporter.status(HISTORY);
+    }
 }
 
 /// The objects of a kind that are encrypted with the same key, or not at all.
@@ -114,8 +203,37 @@ pub struct EncryptedKind {
     pub provider: Option<String>,
     /// Name of the key or of the KMS plugin; null if the objects are not encrypted.
     pub key: Option<String>,
+    /// ID of the key of a KMS v2 plugin; null for other providers.
+    pub key_id: Option<String>,
     /// Number of objects.
     pub objects: u64,
+    /// Number of these objects that do not have the current key; null if the current key is unknown.
+    pub outdated: Option<u64>,
+    /// The first 100 outdated objects, as `NAMESPACE/NAME` or `NAME`.
+    pub outdated_names: Vec<String>,
+}
+
+impl EncryptedKind {
+    fn of(((kind, key, key_id), group): (GroupName, Group)) -> Self {
+        let (provider, key) = key.unzip();
+        Self {
+            kind,
+            provider,
+            key,
+            key_id,
+            objects: group.objects,
+            outdated: (!group.is_undecided).then_some(group.outdated.count),
+            outdated_names: group.outdated.names,
+        }
+    }
+
+    fn key_with_id(&self) -> String {
+        let key = self.key.as_deref().unwrap_or_default();
+        match &self.key_id {
+            Some(id) => format!("{key} (ID {id})"),
+            None => key.to_owned(),
+        }
+    }
 }
 
 /// The output of `kube encryption`.
@@ -123,8 +241,11 @@ pub struct EncryptedKind {
 pub struct KubeEncryptionOutput {
     /// The kinds with encrypted objects, and secrets.
     pub kinds: Vec<EncryptedKind>,
-    /// Command that encrypts all objects of these kinds with the current key; null if each kind has only one key.
+    /// Command that encrypts all objects of these kinds with the current key; null if none needs it.
     pub rewrite: Option<String>,
+    /// Whether `--check` has found an outdated object.
+    #[serde(skip)]
+    has_failed: bool,
 }
 
 impl Output for KubeEncryptionOutput {
@@ -137,13 +258,14 @@ impl Output for KubeEncryptionOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         for kind in &self.kinds {
             let objects = counted(kind.objects, "object", "objects");
-            match (&kind.provider, &kind.key) {
-                (Some(provider), Some(key)) => writeln!(
+            let key = kind.key_with_id();
+            match &kind.provider {
+                Some(provider) => writeln!(
                     out,
                     "{}: {objects} with the {provider} key {key}",
                     kind.kind
                 )?,
-                _ => writeln!(out, "{}: {objects} not encrypted", kind.kind)?,
+                None => writeln!(out, "{}: {objects} not encrypted", kind.kind)?,
             }
         }
         Ok(())
@@ -153,12 +275,16 @@ impl Output for KubeEncryptionOutput {
         table!(&self.kinds, |kind| {
             "KIND" => &kind.kind,
             "PROVIDER" => kind.provider.as_deref().unwrap_or("none"),
-            "KEY" => kind.key.as_deref().unwrap_or_default(),
+            "KEY" => kind.key_with_id(),
             "OBJECTS" => kind.objects,
         })
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
         out.all(&self.kinds)
+    }
+
+    fn failure(&self) -> Option<Kind> {
+        self.has_failed.then_some(Kind::Unhealthy)
     }
 }

@@ -7,6 +7,7 @@ mod diff;
 pub mod du;
 pub mod encryption;
 mod get;
+mod inspection;
 mod log;
 pub mod objects;
 mod options;

@@ -53,17 +53,6 @@ pub(super) struct PrefixOptions {
 }
 
 impl PrefixOptions {
-    /// A reader that decrypts nothing.
-    pub(super) async fn open(
-        &self,
-        source: KeySource,
-        serializable: bool,
-        cx: &Context,
-    ) -> Result<ObjectReader> {
-        self.open_with(KeyRing::empty(), source, serializable, None, cx)
-            .await
-    }
-
     async fn open_with(
         &self,
         key_ring: KeyRing,
@@ -73,6 +62,7 @@ impl PrefixOptions {
         cx: &Context,
     ) -> Result<ObjectReader> {
         let (prefix, timeout) = (self.etcd_prefix.as_deref(), cx.command_timeout());
+        let prefix = prefix.or(cx.settings().etcd_prefix.as_deref());
         ObjectReader::open(source, serializable, timeout, prefix, wanted, key_ring).await
     }
 }
@@ -105,7 +95,7 @@ impl ReaderOptions {
         serializable: bool,
         cx: &Context,
     ) -> Result<ObjectReader> {
-        let key_ring = KeyRing::open(self.encryption_config.as_deref())?;
+        let key_ring = KeyRing::open(self.encryption_config.as_deref(), cx.reporter())?;
         self.prefix
             .open_with(key_ring, source, serializable, wanted, cx)
             .await

@@ -101,8 +101,14 @@ fn the_flags_of_an_api_server_become_a_context() {
     // The program is started by the API server, where it sees no other processes of this machine.
     let import = || {
         let import = offline(["config", "import-kube", "prod", "--config", &config]);
-        let script = r#"shift 3; "$@"; exit $?"#;
-        let flags = [&*endpoints, "--etcd-cafile", "/none/ca.crt"];
+        let script = r#"shift 5; "$@"; exit $?"#;
+        let flags = [
+            &*endpoints,
+            "--etcd-cafile",
+            "/none/ca.crt",
+            "--etcd-prefix=tenant/",
+            "--etcd-servers-overrides=/events#http://a:1;http://b:1",
+        ];
         let namespace = ["unshare", "-rfp", "--mount-proc"];
         let server = [&*api_server, "-c", script, "sh"].into_iter().chain(flags);
         let words: Vec<_> = namespace.into_iter().chain(server).collect();
@@ -115,6 +121,9 @@ fn the_flags_of_an_api_server_become_a_context() {
             .contains("from the flags of the API server"),
         "{created}"
     );
+    let moved = "keeps events in another etcd, which needs its own context: http://a:1,http://b:1";
+    assert!(created.stderr_text().contains(moved), "{created}");
+    run(&kubernetes.server, "rename /registry/ /tenant/").expect(0);
     assert!(import().expect(2).stderr_text().contains("exists already"));
     let written = std::fs::read_to_string(&config).unwrap();
     assert!(written.contains("cacert = \"/none/ca.crt\""), "{written}");
@@ -161,7 +170,8 @@ fn check_waits_until_the_control_plane_renews_its_leases() {
         "no renewed lease of kube-controller-manager, kube-scheduler, node gone, node n1, node n2";
     assert!(late.stderr_text().contains(expected), "{late}");
 
-    let mut waiting = Running::start(tool(server, words("kube check --wait --timeout 1h")));
+    let line = format!("kube check --wait --timeout 1h {KEYS}");
+    let mut waiting = Running::start(tool(server, words(&line)));
     waiting.wait_for_stderr("waiting for the renewal of 5 leases");
     renew(leases[0]);
     waiting.wait_for_stderr("renewed: kube-controller-manager");

@@ -1,39 +1,48 @@
 //! `kube check`: finds objects that the API server or its controllers cannot handle.
+//!
+//! The first pass over the objects collects facts, and the second judges each object with them.
 
+mod definitions;
+mod deletions;
+mod facts;
+mod findings;
+mod item;
 pub mod output;
+mod references;
+mod values;
 
-use std::collections::{BTreeMap, HashSet};
 use std::time::Duration;
 
 use clap::Args;
-use kube_objects::{Error as DecodeError, Resource, metadata_time};
-use serde_json::Value;
+use kube_objects::Error as DecodeError;
 
-use self::output::{KubeCheckOutput, ObjectProblem, Problem};
+use self::facts::Facts;
+use self::findings::Findings;
+use self::item::each_item;
+use self::output::{KubeCheckOutput, Problem};
+use self::values::ValueCheck;
+use super::inspection::{configuration, no_objects};
 use super::options::ReaderOptions;
 use super::renewal;
 use crate::base::error::Result;
 use crate::base::golang::duration;
-use crate::base::{counted, printable, shell_word, time};
+use crate::base::time;
 use crate::keys::KeySource;
-use crate::kubernetes::{ObjectRange, ObjectReader, StoredObject};
 use crate::settings::context::Context;
 use crate::settings::options::SourceOptions;
 
 const EXAMPLES: &str = "\
 Examples:
   etcdtool kube check
-  etcdtool kube check --from backup.db
+  etcdtool kube check --from backup.db --encryption-config keys.yaml
   etcdtool kube check --wait --timeout 5m   # after a restore
 
-It finds values that cannot be decoded, deletions that have not ended after 5 minutes, custom
-resources without a definition, and objects whose owner is gone. Exit code 6 if there is a problem.
+It finds values that the API server cannot decrypt or decode, webhooks and APIs without endpoints,
+deletions that have not ended after 5 minutes, custom resources without their definition or version,
+and objects whose owner is gone. Exit code 6 if there is a problem, or if objects cannot be checked.
 
 --wait first waits until the controller manager, the scheduler and all nodes have renewed their
 leases. Exit code 5 after the timeout.";
-
-/// Deletions that take longer are reported, in seconds.
-const MAX_TERMINATING: i64 = 300;
 
 /// Find objects that are damaged, stuck or orphaned
 #[derive(Args, Clone, Debug)]
@@ -43,6 +52,9 @@ pub struct KubeCheckArgs {
     source: SourceOptions,
     #[command(flatten)]
     reader: ReaderOptions,
+    /// Don't fail for objects that cannot be checked, such as those of KMS
+    #[arg(long)]
+    allow_unchecked: bool,
     /// Wait until the control plane and the nodes work again, then check
     #[arg(long, conflicts_with = "from")]
     wait: bool,
@@ -66,164 +78,55 @@ pub(super) async fn run(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckO
     if args.wait {
         Box::pin(renewal::wait(&reader, args.timeout, cx)).await?;
     }
-    let mut seen = Seen::default();
-    let mut output = KubeCheckOutput::default();
-    let check = |object: StoredObject| {
-        output.objects += 1;
-        match &object.content {
-            Ok(content) => {
-                seen.add(&object, content);
-                output.problems.extend(terminating(&object, content));
-            }
-            Err(DecodeError::Encrypted { .. }) => {
-                output.encrypted += 1;
-                seen.unread.insert(object.name.name.clone());
-            }
-            Err(error) => output.problems.push(unreadable(&object, error, &reader)),
-        }
-        seen.count_custom(&object);
-        Ok(())
-    };
-    reader.each(&ObjectRange::all(), check).await?;
-    output.problems.extend(seen.without_definition());
-    output.problems.extend(seen.without_owner());
-    Ok(output)
-}
+    let reader = reader.at_current_revision().await?;
+    let is_backup = args.source.file().is_some();
+    let mut findings = Findings::new(is_backup);
+    let config = configuration(&reader, cx).unwrap_or_else(|error| {
+        let reason = format!("{}: {}", error.message(), error.reason());
+        let object = "EncryptionConfiguration";
+        findings.add(Problem::Unchecked, object, &reason, values::NAME_CONFIG);
+        None
+    });
 
-fn arguments(object: &StoredObject) -> String {
-    let name = word(&object.name.to_string());
-    match &object.name.namespace {
-        Some(namespace) => format!("{name} -n {}", word(namespace)),
-        None => name,
-    }
-}
-
-/// A word of a command. A line break in a name could look like a further command.
-fn word(name: &str) -> String {
-    shell_word(&printable(name.as_bytes())).into_owned()
-}
-
-fn unreadable(object: &StoredObject, error: &DecodeError, reader: &ObjectReader) -> ObjectProblem {
-    let key = word(&reader.full_key(&object.key));
-    ObjectProblem {
-        problem: Problem::Unreadable,
-        object: arguments(object),
-        reason: error.to_string(),
-        command: format!("etcdtool get {key} --raw > object.bin && etcdtool del {key}"),
-    }
-}
-
-fn terminating(object: &StoredObject, content: &Value) -> Option<ObjectProblem> {
-    let since = time::now() - metadata_time(content, "deletionTimestamp")?;
-    if since < MAX_TERMINATING {
-        return None;
-    }
-    let names = |path| {
-        let names = content.pointer(path).and_then(Value::as_array);
-        let names = names.into_iter().flatten().filter_map(Value::as_str);
-        names.collect::<Vec<_>>().join(", ")
-    };
-    let finalizers = names("/metadata/finalizers");
-    let arguments = arguments(object);
-    let (reason, command) = if object.name.kind == "namespace" {
-        let namespace = word(&object.name.name);
-        let reason = "it still has objects that wait for their finalizers".to_owned();
-        (reason, format!("etcdtool kube get -n {namespace}"))
-    } else {
-        let patch = r#"--type merge -p '{"metadata":{"finalizers":null}}'"#;
-        let reason = format!("it waits for the finalizer {finalizers}: is its controller running?");
-        (reason, format!("kubectl patch {arguments} {patch}"))
-    };
-    Some(ObjectProblem {
-        problem: Problem::Terminating,
-        object: arguments,
-        reason: format!("deleted {} minutes ago: {reason}", since / 60),
-        command,
+    let mut facts = Facts::default();
+    let (mut objects, mut encrypted) = (0, 0);
+    each_item(&reader, config.as_ref(), |item| {
+        objects += 1;
+        encrypted += u64::from(matches!(item.content, Err(DecodeError::Encrypted { .. })));
+        facts.add(item);
     })
-}
-
-/// Facts for the findings that need all objects.
-#[derive(Default)]
-struct Seen {
-    uids: HashSet<String>,
-    /// Names of objects whose UIDs are unknown.
-    unread: HashSet<String>,
-    /// Objects with their owners' names and UIDs.
-    owned: Vec<(String, Vec<(String, String)>)>,
-    /// The number of custom resources by the name of their definition.
-    custom: BTreeMap<String, u64>,
-    definitions: HashSet<String>,
-}
-
-impl Seen {
-    fn add(&mut self, object: &StoredObject, content: &Value) {
-        let text =
-            |value: Option<&Value>| value.and_then(Value::as_str).unwrap_or_default().to_owned();
-        self.uids.insert(text(content.pointer("/metadata/uid")));
-        if object.name.kind.starts_with("customresourcedefinition.") {
-            self.definitions.insert(object.name.name.clone());
-        }
-        let owners = content
-            .pointer("/metadata/ownerReferences")
-            .and_then(Value::as_array);
-        let owners = owners.into_iter().flatten();
-        let owners: Vec<_> = owners
-            .map(|it| (text(it.get("name")), text(it.get("uid"))))
-            .collect();
-        if !owners.is_empty() {
-            self.owned.push((arguments(object), owners));
-        }
+    .await?;
+    if objects == 0 {
+        return Err(no_objects(&reader));
     }
 
-    /// The keys of custom resources have their group and plural in front.
-    fn count_custom(&mut self, object: &StoredObject) {
-        let mut parts = object.key.trim_start_matches('/').split('/');
-        let (Some(group), Some(plural)) = (parts.next(), parts.next()) else {
-            return;
-        };
-        if group.contains('.') && !Resource::has_group(group) {
-            *self.custom.entry(format!("{plural}.{group}")).or_default() += 1;
-        }
+    let now = match facts.last_write {
+        last_write if is_backup => last_write.min(time::now()),
+        _ => time::now(),
+    };
+    let values = ValueCheck {
+        has_config: config.is_some(),
+        is_backup,
+        prefix: reader.prefix(),
+        cluster_flags: cx.settings().cluster_flags(),
+    };
+    each_item(&reader, config.as_ref(), |item| {
+        values.check(item, &facts, &mut findings);
+        definitions::check(item, &facts, &mut findings);
+        deletions::check(item, now, &facts, &mut findings);
+        references::check_owners(item, &facts, &mut findings);
+        references::check_services(item, &facts, &mut findings);
+    })
+    .await?;
+    if config.is_none() && !is_backup && !facts.has_encrypted {
+        cx.reporter().status(
+            "no value is encrypted; if the API server has an EncryptionConfiguration, check it with --encryption-config",
+        );
     }
-
-    fn without_definition(&self) -> impl Iterator<Item = ObjectProblem> {
-        let custom = self
-            .custom
-            .iter()
-            .filter(|(name, _)| !self.definitions.contains(*name));
-        custom.map(|(name, count)| ObjectProblem {
-            problem: Problem::NoDefinition,
-            object: word(name),
-            reason: format!(
-                "{} without a definition",
-                counted(*count, "object", "objects")
-            ),
-            command: format!(
-                "etcdtool kube restore {} --from BACKUP | kubectl create -f -",
-                word(&format!("crd/{name}"))
-            ),
-        })
-    }
-
-    fn without_owner(&self) -> impl Iterator<Item = ObjectProblem> {
-        let is_alive =
-            |(name, uid): &(String, String)| self.uids.contains(uid) || self.unread.contains(name);
-        let orphans = self
-            .owned
-            .iter()
-            .filter(move |(_, owners)| !owners.iter().any(is_alive));
-        orphans.map(|(object, owners)| {
-            let names: Vec<_> = owners.iter().map(|(name, _)| name.as_str()).collect();
-            let patch = r#"--type merge -p '{"metadata":{"ownerReferences":null}}'"#;
-            ObjectProblem {
-                problem: Problem::NoOwner,
-                object: object.clone(),
-                reason: format!(
-                    "its owner {} no longer exists: it will be deleted, unless you keep it",
-                    names.join(", ")
-                ),
-                command: format!("kubectl patch {object} {patch}"),
-            }
-        })
-    }
+    Ok(KubeCheckOutput {
+        objects,
+        encrypted,
+        allows_unchecked: args.allow_unchecked,
+        ..findings.into_output()
+    })
 }

@@ -10,17 +10,27 @@ use crate::base::error::Kind;
 use crate::output::{Auto, Lines, Output, Table, Text, table};
 
 /// The kind of a problem.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Problem {
     /// The API server cannot decode the value.
     Unreadable,
+    /// The API server's configuration cannot decrypt the values, or does not accept plain ones.
+    NoKey,
+    /// The definition of custom resources lacks the version in which they are stored.
+    NoVersion,
+    /// The service of a webhook or of an aggregated API has no endpoints.
+    NoEndpoints,
     /// The object was deleted some time ago, and still exists.
     Terminating,
     /// The definition of custom resources no longer exists.
     NoDefinition,
     /// The owner of the object no longer exists.
     NoOwner,
+    /// Custom resources are stored in another version than the storage version of their definition.
+    OldVersion,
+    /// It is unknown whether the API server can read the objects.
+    Unchecked,
 }
 
 /// An object with a problem.
@@ -28,23 +38,38 @@ pub enum Problem {
 pub struct ObjectProblem {
     /// Kind of the problem.
     pub problem: Problem,
-    /// The object, as arguments for kubectl.
+    /// The object or the resource, as arguments for kubectl.
     pub object: String,
     /// Reason.
     pub reason: String,
-    /// Command that solves the problem.
+    /// Command that solves the problem or shows more; a comment with `#` if it needs a decision or an edit.
     pub command: String,
+    /// For a resource, the first 100 objects with the problem, as `NAMESPACE/NAME` or `NAME`.
+    pub names: Vec<String>,
 }
 
 /// The output of `kube check`.
 #[derive(Debug, Default, Serialize, JsonSchema)]
 pub struct KubeCheckOutput {
-    /// Number of objects that were checked.
+    /// Number of objects.
     pub objects: u64,
     /// Number of encrypted objects whose key is unknown. Their content is not checked.
     pub encrypted: u64,
-    /// The problems.
+    /// The problems, at most 10,000 of each kind.
     pub problems: Vec<ObjectProblem>,
+    /// Number of further problems.
+    pub omitted: u64,
+    /// The parts that could not be checked.
+    pub unchecked: Vec<ObjectProblem>,
+    /// `--allow-unchecked`.
+    #[serde(skip)]
+    pub allows_unchecked: bool,
+}
+
+impl KubeCheckOutput {
+    fn findings(&self) -> impl Iterator<Item = &ObjectProblem> {
+        self.problems.iter().chain(&self.unchecked)
+    }
 }
 
 impl Output for KubeCheckOutput {
@@ -55,7 +80,7 @@ impl Output for KubeCheckOutput {
     }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        for problem in &self.problems {
+        for problem in self.findings() {
             writeln!(
                 out,
                 "{}: {}\n    {}",
@@ -63,23 +88,18 @@ impl Output for KubeCheckOutput {
             )?;
         }
         let objects = counted(self.objects, "object", "objects");
-        let problems = match self.problems.len() as u64 {
-            0 => "no problems".to_owned(),
-            problems => counted(problems, "problem", "problems"),
-        };
-        write!(out, "{objects}, {problems}")?;
-        if self.encrypted > 0 {
-            write!(
-                out,
-                "; not checked, because their key is unknown: {}",
-                self.encrypted
-            )?;
+        let count = self.problems.len() as u64 + self.omitted;
+        let problems = counted(count, "problem", "problems");
+        match (count, self.unchecked.is_empty()) {
+            (0, true) => writeln!(out, "{objects}, no problems"),
+            (0, false) => writeln!(out, "{objects}, result unknown: the check is incomplete"),
+            (_, true) => writeln!(out, "{objects}, {problems}"),
+            (_, false) => writeln!(out, "{objects}, {problems}; the check is incomplete"),
         }
-        writeln!(out)
     }
 
     fn table(&self) -> Table {
-        table!(&self.problems, |problem| {
+        table!(self.findings(), |problem| {
             "OBJECT" => &problem.object,
             "REASON" => &problem.reason,
             "COMMAND" => &problem.command,
@@ -87,10 +107,12 @@ impl Output for KubeCheckOutput {
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
-        out.all(&self.problems)
+        out.all(&self.problems)?;
+        out.all(&self.unchecked)
     }
 
     fn failure(&self) -> Option<Kind> {
-        (!self.problems.is_empty()).then_some(Kind::Unhealthy)
+        let is_complete = self.unchecked.is_empty() || self.allows_unchecked;
+        (!self.problems.is_empty() || !is_complete).then_some(Kind::Unhealthy)
     }
 }

@@ -20,8 +20,9 @@ Examples:
   sudo -E etcdtool config import-kube
   sudo -E etcdtool config import-kube prod
 
-The flags of the running API server have the endpoints and certificates. Without an API server, the
-files of kubeadm, k3s, rke2, kops and OpenShift are used. Usually only root may read them.";
+The flags of the running API server have the endpoints, the certificates and the key prefix. Without
+an API server, the files of kubeadm, k3s, rke2, kops and OpenShift are used. Usually only root may
+read them.";
 
 /// Create a context for the etcd of the Kubernetes cluster on this machine
 #[derive(Args, Clone, Debug)]
@@ -50,6 +51,7 @@ pub fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> Result
     let settings: Vec<_> = [("endpoints", access.endpoints.clone())]
         .into_iter()
         .chain(files)
+        .chain(access.prefix.clone().map(|prefix| ("etcd-prefix", prefix)))
         .collect();
     let (path, name) = (file(cx)?, args.name.as_str());
     edit(&path, |before, editor| {
@@ -61,6 +63,13 @@ pub fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> Result
                 None => Ok(()),
             })
     })?;
+    let overrides = access.overrides.iter().flat_map(|list| list.split(','));
+    for (resource, servers) in overrides.filter_map(|it| it.split_once('#')) {
+        let (resource, servers) = (resource.trim_start_matches('/'), servers.replace(';', ","));
+        cx.reporter().warn(&format!(
+            "--etcd-servers-overrides keeps {resource} in another etcd, which needs its own context: {servers}"
+        ));
+    }
     printer.print(&ConfigChangeOutput {
         file: FilePath(path),
         context: Some(name.to_owned()),

@@ -1,0 +1,62 @@
+//! Finds objects whose definition or version is gone.
+
+use serde_json::json;
+
+use super::facts::{Fact, Facts};
+use super::findings::Findings;
+use super::item::{Item, text};
+use super::output::Problem;
+use crate::commands::kube::inspection::{rewrite_command, word};
+
+pub(super) fn check(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
+    if !item.resource.is_custom {
+        return check_built_in(item, facts, findings);
+    }
+    let resource = &item.resource.name;
+    let definition = || word(&format!("crd/{resource}"));
+    let (problem, state, command) = match (facts.definitions.get(resource), &item.content) {
+        (None, _) if !facts.has(Fact::Aggregated(item.resource.group())) => {
+            let restore = format!("etcdtool kube restore {} --from BACKUP", definition());
+            let command = format!("{restore} | kubectl create -f -");
+            let state = "without a definition".to_owned();
+            (Problem::NoDefinition, state, command)
+        }
+        (Some(Some(versions)), Ok(json)) => {
+            let version = text(json, "/apiVersion").rsplit('/').next();
+            let (version, storage) = (version.unwrap_or_default(), &versions.storage);
+            if version == storage {
+                return;
+            }
+            if versions.all.iter().any(|it| it == version) {
+                let state = format!("stored as {version}, while the storage version is {storage}");
+                (Problem::OldVersion, state, rewrite_command(resource))
+            } else {
+                let state = format!("stored as {version}, which the definition lacks");
+                let (definition, patch) = (definition(), word(&adding_patch(version)));
+                let command = format!("kubectl patch {definition} --type json -p {patch}");
+                (Problem::NoVersion, state, command)
+            }
+        }
+        _ => return,
+    };
+    findings.add_to_group(problem, item, state, command);
+}
+
+/// Kubernetes keeps decoding beta versions that it no longer serves, but removes alpha versions completely. Only the API server
+/// can distinguish these from versions that are merely disabled.
+fn check_built_in(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
+    let stored = text(item.json(), "/apiVersion");
+    let (group, version) = stored.split_once('/').unwrap_or_default();
+    if version.contains("alpha") && !facts.has(Fact::Served(&format!("{version}.{group}"))) {
+        let state = format!("not checked, because the API server does not serve {stored}");
+        let command = "# if `kubectl get` fails, write them again with a Kubernetes that has this version and a later one";
+        findings.add_to_group(Problem::Unchecked, item, state, command.to_owned());
+    }
+}
+
+/// The patch that adds a version to a definition. Its schema keeps all fields.
+fn adding_patch(version: &str) -> String {
+    let schema = json!({"type": "object", "x-kubernetes-preserve-unknown-fields": true});
+    let value = json!({"name": version, "served": false, "storage": false, "schema": {"openAPIV3Schema": schema}});
+    json!([{"op": "add", "path": "/spec/versions/-", "value": value}]).to_string()
+}

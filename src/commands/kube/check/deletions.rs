@@ -1,0 +1,127 @@
+//! Finds deletions that do not end, and their causes.
+
+use kube_objects::metadata_time;
+use serde_json::Value;
+
+use super::facts::{Fact, Facts};
+use super::findings::Findings;
+use super::item::{Item, list, text};
+use super::output::Problem;
+use crate::commands::kube::inspection::{arguments, word};
+
+/// Deletions that take longer are reported, in seconds.
+const MAX_TERMINATING: i64 = 300;
+
+/// Finalizers that protect data or other objects, each with what it waits for. Kubernetes removes them itself.
+const PROTECTIONS: &[(&str, &str)] = &[
+    ("kubernetes.io/pvc-protection", "the controller manager"),
+    ("kubernetes.io/pv-protection", "the controller manager"),
+    ("foregroundDeletion", "the deletion of the objects it owns"),
+    ("orphan", "the release of the objects it owns"),
+    (
+        "customresourcecleanup.apiextensions.k8s.io",
+        "the deletion of its custom resources",
+    ),
+];
+
+/// The reason and the command.
+type Cause = (String, String);
+
+pub(super) fn check(item: &Item<'_>, now: i64, facts: &Facts, findings: &mut Findings) {
+    let Some(deleted) = metadata_time(item.json(), "deletionTimestamp") else {
+        return;
+    };
+    if now - deleted < MAX_TERMINATING {
+        return;
+    }
+    let object = arguments(&item.name);
+    let cause = match item.plural() {
+        "namespaces" => of_namespace(item),
+        "pods" => of_pod(item, &object, facts),
+        "persistentvolumeclaims" => of_claim(item, facts),
+        "persistentvolumes" => of_volume(item.json()),
+        _ => None,
+    };
+    let (reason, command) = cause.unwrap_or_else(|| of_finalizers(item.json(), &object));
+    let reason = format!("deleted {} minutes ago: {reason}", (now - deleted) / 60);
+    findings.add(Problem::Terminating, &object, &reason, &command);
+}
+
+/// The namespace controller writes its obstacles into the conditions.
+fn of_namespace(item: &Item<'_>) -> Option<Cause> {
+    if list(item.json(), "/spec/finalizers").is_empty() {
+        return None;
+    }
+    let conditions = list(item.json(), "/status/conditions").iter();
+    let conditions = conditions.filter(|it| text(it, "/status") == "True");
+    let messages: Vec<_> = conditions.clone().map(|it| text(it, "/message")).collect();
+    let mut types = conditions.map(|it| text(it, "/type"));
+    let command = if types.any(|it| it == "NamespaceDeletionDiscoveryFailure") {
+        "kubectl get apiservices".to_owned()
+    } else {
+        format!("etcdtool kube get -n {}", word(&item.name.name))
+    };
+    if messages.is_empty() {
+        let reason = "its conditions have no cause: is the controller manager running?";
+        return Some((reason.to_owned(), command));
+    }
+    Some((messages.join("; "), command))
+}
+
+/// The kubelet sets the grace period to 0 once the containers have stopped.
+fn of_pod(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
+    let (pod, node) = (item.json(), text(item.json(), "/spec/nodeName"));
+    let grace = pod.pointer("/metadata/deletionGracePeriodSeconds");
+    let is_stopped = grace.and_then(Value::as_i64).unwrap_or_default() == 0;
+    if node.is_empty() || is_stopped && !list(pod, "/metadata/finalizers").is_empty() {
+        return None;
+    }
+    if facts.has(Fact::ReadyNode(node)) || facts.has(Fact::UnreadName(node)) {
+        let reason = format!("the kubelet of the node {node} has not stopped it");
+        return Some((reason, format!("kubectl describe {object}")));
+    }
+    let state = if facts.has(Fact::Node(node)) {
+        "is not ready"
+    } else {
+        "no longer exists"
+    };
+    // On a node that is only cut off, the pod would run beside its replacement.
+    let command = format!("# once the machine is certainly off: kubectl delete {object} --force");
+    Some((format!("its node {node} {state}"), command))
+}
+
+fn of_claim(item: &Item<'_>, facts: &Facts) -> Option<Cause> {
+    let pod = facts.user_of_claim(item.namespace(), &item.name.name)?;
+    let command = describe("pod", item.namespace(), pod);
+    Some((format!("the pod {pod} still uses it"), command))
+}
+
+fn of_volume(volume: &Value) -> Option<Cause> {
+    let claim = volume.pointer("/spec/claimRef")?;
+    let (namespace, name) = (text(claim, "/namespace"), text(claim, "/name"));
+    let reason = format!("it is still bound to the claim {namespace}/{name}");
+    let is_bound = text(volume, "/status/phase") == "Bound";
+    is_bound.then(|| (reason, describe("pvc", namespace, name)))
+}
+
+fn describe(kind: &str, namespace: &str, name: &str) -> String {
+    let (name, namespace) = (word(name), word(namespace));
+    format!("kubectl describe {kind}/{name} -n {namespace}")
+}
+
+fn of_finalizers(json: &Value, object: &str) -> Cause {
+    let finalizers = list(json, "/metadata/finalizers").iter();
+    let finalizers: Vec<_> = finalizers.filter_map(Value::as_str).collect();
+    if let Some((name, awaited)) = PROTECTIONS.iter().find(|it| finalizers.contains(&it.0)) {
+        let reason = format!("its finalizer {name} waits for {awaited}");
+        return (reason, format!("kubectl describe {object}"));
+    }
+    if finalizers.is_empty() {
+        let reason = "it has no finalizer, but the deletion was not completed".to_owned();
+        return (reason, format!("kubectl delete {object}"));
+    }
+    let finalizers = finalizers.join(", ");
+    let patch = r#"--type merge -p '{"metadata":{"finalizers":null}}'"#;
+    let reason = format!("it waits for the finalizer {finalizers}: is its controller running?");
+    (reason, format!("kubectl patch {object} {patch}"))
+}

@@ -1,0 +1,170 @@
+//! Facts about all objects, for findings that depend on other objects.
+
+use std::collections::{HashMap, HashSet};
+use std::hash::{BuildHasher, RandomState};
+
+use kube_objects::metadata_time;
+use serde_json::Value;
+
+use super::item::{Item, list, text};
+use crate::base::time;
+
+/// Pairs of strings are a namespace and a name, unless noted.
+#[derive(Clone, Copy, Hash)]
+pub(super) enum Fact<'a> {
+    Uid(&'a str),
+    /// An object with this name cannot be decoded, so that its UID is unknown.
+    UnreadName(&'a str),
+    /// An object of this built-in resource cannot be decoded.
+    UnreadResource(&'a str),
+    /// An object with this kind in lower case and this name owns another one.
+    Owner(&'a str, &'a str),
+    /// The key with this name decrypts an object of this resource.
+    Decrypts {
+        key: &'a str,
+        resource: &'a str,
+    },
+    /// Another server has the API of this group.
+    Aggregated(&'a str),
+    /// An APIService has this name: `VERSION.GROUP`.
+    Served(&'a str),
+    Node(&'a str),
+    ReadyNode(&'a str),
+    Service(&'a str, &'a str),
+    ReachableService(&'a str, &'a str),
+}
+
+/// The versions of a custom resource.
+pub(super) struct Versions {
+    pub(super) all: Vec<String>,
+    pub(super) storage: String,
+}
+
+#[derive(Default)]
+pub(super) struct Facts {
+    /// Only hashes are kept: a large cluster has millions of facts.
+    hashes: HashSet<u64>,
+    hasher: RandomState,
+    /// The definitions by name; none for one that cannot be decoded.
+    pub(super) definitions: HashMap<String, Option<Versions>>,
+    /// The volume claims that are being deleted, each with a pod that uses it.
+    deleted_claims: HashMap<(String, String), Option<String>>,
+    /// The latest time that the control plane has written.
+    pub(super) last_write: i64,
+    pub(super) has_encrypted: bool,
+}
+
+impl Facts {
+    pub(super) fn has(&self, fact: Fact<'_>) -> bool {
+        self.hashes.contains(&self.hasher.hash_one(fact))
+    }
+
+    fn insert(&mut self, fact: Fact<'_>) {
+        self.hashes.insert(self.hasher.hash_one(fact));
+    }
+
+    /// A pod that uses a claim that is being deleted.
+    pub(super) fn user_of_claim(&self, namespace: &str, name: &str) -> Option<&str> {
+        let claim = (namespace.to_owned(), name.to_owned());
+        self.deleted_claims.get(&claim)?.as_deref()
+    }
+
+    pub(super) fn add(&mut self, item: &Item<'_>) {
+        let name = item.name.name.as_str();
+        self.has_encrypted |= item.envelope.is_some();
+        if item.plural() == "customresourcedefinitions" {
+            let versions = item.content.as_ref().ok().map(versions);
+            self.definitions.insert(name.to_owned(), versions);
+        }
+        let Ok(json) = &item.content else {
+            self.insert(Fact::UnreadName(name));
+            self.insert(Fact::UnreadResource(item.plural()));
+            return;
+        };
+        self.insert(Fact::Uid(text(json, "/metadata/uid")));
+        for owner in list(json, "/metadata/ownerReferences") {
+            let kind = text(owner, "/kind").to_lowercase();
+            self.insert(Fact::Owner(&kind, text(owner, "/name")));
+        }
+        if let (Some(envelope), None) = (item.envelope, item.refusal) {
+            let (key, resource) = (envelope.key, item.resource.name.as_str());
+            self.insert(Fact::Decrypts { key, resource });
+        }
+        let created = metadata_time(json, "creationTimestamp");
+        self.last_write = self.last_write.max(created.unwrap_or_default());
+        self.add_of_kind(item, json);
+    }
+
+    fn add_of_kind(&mut self, item: &Item<'_>, json: &Value) {
+        let (namespace, name) = (item.namespace(), item.name.name.as_str());
+        let has_items = |value, pointer| !list(value, pointer).is_empty();
+        match item.plural() {
+            "apiservices" => {
+                self.insert(Fact::Served(name));
+                if !text(json, "/spec/service/name").is_empty() {
+                    self.insert(Fact::Aggregated(text(json, "/spec/group")));
+                }
+            }
+            "endpoints" => {
+                let mut subsets = list(json, "/subsets").iter();
+                if subsets.any(|it| has_items(it, "/addresses")) {
+                    self.insert(Fact::ReachableService(namespace, name));
+                }
+            }
+            "endpointslices" => {
+                let is_ready = |it: &Value| it.pointer("/conditions/ready") != Some(&false.into());
+                if list(json, "/endpoints").iter().any(is_ready) {
+                    let service = text(json, "/metadata/labels/kubernetes.io~1service-name");
+                    self.insert(Fact::ReachableService(namespace, service));
+                }
+            }
+            // The leases of nodes have the time of other clocks.
+            "leases" if namespace == "kube-system" => {
+                let renewed = time::parse(text(json, "/spec/renewTime"));
+                self.last_write = self.last_write.max(renewed.unwrap_or_default());
+            }
+            "nodes" => {
+                self.insert(Fact::Node(name));
+                let is_ready = |it| (text(it, "/type"), text(it, "/status")) == ("Ready", "True");
+                if list(json, "/status/conditions").iter().any(is_ready) {
+                    self.insert(Fact::ReadyNode(name));
+                }
+            }
+            "persistentvolumeclaims" if metadata_time(json, "deletionTimestamp").is_some() => {
+                let claim = (namespace.to_owned(), name.to_owned());
+                self.deleted_claims.insert(claim, None);
+            }
+            // The keys of pods follow those of claims. A pod without a node uses no claim yet.
+            "pods" if !text(json, "/spec/nodeName").is_empty() => {
+                for volume in list(json, "/spec/volumes") {
+                    let claim = match volume.get("ephemeral") {
+                        Some(_) => format!("{name}-{}", text(volume, "/name")),
+                        None => text(volume, "/persistentVolumeClaim/claimName").to_owned(),
+                    };
+                    if let Some(user) = self.deleted_claims.get_mut(&(namespace.into(), claim)) {
+                        *user = Some(name.to_owned());
+                    }
+                }
+            }
+            "services" => {
+                self.insert(Fact::Service(namespace, name));
+                if text(json, "/spec/type") == "ExternalName" {
+                    self.insert(Fact::ReachableService(namespace, name));
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+fn versions(definition: &Value) -> Versions {
+    let versions = list(definition, "/spec/versions").iter();
+    let name = |version: &Value| text(version, "/name").to_owned();
+    let is_storage = |version: &&Value| version.get("storage") == Some(&true.into());
+    // Old definitions have only `version`.
+    let only = || text(definition, "/spec/version").to_owned();
+    Versions {
+        storage: versions.clone().find(is_storage).map_or_else(only, name),
+        all: versions.map(name).collect(),
+    }
+}

@@ -1,0 +1,97 @@
+//! An object as the checks receive it.
+
+use kube_objects::{
+    EncryptionKeys, Envelope, Error as DecodeError, ObjectName, Refusal, Resource, validate,
+};
+use serde_json::Value;
+
+use crate::base::error::Result;
+use crate::client::Pair;
+use crate::kubernetes::{KeyResource, ObjectRange, ObjectReader};
+
+pub(super) struct Item<'a> {
+    /// The key below the API server's prefix.
+    pub(super) key: &'a str,
+    pub(super) name: ObjectName,
+    pub(super) resource: KeyResource,
+    pub(super) content: std::result::Result<Value, DecodeError>,
+    pub(super) envelope: Option<Envelope<'a>>,
+    /// Why the API server's configuration refuses the value, if the configuration is known.
+    pub(super) refusal: Option<Refusal>,
+}
+
+impl Item<'_> {
+    /// Null if the object cannot be decoded.
+    pub(super) fn json(&self) -> &Value {
+        self.content.as_ref().unwrap_or(&Value::Null)
+    }
+
+    /// Empty for objects of the whole cluster.
+    pub(super) fn namespace(&self) -> &str {
+        self.name.namespace.as_deref().unwrap_or_default()
+    }
+
+    /// The plural of a built-in resource; empty for others.
+    pub(super) fn plural(&self) -> &str {
+        self.resource.built_in.map_or("", |it| &it.plural)
+    }
+}
+
+pub(super) async fn each_item(
+    reader: &ObjectReader,
+    config: Option<&EncryptionKeys>,
+    mut handle: impl FnMut(&Item<'_>),
+) -> Result<()> {
+    let handle = |key: &str, pair: &Pair<'_>| {
+        let (mut object, resource) = (reader.object(pair), KeyResource::of(key));
+        if let Ok(Err(error)) = object.content.as_ref().map(|it| check_type(it, &resource)) {
+            object.content = Err(error);
+            object.name = ObjectName::of_key(key);
+        }
+        let refusal = config.and_then(|it| it.refusal(&resource.name, pair.key, pair.value));
+        handle(&Item {
+            key,
+            name: object.name,
+            envelope: config.map_or(Envelope::of(pair.value), |it| it.envelope(pair.value)),
+            // The entry of an unknown resource is a guess.
+            refusal: refusal.filter(|_| resource.is_known() || object.content.is_err()),
+            content: object.content,
+            resource,
+        });
+        Ok(())
+    };
+    reader.each_value(&ObjectRange::all(), handle).await
+}
+
+/// Checks that the API server can decode the object as one of this resource.
+fn check_type(json: &Value, resource: &KeyResource) -> std::result::Result<(), DecodeError> {
+    let (kind, version) = (text(json, "/kind"), text(json, "/apiVersion"));
+    let (group, _) = version.split_once('/').unwrap_or_default();
+    let is_expected = match resource.built_in {
+        Some(built_in) => kind.eq_ignore_ascii_case(&built_in.singular),
+        None => !resource.is_custom || !kind.is_empty() && group == resource.group(),
+    };
+    if !is_expected {
+        return Err(DecodeError::Damaged("it has an object of another kind"));
+    }
+    if json.get("metadata").is_some_and(|it| !it.is_object()) {
+        return Err(DecodeError::Damaged("its metadata is invalid"));
+    }
+    // The table of types lacks definitions and APIServices.
+    match resource.built_in {
+        Some(built_in) if !Resource::has_group(&built_in.group) => validate(json),
+        _ => Ok(()),
+    }
+}
+
+/// The string at a JSON pointer; empty if there is none.
+pub(super) fn text<'a>(value: &'a Value, pointer: &str) -> &'a str {
+    let found = value.pointer(pointer).and_then(Value::as_str);
+    found.unwrap_or_default()
+}
+
+/// The list at a JSON pointer; empty if there is none.
+pub(super) fn list<'a>(value: &'a Value, pointer: &str) -> &'a [Value] {
+    let found = value.pointer(pointer).and_then(Value::as_array);
+    found.map_or(&[], Vec::as_slice)
+}

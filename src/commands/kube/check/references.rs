@@ -1,0 +1,104 @@
+//! Finds references to owners and services that are gone.
+
+use serde_json::{Value, json};
+
+use super::facts::{Fact, Facts};
+use super::findings::Findings;
+use super::item::{Item, list, text};
+use super::output::Problem;
+use crate::commands::kube::inspection::{arguments, word};
+
+pub(super) fn check_owners(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
+    let owners = list(item.json(), "/metadata/ownerReferences");
+    if owners.is_empty() || !owners.iter().all(|owner| is_gone(owner, facts)) {
+        return;
+    }
+    let names: Vec<_> = owners.iter().map(|owner| text(owner, "/name")).collect();
+    let (names, object) = (names.join(", "), arguments(&item.name));
+    let reason =
+        format!("its owner {names} no longer exists: it will be deleted, unless you keep it");
+    let patch = r#"--type merge -p '{"metadata":{"ownerReferences":null}}'"#;
+    let command = format!("kubectl patch {object} {patch}");
+    findings.add(Problem::NoOwner, &object, &reason, &command);
+}
+
+/// The owners of an aggregated API are stored elsewhere.
+fn is_gone(owner: &Value, facts: &Facts) -> bool {
+    let version = text(owner, "/apiVersion");
+    let (group, _) = version.split_once('/').unwrap_or_default();
+    !facts.has(Fact::Uid(text(owner, "/uid")))
+        && !facts.has(Fact::UnreadName(text(owner, "/name")))
+        && !facts.has(Fact::Aggregated(group))
+}
+
+/// Checks the services that the API server calls while it handles requests.
+pub(super) fn check_services(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
+    let json = item.json();
+    let mut report = |effect: &str, cause: String, command: &str| {
+        let reason = format!("{effect}, because its service {cause}");
+        let object = arguments(&item.name);
+        findings.add(Problem::NoEndpoints, &object, &reason, command);
+    };
+    let cause = |value: &Value, pointer| unreachable(value.pointer(pointer)?, facts);
+    match item.plural() {
+        "mutatingwebhookconfigurations" | "validatingwebhookconfigurations" => {
+            for webhook in list(json, "/webhooks") {
+                let can_block = text(webhook, "/failurePolicy") == "Fail"
+                    && !list(webhook, "/rules").is_empty();
+                let Some(cause) = cause(webhook, "/clientConfig/service").filter(|_| can_block)
+                else {
+                    continue;
+                };
+                let name = text(webhook, "/name");
+                let effect = format!("the webhook {name} rejects every request that it matches");
+                let patch = json!({"webhooks": [{"name": name, "failurePolicy": "Ignore"}]});
+                let (object, patch) = (arguments(&item.name), word(&patch.to_string()));
+                let command = format!("kubectl patch {object} -p {patch}");
+                report(&effect, cause, &command);
+            }
+        }
+        "apiservices" => {
+            if let Some(cause) = cause(json, "/spec/service") {
+                let file = word(&format!("apiservice-{}.yaml", item.name.name));
+                let object = arguments(&item.name);
+                let save = format!("kubectl get {object} -o yaml > {file}");
+                let advice = "# start the service's pods; if it is uninstalled";
+                let command = format!("{advice}: {save} && kubectl delete {object}");
+                report(
+                    "its API and the deletion of namespaces fail",
+                    cause,
+                    &command,
+                );
+            }
+        }
+        // With one version, nothing is converted.
+        "customresourcedefinitions" if list(json, "/spec/versions").len() > 1 => {
+            let cause = cause(json, "/spec/conversion/webhookClientConfig/service")
+                .or_else(|| cause(json, "/spec/conversion/webhook/clientConfig/service"));
+            if let Some(cause) = cause {
+                let command =
+                    "# start the service's pods: without the webhook, writes can lose fields";
+                report("the conversion between its versions fails", cause, command);
+            }
+        }
+        _ => {}
+    }
+}
+
+/// The name of a service that certainly cannot be called, with the reason.
+fn unreachable(service: &Value, facts: &Facts) -> Option<String> {
+    let (namespace, name) = (text(service, "/namespace"), text(service, "/name"));
+    let resources = ["services", "endpoints", "endpointslices"];
+    let is_unknown = resources
+        .iter()
+        .any(|it| facts.has(Fact::UnreadResource(it)));
+    // The API server calls itself directly.
+    if is_unknown || name.is_empty() || (namespace, name) == ("default", "kubernetes") {
+        return None;
+    }
+    if !facts.has(Fact::Service(namespace, name)) {
+        return Some(format!("{namespace}/{name} does not exist"));
+    }
+    let is_reachable = facts.has(Fact::ReachableService(namespace, name));
+    (!is_reachable).then(|| format!("{namespace}/{name} has no ready endpoints"))
+}

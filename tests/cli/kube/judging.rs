@@ -1,0 +1,265 @@
+//! The causes and remedies of `kube check`.
+
+use serde_json::{Value, json};
+
+use super::{KEYS, Kubernetes};
+use crate::support::{offline, run, stderr_of, tool, words};
+
+const LONG_AGO: &str = "2024-05-01T10:00:00Z";
+const WIDGETS: &str = "apiextensions.k8s.io/customresourcedefinitions/widgets.demo.example.com";
+
+impl Kubernetes {
+    fn put_value(&self, key: &str, value: &[u8]) {
+        let put = tool(&self.server, ["put", &format!("/registry/{key}")]);
+        put.stdin(value).run().expect(0);
+    }
+
+    /// Stores an object as JSON, which the API server reads for every kind. `key` is `RESOURCE/[shop/]NAME`.
+    fn put_object(&self, key: &str, kind: &str, mut object: Value) {
+        let (version, kind) = kind.rsplit_once('/').unwrap_or(("v1", kind));
+        object["apiVersion"] = version.into();
+        object["kind"] = kind.into();
+        object["metadata"]["name"] = key.rsplit('/').next().into();
+        if key.contains("/shop/") {
+            object["metadata"]["namespace"] = "shop".into();
+        }
+        self.put_value(key, object.to_string().as_bytes());
+    }
+
+    fn checked(&self, code: i32) -> String {
+        let found = run(&self.server, &format!("kube check {KEYS}")).expect(code);
+        found.stdout_text().to_owned()
+    }
+
+    /// Fails the test unless there are exactly these findings, each with its reason's end and its command's beginning.
+    #[track_caller]
+    fn assert_findings(&self, expected: &[(&str, &str)]) {
+        let found = self.checked(if expected.is_empty() { 0 } else { 6 });
+        assert_eq!(found.lines().count(), 2 * expected.len() + 1, "{found}");
+        for (reason, command) in expected {
+            let lines = format!("{reason}\n    {command}");
+            assert!(found.contains(&lines), "no '{lines}' in:\n{found}");
+        }
+    }
+}
+
+fn deleted(finalizers: &[&str]) -> Value {
+    json!({"deletionTimestamp": LONG_AGO, "finalizers": finalizers})
+}
+
+#[test]
+fn a_wrong_prefix_is_an_error() {
+    let kubernetes = Kubernetes::start();
+    for command in ["check", "encryption"] {
+        let line = ["kube", command, "--etcd-prefix", "/other"];
+        let error = stderr_of(tool(&kubernetes.server, line), 4);
+        assert!(error.contains("no Kubernetes objects below /other"));
+    }
+}
+
+#[test]
+fn remedies_for_damaged_values_keep_everything_else() {
+    let kubernetes = Kubernetes::start();
+    let owner = json!({"kind": "ConfigMap", "name": "owner", "uid": "1"});
+    let owned = json!({"metadata": {"ownerReferences": [owner]}});
+    kubernetes.put_object("configmaps/shop/owned", "ConfigMap", owned);
+    kubernetes.put_object("configmaps/shop/settings", "Secret", json!({}));
+    kubernetes.put_value("configmaps/shop/owner", b"garbage");
+    kubernetes.put_value("persistentvolumeclaims/shop/files", b"garbage");
+    let garbage = "the value is not a Kubernetes object";
+    kubernetes.assert_findings(&[
+        ("an object of another kind", "etcdtool rename --exact /registry/configmaps/shop/settings /damaged/"),
+        (garbage, "etcdtool revert /registry/configmaps/shop/owner --from BACKUP --undo damaged_configmaps_shop_owner.jsonl"),
+        (garbage, "etcdtool revert /registry/persistentvolumeclaims/shop/files --from BACKUP"),
+    ]);
+}
+
+#[test]
+fn json_that_the_api_server_cannot_decode_is_damaged() {
+    let kubernetes = Kubernetes::start();
+    let secret = json!({"data": {"password": "not base64"}});
+    kubernetes.put_object("secrets/shop/a", "Secret", secret);
+    let spec = json!({"spec": {"replicas": "3"}});
+    kubernetes.put_object("deployments/shop/a", "apps/v1/Deployment", spec);
+    kubernetes.put_object("demo.example.com/gadgets/a", "other/v1/Gadget", json!({}));
+    let gadget = json!({"apiVersion": "demo.example.com/v1", "kind": "Gadget", "metadata": 7});
+    kubernetes.put_value("demo.example.com/gadgets/b", gadget.to_string().as_bytes());
+    kubernetes.assert_findings(&[
+        ("a field has another type", "etcdtool rename"),
+        ("a field has another type", "etcdtool revert"),
+        ("an object of another kind", "etcdtool revert"),
+        ("its metadata is invalid", "etcdtool revert"),
+    ]);
+}
+
+#[test]
+fn unknown_objects_are_no_problems_and_no_success() {
+    let kubernetes = Kubernetes::start();
+    let newer = b"k8s\0\n\x18\n\x0dnew.k8s.io/v1\x12\x07Novelty\x12\x05\n\x03\n\x01a";
+    kubernetes.put_value("novelties/a", newer);
+    kubernetes.put_value("other/a", b"1");
+    kubernetes.put_object("daemonsets/shop/a", "apps/v9/DaemonSet", json!({}));
+    let removed = "resource.k8s.io/v1alpha3/DeviceClass";
+    kubernetes.put_object("deviceclasses/a", removed, json!({}));
+    kubernetes.put_value(WIDGETS, b"k8s:enc:kms:v2:vault:");
+    let kms = "- {resources: ['*.apiextensions.k8s.io'], providers: [kms: {apiVersion: v2, name: vault}, identity: {}]}";
+    let file = kubernetes.path("kms.yaml");
+    std::fs::write(&file, format!("{}{kms}", include_str!("encryption.yaml"))).unwrap();
+    let line = format!("kube check --encryption-config {file} -o json");
+    let found = run(&kubernetes.server, &line).expect(6).json();
+    assert_eq!(found["problems"], json!([]));
+    let unchecked = found["unchecked"].as_array().unwrap();
+    assert_eq!(unchecked.len(), 5, "{found}");
+    let is_comment = |it: &Value| it["command"].as_str().unwrap().starts_with('#');
+    assert!(unchecked.iter().all(is_comment), "{found}");
+}
+
+#[test]
+fn stuck_deletions_have_their_cause() {
+    let kubernetes = Kubernetes::start();
+    let put = |key, kind, object| kubernetes.put_object(key, kind, object);
+    let conditions = json!([
+        {"type": "NamespaceDeletionDiscoveryFailure", "status": "True", "message": "1 failing: metrics.k8s.io/v1beta1"},
+        {"type": "NamespaceContentRemaining", "status": "False", "message": "All content removed"},
+    ]);
+    let namespace = json!({"metadata": deleted(&[]), "spec": {"finalizers": ["kubernetes"]}, "status": {"conditions": conditions}});
+    put("namespaces/old", "Namespace", namespace);
+    for (key, status) in [("minions/up", "True"), ("minions/down", "Unknown")] {
+        let conditions = json!([{"type": "Ready", "status": status}]);
+        put(key, "Node", json!({"status": {"conditions": conditions}}));
+    }
+    let volumes = json!([{"name": "data", "persistentVolumeClaim": {"claimName": "used"}}]);
+    let spec = json!({"nodeName": "up", "volumes": volumes});
+    put("pods/shop/user", "Pod", json!({"spec": spec}));
+    for (key, node) in [
+        ("pods/shop/a", "up"),
+        ("pods/shop/b", "down"),
+        ("pods/shop/c", "gone"),
+    ] {
+        let mut metadata = deleted(&["example.com/cleanup"]);
+        metadata["deletionGracePeriodSeconds"] = 30.into();
+        put(
+            key,
+            "Pod",
+            json!({"metadata": metadata, "spec": {"nodeName": node}}),
+        );
+    }
+    let claim = json!({"metadata": deleted(&["kubernetes.io/pvc-protection"])});
+    put(
+        "persistentvolumeclaims/shop/used",
+        "PersistentVolumeClaim",
+        claim,
+    );
+    let spec = json!({"claimRef": {"namespace": "shop", "name": "used"}});
+    let volume = json!({"metadata": deleted(&["kubernetes.io/pv-protection"]), "spec": spec, "status": {"phase": "Bound"}});
+    put("persistentvolumes/disk2", "PersistentVolume", volume);
+    let owner = json!({"metadata": deleted(&["example.com/cleanup", "orphan"])});
+    put("configmaps/shop/owner", "ConfigMap", owner);
+    kubernetes.assert_findings(&[
+        (
+            "ago: 1 failing: metrics.k8s.io/v1beta1",
+            "kubectl get apiservices",
+        ),
+        ("the node up has not stopped it", "kubectl describe pod/a"),
+        ("its node down is not ready", "# once the machine is"),
+        ("its node gone no longer exists", "# once the machine is"),
+        ("the pod user still uses it", "kubectl describe pod/user"),
+        ("bound to the claim shop/used", "kubectl describe pvc/used"),
+        ("the release of the objects it owns", "kubectl describe"),
+    ]);
+}
+
+#[test]
+fn a_backup_is_judged_at_its_own_time() {
+    let kubernetes = Kubernetes::start();
+    run(&kubernetes.server, "del /registry/ --prefix").expect(0);
+    let pod = json!({"metadata": deleted(&["example.com/cleanup"])});
+    kubernetes.put_object("pods/shop/web", "Pod", pod);
+    let check_at = |time: &str| {
+        let metadata = json!({"namespace": "kube-system"});
+        let lease = json!({"metadata": metadata, "spec": {"renewTime": format!("2024-05-01T{time}.000000Z")}});
+        kubernetes.put_object(
+            "leases/kube-system/kube-scheduler",
+            "coordination.k8s.io/v1/Lease",
+            lease,
+        );
+        let file = kubernetes.path(&time.replace(':', ""));
+        run(&kubernetes.server, &format!("snapshot save {file}")).expect(0);
+        offline(words("kube check --from").chain([&*file])).run()
+    };
+    check_at("10:00:02").expect(0);
+    let found = check_at("10:07:00").expect(6);
+    for text in [
+        "deleted 7 minutes ago",
+        "# after a restore of this backup: kubectl",
+    ] {
+        assert!(found.stdout_text().contains(text), "{found}");
+    }
+}
+
+#[test]
+fn services_that_the_api_server_calls_need_endpoints() {
+    let kubernetes = Kubernetes::start();
+    let put = |key, kind, object| kubernetes.put_object(key, kind, object);
+    let service = json!({"service": {"namespace": "shop", "name": "hook"}});
+    let webhook = |name, policy| json!({"name": name, "failurePolicy": policy, "rules": [{}], "clientConfig": service});
+    let webhooks = json!({"webhooks": [webhook("strict", "Fail"), webhook("lax", "Ignore")]});
+    put(
+        "mutatingwebhookconfigurations/policy",
+        "admissionregistration.k8s.io/v1/MutatingWebhookConfiguration",
+        webhooks,
+    );
+    put(
+        "apiregistration.k8s.io/apiservices/v1.metrics",
+        "APIService",
+        json!({"spec": service}),
+    );
+    let versions = json!([{"name": "v1", "storage": true}, {"name": "v2"}]);
+    let spec = json!({"versions": versions, "conversion": {"webhookClientConfig": service}});
+    put(WIDGETS, "CustomResourceDefinition", json!({"spec": spec}));
+    let assert_all = |cause| {
+        let patch = r#"kubectl patch mutatingwebhookconfiguration.admissionregistration.k8s.io/policy -p '{"webhooks":[{"failurePolicy":"Ignore","name":"strict"}]}'"#;
+        let commands = [
+            patch,
+            "# start the service's pods;",
+            "# start the service's pods:",
+        ];
+        kubernetes.assert_findings(&commands.map(|command| (cause, command)));
+    };
+    assert_all("shop/hook does not exist");
+    put("services/specs/shop/hook", "Service", json!({}));
+    let put_slice = |is_ready| {
+        let metadata = json!({"labels": {"kubernetes.io/service-name": "hook"}});
+        let slice =
+            json!({"metadata": metadata, "endpoints": [{"conditions": {"ready": is_ready}}]});
+        put(
+            "endpointslices/shop/hook-1",
+            "discovery.k8s.io/v1/EndpointSlice",
+            slice,
+        );
+    };
+    put_slice(false);
+    assert_all("shop/hook has no ready endpoints");
+    put_slice(true);
+    kubernetes.assert_findings(&[]);
+}
+
+#[test]
+fn custom_resources_in_other_versions_are_named() {
+    let kubernetes = Kubernetes::start();
+    let define = |versions: Value| {
+        let definition = json!({"spec": {"versions": versions}});
+        kubernetes.put_object(WIDGETS, "CustomResourceDefinition", definition);
+    };
+    let names = "shop/left, shop/new-key-1, shop/old-key-1";
+    define(json!([{"name": "v1"}, {"name": "v2", "storage": true}]));
+    kubernetes.assert_findings(&[(
+        &format!("3 objects stored as v1, while the storage version is v2: {names}"),
+        "kubectl get widgets.demo.example.com -A -o json | kubectl replace --validate=false -f -",
+    )]);
+    define(json!([{"name": "v2", "storage": true}]));
+    kubernetes.assert_findings(&[(
+        &format!("3 objects stored as v1, which the definition lacks: {names}"),
+        "kubectl patch crd/widgets.demo.example.com --type json",
+    )]);
+}

@@ -27,9 +27,10 @@ test-all: tools etcd ## Run all tests on all installed versions of etcd, and tes
 	ETCD_VERSIONS=all $(RUN_TESTS)
 	$(MAKE) test-packages
 
-test-kubernetes: tools etcd ## Delete objects of a real API server, and bring them back
+test-kubernetes: tools etcd ## Restore and repair the objects of a real API server
 	cargo build
 	scripts/test-kubernetes
+	scripts/test-kubernetes-check
 
 test-kine: tools etcd ## Run the tests that need kine, which is built with Go
 	scripts/get-kine

@@ -204,8 +204,10 @@ resources: [{resources: [secrets], providers: [kms: {apiVersion: v2, name: vault
     run(line, 0);
     run("kube encryption --check", 1);
 
-    assert_has(&run("kube check", 6), "result unknown");
-    assert_has(&run("kube check --allow-unchecked", 0), "result unknown");
+    assert_has(
+        &run("kube check", 0),
+        "not checked, because their key is unknown: 2",
+    );
     let removed = config.replace("vault", "other");
     let found = kubernetes.with_config("kube check --allow-unchecked", &removed);
     assert_has(&found.expect(6), "which the configuration lacks");

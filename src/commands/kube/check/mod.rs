@@ -52,7 +52,7 @@ pub struct KubeCheckArgs {
     source: SourceOptions,
     #[command(flatten)]
     reader: ReaderOptions,
-    /// Don't fail for objects that cannot be checked, such as those of KMS
+    /// Don't fail for objects that cannot be checked, as without their key
     #[arg(long)]
     allow_unchecked: bool,
     /// Wait until the control plane and the nodes work again, then check

@@ -91,6 +91,15 @@ impl Output for KubeCheckOutput {
         let count = self.problems.len() as u64 + self.omitted;
         let problems = counted(count, "problem", "problems");
         match (count, self.unchecked.is_empty()) {
+            (_, true) if self.encrypted > 0 => {
+                let problems = if count == 0 { "no problems" } else { &problems };
+                let unchecked = "not checked, because their key is unknown";
+                writeln!(
+                    out,
+                    "{objects}, {problems}; {unchecked}: {}",
+                    self.encrypted
+                )
+            }
             (0, true) => writeln!(out, "{objects}, no problems"),
             (0, false) => writeln!(out, "{objects}, result unknown: the check is incomplete"),
             (_, true) => writeln!(out, "{objects}, {problems}"),

@@ -94,7 +94,7 @@ impl Selection {
         let [(kind, Some(name))] = self.words.as_slice() else {
             return None;
         };
-        let resource = Resource::built_in().find(|it| it.is_named(kind))?;
+        let resource = Resource::built_in().find(|it| it.is_named(kind) && !it.is_preview)?;
         let range = self.select(resource, Some(name)).range;
         range.is_single.then_some(range.key)
     }
@@ -109,11 +109,14 @@ impl Selection {
             };
             return Ok(vec![Selected { range, named: None }]);
         }
-        let mut resources: Vec<_> = Resource::built_in().cloned().collect();
+        let (previews, mut resources): (Vec<_>, Vec<_>) =
+            Resource::built_in().cloned().partition(|it| it.is_preview);
         let is_built_in = |(kind, _): &(String, _)| resources.iter().any(|it| it.is_named(kind));
         if !self.words.iter().all(is_built_in) {
             resources.extend(definitions(reader).await?);
         }
+        // Most clusters do not serve them, and `workloads` or `podgroups` then means a custom kind.
+        resources.extend(previews);
         let selected = self.words.iter().map(|(kind, name)| {
             let Some(resource) = resources.iter().find(|it| it.is_named(kind)) else {
                 let message = format!("there is no kind '{kind}' below {}", reader.prefix());

@@ -1,4 +1,4 @@
-//! Label selectors of kubectl: `app=web,tier!=db,canary,!old`.
+//! Label selectors of kubectl: `app=web,tier!=db,canary,!old,zone in (a,b)`.
 
 use std::str::FromStr;
 
@@ -11,8 +11,8 @@ pub struct LabelSelector(Vec<Condition>);
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Condition {
     label: String,
-    /// None if only the presence of the label counts.
-    value: Option<String>,
+    /// The label must have one of them. None if only its presence counts.
+    values: Option<Vec<String>>,
     is_negated: bool,
 }
 
@@ -20,7 +20,12 @@ impl FromStr for LabelSelector {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let conditions = text.split(',').map(Condition::parse);
+        let mut is_in_set = false;
+        let conditions = text.split(|c| {
+            is_in_set = c == '(' || is_in_set && c != ')';
+            c == ',' && !is_in_set
+        });
+        let conditions = conditions.map(Condition::parse);
         Ok(Self(conditions.collect::<Result<_, _>>()?))
     }
 }
@@ -28,7 +33,9 @@ impl FromStr for LabelSelector {
 impl Condition {
     fn parse(text: &str) -> Result<Self, String> {
         let text = text.trim();
-        let (label, value, is_negated) = if let Some((label, value)) = text.split_once("!=") {
+        let (label, values, is_negated) = if let Some(set) = parse_set(text) {
+            set
+        } else if let Some((label, value)) = text.split_once("!=") {
             (label, Some(value), true)
         } else if let Some((label, value)) = text.split_once('=') {
             (label, Some(value.trim_start_matches('=')), false)
@@ -41,14 +48,24 @@ impl Condition {
         let is_name = |c: char| c.is_ascii_alphanumeric() || "-_./".contains(c);
         if label.is_empty() || !label.chars().all(is_name) {
             return Err(format!(
-                "'{text}' is none of LABEL=VALUE, LABEL!=VALUE, LABEL and !LABEL"
+                "'{text}' is none of LABEL=VALUE, LABEL!=VALUE, LABEL in (A,B), LABEL notin (A,B), LABEL and !LABEL"
             ));
         }
         Ok(Self {
             label: label.to_owned(),
-            value: value.map(|value| value.trim().to_owned()),
+            values: values.map(|values| values.split(',').map(|it| it.trim().to_owned()).collect()),
             is_negated,
         })
+    }
+}
+
+/// The label and the values of `LABEL in (A,B)` or `LABEL notin (A,B)`, and whether it is the latter.
+fn parse_set(text: &str) -> Option<(&str, Option<&str>, bool)> {
+    let (start, values) = text.strip_suffix(')')?.split_once('(')?;
+    match start.trim_end().rsplit_once(char::is_whitespace)? {
+        (label, "in") => Some((label, Some(values), false)),
+        (label, "notin") => Some((label, Some(values), true)),
+        _ => None,
     }
 }
 
@@ -59,8 +76,8 @@ impl LabelSelector {
         let labels = object.get("metadata").and_then(|it| it.get("labels"));
         self.0.iter().all(|condition| {
             let found = labels.and_then(|labels| labels.get(&condition.label));
-            let holds = match &condition.value {
-                Some(value) => found.is_some_and(|found| found == value.as_str()),
+            let holds = match &condition.values {
+                Some(values) => found.is_some_and(|found| values.iter().any(|it| found == it)),
                 None => found.is_some(),
             };
             holds != condition.is_negated
@@ -84,11 +101,15 @@ mod tests {
             ("app,!old,tier!=db", true),
             ("!app", false),
             ("x/y=", true),
+            ("app in (db, web),x/y", true),
+            ("x/y,app in(db)", false),
+            ("app notin (db,web)", false),
+            ("tier notin (db),app in (web)", true),
         ] {
             let selector: LabelSelector = selector.parse().unwrap();
             assert_eq!(selector.matches(&object), expected, "{selector:?}");
         }
-        for wrong in ["", "app in (a, b)", "=web"] {
+        for wrong in ["", "app in (a, b", "app of (a)", "in (a)", "=web"] {
             assert!(wrong.parse::<LabelSelector>().is_err(), "{wrong}");
         }
     }

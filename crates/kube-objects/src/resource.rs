@@ -4,69 +4,21 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 
-/// The built-in resources: `PLURAL SINGULAR GROUP SCOPE SHORT-NAMES`, for example `deployments deployment apps ns deploy`. The
-/// core group is `-`.
-const BUILT_IN: &str = "\
-apiservices apiservice apiregistration.k8s.io cluster
-certificatesigningrequests certificatesigningrequest certificates.k8s.io cluster csr
-clusterrolebindings clusterrolebinding rbac.authorization.k8s.io cluster
-clusterroles clusterrole rbac.authorization.k8s.io cluster
-clustertrustbundles clustertrustbundle certificates.k8s.io cluster
-configmaps configmap - ns cm
-controllerrevisions controllerrevision apps ns
-cronjobs cronjob batch ns cj
-csidrivers csidriver storage.k8s.io cluster
-csinodes csinode storage.k8s.io cluster
-csistoragecapacities csistoragecapacity storage.k8s.io ns
-customresourcedefinitions customresourcedefinition apiextensions.k8s.io cluster crd crds
-daemonsets daemonset apps ns ds
-deployments deployment apps ns deploy
-deviceclasses deviceclass resource.k8s.io cluster
-endpoints endpoints - ns ep
-endpointslices endpointslice discovery.k8s.io ns
-events event - ns ev
-flowschemas flowschema flowcontrol.apiserver.k8s.io cluster
-horizontalpodautoscalers horizontalpodautoscaler autoscaling ns hpa
-ingressclasses ingressclass networking.k8s.io cluster
-ingresses ingress networking.k8s.io ns ing
-ipaddresses ipaddress networking.k8s.io cluster ip
-jobs job batch ns
-leases lease coordination.k8s.io ns
-limitranges limitrange - ns limits
-mutatingadmissionpolicies mutatingadmissionpolicy admissionregistration.k8s.io cluster
-mutatingadmissionpolicybindings mutatingadmissionpolicybinding admissionregistration.k8s.io cluster
-mutatingwebhookconfigurations mutatingwebhookconfiguration admissionregistration.k8s.io cluster
-namespaces namespace - cluster ns
-networkpolicies networkpolicy networking.k8s.io ns netpol
-nodes node - cluster no
-persistentvolumeclaims persistentvolumeclaim - ns pvc
-persistentvolumes persistentvolume - cluster pv
-poddisruptionbudgets poddisruptionbudget policy ns pdb
-pods pod - ns po
-podtemplates podtemplate - ns
-priorityclasses priorityclass scheduling.k8s.io cluster pc
-prioritylevelconfigurations prioritylevelconfiguration flowcontrol.apiserver.k8s.io cluster
-replicasets replicaset apps ns rs
-replicationcontrollers replicationcontroller - ns rc
-resourceclaims resourceclaim resource.k8s.io ns
-resourceclaimtemplates resourceclaimtemplate resource.k8s.io ns
-resourcequotas resourcequota - ns quota
-resourceslices resourceslice resource.k8s.io cluster
-rolebindings rolebinding rbac.authorization.k8s.io ns
-roles role rbac.authorization.k8s.io ns
-runtimeclasses runtimeclass node.k8s.io cluster
-secrets secret - ns
-serviceaccounts serviceaccount - ns sa
-servicecidrs servicecidr networking.k8s.io cluster
-services service - ns svc
-statefulsets statefulset apps ns sts
-storageclasses storageclass storage.k8s.io cluster sc
-validatingadmissionpolicies validatingadmissionpolicy admissionregistration.k8s.io cluster
-validatingadmissionpolicybindings validatingadmissionpolicybinding admissionregistration.k8s.io cluster
-validatingwebhookconfigurations validatingwebhookconfiguration admissionregistration.k8s.io cluster
-volumeattachments volumeattachment storage.k8s.io cluster
-volumeattributesclasses volumeattributesclass storage.k8s.io cluster vac
-";
+/// The built-in resources, in the format that `types/README.md` describes. The module `k8s.io/api` lacks the last two.
+const BUILT_IN: &str = concat!(
+    include_str!("../types/resources.txt"),
+    "apiservices apiservice apiregistration.k8s.io cluster stable\n",
+    "customresourcedefinitions customresourcedefinition apiextensions.k8s.io cluster stable\n",
+);
+
+/// `SHORT-NAME=PLURAL`. Only the code of the API server has them.
+const SHORT_NAMES: &str = "\
+csr=certificatesigningrequests cm=configmaps cj=cronjobs crd=customresourcedefinitions \
+crds=customresourcedefinitions ds=daemonsets deploy=deployments ep=endpoints ev=events \
+hpa=horizontalpodautoscalers ing=ingresses ip=ipaddresses limits=limitranges ns=namespaces \
+netpol=networkpolicies no=nodes pvc=persistentvolumeclaims pv=persistentvolumes pdb=poddisruptionbudgets \
+po=pods pc=priorityclasses rs=replicasets rc=replicationcontrollers quota=resourcequotas sa=serviceaccounts \
+svc=services sts=statefulsets sc=storageclasses vac=volumeattributesclasses";
 
 /// The resources whose keys have another name.
 const PATHS: &[(&str, &str)] = &[
@@ -91,7 +43,9 @@ pub struct Resource {
     pub group: String,
     /// Whether its objects belong to namespaces.
     pub is_namespaced: bool,
-    short_names: Vec<String>,
+    /// Whether it has only alpha and beta versions, which most clusters do not serve.
+    pub is_preview: bool,
+    other_names: Vec<String>,
     path: String,
 }
 
@@ -108,6 +62,8 @@ impl Resource {
             let mut words = line.split(' ');
             let mut word = || words.next();
             let (plural, singular, group, scope) = (word()?, word()?, word()?, word()?);
+            let short_names = SHORT_NAMES.split(' ').filter_map(|it| it.split_once('='));
+            let short_names = short_names.filter(|(_, of)| *of == plural);
             let group = if group == "-" { "" } else { group };
             let renamed = PATHS.iter().find(|(name, _)| *name == plural);
             let path = match renamed {
@@ -120,7 +76,8 @@ impl Resource {
                 singular: singular.to_owned(),
                 group: group.to_owned(),
                 is_namespaced: scope == "ns",
-                short_names: words.map(str::to_owned).collect(),
+                is_preview: word()? == "preview",
+                other_names: short_names.map(|(name, _)| name.to_owned()).collect(),
                 path,
             })
         })
@@ -140,24 +97,32 @@ impl Resource {
         let (group, names) = (text(spec.get("group")?)?, spec.get("names")?);
         let plural = text(names.get("plural")?)?;
         let short_names = names.get("shortNames").and_then(Value::as_array);
+        let other_names = short_names
+            .into_iter()
+            .flatten()
+            .chain(names.get("singular"));
         Some(Self {
             singular: text(names.get("kind")?)?.to_lowercase(),
             is_namespaced: spec.get("scope")? == "Namespaced",
-            short_names: short_names.into_iter().flatten().filter_map(text).collect(),
+            is_preview: false,
+            other_names: other_names.filter_map(text).collect(),
             path: format!("{group}/{plural}"),
             plural,
             group,
         })
     }
 
-    /// Whether a user means this resource: its plural, singular or short name, in any case, also with the group.
+    /// Whether a user means this resource: its plural, singular or short name, in any case, also with the group or with
+    /// version and group. Only one version is stored, so any version selects it.
     #[must_use]
     pub fn is_named(&self, word: &str) -> bool {
         let word = word.to_lowercase();
         let (name, group) = word.split_once('.').unwrap_or((&word, ""));
         let is_name = name == self.plural || name == self.singular;
-        (is_name || self.short_names.iter().any(|short| short == name))
-            && (group.is_empty() || group == self.group)
+        (is_name || self.other_names.iter().any(|other| other == name))
+            && (group.is_empty()
+                || group == self.group
+                || after_version(group) == Some(&self.group))
     }
 
     /// The key of an object below the API server's prefix, or the common beginning of the keys of several objects.
@@ -173,6 +138,15 @@ impl Resource {
         }
         key + name.unwrap_or_default()
     }
+}
+
+/// The group in `VERSION.GROUP`.
+fn after_version(text: &str) -> Option<&str> {
+    let (version, group) = text.split_once('.').unwrap_or((text, ""));
+    let number = version.strip_prefix('v')?;
+    number
+        .starts_with(|c: char| c.is_ascii_digit())
+        .then_some(group)
 }
 
 /// The identity of an object.
@@ -230,9 +204,11 @@ impl ObjectName {
             };
         }
         let mut parts = path.split('/');
-        let (group, plural) = (parts.next().unwrap_or_default(), parts.next());
+        let first = parts.next().unwrap_or_default();
+        // The group of a custom resource has a dot. Keys of other resources begin with their plural.
+        let plural = first.contains('.').then(|| parts.next()).flatten();
         Self {
-            kind: plural.map_or_else(|| group.to_owned(), |plural| format!("{plural}.{group}")),
+            kind: plural.map_or_else(|| first.to_owned(), |plural| format!("{plural}.{first}")),
             namespace: parts.next().map(str::to_owned),
             name,
         }
@@ -279,6 +255,9 @@ mod tests {
             ("cm", "/configmaps/shop/a"),
             ("Deployment", "/deployments/shop/a"),
             ("deploy.apps", "/deployments/shop/a"),
+            ("deployments.v1.apps", "/deployments/shop/a"),
+            ("pods.v1.", "/pods/shop/a"),
+            ("leasecandidates", "/leasecandidates/shop/a"),
             ("svc", "/services/specs/shop/a"),
             ("ep", "/services/endpoints/shop/a"),
             ("ing", "/ingress/shop/a"),
@@ -293,13 +272,19 @@ mod tests {
 
     #[test]
     fn a_definition_names_its_resource() {
-        let names = json!({"plural": "widgets", "kind": "Widget", "shortNames": ["wd"]});
+        let names = json!({"plural": "widgets", "singular": "gizmo", "kind": "Widget", "shortNames": ["wd"]});
         let spec = json!({"group": "example.com", "scope": "Namespaced", "names": names});
         let widget = Resource::of_definition(&json!({"spec": spec})).unwrap();
         assert!(
-            ["wd", "widget", "widgets.example.com"]
-                .iter()
-                .all(|it| widget.is_named(it))
+            [
+                "wd",
+                "widget",
+                "gizmo",
+                "widgets.example.com",
+                "widgets.v1beta1.example.com"
+            ]
+            .iter()
+            .all(|it| widget.is_named(it))
         );
         assert_eq!(widget.key(Some("shop"), None), "/example.com/widgets/shop/");
     }
@@ -316,6 +301,7 @@ mod tests {
     fn keys_have_the_names_of_their_objects() {
         for (key, kind, namespace, name) in [
             ("/secrets/shop/a", "secret", Some("shop"), "a"),
+            ("/routes/shop/a", "routes", Some("shop"), "a"),
             ("/minions/n1", "node", None, "n1"),
             ("/services/specs/shop/web", "service", Some("shop"), "web"),
             (

@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 use super::{KEYS, Kubernetes, assert_documented};
 use crate::local::completion::{candidates, request};
 use crate::support::{
-    Running, Terminal, lines, offline, offline_line, run, stderr_of, tool, words,
+    Running, Terminal, lines, offline, offline_line, put, run, stderr_of, tool, words,
 };
 
 #[test]
@@ -32,6 +32,10 @@ fn objects_are_shown_as_by_the_api_server() {
         ),
         (
             "kube get deployments.apps -A -l app=web",
+            "deployment.apps/web -n shop\n",
+        ),
+        (
+            "kube get deployments.v1.apps -A",
             "deployment.apps/web -n shop\n",
         ),
         ("kube get ns", "namespace/default\nnamespace/shop\n"),
@@ -68,6 +72,51 @@ fn objects_are_shown_as_by_the_api_server() {
         "persistentvolume/disk1",
     ] {
         assert!(table.contains(cell), "{table}");
+    }
+}
+
+#[test]
+fn custom_kinds_and_sets_of_labels_have_the_forms_of_kubectl() {
+    let kubernetes = Kubernetes::start();
+    let server = &kubernetes.server;
+    let get = |kind: &str| {
+        let line = ["kube", "get", kind, "-l", "app in (a, b),tier notin (db)"];
+        tool(server, line).run().expect(0).stdout_text().to_owned()
+    };
+    for (group, name, app) in [
+        ("scheduling.k8s.io", "built-in", "a"),
+        ("example.com", "x", "b"),
+        ("example.com", "y", "c"),
+    ] {
+        let metadata =
+            serde_json::json!({"name": name, "namespace": "default", "labels": {"app": app}});
+        let object = serde_json::json!({"apiVersion": format!("{group}/v1"), "kind": "Workload", "metadata": metadata});
+        let folder = if name == "built-in" {
+            ""
+        } else {
+            "example.com/"
+        };
+        put(
+            server,
+            &format!("/registry/{folder}workloads/default/{name}"),
+            &object.to_string(),
+        );
+    }
+    assert_eq!(
+        get("workloads"),
+        "workload.scheduling.k8s.io/built-in -n default\n"
+    );
+    // A definition has precedence over a built-in kind without a stable version.
+    let names = serde_json::json!({"plural": "workloads", "singular": "load", "kind": "Workload"});
+    let spec = serde_json::json!({"group": "example.com", "scope": "Namespaced", "names": names});
+    let definition = serde_json::json!({"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "spec": spec});
+    put(
+        server,
+        "/registry/apiextensions.k8s.io/customresourcedefinitions/workloads.example.com",
+        &definition.to_string(),
+    );
+    for kind in ["workloads", "load", "workloads.v1.example.com"] {
+        assert_eq!(get(kind), "workload.example.com/x -n default\n");
     }
 }
 

@@ -20,7 +20,8 @@ const MAX_FIELDS: usize = 4;
 pub struct ChangedField {
     /// Path of the field, for example `spec.template.spec.containers[web].image`.
     field: String,
-    /// Old value; null if the field is new. The values of secrets are hidden.
+    /// Old value; null if the field is new. The data and annotations of secrets are hidden. A reordered list has the names of
+    /// its items.
     old: Option<Value>,
     /// New value; null if the field was removed.
     new: Option<Value>,

@@ -1,0 +1,167 @@
+//! The programs that have written an object.
+
+use serde_json::{Map, Value};
+
+use crate::changes::{FieldChange, ITEM_NAMES, LAST_APPLIED, field, overlap};
+
+/// A program that has written an object, from `metadata.managedFields`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Manager {
+    /// For example `kubectl-edit`.
+    pub name: String,
+    /// The time of its last write, as in the object. None for writes through subresources, such as `kubectl scale`.
+    pub time: Option<String>,
+    /// The fields that it has set last.
+    pub fields: Vec<String>,
+}
+
+/// The programs that have written an object, by the time of their last write.
+#[must_use]
+pub fn managers(object: &Value) -> Vec<Manager> {
+    let entries = object
+        .pointer("/metadata/managedFields")
+        .and_then(Value::as_array);
+    let managers = entries.into_iter().flatten().map(|entry| {
+        let text = |name| {
+            entry
+                .get(name)
+                .and_then(Value::as_str)
+                .unwrap_or_default()
+                .to_owned()
+        };
+        let mut fields = Vec::new();
+        if let Some(Value::Object(owned)) = entry.get("fieldsV1") {
+            add_owned(owned, "", &mut fields);
+        }
+        Manager {
+            name: text("manager"),
+            time: Some(text("time")).filter(|time| !time.is_empty()),
+            fields,
+        }
+    });
+    let mut managers: Vec<_> = managers.collect();
+    managers.sort_by(|one, other| one.time.cmp(&other.time));
+    managers
+}
+
+/// The program that has written a version of an object, given the previous one and their differences.
+#[must_use]
+pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manager> {
+    let (known, mut managers) = (managers(old), managers(new));
+    // An entry also changes if it loses a field to another program.
+    let has_written = |manager: &Manager| {
+        !known.iter().any(|before| {
+            let (fields, known) = (&manager.fields, &before.fields);
+            (&before.name, &before.time) == (&manager.name, &manager.time)
+                && fields.iter().all(|field| known.contains(field))
+        })
+    };
+    // The entry stays if the same program writes the same fields again in the same second.
+    let owns_all = |manager: &Manager| {
+        let mut changed = changes
+            .iter()
+            .filter(|change| change.new.is_some())
+            .peekable();
+        let owns = |change: &FieldChange| {
+            let mut fields = manager.fields.iter();
+            fields.any(|field| overlap(field, &change.field))
+        };
+        changed.peek().is_some() && changed.all(owns)
+    };
+    let place = managers.iter().rposition(has_written);
+    let place = place.or_else(|| managers.iter().rposition(owns_all))?;
+    Some(managers.swap_remove(place))
+}
+
+/// Adds the paths of `fieldsV1`: `f:` stands before names, `k:` before the identity of an item.
+fn add_owned(owned: &Map<String, Value>, path: &str, fields: &mut Vec<String>) {
+    for (name, inner) in owned {
+        let path = if let Some(name) = name.strip_prefix("f:") {
+            field(path, name)
+        } else if let Some(item) = name.strip_prefix("k:") {
+            let item: Map<String, Value> = serde_json::from_str(item).unwrap_or_default();
+            let names = ITEM_NAMES.iter().find_map(|name| item.get(*name));
+            let name = names.map(|name| name.to_string().replace('"', ""));
+            format!("{path}[{}]", name.unwrap_or_default())
+        } else {
+            continue;
+        };
+        match inner {
+            Value::Object(inner) if inner.keys().any(|name| name != ".") => {
+                add_owned(inner, &path, fields);
+            }
+            _ if path.ends_with(&format!("[{LAST_APPLIED}]")) => {}
+            _ => fields.push(path),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::changes;
+
+    #[test]
+    fn author_is_the_program_that_gained_or_wrote_a_field() {
+        let (apply, scale) = ("kubectl-client-side-apply", "kubectl");
+        let version = |replicas: u8, entries: &[(&str, Option<&str>, &[&str])]| {
+            let entries = entries.iter().map(|(manager, time, fields)| {
+                let fields = fields.iter().map(|field| (format!("f:{field}"), json!({})));
+                let fields: Map<_, _> = fields.collect();
+                json!({"manager": manager, "time": time, "fieldsV1": {"f:spec": fields}})
+            });
+            let entries: Vec<_> = entries.collect();
+            json!({"metadata": {"managedFields": entries}, "spec": {"replicas": replicas}})
+        };
+        let (early, late) = (Some("2026-01-01T00:00:00Z"), Some("2026-01-01T00:00:01Z"));
+        let applied = version(3, &[(apply, early, &["image", "replicas"])]);
+        let scaled = version(
+            2,
+            &[(apply, early, &["image"]), (scale, None, &["replicas"])],
+        );
+        let again = version(
+            1,
+            &[(apply, early, &["image"]), (scale, None, &["replicas"])],
+        );
+        let reapplied = version(3, &[(apply, late, &["image", "replicas"])]);
+        let at_once = version(4, &[(apply, late, &["image", "replicas"])]);
+        for (old, new, name, time) in [
+            (&applied, &scaled, scale, None),
+            (&scaled, &again, scale, None),
+            (&again, &reapplied, apply, late),
+            (&reapplied, &at_once, apply, late),
+        ] {
+            let author = author(old, new, &changes(old, new, false)).unwrap();
+            assert_eq!((&*author.name, author.time.as_deref()), (name, time));
+        }
+        assert_eq!(author(&applied, &applied, &[]), None);
+    }
+
+    #[test]
+    fn managers_are_sorted_by_time() {
+        let entry = |manager, time, fields: Value| json!({"manager": manager, "time": time, "fieldsV1": fields});
+        let ports = json!({"f:spec": {"f:ports": {r#"k:{"port":80,"protocol":"TCP"}"#: {".": {}, "f:port": {}}}}});
+        let fields = json!([
+            entry("late", "2026-02-01T00:00:00Z", ports),
+            entry(
+                "early",
+                "2026-01-01T00:00:00Z",
+                json!({"f:data": {".": {}, "f:a.b": {}}})
+            ),
+        ]);
+        let found = managers(&json!({"metadata": {"managedFields": fields}}));
+        let found: Vec<_> = found
+            .iter()
+            .map(|it| (&*it.name, it.fields.join(" ")))
+            .collect();
+        assert_eq!(
+            found,
+            [
+                ("early", "data[a.b]".to_owned()),
+                ("late", "spec.ports[80].port".to_owned())
+            ]
+        );
+    }
+}

@@ -1,67 +1,247 @@
 //! Differences between a cluster and objects that are about to be created in it.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use kube_objects::{Manifest, ObjectName, addresses};
-use serde_json::Value;
+use kube_objects::{LeftOut, Manifest, ObjectName, addresses};
 
+use super::deletion::is_terminating;
+use super::volumes::{Reserved, Volume};
 use super::{ObjectRange, ObjectReader};
 use crate::base::error::Result;
 use crate::base::shell_word;
 
+/// An object that is about to be created.
+pub struct Planned {
+    /// The key below the API server's prefix.
+    pub key: String,
+    pub manifest: Manifest,
+    /// The owners that the manifest does not refer to any more.
+    pub owners: Vec<String>,
+    /// Whether the cluster has it, and is not deleting it.
+    pub exists: bool,
+}
+
 /// What a user must know before the objects are created.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Default)]
 pub struct Conflicts {
+    /// Lost data, and reasons why kubectl will fail.
+    pub warnings: Vec<String>,
     pub notes: Vec<String>,
     /// Commands that must run first.
     pub commands: Vec<String>,
-    /// The number of objects that exist already.
-    pub existing: usize,
+    /// Manifests that free volumes.
+    pub volumes: Vec<Manifest>,
+    /// Whether an existing object has fields that `kubectl replace` would drop, such as its owner or the selector of a job.
+    pub needs_merge: bool,
+    /// Whether an existing object cannot get its earlier state.
+    pub is_immutable: bool,
+    /// Whether one of the objects is an account `default` that the cluster has made anew.
+    pub has_new_account: bool,
+    /// Whether an object exists that the cluster could not make again.
+    has_current_data: bool,
 }
 
-/// Compares manifests with the cluster, and removes requests that it would refuse. `keys` has the key of each.
+impl Planned {
+    /// The keys of its namespace and its definition.
+    fn parents(&self) -> impl Iterator<Item = String> + use<> {
+        let namespace = self.manifest.name().namespace;
+        let namespace = namespace.map(|name| format!("/namespaces/{name}"));
+        namespace.into_iter().chain(self.definition())
+    }
+
+    /// The key of the definition of a custom resource.
+    fn definition(&self) -> Option<String> {
+        let mut parts = self.key.split('/').skip(1);
+        let (group, plural) = (parts.next()?, parts.next()?);
+        let is_custom = group.contains('.') && !kube_objects::Resource::has_group(group);
+        is_custom
+            .then(|| format!("/apiextensions.k8s.io/customresourcedefinitions/{plural}.{group}"))
+    }
+}
+
+/// The names of the definitions that are created together with their resources.
+pub fn new_definitions(objects: &[Planned]) -> Vec<String> {
+    let used: BTreeSet<_> = objects.iter().filter_map(Planned::definition).collect();
+    let new = objects
+        .iter()
+        .filter(|it| !it.exists && used.contains(&it.key));
+    new.map(|it| it.manifest.name().name).collect()
+}
+
+/// Compares objects with the cluster, and removes requests that it would refuse. `frees_volumes` prefers manifests to commands.
 pub async fn resolve(
     cluster: &ObjectReader,
-    keys: &[String],
-    manifests: &mut [Manifest],
+    objects: &mut [Planned],
+    frees_volumes: bool,
 ) -> Result<Conflicts> {
-    let existing = cluster.existing(keys).await?;
-    let mut conflicts = Conflicts {
-        existing: existing.iter().filter(|exists| **exists).count(),
-        ..Conflicts::default()
-    };
-    if manifests
-        .iter()
-        .any(|manifest| !manifest.addresses().is_empty())
-    {
+    let mut conflicts = Conflicts::default();
+    let terminating = conflicts.find_existing(cluster, objects).await?;
+    conflicts.check_addresses(cluster, objects).await?;
+    let reserved = conflicts.check_volumes(cluster, objects).await?;
+    for name in &terminating {
+        conflicts.warnings.push(format!(
+            "{name} is still being deleted: kubectl fails until it is gone"
+        ));
+        conflicts
+            .commands
+            .push(format!("kubectl wait --for delete {name} --timeout 10m"));
+    }
+    // Such a manifest needs --force-conflicts, which overwrites objects, and it can be applied only once.
+    let frees_volumes =
+        frees_volumes && !conflicts.has_current_data && new_definitions(objects).is_empty();
+    for volume in reserved {
+        match volume.free_manifest().filter(|_| frees_volumes) {
+            Some(manifest) => conflicts.volumes.push(manifest),
+            None => conflicts.commands.push(volume.free_command()),
+        }
+    }
+    Ok(conflicts)
+}
+
+/// The object as arguments of kubectl: `configmap/colors -n shop`.
+pub fn arguments(name: &ObjectName) -> String {
+    let namespace = name.namespace.as_deref().map(shell_word);
+    let namespace = namespace.map(|it| format!(" -n {it}")).unwrap_or_default();
+    format!("{}{namespace}", shell_word(&name.to_string()))
+}
+
+impl Conflicts {
+    /// Marks the objects that exist. Returns the arguments of those whose deletion must end first.
+    async fn find_existing(
+        &mut self,
+        cluster: &ObjectReader,
+        objects: &mut [Planned],
+    ) -> Result<Vec<String>> {
+        let parents: BTreeSet<_> = objects.iter().flat_map(Planned::parents).collect();
+        let parents = Vec::from_iter(parents);
+        let mut missing = BTreeSet::from_iter(&parents);
+        let mut terminating = BTreeMap::new();
+        let read = cluster.each_of(&parents, |_, parent| {
+            if is_terminating(&parent) {
+                terminating.insert(parent.key, arguments(&parent.name));
+            } else {
+                missing.remove(&parent.key);
+            }
+        });
+        read.await?;
+        let keys: Vec<_> = objects.iter().map(|it| it.key.clone()).collect();
+        for key in &keys {
+            missing.remove(key);
+        }
+        for key in missing {
+            let name = arguments(&ObjectName::of_key(key));
+            self.warnings.push(format!(
+                "{name} is needed, and is missing or being deleted: restore it, too"
+            ));
+        }
+        let read = cluster.each_of(&keys, |place, current| {
+            let Some(object) = objects.get_mut(place) else {
+                return;
+            };
+            if object.parents().any(|key| terminating.contains_key(&key)) {
+                return;
+            }
+            let name = arguments(&current.name);
+            if is_terminating(&current) {
+                terminating.insert(current.key, name);
+                return;
+            }
+            object.exists = true;
+            let is_derived = current.content.as_ref().is_ok_and(LeftOut::is_derived);
+            self.has_current_data |= !is_derived;
+            self.has_new_account |= is_derived && current.name.kind == "serviceaccount";
+            let Ok(current) = current.content else {
+                return;
+            };
+            self.needs_merge |= !Manifest::can_replace(&current);
+            if let Some(field) = object.manifest.immutable_difference(&current) {
+                self.is_immutable = true;
+                self.warnings.push(format!(
+                    "{name} exists with another {field}: it comes back only after the current one is deleted"
+                ));
+            }
+        });
+        read.await?;
+        Ok(terminating.into_values().collect())
+    }
+
+    async fn check_addresses(
+        &mut self,
+        cluster: &ObjectReader,
+        objects: &mut [Planned],
+    ) -> Result<()> {
+        if objects.iter().all(|it| it.manifest.addresses().is_empty()) {
+            return Ok(());
+        }
         let taken = taken_addresses(cluster).await?;
-        for manifest in manifests.iter_mut() {
-            let name = ObjectName::of(manifest.json());
-            let asked = manifest.addresses();
+        for Planned { manifest, .. } in objects {
+            let (name, asked) = (manifest.name(), manifest.addresses());
             let mut owners = asked
                 .iter()
                 .filter_map(|address| Some((address, taken.get(address)?)));
             if let Some((address, owner)) = owners.find(|(_, owner)| **owner != name) {
-                conflicts.notes.push(format!(
+                self.notes.push(format!(
                     "Service {}: {address} is taken by Service {}; a new address will be assigned",
                     name.name, owner.name
                 ));
                 manifest.release_addresses();
             }
         }
+        Ok(())
     }
-    let is_volume = |manifest: &&Manifest| is_kind(manifest, "PersistentVolume");
-    let restored = manifests.iter().filter(is_volume);
-    let restored: Vec<_> = restored
-        .map(|volume| ObjectName::of(volume.json()).name)
-        .collect();
-    for (claim, exists) in manifests.iter_mut().zip(existing) {
-        let volume = claim.volume().filter(|_| !exists).map(str::to_owned);
-        if let Some(volume) = volume.filter(|volume| !restored.contains(volume)) {
-            check_volume(cluster, claim, &volume, &mut conflicts).await?;
+
+    /// Returns the volumes that must be freed.
+    async fn check_volumes(
+        &mut self,
+        cluster: &ObjectReader,
+        objects: &mut [Planned],
+    ) -> Result<Vec<Reserved>> {
+        let new = objects.iter().filter(|it| !it.exists);
+        let new = new.filter_map(|it| it.key.strip_prefix("/persistentvolumes/"));
+        let new: BTreeSet<_> = new.map(str::to_owned).collect();
+        let mut reserved = Vec::new();
+        for Planned { manifest, .. } in objects.iter_mut().filter(|it| !it.exists) {
+            let Some(volume) = manifest.volume().filter(|it| !new.contains(*it)) else {
+                continue;
+            };
+            let start = format!(
+                "PersistentVolumeClaim {}: its volume {volume}",
+                manifest.name().name
+            );
+            let empty = "a new, empty one will be assigned";
+            match Volume::read(cluster, volume, manifest).await? {
+                Volume::Free => {}
+                Volume::Reserved(volume) => {
+                    self.notes
+                        .push(format!("{start} is still reserved for the deleted claim"));
+                    if let Some(command) = volume.retain_command() {
+                        self.warnings.push(format!(
+                            "{start} will be deleted, unless its reclaim policy becomes Retain"
+                        ));
+                        self.commands.push(command);
+                    }
+                    reserved.push(volume);
+                }
+                Volume::Unreadable => {
+                    self.warnings.push(format!(
+                        "{start} cannot be decoded, and may be reserved for the deleted claim"
+                    ));
+                }
+                Volume::Missing => {
+                    self.warnings.push(format!(
+                        "{start} no longer exists; {empty}. If its disk still exists, restore pv/{volume}, too"
+                    ));
+                    manifest.release_volume();
+                }
+                Volume::Taken => {
+                    self.warnings
+                        .push(format!("{start} belongs to another claim; {empty}"));
+                    manifest.release_volume();
+                }
+            }
         }
+        Ok(reserved)
     }
-    Ok(conflicts)
 }
 
 /// The owner of each cluster IP and node port.
@@ -77,51 +257,4 @@ async fn taken_addresses(cluster: &ObjectReader) -> Result<HashMap<String, Objec
         })
         .await?;
     Ok(taken)
-}
-
-fn is_kind(manifest: &Manifest, kind: &str) -> bool {
-    manifest.json().get("kind").is_some_and(|it| it == kind)
-}
-
-/// A volume keeps the UID of the deleted claim, and refuses the new one until that is removed.
-async fn check_volume(
-    cluster: &ObjectReader,
-    claim: &mut Manifest,
-    volume: &str,
-    conflicts: &mut Conflicts,
-) -> Result<()> {
-    let name = ObjectName::of(claim.json());
-    let found = cluster.get(&format!("/persistentvolumes/{volume}")).await?;
-    let content = found.and_then(|volume| volume.content.ok());
-    let owner = content
-        .as_ref()
-        .and_then(|content| content.pointer("/spec/claimRef"));
-    let has = |field: &str, value: Option<&str>| {
-        owner.is_none_or(|owner| owner.get(field).and_then(Value::as_str) == value)
-    };
-    let is_owner = content.is_some()
-        && has("name", Some(&name.name))
-        && has("namespace", name.namespace.as_deref());
-    if !is_owner {
-        let reason = if content.is_some() {
-            "belongs to another claim"
-        } else {
-            "no longer exists"
-        };
-        conflicts.notes.push(format!(
-            "PersistentVolumeClaim {}: its volume {volume} {reason}; a new, empty one will be assigned",
-            name.name
-        ));
-        claim.release_volume();
-    } else if owner.is_some_and(|owner| owner.get("uid").is_some()) {
-        conflicts.notes.push(format!(
-            "PersistentVolumeClaim {}: its volume {volume} is still reserved for the deleted claim",
-            name.name
-        ));
-        conflicts.commands.push(format!(
-            r#"kubectl patch pv {} -p '{{"spec":{{"claimRef":{{"uid":null,"resourceVersion":null}}}}}}'"#,
-            shell_word(volume)
-        ));
-    }
-    Ok(())
 }

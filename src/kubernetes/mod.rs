@@ -3,15 +3,18 @@
 pub mod api_server;
 mod config_yaml;
 pub mod conflicts;
+pub mod deletion;
 mod encryption;
 pub mod etcd_access;
 pub mod history;
 mod installations;
 mod key_names;
 mod key_resource;
+pub mod other_prefixes;
 mod range;
 mod reader;
 mod selection;
+mod volumes;
 
 pub use encryption::KeyRing;
 pub use key_names::KeyNames;

@@ -48,13 +48,18 @@ impl ObjectRange {
         }
     }
 
+    /// Every object of a kind.
+    pub fn of(resource: &Resource) -> Self {
+        Self {
+            key: resource.key(None, None),
+            ..Self::default()
+        }
+    }
+
     /// Every object of a built-in kind.
     pub fn of_kind(kind: &str) -> Self {
         let resource = Resource::built_in().find(|it| it.is_named(kind));
-        Self {
-            key: resource.map_or_else(String::new, |it| it.key(None, None)),
-            ..Self::default()
-        }
+        resource.map_or_else(Self::default, Self::of)
     }
 
     /// Whether a key can belong to a selected object. Keys end with `/NAMESPACE/NAME` or `/NAME`.

@@ -7,6 +7,7 @@ use std::time::Duration;
 use kube_objects::{Envelope, ObjectName};
 
 use super::{KeyRing, ObjectRange, StoredObject};
+use crate::base::Reporter;
 use crate::base::error::Result;
 use crate::client::Pair;
 use crate::client::request::{GetRequest, KeyRange};
@@ -27,6 +28,8 @@ pub struct ObjectReader {
     timeout: Duration,
     /// The API server's `--etcd-prefix`.
     prefix: String,
+    /// Shows the progress of long reads.
+    pub(super) reporter: Reporter,
     key_ring: KeyRing,
 }
 
@@ -47,6 +50,7 @@ impl ObjectReader {
             revision: 0,
             timeout,
             prefix: String::new(),
+            reporter: Reporter::silent(),
             key_ring,
         };
         if let Some(prefix) = prefix {
@@ -88,6 +92,12 @@ impl ObjectReader {
         &self.key_ring
     }
 
+    #[must_use]
+    pub fn with_progress(self, reporter: &Reporter) -> Self {
+        let reporter = reporter.clone();
+        Self { reporter, ..self }
+    }
+
     pub fn revision(&self) -> i64 {
         self.revision
     }
@@ -107,27 +117,41 @@ impl ObjectReader {
         Ok(found)
     }
 
-    /// Whether each of these keys below the prefix exists in the cluster.
-    pub async fn existing(&self, keys: &[String]) -> Result<Vec<bool>> {
-        let mut existing = vec![false; keys.len()];
-        if let KeySource::Cluster(connection) = &self.source {
-            let keys = keys.iter().map(|key| self.full_key(key).into_bytes());
-            let keys: Vec<_> = keys.enumerate().collect();
-            read_keys(
-                connection,
-                ScanOptions::new(self.timeout),
-                &keys,
-                |(_, key)| key,
-                |(place, _), current| {
-                    if let Some(exists) = existing.get_mut(*place) {
-                        *exists = current?.is_some();
-                    }
-                    Ok(())
-                },
-            )
-            .await?;
-        }
-        Ok(existing)
+    /// Calls `handle` with each of these objects that the cluster has, and with the place of its key.
+    pub async fn each_of(
+        &self,
+        keys: &[String],
+        mut handle: impl FnMut(usize, StoredObject),
+    ) -> Result<()> {
+        let KeySource::Cluster(connection) = &self.source else {
+            return Ok(());
+        };
+        let keys = keys.iter().map(|key| self.full_key(key).into_bytes());
+        let keys: Vec<_> = keys.enumerate().collect();
+        read_keys(
+            connection,
+            ScanOptions::new(self.timeout),
+            &keys,
+            |(_, key)| key,
+            |(place, _), current| {
+                if let Some(pair) = current? {
+                    handle(*place, self.object(&pair));
+                }
+                Ok(())
+            },
+        )
+        .await
+    }
+
+    /// The number of keys that the range has at a revision, whatever its filter.
+    pub(super) async fn count(&self, range: &ObjectRange, revision: i64) -> Result<u64> {
+        let request = GetRequest {
+            revision,
+            ..GetRequest::of(self.key_range(range))
+        };
+        Ok(count_keys(self.source.clone(), request, self.timeout)
+            .await?
+            .keys)
     }
 
     /// Calls `handle` with each object of the range. Returns their number.
@@ -208,7 +232,7 @@ impl ObjectReader {
         String::from_utf8_lossy(key.unwrap_or(pair.key))
     }
 
-    async fn scan(
+    pub(super) async fn scan(
         &self,
         range: KeyRange,
         mut handle: impl FnMut(Pair<'_>) -> Result<()>,
@@ -224,7 +248,8 @@ impl ObjectReader {
             ..GetRequest::of(range)
         };
         let options = ScanOptions::new(self.timeout).with_mode(mode);
-        let mut scan = Scan::start(self.source.clone(), request, options).await?;
+        let scan = Scan::start(self.source.clone(), request, options).await?;
+        let mut scan = scan.always_with_progress(&self.reporter);
         while let Some(piece) = scan.next().await? {
             for pair in piece.pairs() {
                 let pair = pair?;

@@ -1,6 +1,7 @@
 //! `kube`, on the values that a real API server has written: a namespace in `before.jsonl.zst`, and what was left and made
 //! after its deletion in `after.jsonl.zst`.
 
+mod advising;
 mod checking;
 mod comparing;
 mod encrypting;
@@ -10,7 +11,9 @@ mod restoring;
 
 use std::path::Path;
 
-use crate::support::{Cluster, Version, newest, tool, words};
+use serde_json::{Value, json};
+
+use crate::support::{Cluster, Finished, Version, newest, put, tool, words};
 
 /// Objects of one cluster, and a backup of it.
 struct Kubernetes {
@@ -35,11 +38,41 @@ impl Kubernetes {
             folder: tempfile::tempdir().unwrap(),
         };
         kubernetes.import(include_bytes!("kube/before.jsonl.zst"));
-        let backup = kubernetes.backup();
-        tool(&kubernetes.server, ["snapshot", "save", &backup])
+        kubernetes.save();
+        kubernetes
+    }
+
+    /// Replaces the backup.
+    fn save(&self) {
+        tool(&self.server, ["snapshot", "save", "--yes", &self.backup()])
             .run()
             .expect(0);
-        kubernetes
+    }
+
+    /// Runs a subcommand of `kube` with the encryption keys, in the folder of the backup.
+    fn kube(&self, line: &str) -> Finished {
+        let line = format!("kube {line} {KEYS}");
+        tool(&self.server, words(&line))
+            .in_folder(self.folder.path())
+            .run()
+    }
+
+    /// Stores an object with these fields, and returns the revision. `key` is `RESOURCE/[NAMESPACE/]NAME`, `kind` is
+    /// `API-VERSION KIND`.
+    fn store(&self, key: &str, kind: &str, mut object: Value) -> i64 {
+        let (version, kind) = kind.split_once(' ').unwrap();
+        (object["apiVersion"], object["kind"]) = (version.into(), kind.into());
+        for (field, value) in ["name", "namespace"]
+            .iter()
+            .zip(key.split_once('/').unwrap().1.rsplit('/'))
+        {
+            object["metadata"][field] = value.into();
+        }
+        put(
+            &self.server,
+            &format!("/registry/{key}"),
+            &object.to_string(),
+        )
     }
 
     fn import(&self, objects: &[u8]) {
@@ -70,6 +103,20 @@ impl Kubernetes {
             tool(&self.server, ["del", key]).run().expect(0);
         }
         self.import(include_bytes!("kube/after.jsonl.zst"));
+    }
+}
+
+/// The fields of an object whose controller is `db` of this `API-VERSION KIND`.
+fn owned_by(kind: &str) -> Value {
+    let (version, kind) = kind.split_once(' ').unwrap();
+    json!({"metadata": {"ownerReferences": [{"apiVersion": version, "kind": kind, "name": "db", "controller": true}]}})
+}
+
+/// Fails the test unless stderr has each of the texts.
+#[track_caller]
+fn assert_says(finished: &Finished, texts: &[&str]) {
+    for text in texts {
+        assert!(finished.stderr_text().contains(text), "{text}: {finished}");
     }
 }
 

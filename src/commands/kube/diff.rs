@@ -3,13 +3,14 @@
 use std::sync::Arc;
 
 use clap::Args;
-use kube_objects::{Manifest, changes};
+use kube_objects::{LeftOut, changes};
 
 use super::changes::{KubeDiffOutput, ObjectChange};
 use super::options::ReaderOptions;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::commands::kv::diff::{Source, source};
+use crate::commands::kv::shared::reading;
 use crate::keys::diff::{DiffOptions, DiffSource, KeyDiff, KeyDifference};
 use crate::kubernetes::{ObjectRange, ObjectReader, StoredObject};
 use crate::output::Printer;
@@ -72,11 +73,8 @@ impl KubeDiffArgs {
         new: Option<StoredObject>,
     ) -> Option<KubeDiffOutput> {
         let object = new.as_ref().or(old.as_ref())?;
-        let is_made = object
-            .content
-            .as_ref()
-            .is_ok_and(|it| Manifest::of(it.clone()).is_err());
-        if is_made && !self.all {
+        let is_derived = |it: &StoredObject| it.content.as_ref().is_ok_and(LeftOut::is_derived);
+        if !self.all && old.iter().chain(&new).all(is_derived) {
             return None;
         }
         let name = object.name.clone();
@@ -118,7 +116,11 @@ pub(super) async fn run(
         timeout: cx.command_timeout(),
     };
     let range = args.namespace.as_deref().map(ObjectRange::namespace);
-    let mut diff = KeyDiff::start(&old, &new, &options).await?;
+    let ranges = [&old, &new].map(|source| (&source.keys, source.request(false)));
+    let progress = reading::progress("comparing", ranges, cx).await?;
+    let mut diff = KeyDiff::start(&old, &new, &options)
+        .await?
+        .with_progress(progress);
     let mut differ = 0_u64;
     while let Some(difference) = diff.next().await? {
         if range
@@ -136,6 +138,8 @@ pub(super) async fn run(
         }
     }
     let stats = diff.stats();
+    // Removes the progress bar.
+    drop(diff);
     if stats.equal + stats.different() == 0 {
         let message = format!("neither source has objects below {}", new_reader.prefix());
         return Err(

@@ -26,7 +26,7 @@ pub(super) struct FilterOptions {
     /// Select objects of all namespaces
     #[arg(short = 'A', long)]
     all_namespaces: bool,
-    /// Select objects with these labels: app=web,tier!=db,canary
+    /// Select objects with these labels: 'app=web,tier!=db,zone in (a,b)'
     #[arg(short = 'l', long, value_name = "LABELS")]
     selector: Option<LabelSelector>,
 }
@@ -63,7 +63,8 @@ impl PrefixOptions {
     ) -> Result<ObjectReader> {
         let (prefix, timeout) = (self.etcd_prefix.as_deref(), cx.command_timeout());
         let prefix = prefix.or(cx.settings().etcd_prefix.as_deref());
-        ObjectReader::open(source, serializable, timeout, prefix, wanted, key_ring).await
+        let reader = ObjectReader::open(source, serializable, timeout, prefix, wanted, key_ring);
+        Ok(reader.await?.with_progress(cx.reporter()))
     }
 }
 

@@ -13,6 +13,7 @@ const MAX_REPORTED: u64 = 10;
 /// The problems of a command.
 pub(super) struct Problems<'a> {
     reporter: &'a Reporter,
+    max_reported: u64,
     unreadable: u64,
     /// Those of the first unreadable objects.
     reasons: Vec<String>,
@@ -24,11 +25,18 @@ impl<'a> Problems<'a> {
     pub(super) fn new(reporter: &'a Reporter) -> Self {
         Self {
             reporter,
+            max_reported: MAX_REPORTED,
             unreadable: 0,
             reasons: Vec::new(),
             encrypted: 0,
             incomplete: 0,
         }
+    }
+
+    /// Names every object, not only the first ones.
+    pub(super) fn naming_all(mut self) -> Self {
+        self.max_reported = u64::MAX;
+        self
     }
 
     /// Notes an object whose content is missing, and warns if it is incomplete.
@@ -42,14 +50,14 @@ impl<'a> Problems<'a> {
         if let Err(error) = &object.content {
             self.unreadable += 1;
             self.encrypted += u64::from(matches!(error, DecodeError::Encrypted { .. }));
-            if self.unreadable <= MAX_REPORTED {
+            if self.unreadable <= self.max_reported {
                 let reason = error.to_string();
                 self.reasons
                     .push(format!("{name}: {}", printable(reason.as_bytes())));
             }
         } else if object.unknown_fields > 0 {
             self.incomplete += 1;
-            if self.incomplete <= MAX_REPORTED {
+            if self.incomplete <= self.max_reported {
                 let fields = counted(object.unknown_fields as u64, "field is", "fields are");
                 self.reporter.warn_always(&format!(
                     "{name}: {fields} missing, because a newer Kubernetes has written the object"

@@ -50,6 +50,13 @@ impl Scan {
         self
     }
 
+    /// The same, for a caller that filters the keys itself.
+    #[must_use]
+    pub fn always_with_progress(mut self, reporter: &Reporter) -> Self {
+        self.progress = Some(SearchProgress::new(reporter));
+        self
+    }
+
     pub(super) fn filter(&mut self, piece: Piece) -> Result<Piece> {
         let Some(Filter { patterns, limit }) = &self.filter else {
             return Ok(piece);

@@ -1,6 +1,8 @@
 //! `kube restore`.
 
-use super::{KEYS, Kubernetes, assert_documented};
+use serde_json::json;
+
+use super::{KEYS, Kubernetes, assert_documented, assert_says, owned_by};
 use crate::support::{offline, put, run, tool, words};
 
 #[test]
@@ -102,8 +104,18 @@ fn history_has_objects_that_were_just_deleted() {
         restored.stdout_text().contains("wall: blue\n"),
         "{restored}"
     );
-    let missing = restore(now).expect(4);
-    let reason = format!("revision {now} has no configmap colors in the namespace shop");
+    // `kube log` shows the revision of the deletion.
+    let log = kubernetes
+        .kube("log cm/colors -n shop -o json")
+        .expect(0)
+        .json();
+    assert_eq!(log["changes"][0]["revision"], now);
+    assert_eq!(restore(now).expect(0).stdout, restored.stdout);
+    let missing = restore(now + 1).expect(4);
+    let reason = format!(
+        "revision {} has no configmap colors in the namespace shop",
+        now + 1
+    );
     assert!(missing.stderr_text().contains(&reason), "{missing}");
     run(server, "kube restore cm/colors").expect(2);
 }
@@ -141,4 +153,121 @@ fn a_claim_without_its_volume_gets_a_new_one() {
     let note = "PersistentVolumeClaim files: its volume disk1 no longer exists; a new, empty one will be assigned";
     assert!(restored.stderr_text().contains(note), "{restored}");
     assert!(!restored.stdout_text().contains("disk1"), "{restored}");
+}
+
+#[test]
+fn a_namespace_is_read_from_before_its_deletion_began() {
+    let kubernetes = Kubernetes::start();
+    let expected = kubernetes
+        .kube("restore ns/shop --from monday.db")
+        .expect(0);
+    let deleted = json!({"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}});
+    kubernetes.store("namespaces/shop", "v1 Namespace", deleted.clone());
+    run(
+        &kubernetes.server,
+        "del /registry/secrets/shop/ --prefix --yes",
+    )
+    .expect(0);
+    let last = kubernetes.store("namespaces/shop", "v1 Namespace", deleted);
+    run(&kubernetes.server, "del /registry/namespaces/shop").expect(0);
+    kubernetes.save();
+    for source in ["", "--from monday.db"] {
+        let restored = kubernetes.kube(&format!("restore ns/shop --rev {} {source}", last + 1));
+        assert_eq!(restored.expect(0).stdout_text(), expected.stdout_text());
+    }
+    run(&kubernetes.server, &format!("compaction {last} --physical")).expect(0);
+    let late = kubernetes.kube(&format!("restore ns/shop --rev {last}"));
+    assert_says(
+        &late.expect(0),
+        &["namespace/shop was already being deleted"],
+    );
+}
+
+#[test]
+fn owned_data_and_named_objects_come_back() {
+    let kubernetes = Kubernetes::start();
+    let claim = owned_by("apps/v1 StatefulSet");
+    kubernetes.store(
+        "persistentvolumeclaims/shop/data",
+        "v1 PersistentVolumeClaim",
+        claim,
+    );
+    kubernetes.store(
+        "secrets/shop/password",
+        "v1 Secret",
+        owned_by("example.com/v1 Database"),
+    );
+    let settings = json!({"imagePullSecrets": [{"name": "login"}]});
+    kubernetes.store(
+        "serviceaccounts/shop/default",
+        "v1 ServiceAccount",
+        settings,
+    );
+    kubernetes.save();
+    kubernetes.lose_namespace();
+    let restored = kubernetes
+        .kube("restore ns/shop pod/db-0 -n shop --from monday.db")
+        .expect(0);
+    assert_says(
+        &restored,
+        &[
+            "owner dropped: persistentvolumeclaim/data -n shop: StatefulSet db\n",
+            "owner dropped: secret/password -n shop: Database db\n",
+            "owner dropped: pod/db-0 -n shop: StatefulSet db\n",
+            "24 objects, 9 left out\n",
+            "next: kubectl apply --server-side",
+        ],
+    );
+    // Controllers must find the data that they would otherwise make anew.
+    let order = [
+        "- name: login\n",
+        "name: password\n",
+        "kind: PersistentVolumeClaim\n",
+        "kind: StatefulSet\n",
+        "kind: Widget\n",
+    ];
+    let places = order.map(|text| restored.stdout_text().find(text));
+    assert!(places[0].is_some() && places.is_sorted(), "{restored}");
+    assert!(
+        !restored.stdout_text().contains("ownerReferences"),
+        "{restored}"
+    );
+}
+
+#[test]
+fn objects_that_the_manifest_lacks_are_named() {
+    let kubernetes = Kubernetes::start();
+    let server = &kubernetes.server;
+    let route = r#"{"apiVersion":"route.openshift.io/v1","kind":"Route"}"#;
+    // Keys of another cluster and of another program do not count.
+    put(server, "/second/namespaces/shop", route);
+    put(server, "/second/routes/shop/web", route);
+    put(server, "/app/shop/color", "blue");
+    let restore = || {
+        kubernetes.save();
+        kubernetes.kube("restore ns/shop --from monday.db")
+    };
+    let complete = restore().expect(0);
+    put(server, "/openshift.io/routes/shop/web", route);
+    put(server, "/zone/routes/shop/web", route);
+    let restored = restore().expect(1);
+    assert_says(
+        &restored,
+        &[
+            "/openshift.io/routes/shop/web is left out",
+            "lacks 2 objects",
+        ],
+    );
+    assert_eq!(restored.stdout, complete.stdout);
+    for number in 10..22 {
+        put(
+            server,
+            &format!("/registry/novelties/shop/n{number}"),
+            "unknown",
+        );
+    }
+    assert_says(
+        &restore().expect(1),
+        &["novelties/n10 in shop", "novelties/n21 in shop"],
+    );
 }

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use kube_objects::{Manifest, ObjectName, managers};
+use kube_objects::{LeftOut, ObjectName, managers};
 use serde_json::Value;
 
 use super::KubeLogArgs;
@@ -64,7 +64,7 @@ pub(super) async fn overview(
     let reader = args.open(source, cx).await?;
     let is_shown = |object: &StoredObject| {
         let content = object.content.as_ref();
-        let is_made = |content: &Value| Manifest::of(content.clone()).is_err();
+        let is_made = |content: &Value| LeftOut::is_derived(content);
         !args.objects.is_empty() || !content.is_ok_and(is_made)
     };
     let mut log = Log::default();

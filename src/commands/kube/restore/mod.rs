@@ -1,0 +1,134 @@
+//! `kube restore`: writes manifests that bring earlier objects back.
+
+mod plan;
+mod report;
+
+use std::path::PathBuf;
+
+use clap::Args;
+use clap::builder::{OsStringValueParser, TypedValueParser};
+
+use self::plan::Plan;
+use self::report::Report;
+use super::objects::{KubeObject, ShowObjects};
+use super::options::{FilterOptions, ReaderOptions};
+use super::problems::Problems;
+use crate::base::error::{Error, Result};
+use crate::base::{Outcome, counted};
+use crate::keys::KeySource;
+use crate::kubernetes::conflicts::{self, Conflicts};
+use crate::kubernetes::deletion;
+use crate::output::Printer;
+use crate::settings::context::Context;
+use crate::settings::options::{Candidates, revision};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool kube restore ns/shop --from monday.db > shop.yaml
+  etcdtool kube restore cm/a -n shop --from monday.db | kubectl create -f -
+  etcdtool kube restore cm/a -n shop --rev 4711    # deleted in this revision
+  etcdtool kube restore crd/widgets.example.com --with-resources --rev 4711
+
+etcd keeps earlier revisions for 5 to 10 minutes; `kube log -o table` shows those of an object.
+Nothing is written to etcd. A namespace comes with its objects, except those that the cluster
+makes itself. Stderr lists these, conflicts with the cluster, and the commands to run next.";
+
+/// Write a manifest that brings deleted objects back
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct KubeRestoreArgs {
+    /// KIND/NAME, or kinds and names; ns/NAME for a whole namespace
+    #[arg(value_name = "OBJECT", required = true, add = Candidates::Objects)]
+    objects: Vec<String>,
+    /// A snapshot, a db file or a data directory with the objects
+    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath,
+        value_parser = OsStringValueParser::new().map(PathBuf::from))]
+    from: Option<PathBuf>,
+    /// Take the objects as of REVISION, or from before their deletion in it
+    #[arg(long, value_name = "REVISION", value_parser = revision)]
+    rev: Option<i64>,
+    /// Add the custom resources of each definition, from all namespaces
+    #[arg(long)]
+    with_resources: bool,
+    /// Free the volumes of deleted claims in the manifest, not with kubectl patch
+    #[arg(long)]
+    free_volumes: bool,
+    #[command(flatten)]
+    filter: FilterOptions,
+    #[command(flatten)]
+    reader: ReaderOptions,
+}
+
+pub(super) async fn run(
+    args: &KubeRestoreArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    if args.from.is_none() && args.rev.is_none() {
+        let error = Error::usage("the place of the earlier objects is missing");
+        return Err(error.hint("--from FILE names a backup, --rev REVISION an earlier revision"));
+    }
+    let mut show = ShowObjects::documents(printer)?;
+    let selection = args.filter.selection(&args.objects)?;
+    let source = KeySource::verified(args.from.as_deref(), cx.endless_connection());
+    let earlier = args.reader.open(source, false, cx).await?;
+    let asked = args.rev.unwrap_or(0);
+    let earlier = earlier.at(asked);
+    let selected = selection.resolve(&earlier).await?;
+    let earlier = deletion::go_before(earlier, &selected).await?;
+    if earlier.revision() != asked {
+        let message = format!(
+            "reading revision {}, before the deletion",
+            earlier.revision()
+        );
+        cx.reporter().status(&message);
+    }
+    let mut problems = Problems::new(cx.reporter()).naming_all();
+    let mut plan = Plan::read(&earlier, selected, args.with_resources, &mut problems).await?;
+    if plan.objects.is_empty() {
+        problems.end()?;
+        return Err(plan.nothing_to_restore());
+    }
+    let conflicts = conflicts(args, &mut plan, cx).await;
+    let report = Report {
+        plan: &plan,
+        conflicts: &conflicts,
+        with_resources: args.with_resources,
+        reporter: cx.reporter(),
+    };
+    report.warn();
+    let manifests = plan.objects.iter().map(|object| &object.manifest);
+    for manifest in conflicts.volumes.iter().chain(manifests) {
+        show.object(KubeObject {
+            name: &manifest.name(),
+            json: manifest.json(),
+            size: 0,
+            revision: 0,
+        })?;
+    }
+    show.end()?;
+    report.summarize();
+    problems.end()?;
+    if !plan.elsewhere.is_empty() {
+        let objects = counted(plan.elsewhere.len() as u64, "object", "objects");
+        let error = Error::failed(format!("the manifest lacks {objects} below other prefixes"));
+        return Err(error
+            .hint("`etcdtool get KEY --raw` with the same --from or --rev reads a stored value"));
+    }
+    Ok(Outcome::DONE)
+}
+
+/// The conflicts with the current cluster, which may be the one that is lost.
+async fn conflicts(args: &KubeRestoreArgs, plan: &mut Plan, cx: &Context) -> Conflicts {
+    let found = async {
+        let source = KeySource::Cluster(cx.endless_connection());
+        let cluster = args.reader.open(source, false, cx).await?;
+        conflicts::resolve(&cluster, &mut plan.objects, args.free_volumes).await
+    };
+    found.await.unwrap_or_else(|error: Error| {
+        let reason = error.reason();
+        let message = format!("conflicts with the current cluster are unknown: {reason}");
+        cx.reporter().warn(&message);
+        Conflicts::default()
+    })
+}

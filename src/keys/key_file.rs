@@ -73,6 +73,10 @@ impl KeyFile {
         self
     }
 
+    pub(super) fn source(&self) -> &SnapshotSource {
+        &self.source
+    }
+
     /// Finds all keys that a damaged file still has.
     pub fn salvage(path: &Path, reporter: &Reporter) -> Result<(Self, Loss)> {
         let path = database_path(path);

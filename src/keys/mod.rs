@@ -32,7 +32,7 @@ pub mod txn;
 
 pub use existing_file::describe as describe_file;
 pub use export::{Exported, export, export_in_thread, is_compressed};
-pub use history::{History, SavedHistory};
+pub use history::{History, SavedHistory, each_change_in};
 pub use key_file::KeyFile;
 pub use lookup::read_keys;
 pub use prefix::PrefixRewrite;

@@ -8,7 +8,9 @@ use serde_json::Value;
 
 use super::{ObjectRange, ObjectReader, StoredObject};
 use crate::base::error::{Error, Result, Stage, system_reason};
-use crate::client::{DELETE, Pair};
+use crate::base::{Reporter, Unit};
+use crate::client::{DELETE, Event, Pair};
+use crate::keys::snapshot_source::is_snapshot;
 use crate::keys::{self, KeySource};
 
 /// The key in a [`History`] of a deletion whose revision is compacted.
@@ -41,14 +43,14 @@ pub struct Change {
 }
 
 /// Reads the versions that are not compacted.
-pub async fn read(cluster: &ObjectReader, key: &str, history: &mut History) -> Result<()> {
+pub async fn read(reader: &ObjectReader, key: &str, history: &mut History) -> Result<()> {
     let range = ObjectRange {
         key: key.to_owned(),
         is_single: true,
         ..ObjectRange::default()
     };
-    let current = cluster.get(key).await?;
-    each_change(cluster, &range, |change| {
+    let current = reader.get(key).await?;
+    each_change(reader, &range, |change| {
         let Change {
             old, new, revision, ..
         } = change;
@@ -79,50 +81,72 @@ pub async fn read(cluster: &ObjectReader, key: &str, history: &mut History) -> R
 
 /// Calls `handle` with each change of the range that is not compacted, the oldest first.
 pub async fn each_change(
-    cluster: &ObjectReader,
+    reader: &ObjectReader,
     range: &ObjectRange,
     mut handle: impl FnMut(Change) -> Result<()>,
 ) -> Result<()> {
-    let KeySource::Cluster(connection) = cluster.source() else {
-        return Ok(());
+    let progress = reader
+        .reporter
+        .progress("reading the history", None, Unit::Items);
+    let mut handle_event = |event: Event| {
+        progress.advance(1);
+        let Some(kv) = event.kv.filter(|kv| range.may_contain(&kv.key)) else {
+            return Ok(());
+        };
+        let pair = Pair::from(&kv);
+        let is_write = event.r#type != DELETE;
+        let is_known = event.prev_kv.is_some() || is_write;
+        let selected =
+            |pair: &Pair<'_>| Some(reader.object(pair)).filter(|object| range.contains(object));
+        let change = Change {
+            key: reader.key_of(&pair).into_owned(),
+            old: event.prev_kv.and_then(|kv| selected(&(&kv).into())),
+            new: is_write.then(|| selected(&pair)).flatten(),
+            revision: kv.mod_revision,
+        };
+        if change.old.is_some() || change.new.is_some() || !is_known {
+            handle(change)?;
+        }
+        Ok(())
     };
-    let keys = cluster.key_range(range);
+    let keys = reader.key_range(range);
+    let connection = match reader.source() {
+        KeySource::Cluster(connection) => connection,
+        KeySource::File(file) => return keys::each_change_in(file, &keys, handle_event),
+    };
     let mut history = keys::History::uncompacted(connection.clone(), keys, 0).await?;
     while let Some(events) = history.next().await? {
-        for event in events {
-            let Some(kv) = event.kv.filter(|kv| range.may_contain(&kv.key)) else {
-                continue;
-            };
-            let pair = Pair::from(&kv);
-            let is_write = event.r#type != DELETE;
-            let is_known = event.prev_kv.is_some() || is_write;
-            let selected = |pair: &Pair<'_>| {
-                Some(cluster.object(pair)).filter(|object| range.contains(object))
-            };
-            let change = Change {
-                key: cluster.key_of(&pair).into_owned(),
-                old: event.prev_kv.and_then(|kv| selected(&(&kv).into())),
-                new: is_write.then(|| selected(&pair)).flatten(),
-                revision: kv.mod_revision,
-            };
-            if change.old.is_some() || change.new.is_some() || !is_known {
-                handle(change)?;
-            }
-        }
+        events.into_iter().try_for_each(&mut handle_event)?;
     }
     Ok(())
 }
 
-/// The snapshots in a directory.
-pub fn backups(directory: &Path) -> Result<Vec<PathBuf>> {
+/// The snapshots in a directory, also compressed ones. Warns of other files whose names are those of snapshots.
+pub fn backups(directory: &Path, reporter: &Reporter) -> Result<Vec<PathBuf>> {
     let entries = fs::read_dir(directory).map_err(|error| {
         let message = format!("cannot read {}", directory.display());
         Error::usage(message).cause(Stage::Local, None, system_reason(&error))
     })?;
-    let paths = entries.flatten().map(|entry| entry.path());
-    let mut files: Vec<_> = paths
-        .filter(|path| path.extension().is_some_and(|it| it == "db"))
-        .collect();
+    let mut files = Vec::new();
+    for entry in entries.flatten() {
+        let path = entry.path();
+        match path.extension().and_then(|it| it.to_str()) {
+            // An unfinished snapshot, or a description of one.
+            Some("part" | "json" | "sha256") => {}
+            Some("db") => files.push(path),
+            _ if is_snapshot(&path) => files.push(path),
+            _ if entry.file_name().to_string_lossy().contains(".db.") => {
+                reporter.warn(&format!(
+                    "leaving out {}: it cannot be read as a snapshot",
+                    path.display()
+                ));
+            }
+            _ => {}
+        }
+    }
+    if files.is_empty() {
+        reporter.warn(&format!("{} has no snapshots", directory.display()));
+    }
     files.sort();
     Ok(files)
 }

@@ -51,7 +51,8 @@ impl KubeCommand {
             Self::Check(args) => args.source().file().is_some(),
             Self::Du(args) => args.source().file().is_some(),
             Self::Diff(args) => args.reads_only_files(),
-            Self::Restore(_) | Self::Log(_) => false,
+            Self::Log(args) => args.source().file().is_some(),
+            Self::Restore(_) => false,
         }
     }
 

@@ -9,6 +9,7 @@ use std::path::Path;
 use bytes::Bytes;
 
 use super::History;
+use super::file::key_value;
 use crate::base::Reporter;
 use crate::base::error::Result;
 use crate::client::request::KeyRange;
@@ -106,17 +107,9 @@ impl Source {
                 if !range.contains(record.key) {
                     continue;
                 }
-                let kv = KeyValue {
-                    key: record.key.to_vec().into(),
-                    value: record.value.to_vec().into(),
-                    create_revision: record.create_revision,
-                    mod_revision: record.revision.main,
-                    version: record.version,
-                    lease: record.lease,
-                };
                 changes.push(Event {
                     r#type: if record.is_deletion { DELETE } else { PUT },
-                    kv: Some(kv),
+                    kv: Some(key_value(&record)),
                     prev_kv: None,
                 });
             }

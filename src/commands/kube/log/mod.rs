@@ -16,15 +16,16 @@ use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, time};
 use crate::keys::KeySource;
 use crate::kubernetes::history::{self, History};
-use crate::kubernetes::{ObjectReader, Selection};
+use crate::kubernetes::{ObjectReader, Selected};
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::Candidates;
+use crate::settings::options::{Candidates, SourceOptions};
 
 const EXAMPLES: &str = "\
 Examples:
   etcdtool kube log cm/settings -n shop
   etcdtool kube log deploy/web -n shop --backups /var/backups/etcd
+  etcdtool kube log cm/settings -A --from backup.db
   etcdtool kube log -A --since 1h            # who has changed what?
 
 etcd keeps old versions until a compaction, which API servers request every 5 minutes. Backups
@@ -45,12 +46,14 @@ pub struct KubeLogArgs {
     /// Show only changes of the last DURATION, such as 1h or 2d
     #[arg(long, value_name = "DURATION", value_parser = time::seconds)]
     since: Option<i64>,
-    /// Add the versions of one object in the snapshots (*.db) of this directory
-    #[arg(long, value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
+    /// Add the versions of one object in the snapshots of this directory
+    #[arg(long, value_name = "DIR", conflicts_with = "from", value_hint = clap::ValueHint::DirPath)]
     backups: Option<PathBuf>,
     /// Include changes of the status
     #[arg(long)]
     status: bool,
+    #[command(flatten)]
+    source: SourceOptions,
     #[command(flatten)]
     reader: ReaderOptions,
 }
@@ -62,12 +65,18 @@ pub(super) async fn run(
 ) -> Result<Outcome> {
     let mut show = printer.list::<KubeLogOutput>()?;
     let selection = args.filter.selection(&args.objects)?;
-    let has_objects = !selection.is_single();
+    let source = KeySource::new(args.source.file(), cx.endless_connection());
+    let reader = args.open(source, cx).await?;
+    let selected = selection.resolve(&reader).await?;
+    // With -A, a name can be in several namespaces.
+    let single = selected
+        .first()
+        .filter(|it| selection.is_single() && it.range.is_single);
+    let has_objects = single.is_none();
     let mut problems = Problems::new(cx.reporter());
-    let mut logged = if has_objects {
-        overview(args, &selection, &mut problems, cx).await?
-    } else {
-        args.versions(&selection, cx).await?
+    let mut logged = match single {
+        Some(object) => args.versions(&reader, object, cx).await?,
+        None => overview(args, &reader, &selected, &mut problems, cx).await?,
     };
     if let Some(age) = args.since {
         let start = time::date_and_time(time::now().saturating_sub(age));
@@ -91,41 +100,43 @@ pub(super) async fn run(
     Ok(Outcome::DONE)
 }
 
+fn not_found(named: &str) -> Error {
+    let message = format!("there is no {named}, and no earlier version of it");
+    Error::new(Kind::NotFound, message)
+        .hint("-n selects another namespace, --backups earlier versions")
+}
+
 impl KubeLogArgs {
+    pub fn source(&self) -> &SourceOptions {
+        &self.source
+    }
+
     async fn open(&self, source: KeySource, cx: &Context) -> Result<ObjectReader> {
-        self.reader.open(source, false, cx).await
+        self.reader
+            .open(source, self.source.is_serializable(), cx)
+            .await
     }
 
     /// The changes of one object, the oldest first.
-    async fn versions(&self, selection: &Selection, cx: &Context) -> Result<Vec<LoggedChange>> {
-        let source = KeySource::Cluster(cx.endless_connection());
-        let cluster = self.open(source, cx).await?;
-        let selected = selection.resolve(&cluster).await?;
-        let Some(object) = selected.first() else {
-            return Ok(Vec::new());
-        };
+    async fn versions(
+        &self,
+        reader: &ObjectReader,
+        object: &Selected,
+        cx: &Context,
+    ) -> Result<Vec<LoggedChange>> {
         let key = &object.range.key;
         let mut versions = History::new();
-        for file in self
-            .backups
-            .iter()
-            .map(|directory| history::backups(directory))
-        {
-            for file in file? {
+        if let Some(directory) = &self.backups {
+            for file in history::backups(directory, cx.reporter())? {
                 let source = KeySource::new(Some(&file), cx.endless_connection());
                 if let Some(object) = self.open(source, cx).await?.get(key).await? {
                     history::add(&mut versions, object)?;
                 }
             }
         }
-        history::read(&cluster, key, &mut versions).await?;
+        history::read(reader, key, &mut versions).await?;
         if versions.is_empty() {
-            let named = object.named.as_deref().unwrap_or("such object");
-            let error = Error::new(
-                Kind::NotFound,
-                format!("there is no {named}, and no earlier version of it"),
-            );
-            return Err(error.hint("-n selects another namespace, --backups earlier versions"));
+            return Err(not_found(object.named.as_deref().unwrap_or("such object")));
         }
         let last = versions.values().rev().flatten().next();
         let name = last.map_or_else(|| ObjectName::of_key(key), ObjectName::of);

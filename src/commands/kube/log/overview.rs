@@ -5,13 +5,12 @@ use std::collections::HashSet;
 use kube_objects::{LeftOut, ObjectName, managers};
 use serde_json::Value;
 
-use super::KubeLogArgs;
+use super::{KubeLogArgs, not_found};
 use crate::base::error::{Error, Result};
 use crate::commands::kube::changes::{LoggedChange, ObjectNames};
 use crate::commands::kube::problems::Problems;
-use crate::keys::KeySource;
 use crate::kubernetes::history::{self, Change};
-use crate::kubernetes::{Selection, StoredObject};
+use crate::kubernetes::{ObjectReader, Selected, StoredObject};
 use crate::settings::context::Context;
 
 /// Changes with the time by which they are sorted.
@@ -52,27 +51,24 @@ impl Log {
 
 pub(super) async fn overview(
     args: &KubeLogArgs,
-    selection: &Selection,
+    reader: &ObjectReader,
+    parts: &[Selected],
     problems: &mut Problems<'_>,
     cx: &Context,
 ) -> Result<Vec<LoggedChange>> {
     if args.backups.is_some() {
         let error = Error::usage("--backups needs one object");
-        return Err(error.hint("for example: cm/settings"));
+        return Err(error.hint("for example: cm/settings -n shop"));
     }
-    let source = KeySource::Cluster(cx.endless_connection());
-    let reader = args.open(source, cx).await?;
     let is_shown = |object: &StoredObject| {
-        let content = object.content.as_ref();
-        let is_made = |content: &Value| LeftOut::is_derived(content);
-        !args.objects.is_empty() || !content.is_ok_and(is_made)
+        !args.objects.is_empty() || !object.content.as_ref().is_ok_and(LeftOut::is_derived)
     };
     let mut log = Log::default();
     let (mut changed, mut objects) = (HashSet::new(), 0);
-    for selected in selection.resolve(&reader).await? {
-        let read = history::each_change(&reader, &selected.range, |change| {
+    for selected in parts {
+        let read = history::each_change(reader, &selected.range, |change| {
             let Change { key, old, new, .. } = change;
-            if !old.iter().chain(&new).all(is_shown) {
+            if !old.iter().chain(&new).any(is_shown) && (old.is_some() || new.is_some()) {
                 return Ok(());
             }
             let known = new.as_ref().or(old.as_ref());
@@ -112,7 +108,16 @@ pub(super) async fn overview(
         });
         read.await?;
     }
-    if objects == 0 {
+    if objects == 0 && changed.is_empty() {
+        if let [
+            Selected {
+                named: Some(named), ..
+            },
+        ] = parts
+            && !args.filter.has_labels()
+        {
+            return Err(not_found(named));
+        }
         cx.reporter()
             .status("no such objects; -n selects another namespace, -A all of them");
     }

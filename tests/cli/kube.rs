@@ -2,6 +2,7 @@
 //! after its deletion in `after.jsonl.zst`.
 
 mod advising;
+mod changing;
 mod checking;
 mod comparing;
 mod encrypting;

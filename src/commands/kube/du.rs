@@ -13,6 +13,7 @@ use serde_json::Value;
 use super::options::ReaderOptions;
 use crate::base::error::Result;
 use crate::keys::KeySource;
+use crate::kubernetes::writers::Writers;
 use crate::kubernetes::{ObjectRange, StoredObject};
 use crate::output::{Auto, Lines, Output, Table, Text, readable_size, table};
 use crate::settings::context::Context;
@@ -33,7 +34,7 @@ enum Group {
     Kind,
     /// Namespace
     Namespace,
-    /// Program that has written the object last
+    /// Program that has made a write, or has written an object last
     Manager,
     /// Helm release
     HelmRelease,
@@ -73,19 +74,38 @@ impl KubeDuArgs {
 
 pub(super) async fn run(args: &KubeDuArgs, cx: &Context) -> Result<KubeDuOutput> {
     let source = KeySource::new(args.source.file(), cx.endless_connection());
-    let reader = args
+    let mut reader = args
         .reader
         .open(source, args.source.is_serializable(), cx)
         .await?;
+    let mut writers = None;
+    if args.by == Group::Manager {
+        // Unlike the objects, the history needs a majority of the members.
+        let read = Writers::read(&reader).await.unwrap_or_else(|error| {
+            let reason = error.reason();
+            cx.reporter().warn(&format!(
+                "the managers of most writes are unknown: {reason}"
+            ));
+            Writers::default()
+        });
+        reader = reader.at(read.revision());
+        writers = Some(read);
+    }
     let mut groups: HashMap<String, UsedByObjects> = HashMap::new();
     let count = |object: StoredObject| {
         let group = groups.entry(args.group(&object)).or_default();
         group.objects += 1;
         group.bytes += (reader.full_key(&object.key).len() + object.size) as u64;
-        group.writes += u64::try_from(object.writes).unwrap_or_default();
+        match &mut writers {
+            Some(writers) => writers.add_object(&object),
+            None => group.writes += u64::try_from(object.writes).unwrap_or_default(),
+        }
         Ok(())
     };
     reader.each(&ObjectRange::all(), count).await?;
+    for (manager, writes) in writers.unwrap_or_default().writes {
+        groups.entry(manager).or_default().writes = writes;
+    }
     let groups = groups
         .into_iter()
         .map(|(name, group)| UsedByObjects { name, ..group });
@@ -117,7 +137,8 @@ pub struct UsedByObjects {
     pub objects: u64,
     /// Size of their keys and values, in bytes.
     pub bytes: u64,
-    /// Number of writes since the objects were created.
+    /// Number of writes since the objects were created. For a manager: its own writes, also of objects that were deleted
+    /// since the last compaction.
     pub writes: u64,
 }
 

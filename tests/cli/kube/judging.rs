@@ -109,7 +109,7 @@ fn unknown_objects_are_no_problems_and_no_success() {
     let found = run(&kubernetes.server, &line).expect(6).json();
     assert_eq!(found["problems"], json!([]));
     let unchecked = found["unchecked"].as_array().unwrap();
-    assert_eq!(unchecked.len(), 5, "{found}");
+    assert_eq!(unchecked.len(), 4, "{found}");
     let is_comment = |it: &Value| it["command"].as_str().unwrap().starts_with('#');
     assert!(unchecked.iter().all(is_comment), "{found}");
 }

@@ -69,8 +69,8 @@ fn remedies_for_damaged_values_keep_everything_else() {
     let garbage = "the value is not a Kubernetes object";
     kubernetes.assert_findings(&[
         ("an object of another kind", "etcdtool rename --exact /registry/configmaps/shop/settings /damaged/"),
-        (garbage, "etcdtool revert /registry/configmaps/shop/owner --from BACKUP --undo damaged_configmaps_shop_owner.jsonl"),
-        (garbage, "etcdtool revert /registry/persistentvolumeclaims/shop/files --from BACKUP"),
+        (garbage, "etcdtool get /registry/configmaps/shop/owner --from BACKUP --keys-only --exit-code && etcdtool revert /registry/configmaps/shop/owner --from BACKUP --undo damaged_configmaps_shop_owner.jsonl"),
+        (garbage, "etcdtool get /registry/persistentvolumeclaims/shop/files --from BACKUP"),
     ]);
 }
 
@@ -86,9 +86,9 @@ fn json_that_the_api_server_cannot_decode_is_damaged() {
     kubernetes.put_value("demo.example.com/gadgets/b", gadget.to_string().as_bytes());
     kubernetes.assert_findings(&[
         ("a field has another type", "etcdtool rename"),
-        ("a field has another type", "etcdtool revert"),
-        ("an object of another kind", "etcdtool revert"),
-        ("its metadata is invalid", "etcdtool revert"),
+        ("a field has another type", "etcdtool get"),
+        ("an object of another kind", "etcdtool get"),
+        ("its metadata is invalid", "etcdtool get"),
     ]);
 }
 

@@ -112,7 +112,9 @@ impl ValueCheck<'_> {
         }
         let file = format!("damaged{}.jsonl", item.key.replace('/', "_"));
         let (key, file) = (word(&key), word(&file));
-        format!("etcdtool {flags}revert {key} --from BACKUP --undo {file}")
+        // `revert` would delete a key that the backup lacks.
+        let exists = format!("etcdtool get {key} --from BACKUP --keys-only --exit-code");
+        format!("{exists} && etcdtool {flags}revert {key} --from BACKUP --undo {file}")
     }
 }
 

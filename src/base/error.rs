@@ -220,8 +220,8 @@ impl Error {
     /// Adds how many keys had been written. If any were, the error must not say that nothing changed.
     #[must_use]
     pub fn after_writing(self, keys: u64) -> Self {
-        if self.kind() == Kind::Usage && keys == 0 {
-            // Nothing had been sent.
+        if (self.kind() == Kind::Usage || self.is(ServerError::Kine)) && keys == 0 {
+            // Another run cannot succeed.
             return self;
         }
         if self.kind() == Kind::OutcomeUnknown {

@@ -34,6 +34,8 @@ pub enum ServerError {
     NotCapable,
     ProposalDropped,
     NoLeader,
+    /// Only the leader accepts the call.
+    NotLeader,
     LeaderChanged,
     /// The member has stopped waiting for the cluster, which may still apply the request.
     TimedOut,

@@ -147,9 +147,16 @@ impl Members for Call<'_> {
 
     async fn ask(&self, mut live: OpenSession) -> Outcome {
         let (connection, rpc) = (self.connection, self.rpc);
-        let mut log_ins = 0;
+        let (mut log_ins, mut misses) = (0, 0);
+        let is_for_member = live.session.is_for_member() && connection.retries() != Some(0);
         loop {
             let error = match self.exchange(&live).await {
+                Err(error)
+                    if is_for_member && retry::pause_for_member(rpc, &error, misses).await =>
+                {
+                    misses += 1;
+                    continue;
+                }
                 Err(error) if connection.can_log_in_again(&error, log_ins) => error,
                 outcome => return outcome.inspect_err(|error| connection.warn_of(error)),
             };

@@ -167,6 +167,14 @@ impl fmt::Display for CallError {
 }
 
 impl Failure {
+    /// The failure of a call that has to come before the one of the command.
+    pub(super) fn before_call(error: CallError) -> Self {
+        match error.failure {
+            failure @ Self::WrongMember(_) => failure,
+            _ => Self::LogIn(Box::new(error)),
+        }
+    }
+
     pub(super) fn reason(&self) -> String {
         match self {
             Self::Status(status) => printable(status.message().as_bytes()).into_owned(),

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use etcd_client::proto::{PbMemberListResponse, PbStatusResponse};
+use etcd_client::proto::PbStatusResponse;
 use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
 use tokio::time::{Instant, sleep};
@@ -12,26 +12,20 @@ use tokio::time::{Instant, sleep};
 use super::attempts::Endpoints;
 use super::call_error::{CallError, Failure};
 use super::connection::Connection;
-use super::dial_error::DialError;
+use super::dial_error::{DialError, MAX_CLOSED};
 use super::dialer::Dialer;
 use super::endpoint::Endpoint;
 use super::login::Token;
-use super::member_id::{WrongMember, search};
 use super::open_session::OpenSession;
-use super::raw::MemberListRequest;
 use super::retry::{self, Retry};
 use super::rpc::{self, Access, Rpc};
 use super::session::Session;
 use super::trace::Trace;
-use crate::base::error::{Error, Kind, Result, ServerError, Stage};
+use crate::base::error::{Result, ServerError, Stage};
 use crate::base::no_response_within;
 
 /// After this fraction of the command timeout without a response, the request is also sent to another member.
 const HEDGES: u32 = 4;
-/// A balancer closes the connection if it has chosen a dead member. The next one may reach another.
-const MAX_CLOSED: u32 = 10;
-/// The number of equal answers which show that a balancer does not choose a member for each request.
-const SAME_ANSWERS: usize = 16;
 const REDIAL_INTERVAL: Duration = Duration::from_millis(50);
 const DIAL_TOO_LONG: &str = "use a --command-timeout longer than --dial-timeout to see the reason";
 
@@ -127,83 +121,14 @@ impl Connection {
             }
         };
         if rpc.access == Access::Write {
-            self.check_cluster(&live).await.map_err(before_call)?;
+            self.check_cluster(&live)
+                .await
+                .map_err(Failure::before_call)?;
         }
         Ok(live)
     }
 
-    /// A new session with the member that the endpoint is for, or with any.
-    async fn find_member(
-        &self,
-        dialer: &Dialer,
-        endpoint: &Endpoint,
-    ) -> std::result::Result<OpenSession, Failure> {
-        let attempt = async || {
-            let session = self.dial(dialer, endpoint).await;
-            let session = session.map_err(|error| Failure::Dial(vec![error]))?;
-            let token = self.log_in(&Token::default(), &session).await;
-            let live = OpenSession {
-                session,
-                since: Instant::now(),
-                token: token.map_err(before_call)?,
-            };
-            if endpoint.member().is_some() {
-                self.identify(&live).await.map_err(before_call)?;
-            }
-            Ok(live)
-        };
-        if endpoint.member().is_none() {
-            return attempt().await;
-        }
-        let other = |failure: &Failure| match failure {
-            Failure::WrongMember(wrong) if wrong.is_of_same_cluster() => Some(wrong.found.member),
-            _ => None,
-        };
-        search(attempt, other)
-            .await
-            .map_err(|failure| match failure {
-                Failure::WrongMember(wrong) => {
-                    let error = DialError::new(Stage::Connect, wrong.reason());
-                    Failure::Dial(vec![error.hint(WrongMember::HINT).at(endpoint)])
-                }
-                failure => failure,
-            })
-    }
-
-    /// Gets a response with a header, which the session checks. A list of members needs neither the store nor the disk. Learners
-    /// refuse it, and that of the gRPC proxy has no header.
-    async fn identify(&self, live: &OpenSession) -> std::result::Result<(), CallError> {
-        let (session, token) = (&live.session, live.token.value.clone());
-        let request = MemberListRequest::default();
-        let listed = session.ask(rpc::MEMBER_LIST, request, token, self.deadline_of_step());
-        match listed.await {
-            Ok(PbMemberListResponse {
-                header: Some(_), ..
-            }) => Ok(()),
-            Err(error) if !matches!(error.failure, Failure::Status(_)) => Err(*error),
-            _ => self.request_status(live).await,
-        }
-    }
-
-    /// Fails if a balancer chooses a member for each request, as nginx and etcd's gRPC proxy do. For a call whose response
-    /// does not name its member.
-    pub(super) async fn require_one_member(&self) -> Result<()> {
-        let live = self.live(rpc::STATUS, &self.endpoints()).await?;
-        for _ in 0..SAME_ANSWERS {
-            self.identify(&live).await.map_err(|error| {
-                if !matches!(error.failure, Failure::WrongMember(_)) {
-                    return Error::from(error);
-                }
-                let reason = "the balancer or proxy chooses another member for each request";
-                Error::new(Kind::Unreachable, "the member is not reached from here")
-                    .cause(Stage::Connect, error.endpoint, reason)
-                    .hint(WrongMember::HINT)
-            })?;
-        }
-        Ok(())
-    }
-
-    async fn dial(
+    pub(super) async fn dial(
         &self,
         dialer: &Dialer,
         endpoint: &Endpoint,
@@ -335,7 +260,10 @@ impl Connection {
         self.request_status(live).await
     }
 
-    async fn request_status(&self, live: &OpenSession) -> std::result::Result<(), CallError> {
+    pub(super) async fn request_status(
+        &self,
+        live: &OpenSession,
+    ) -> std::result::Result<(), CallError> {
         let session = &live.session;
         let (token, deadline) = (live.token.value.clone(), self.deadline_of_step());
         let status = session.ask::<_, PbStatusResponse>(rpc::STATUS, (), token, deadline);
@@ -377,13 +305,5 @@ impl Connection {
             cluster: Arc::clone(&shared.cluster),
             tls: is_needed.then(|| tls.config()).transpose()?,
         })
-    }
-}
-
-/// The failure of a call that has to come before the one of the command.
-fn before_call(error: CallError) -> Failure {
-    match error.failure {
-        failure @ Failure::WrongMember(_) => failure,
-        _ => Failure::LogIn(Box::new(error)),
     }
 }

@@ -8,6 +8,9 @@ use crate::base::error::Stage;
 /// In `::1:2379` all colons belong to the address.
 const BRACKETS: &str = "an IPv6 address needs brackets if a port follows, as in [::1]:2379";
 
+/// A balancer closes the connection if it has chosen a dead member. The next one may reach another.
+pub(super) const MAX_CLOSED: u32 = 10;
+
 pub(super) const NOT_ETCD: &str =
     "check the port: etcd serves clients on 2379; 2380 is for its members";
 

@@ -8,8 +8,8 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use etcd_client::proto::{PbMemberListResponse, PbResponseHeader, PbStatusResponse};
-use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
+use futures_util::{FutureExt, StreamExt};
 use prost::encoding::{WireType, decode_key, decode_varint};
 use tokio::time::timeout;
 
@@ -91,7 +91,7 @@ impl WrongMember {
     }
 }
 
-/// Repeats an attempt while other members of the cluster answer it. `other` returns that member for an error. Gives up early
+/// Repeats an attempt while other members of the cluster answer it, or once if it is silent. `other` returns that member for an error. Gives up early
 /// if it is always the same one: then there is no balancer.
 pub(super) async fn search<T, E, F: Future<Output = Result<T, E>>>(
     attempt: impl Fn() -> F,
@@ -112,16 +112,21 @@ pub(super) async fn search<T, E, F: Future<Output = Result<T, E>>>(
         match (groups.next().filter(is_useful), failure.take()) {
             (None, Some(error)) if running.is_empty() => return Err(error),
             (group, error) => {
-                running.extend((0..group.map_or(0, |(_, size)| size)).map(|_| attempt()));
+                let (place, size) = group.unwrap_or_default();
+                running.extend((0..size).map(|_| attempt().map(move |result| (place, result))));
                 failure = error;
             }
         }
-        while let Ok(Some(result)) = timeout(SLOW, running.next()).await {
+        while let Ok(Some((place, result))) = timeout(SLOW, running.next()).await {
             let error = match result {
                 Ok(found) => return Ok(found),
                 Err(error) => error,
             };
             let member = other(&error);
+            // The later attempts have had their time, too.
+            if place == 0 && member.is_none() && others.is_empty() {
+                return Err(error);
+            }
             // The answer of another member explains more than a failure.
             if member.is_some() || others.is_empty() {
                 failure = Some(error);

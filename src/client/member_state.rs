@@ -18,7 +18,8 @@ pub enum MemberState {
     /// It has a leader, but the cluster does not agree. `behind` counts log entries still to be applied.
     Undecided {
         behind: u32,
-        applied: u64,
+        /// The low bits of the index of the last applied entry.
+        applied: u32,
     },
     /// The cluster works: the call takes long, or the member has not started it.
     Busy,
@@ -39,7 +40,7 @@ impl MemberState {
             0 => Self::NoLeader,
             leader if member != Some(leader) => Self::Undecided {
                 behind,
-                applied: status.raft_applied_index,
+                applied: status.raft_applied_index as u32,
             },
             // A majority has confirmed these entries, so that the leader is applying them.
             _ if behind > 0 => Self::Busy,

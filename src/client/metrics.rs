@@ -9,7 +9,7 @@ use http::{Method, Request, StatusCode, Uri};
 use http_body_util::{BodyExt, Empty, LengthLimitError, Limited};
 
 use super::connection::Connection;
-use super::dial_error::root_cause;
+use super::dial_error::{MAX_CLOSED, root_cause};
 use super::endpoint::Endpoint;
 use super::http1;
 use super::member_id::{MemberId, WrongMember, search};
@@ -72,7 +72,13 @@ impl Connection {
             return self.any_metrics_at(endpoint).await;
         };
         let attempt = async || {
-            let metrics = self.any_metrics_at(endpoint).await;
+            let mut metrics = self.any_metrics_at(endpoint).await;
+            for _ in 1..MAX_CLOSED {
+                if !metrics.as_ref().is_err_and(is_closed) {
+                    break;
+                }
+                metrics = self.any_metrics_at(endpoint).await;
+            }
             let metrics = metrics.map_err(|error| (error, None))?;
             let Some(member) = metrics.member().filter(|it| *it != wanted.member) else {
                 return Ok(metrics);
@@ -92,7 +98,16 @@ impl Connection {
             Arc::make_mut(tls).alpn_protocols = vec![b"http/1.1".to_vec()];
         }
         let socket = dialer.connect(endpoint).await;
-        let socket = socket.map_err(|failure| unread(failure.stage, failure.message))?;
+        let socket = socket.map_err(|it| {
+            unread(
+                if it.is_closed {
+                    Stage::Transport
+                } else {
+                    it.stage
+                },
+                it.message,
+            )
+        })?;
         let mut sender = http1::connect(socket)
             .await
             .map_err(|error| unread(Stage::Connect, root_cause(&error)))?;
@@ -125,6 +140,10 @@ impl Connection {
             Some(Ok((status, ..))) => Err(unread(Stage::ServerRefusal, status.to_string())),
         }
     }
+}
+
+fn is_closed(error: &Error) -> bool {
+    error.causes().iter().any(|it| it.stage == Stage::Transport)
 }
 
 fn unread(endpoint: &Endpoint, stage: Stage, reason: String) -> Error {

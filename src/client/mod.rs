@@ -29,6 +29,7 @@ mod discovery;
 mod dns;
 mod endpoint;
 mod endpoint_map;
+mod find_member;
 mod first_byte;
 pub mod http1;
 mod http_status;

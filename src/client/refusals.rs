@@ -80,6 +80,7 @@ const REFUSALS: &[Refusal] = {
         ("lease already exists", Some(LeaseExists), None),
         ("key is not provided", Some(EmptyKey), None),
         ("duplicate key given", Some(DuplicateKey), None),
+        ("etcdserver: not leader", Some(NotLeader), None),
         ("leader changed", Some(LeaderChanged), None),
         ("request timed out", Some(TimedOut), None),
         ("watch canceled", Some(WatchCanceled), None),
@@ -101,6 +102,12 @@ mod tests {
         use ServerError::*;
         #[rustfmt::skip]
         let cases = [
+            (NotLeader, "etcdserver: not leader"),
+            (Unsupported, "sortOrder is not implemented by kine"),
+            (Unsupported, "alarm is not supported"),
+            (Unsupported, "etcdserver: unsupported operations in txn request"),
+            (Unsupported, "unknown method RangeStream for service etcdserverpb.KV"),
+            (Unsupported, "unknown service etcdserverpb.Auth"),
             (PermissionDenied, "etcdserver: permission denied"),
             (PermissionDenied, "rpc error: code = PermissionDenied desc = etcdserver: permission denied"),
             (NoUser, "etcdserver: user name is empty"),

@@ -20,6 +20,9 @@ use crate::base::error::ServerError;
 const MAX_FOR_USERS: u32 = 100;
 const PAUSE_FOR_USERS: Duration = Duration::from_millis(25);
 
+const MAX_MISSES: u32 = 64;
+const MAX_PAUSE_FOR_MEMBER_MS: u64 = 8;
+
 /// Refusals before anything was applied: the member is starting or overloaded, or has no leader. Only reads wait for
 /// a leader, so that only they are refused because it has changed.
 const NOT_APPLIED: [ServerError; 5] = [
@@ -46,8 +49,6 @@ pub(super) fn after(rpc: Rpc, error: &CallError) -> Retry {
         Failure::LogIn(error) => after(rpc::AUTHENTICATE, error),
         Failure::Dial(_) | Failure::Lost { sent: false, .. } => Retry::Anywhere,
         Failure::Lost { .. } if is_harmless => Retry::Anywhere,
-        // A balancer can choose a member for each request.
-        Failure::WrongMember(wrong) if is_harmless && wrong.is_of_same_cluster() => Retry::Anywhere,
         Failure::Http(status) if is_harmless && status.is_failure() => Retry::Anywhere,
         Failure::WrongCluster(_) | Failure::Deadline { .. } if is_harmless => Retry::Elsewhere,
         Failure::Status(status) => {
@@ -64,6 +65,24 @@ pub(super) fn after(rpc: Rpc, error: &CallError) -> Retry {
         }
         _ => Retry::Never,
     }
+}
+
+/// Whether a request for one member has reached another one without any effect, so that it may be sent on the same connection
+/// again: a balancer can choose a member for each request. Waits for a random time first, or concurrent requests would take turns
+/// at a balancer that counts.
+pub(super) async fn pause_for_member(rpc: Rpc, error: &CallError, misses: u32) -> bool {
+    let has_missed = match &error.failure {
+        Failure::WrongMember(wrong) => rpc.access == Access::Read && wrong.is_of_same_cluster(),
+        _ => error.is(ServerError::NotLeader),
+    };
+    if !has_missed || misses >= MAX_MISSES {
+        return false;
+    }
+    sleep(Duration::from_millis(fastrand::u64(
+        ..MAX_PAUSE_FOR_MEMBER_MS,
+    )))
+    .await;
+    true
 }
 
 /// Whether the call needs a leader: a write, or a linearizable read. `body` is the framed request.

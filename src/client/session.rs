@@ -78,6 +78,10 @@ impl Session {
         !self.cluster.is_known() || self.is_checked.load(Ordering::Relaxed)
     }
 
+    pub(super) fn is_for_member(&self) -> bool {
+        self.member.is_some()
+    }
+
     pub(super) fn set_checked(&self) {
         self.is_checked.store(true, Ordering::Relaxed);
     }

@@ -3,7 +3,7 @@
 use etcd_client::proto::PbMember;
 
 use super::quorum::{self, Assessment, Change, Refusal, Warning};
-use super::{MemberStatus, Survey, peer_urls};
+use super::{MemberStatus, Presence, Survey, peer_urls};
 use crate::base::error::Error;
 
 #[derive(Debug)]
@@ -59,8 +59,9 @@ impl Plan {
 
     pub fn replace(survey: Survey, member: PbMember, peer_urls: &[String]) -> Self {
         let mut members = survey.members.iter();
-        let responds = members
-            .any(|it| it.member.id == member.id && (it.status().is_some() || it.is_healthy()));
+        let responds = members.any(|it| {
+            it.member.id == member.id && (it.status().is_some() || it.presence != Presence::Down)
+        });
         let urls = Some(peer_urls.to_vec());
         let mut plan = Self::new(survey, Change::Replace(member.id), member, urls);
         if responds && plan.assessment.refusal.is_none() {

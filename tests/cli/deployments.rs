@@ -11,7 +11,8 @@ use serde_json::Value;
 
 use crate::schema::check;
 use crate::support::{
-    Finished, Layout, Site, Version, in_parallel, newest, offline_etcdctl, versions, words,
+    Finished, Layout, Site, Version, in_parallel, installed, newest, offline_etcdctl, versions,
+    wait_for, words,
 };
 
 macro_rules! layouts {
@@ -32,7 +33,7 @@ layouts! {
     gateway: Gateway on [newest()],
     grpc_proxy: GrpcProxy on [newest()],
     learner: Learner on [newest()],
-    mixed_versions: MixedVersions on [crate::support::installed(&[3, 7])],
+    mixed_versions: MixedVersions on [installed(&[3, 7])],
     kubeadm: Kubeadm on [newest()],
     prefix_user: PrefixUser on versions(),
     certificate_user: CertificateUser on versions(),
@@ -172,7 +173,7 @@ impl Trial {
             }
             _ => {
                 moved.expect(0);
-                crate::support::wait_for("the new leader", || site.leads(1));
+                wait_for("the new leader", || site.leads(1));
             }
         }
     }

@@ -113,7 +113,7 @@ fn reads_are_those_of_etcd() {
             "get /a/ --prefix --keys-only",
             "get /a/b_ --prefix",
             "get /a/b /a/bxc",
-            "get /a/b --from-key --limit 6 --keys-only",
+            "get /a/b /b --limit 6 --keys-only",
             "get /a/ --prefix --limit 2",
             "get /a/ --prefix --sort-by MODIFY --order DESCEND --limit 3",
             "get /a/ --prefix --sort-by VALUE --keys-only",
@@ -154,12 +154,12 @@ fn export_has_all_keys_of_several_pages() {
             }
         });
         let file = kine.folder.path().join("all.jsonl");
-        let done = kine.run(&format!("export {}", file.display())).expect(0);
-        assert_eq!(
-            done.stderr_text().contains("only those that begin with /"),
-            kine.is_old,
-            "{done}"
-        );
+        let export = format!("export {}", file.display());
+        let all = kine.run(&export).expect(i32::from(kine.is_old));
+        if kine.is_old {
+            assert!(all.stderr_text().contains("the prefix /"), "{all}");
+            kine.run(&format!("{export} --prefix /")).expect(0);
+        }
         let text = std::fs::read_to_string(file).unwrap();
         assert_eq!(text.matches("/registry/pods/p").count(), keys);
         assert_eq!(

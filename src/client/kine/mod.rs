@@ -36,7 +36,7 @@ pub fn missing_in_kine(doing: &str, endpoint: Option<String>) -> Error {
     Error::failed(format!("{doing} failed"))
         .cause(Stage::ServerRefusal, endpoint, reason)
         .with_server_error(ServerError::Kine)
-        .hint("with kine, reads, `export`, `history`, `watch`, `put`, `kube` and `health` work")
+        .hint("kine supports reads, `export`, `history`, `watch`, `kube`, `health`, and `put` with no condition but --if-mod-rev")
 }
 
 impl Connection {

@@ -27,7 +27,7 @@ const END: &str = "\u{10ffff}";
 impl Connection {
     /// A range that kine can list and watch, with all keys of this one.
     pub(in crate::client) async fn range_for_kine(&self, range: &KeyRange) -> Result<KeyRange> {
-        let (key, end) = (range.key(), range.end().unwrap_or_default());
+        let key = range.key();
         if range.is_single() {
             return Ok(range.clone());
         }
@@ -42,22 +42,11 @@ impl Connection {
         if !self.page(&all, all.key(), 0, 1, true).await?.kvs.is_empty() {
             return Ok(all);
         }
-        let root = KeyRange::prefix("/");
-        if root.common(&KeyRange::between(key, end)).is_none() {
-            let reason =
-                "the server is kine before 0.16.3, which lists only prefixes that end with /";
-            let error = Error::failed("reading keys failed").cause(
-                Stage::ServerRefusal,
-                self.endpoint(),
-                reason,
-            );
-            return Err(CallError::local(rpc::RANGE, Failure::Settings(error)));
-        }
-        let warning = "kine before 0.16.3 cannot list all keys: only those that begin with / are read, as all of Kubernetes do";
-        if self.record_message(warning) {
-            self.reporter().warn(warning);
-        }
-        Ok(root)
+        let reason = "the server is kine before 0.16.3, which cannot list this range";
+        let error = Error::failed("reading keys failed")
+            .cause(Stage::ServerRefusal, self.endpoint(), reason)
+            .hint("use a prefix that has a /: all keys of Kubernetes have the prefix /");
+        Err(CallError::local(rpc::RANGE, Failure::Settings(error)))
     }
 
     pub(super) async fn range_of_kine(&self, request: RangeRequest) -> Result<PbRangeResponse> {

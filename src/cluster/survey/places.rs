@@ -66,7 +66,7 @@ impl<'a> Places<'a> {
                 (Error::failed(message).unconnected(), None)
             }
             Some((at, Ok(_))) => (
-                Error::failed(format!("another member responds at {at}")).unconnected(),
+                Error::failed(format!("only other members respond at {at}")).unconnected(),
                 None,
             ),
             None => (Error::failed("it has not started yet"), None),

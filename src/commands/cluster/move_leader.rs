@@ -111,7 +111,10 @@ async fn hand_over(
     cx: &Context,
 ) -> Result<PbMoveLeaderResponse> {
     let connect = |endpoint: &Endpoint| cx.connector().connection_to(endpoint.clone());
-    let old = leader.endpoint()?;
+    let old = leader.endpoint().map_err(|error| {
+        let message = "only the leader accepts the request, and it does not respond";
+        Error::new(error.kind(), message).because(&error)
+    })?;
     let response = move_leader(&connect(old), target.member.id).await?;
     let connection = connect(target.endpoint().unwrap_or(old));
     let leads = async {

@@ -2,7 +2,11 @@
 
 use std::fs;
 
-use crate::support::{Layout, Members, Proxy, Site, newest, offline_line, wait_for};
+use rustix::process::Signal;
+
+use crate::support::{
+    Layout, Members, Proxy, Site, SlowProxy, both, newest, offline_line, signal, wait_for,
+};
 
 const DEFRAGMENTATIONS: &str = "etcd_disk_backend_defrag_duration_seconds_count";
 
@@ -113,12 +117,21 @@ fn follower_behind_a_port_forward_shows_only_the_leader() {
         site.members.peer_urls[1]
     );
     site.run(&replace).expect(5);
+    let replace = format!(
+        "member replace m3 --peer-urls {}",
+        site.members.peer_urls[2]
+    );
+    let refused = site.run(&format!("{replace} --dry-run")).expect(5);
+    assert!(
+        refused.stdout_text().contains("it may still run"),
+        "{refused}"
+    );
 }
 
 #[test]
 fn frozen_member_behind_a_port_forward_is_down() {
     let site = Site::start(Layout::PortForward, &newest());
-    crate::support::signal(site.members.pid(2), rustix::process::Signal::STOP);
+    signal(site.members.pid(2), Signal::STOP);
     let health = site.run("health --sample 0").expect(6);
     assert!(
         health.stdout_text().contains("m3 does not respond"),
@@ -160,6 +173,33 @@ fn learner_among_the_endpoints_is_skipped_and_has_no_failures() {
     let put = format!("put k v --endpoints {}", site.members.client_urls[3]);
     let refusals = || (0..40).for_each(|_| assert_ne!(offline_line(&put).run().code, 0));
     let health = || site.run("health --sample 3s -o json");
-    let (health, ()) = crate::support::both(health, refusals);
+    let (health, ()) = both(health, refusals);
     assert_eq!(super::problems(&health), [""; 0], "{health}");
+}
+
+#[test]
+fn members_answer_through_a_balancer_that_chooses_one_for_each_request() {
+    let mut site = Site::start(Layout::Balancer, &newest());
+    let balancer = SlowProxy::balancing(&site.members.client_urls);
+    site.flags = format!("--endpoints {}", balancer.endpoint());
+    for place in [1, 2, 0] {
+        let health = site.run("health --sample 0 --deep -o json");
+        assert_eq!(super::problems(&health), [""; 0], "{health}");
+        site.run(&format!("move-leader m{}", place + 1)).expect(0);
+        assert!(site.leads(place));
+    }
+}
+
+#[test]
+fn frozen_member_behind_a_balancer_is_passed() {
+    let site = Site::start(Layout::Balancer, &newest());
+    signal(site.members.pid(2), Signal::STOP);
+    for _ in 0..3 {
+        site.run("put k v").expect(0);
+    }
+    let health = site.run("health --sample 0 --fail-on critical").expect(0);
+    assert!(
+        health.stdout_text().contains("2 of 3 voters respond"),
+        "{health}"
+    );
 }

@@ -3,6 +3,7 @@
 
 use std::net::SocketAddr;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -19,7 +20,9 @@ pub(crate) struct SlowProxy {
 }
 
 struct Target {
-    member: String,
+    /// They get the calls in turn.
+    members: Vec<String>,
+    calls: AtomicUsize,
     texts: Vec<String>,
     delay: Duration,
 }
@@ -27,8 +30,21 @@ struct Target {
 impl SlowProxy {
     /// Delays the response to each request that contains one of the texts, for example a key.
     pub(crate) fn delaying(endpoint: &str, texts: &[&str], delay: Duration) -> Self {
+        Self::start(&[endpoint], texts, delay)
+    }
+
+    /// Passes each call to the next member, as nginx does with `grpc_pass`.
+    pub(crate) fn balancing(endpoints: &[String]) -> Self {
+        Self::start(endpoints, &[], Duration::ZERO)
+    }
+
+    fn start(endpoints: &[impl AsRef<str>], texts: &[&str], delay: Duration) -> Self {
+        let members = endpoints
+            .iter()
+            .map(|it| it.as_ref().trim_start_matches("http://").to_owned());
         let target = Arc::new(Target {
-            member: endpoint.trim_start_matches("http://").to_owned(),
+            members: members.collect(),
+            calls: AtomicUsize::new(0),
             texts: texts.iter().map(|&text| text.to_owned()).collect(),
             delay,
         });
@@ -72,8 +88,9 @@ async fn forward(
     while let Some(piece) = body.data().await {
         message.extend_from_slice(&piece?);
     }
+    let next = target.calls.fetch_add(1, Ordering::SeqCst) % target.members.len();
     let (mut member, connection) =
-        client::handshake(TcpStream::connect(&target.member).await?).await?;
+        client::handshake(TcpStream::connect(&target.members[next]).await?).await?;
     tokio::spawn(connection);
     let text = String::from_utf8_lossy(&message);
     let is_slow = target.texts.iter().any(|slow| text.contains(slow));

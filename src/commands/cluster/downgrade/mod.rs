@@ -176,7 +176,7 @@ fn refuse_missing_members(survey: &Survey) -> Result<()> {
         return Ok(());
     }
     let message = format!("no response from {}", missing.join(", "));
-    let hint = "a downgrade needs all members: start or remove those that are down";
+    let hint = "a downgrade needs all members: start those that are down, or add the addresses of those that are not reached to --endpoints";
     Err(Error::new(Kind::ConditionNotMet, message).hint(hint))
 }
 
@@ -231,7 +231,12 @@ async fn show_versions(cx: &Context) -> Result<Survey> {
         let state = match it.status() {
             Some(status) if status.storage_version.is_empty() => status.version.clone(),
             Some(status) => format!("{}, storage {}", status.version, status.storage_version),
-            None => it.problem().unwrap_or_default(),
+            None => it
+                .answer
+                .as_ref()
+                .err()
+                .map(Error::reason)
+                .unwrap_or_default(),
         };
         let (name, state) = (naming::name(&it.member), printable(state.as_bytes()));
         cx.reporter().status(&format!("  {name}: {state}"));

@@ -31,6 +31,9 @@ impl Plan {
                 before.needed()
             ),
             Refusal::LastVoter => "it is the last voter".to_owned(),
+            Refusal::Responds if self.has_unknown_members() => {
+                "it may still run, and its data would be lost".to_owned()
+            }
             Refusal::Responds => "it still responds, and its data would be lost".to_owned(),
             Refusal::OtherVoterDown => {
                 "another voter is down, and etcd could then refuse to add the new member".to_owned()
@@ -85,7 +88,7 @@ impl Plan {
             (_, Some(Refusal::Hidden)) => {
                 "set --endpoints to the addresses of the members; --force does it anyway"
             }
-            (_, Some(Refusal::QuorumLost)) if self.has_unknown_members() => {
+            (_, Some(Refusal::QuorumLost | Refusal::Responds)) if self.has_unknown_members() => {
                 "use an endpoint of the leader, which shows the state of all members, or reach them with --endpoint-map; --force does it anyway"
             }
             (Change::AddVoter, Some(Refusal::QuorumLost)) => {

@@ -14,7 +14,7 @@ use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::golang::duration;
 use crate::client::Connection;
 use crate::cluster::plan::Plan;
-use crate::cluster::{Survey, naming};
+use crate::cluster::{Presence, Survey, naming};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;
@@ -126,6 +126,8 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
     loop {
         let survey = Survey::of(cx.connector(), cx.connector().fresh_deadline()).await?;
         let is_started = match survey.find(&args.member) {
+            // The plan then shows what is unknown.
+            Ok(it) if it.presence == Presence::Unknown => true,
             Ok(it) => it.is_healthy() || !it.member.is_learner,
             Err(error) if error.kind() == Kind::NotFound => {
                 let is_outdated = args.is_added && start.elapsed() < LAG;

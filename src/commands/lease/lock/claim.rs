@@ -8,7 +8,7 @@ use clap::Args;
 use tokio::process::Child;
 use tokio::time;
 
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Error, Kind, Result, ServerError, Stage};
 use crate::base::golang::duration;
 use crate::base::process::{self, Signals};
 use crate::base::{Outcome, env, printable};
@@ -199,6 +199,8 @@ impl Claim<'_> {
     /// `closed` is whether the lease was revoked: then the outcome is known.
     pub(super) fn not_acquired(&self, error: Error, closed: Result<bool>) -> Error {
         match closed {
+            // Nothing was written, and kine's leases are only numbers.
+            _ if error.is(ServerError::Kine) => error,
             Err(unrevoked) => self.not_released(&unrevoked).because(&error),
             Ok(_) if error.kind() == Kind::OutcomeUnknown => {
                 let message = format!("cannot acquire the {self}; its lease was revoked");

@@ -50,6 +50,10 @@ impl<'c> Members<'c> {
             }
             listed => listed?,
         };
+        if client::is_of_proxy(&listed) {
+            let warning = "the endpoint is etcd's gRPC proxy: each interval shows one of the members behind it";
+            cx.reporter().warn(warning);
+        }
         Ok(Self {
             cx,
             connections: HashMap::new(),
@@ -73,7 +77,7 @@ impl<'c> Members<'c> {
         let answers = responses.into_iter().map(|it| (it.endpoint, it.status));
         let (answers, connector): (Vec<_>, _) = (answers.collect(), self.cx.connector());
         let mut survey = Survey::new(listed, &answers, None, connector);
-        survey.complete(connector, Deadline::soft(timeout)).await;
+        Box::pin(survey.complete(connector, Deadline::soft(timeout))).await;
         self.survey = survey.clone();
 
         let targets: Vec<_> = survey.visible().iter().map(Target).collect();

@@ -180,7 +180,7 @@ impl MemberLoad {
         Self {
             id: member.id.clone(),
             name: member.name.clone(),
-            role: role(member),
+            role: role(member, all),
             problem: member.status.as_ref().err().map(|it| it.reason.clone()),
             metrics_problem: member.metrics.as_ref().err().map(|it| it.reason.clone()),
             version: status.map(|status| status.version.clone()),
@@ -210,11 +210,15 @@ impl MemberLoad {
     }
 }
 
-fn role(member: &Member) -> &'static str {
+fn role(member: &Member, all: &[Member]) -> &'static str {
+    let mut leaders = all
+        .iter()
+        .filter_map(|it| it.status.as_ref().ok()?.leader.as_ref());
     match &member.status {
         Ok(status) if status.leader.as_ref() == Some(&member.id) => "leader",
         Ok(_) if member.is_learner => "learner",
         Ok(_) => "follower",
+        Err(_) if member.presence == Presence::Up && leaders.any(|it| *it == member.id) => "leader",
         Err(_) if member.is_up() || member.is_unreached() => "unknown",
         Err(_) => "down",
     }

@@ -156,14 +156,12 @@ pub(in crate::commands) async fn choose(cx: &Context) -> Result<(Endpoint, PbSta
     let statuses =
         statuses.filter_map(|((_, answer), endpoint)| Some((endpoint, answer.as_ref().ok()?)));
     if let Some((endpoint, status)) = snapshot::choose(statuses.map(|it| (it, it.1))) {
-        if status.leader == 0 {
+        let member = client::MemberId::of(status);
+        if status.leader == 0 && member.is_some() {
             cx.reporter()
                 .warn(&format!("{endpoint} has no leader: its data may be old"));
         }
-        return Ok((
-            endpoint.for_member(client::MemberId::of(status)),
-            status.clone(),
-        ));
+        return Ok((endpoint.for_member(member), status.clone()));
     }
     let errors = answers.into_iter().filter_map(|(_, answer)| answer.err());
     let error = errors.reduce(|error, other| error.because(&other));

@@ -193,7 +193,7 @@ async fn check_members(cx: &Context, message: &str) -> Result<Targets> {
     let targets = Targets::of_cluster(cx.connector()).await?;
     match no_answer(&targets, message) {
         Some(error) => {
-            Err(error.hint("start the members that are down, then run the command again"))
+            Err(error.hint("start the members that are down, or add the addresses of those that are not reached to --endpoints"))
         }
         None => Ok(targets),
     }

@@ -112,8 +112,9 @@ pub(super) async fn run(
     if !plan.elsewhere.is_empty() {
         let objects = counted(plan.elsewhere.len() as u64, "object", "objects");
         let error = Error::failed(format!("the manifest lacks {objects} below other prefixes"));
-        return Err(error
-            .hint("`etcdtool get KEY --raw` with the same --from or --rev reads a stored value"));
+        return Err(error.hint(
+            "`etcdtool get --raw` with a key and the same --from or --rev reads its stored value",
+        ));
     }
     Ok(Outcome::DONE)
 }

@@ -54,9 +54,14 @@ impl From<CallError> for Error {
             Failure::Dial(failures) => {
                 let mut hints = failures.iter().filter_map(|failure| failure.hint.clone());
                 let error = Self::new(Kind::Unreachable, "no endpoint could be reached")
-                    .unconnected()
                     .etcdctl_message(OUT_OF_TIME)
                     .hint(hints.next().unwrap_or_else(|| UNREACHABLE.to_owned()));
+                let is_accepted = failures.iter().any(|failure| failure.is_accepted);
+                let error = if is_accepted {
+                    error
+                } else {
+                    error.unconnected()
+                };
                 failures.into_iter().fold(error, |error, failure| {
                     error.cause(failure.stage, Some(failure.endpoint), failure.message)
                 })

@@ -134,10 +134,12 @@ impl Connection {
         endpoint: &Endpoint,
     ) -> std::result::Result<Session, DialError> {
         let waits = self.shared.settings.redials && !self.shared.cluster.is_known();
+        let mut trace = Trace::default();
         let dial = async {
             let mut closed = 0;
             loop {
-                let dialled = dialer.dial(endpoint, &mut Trace::default()).await;
+                trace = Trace::default();
+                let dialled = dialer.dial(endpoint, &mut trace).await;
                 if let Err(error) = &dialled {
                     let line = error.to_string();
                     if self.record_message(&line) {
@@ -163,10 +165,14 @@ impl Connection {
         if waits && self.has_user() {
             deadline = deadline.capped(self.dial_timeout());
         }
-        deadline.limit(dial).await.unwrap_or_else(|| {
+        let dialled = deadline.limit(dial).await.unwrap_or_else(|| {
             let message = no_response_within(self.deadline.allowed());
             let late = DialError::new(Stage::Timeout, message).hint(DIAL_TOO_LONG);
             Err(late.at(endpoint))
+        });
+        dialled.map_err(|error| DialError {
+            is_accepted: trace.address.is_some() && !error.is_closed,
+            ..error
         })
     }
 

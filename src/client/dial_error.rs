@@ -25,6 +25,8 @@ pub struct DialError {
     pub(super) is_scheme_suspect: bool,
     /// Whether the connection was accepted and then closed, as by a balancer that has chosen a dead member.
     pub(super) is_closed: bool,
+    /// Whether a server has accepted and kept the connection, so that the address is not the problem.
+    pub(super) is_accepted: bool,
 }
 
 impl DialError {
@@ -36,6 +38,7 @@ impl DialError {
             hint: None,
             is_scheme_suspect: false,
             is_closed: false,
+            is_accepted: false,
         }
     }
 

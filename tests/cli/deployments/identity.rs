@@ -5,7 +5,7 @@ use std::fs;
 use rustix::process::Signal;
 
 use crate::support::{
-    Layout, Members, Proxy, Site, SlowProxy, both, newest, offline_line, signal, wait_for,
+    Action, Layout, Members, Proxy, Site, SlowProxy, both, newest, offline_line, signal, wait_for,
 };
 
 const DEFRAGMENTATIONS: &str = "etcd_disk_backend_defrag_duration_seconds_count";
@@ -202,4 +202,22 @@ fn frozen_member_behind_a_balancer_is_passed() {
         health.stdout_text().contains("2 of 3 voters respond"),
         "{health}"
     );
+}
+
+/// A member that starts exchanges heartbeats before it serves clients.
+#[test]
+fn member_that_accepts_a_connection_and_is_silent_is_not_healthy() {
+    let members = Members::start(&newest(), 3, &[]);
+    let [first, _, third] = &members.client_urls[..] else {
+        unreachable!()
+    };
+    let silent = Proxy::filtering(third, |_, _| Action::Hold).url();
+    // The second limit ends before that of the connection.
+    for flags in ["", " --command-timeout 3s"] {
+        let line = format!(
+            "member remove m2 --dry-run --endpoints {first} --endpoint-map {third}={silent}{flags}"
+        );
+        let plan = offline_line(&line).run().expect(5);
+        assert!(plan.stdout_text().contains(", down: "), "{plan}");
+    }
 }

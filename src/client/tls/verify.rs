@@ -101,7 +101,7 @@ impl Verifier {
         certificate: &CertificateDer<'_>,
         verify: impl FnOnce(&CertificateDer<'_>) -> Result<HandshakeSignatureValid, Error>,
     ) -> Result<HandshakeSignatureValid, Error> {
-        // An attacker who can replace an unchecked certificate can also sign with it.
+        // The signature of an unchecked certificate proves nothing.
         if self.roots.is_none() {
             return Ok(HandshakeSignatureValid::assertion());
         }

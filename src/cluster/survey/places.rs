@@ -12,7 +12,7 @@ pub(super) const HIDDEN_HINT: &str = "set --endpoints to the addresses of the me
 
 type Answer = (Endpoint, Result<PbStatusResponse>);
 
-/// The listed members, and what has answered at each address.
+/// The listed members, and the response at each address.
 pub(super) struct Places<'a> {
     list: &'a PbMemberListResponse,
     answers: &'a [Answer],
@@ -122,7 +122,7 @@ impl<'a> Places<'a> {
 
     fn is_from(&self, status: &PbStatusResponse, member: &PbMember) -> bool {
         let is_member = status.header.is_some_and(|it| it.member_id == member.id);
-        // The list of a user who may not read it is made up from the statuses, and has no header.
+        // If the user may not list the members, the list is built from the statuses and has no header.
         let cluster = self.list.header.as_ref();
         is_member && (cluster.is_none() || !is_of_other_cluster(status, cluster))
     }

@@ -1,4 +1,4 @@
-//! Tells a member that is down from one that is only not reached from here, by what another member receives from it.
+//! Distinguishes a member that is down from one that is not reached from here, by the messages that another member receives.
 
 use std::time::Duration;
 

@@ -67,7 +67,7 @@ struct Group {
     is_served: bool,
 }
 
-/// What is known about the current key.
+/// The current key, as far as it is known.
 struct Current<'a> {
     config: Option<EncryptionKeys>,
     name: Option<&'a str>,

@@ -287,7 +287,7 @@ impl History {
     }
 }
 
-/// The list of members that the gRPC proxy makes up has no header.
+/// Also true for kine: the lists of both have no cluster ID, and markers work with neither.
 async fn is_proxy(connection: &Connection) -> Result<bool> {
     let members = list_members(&connection.with_command_timeout(), false).await?;
     Ok(members.header.is_none_or(|header| header.cluster_id == 0))

@@ -126,7 +126,7 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
     loop {
         let survey = Survey::of(cx.connector(), cx.connector().fresh_deadline()).await?;
         let is_started = match survey.find(&args.member) {
-            // The plan then shows what is unknown.
+            // Waiting cannot reveal its state. The plan names it as unknown.
             Ok(it) if it.presence == Presence::Unknown => true,
             Ok(it) => it.is_healthy() || !it.member.is_learner,
             Err(error) if error.kind() == Kind::NotFound => {

@@ -39,16 +39,13 @@ pub fn date_and_time(seconds: i64) -> String {
     format!("{}T{hour:02}:{minute:02}:{second:02}Z", date(seconds))
 }
 
-/// Reads a time such as `2027-01-31 12:00` or `10 minutes ago`. Without an offset, it is in UTC.
+/// Reads a time such as `2027-01-31 12:00`, `10 minutes ago` or `10m`. Without an offset, it is in UTC.
 pub fn parse(text: &str) -> Result<i64, String> {
     let text = text.trim();
     let time = if text == "now" {
         Some(now())
-    } else if let Some(age) = text.strip_suffix("ago") {
-        seconds(age.trim())
-            .ok()
-            .map(|age| now() - age)
-            .filter(|time| *time >= 0)
+    } else if let Some(age) = age(text.strip_suffix("ago").unwrap_or(text).trim()) {
+        Some((now() - age).max(0))
     } else if let Some(seconds) = text.strip_prefix('@') {
         let (whole, fraction) = seconds.split_once('.').unwrap_or((seconds, ""));
         let is_number = fraction.bytes().all(|byte| byte.is_ascii_digit());
@@ -68,10 +65,6 @@ pub fn parse(text: &str) -> Result<i64, String> {
 }
 
 /// The seconds of `10 minutes` or `1h30m`.
-pub fn seconds(text: &str) -> Result<i64, String> {
-    age(text).ok_or_else(|| "expected a duration such as 30m, 1h30m or 2d".to_owned())
-}
-
 fn age(text: &str) -> Option<i64> {
     let start = text.find(|c: char| !c.is_ascii_digit())?;
     let (number, unit) = text.split_at_checked(start)?;
@@ -139,6 +132,7 @@ mod tests {
             ("10 minutes ago", 600),
             ("1 day ago", 86_400),
             ("2h ago", 7200),
+            ("2h", 7200),
             ("1h30m ago", 5400),
         ] {
             let found = now() - parse(text).unwrap();

@@ -11,6 +11,7 @@ mod own_flags;
 mod parse;
 mod placement;
 pub mod process;
+mod respell;
 pub mod run;
 mod snapshot_of_etcdctl;
 

@@ -9,6 +9,7 @@ use super::grammar::{grammar_for, shortest_for, whole};
 use super::help::{help_for, version};
 use super::own_flags::has_own_flag;
 use super::placement::command_first;
+use super::respell::respelled;
 use super::{Cli, Command};
 use crate::base::error::Error;
 use crate::base::mode::Mode;
@@ -75,6 +76,12 @@ pub fn parse(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
             }
             words.truncate(index);
             continue;
+        }
+        if mode.is_native()
+            && let Some(words) = respelled(&words)
+            && let Ok(cli) = read(grammar_for(&words, mode), &words, mode)
+        {
+            return checked(cli, &words);
         }
         return match error.kind() {
             ErrorKind::DisplayVersion => Parsed::Text(version(mode)),

@@ -20,7 +20,7 @@ use crate::keys::copy_rename::{
 };
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, GuardOptions, bytes_of};
+use crate::settings::options::{Candidates, GuardOptions, ImpliedPrefix, bytes_of};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -48,8 +48,10 @@ pub struct RenameArgs {
     /// New prefix
     #[arg(value_name = "DST_PREFIX", add = Candidates::Keys)]
     destination: OsString,
+    #[command(flatten)]
+    _implied: ImpliedPrefix,
     /// Rename only the key SRC_PREFIX, not the keys that begin with it
-    #[arg(long)]
+    #[arg(long, conflicts_with = "implied_prefix")]
     exact: bool,
     /// Overwrite existing keys
     #[arg(long)]

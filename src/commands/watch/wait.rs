@@ -26,7 +26,7 @@ Examples:
   etcdtool wait leader                             # until the key exists
   etcdtool wait maintenance --absent --timeout 5m
   etcdtool wait jobs/7 --value done && ./report
-  etcdtool wait config --match '\"version\": *[3-9]'
+  etcdtool wait config --grep '\"version\": *[3-9]'
 
 No change is missed between two reads, so a value that is replaced at once counts, too. When its
 member fails, the command continues at another one. After the timeout the key is read once more:
@@ -57,7 +57,7 @@ pub struct WaitArgs {
     #[arg(long, value_name = "VALUE", group = "condition")]
     value: Option<OsString>,
     /// Wait until the value matches the regular expression REGEX
-    #[arg(long = "match", value_name = "REGEX", group = "condition", value_parser = Pattern::parse)]
+    #[arg(long = "grep", alias = "match", value_name = "REGEX", group = "condition", value_parser = Pattern::parse)]
     pattern: Option<Pattern>,
     /// Exit with code 5 after DURATION; 0s only checks the key [default: never]
     #[arg(long, value_name = "DURATION", value_parser = duration::parse_time)]

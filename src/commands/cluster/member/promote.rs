@@ -23,7 +23,7 @@ const EXAMPLES: &str = "\
 Examples:
   etcdtool member promote m4
   etcdtool member promote m4 --wait          # until it has caught up
-  etcdtool member promote m4 --wait=2m
+  etcdtool member promote m4 --wait 2m
 
 Exit code 0 if the member is a voter already, 5 if the learner has not caught up or if the cluster
 could lose its quorum.";

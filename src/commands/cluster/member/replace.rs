@@ -56,7 +56,7 @@ pub struct ReplaceArgs {
     #[arg(long, value_name = "FILE")]
     env: Option<PathBuf>,
     /// Wait at most DURATION for the new member [default: no limit]
-    #[arg(long, value_name = "DURATION", value_parser = not_negative)]
+    #[arg(long, value_name = "DURATION", num_args = 0..=1, value_parser = not_negative)]
     wait: Option<Duration>,
     #[command(flatten)]
     change: ChangeOptions,

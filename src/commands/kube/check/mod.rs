@@ -25,7 +25,7 @@ use super::inspection::{configuration, no_objects};
 use super::options::ReaderOptions;
 use super::renewal;
 use crate::base::error::Result;
-use crate::base::golang::duration;
+use crate::base::golang::{boolean, duration};
 use crate::base::time;
 use crate::keys::KeySource;
 use crate::settings::context::Context;
@@ -35,14 +35,14 @@ const EXAMPLES: &str = "\
 Examples:
   etcdtool kube check
   etcdtool kube check --from backup.db --encryption-config keys.yaml
-  etcdtool kube check --wait --timeout 5m   # after a restore
+  etcdtool kube check --wait 5m   # after a restore
 
 It finds values that the API server cannot decrypt or decode, webhooks and APIs without endpoints,
 deletions that have not ended after 5 minutes, custom resources without their definition or version,
 and objects whose owner is gone. Exit code 6 if there is a problem, or if objects cannot be checked.
 
 --wait first waits until the controller manager, the scheduler and all nodes have renewed their
-leases. Exit code 5 after the timeout.";
+leases. Exit code 5 if DURATION is over before.";
 
 /// Find objects that are damaged, stuck or orphaned
 #[derive(Args, Clone, Debug)]
@@ -55,12 +55,23 @@ pub struct KubeCheckArgs {
     /// Don't fail for objects that cannot be checked, as without their key
     #[arg(long)]
     allow_unchecked: bool,
-    /// Wait until the control plane and the nodes work again, then check
-    #[arg(long, conflicts_with = "from")]
-    wait: bool,
-    /// Wait at most DURATION [default: without end]
-    #[arg(long, value_name = "DURATION", requires = "wait", value_parser = duration::parse_time)]
+    /// First wait until the control plane and the nodes work, for at most DURATION if given
+    #[arg(long, value_name = "DURATION", num_args = 0..=1, default_missing_value = "true", value_parser = wait, conflicts_with = "from")]
+    wait: Option<Wait>,
+    /// Another spelling of the value of --wait
+    #[arg(long, hide = true, value_name = "DURATION", requires = "wait", value_parser = duration::parse_time)]
     timeout: Option<Duration>,
+}
+
+/// Whether to wait, and for how long at most.
+type Wait = Option<Option<Duration>>;
+
+/// Like a switch, the flag also takes `true` and `false`.
+fn wait(text: &str) -> std::result::Result<Wait, String> {
+    match boolean::parse(text) {
+        Some(is_on) => Ok(is_on.then_some(None)),
+        None => duration::argument(text).map(|limit| Some(Some(limit))),
+    }
 }
 
 impl KubeCheckArgs {
@@ -75,8 +86,8 @@ pub(super) async fn run(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckO
         .reader
         .open(source, args.source.is_serializable(), cx)
         .await?;
-    if args.wait {
-        Box::pin(renewal::wait(&reader, args.timeout, cx)).await?;
+    if let Some(limit) = args.wait.flatten() {
+        Box::pin(renewal::wait(&reader, limit.or(args.timeout), cx)).await?;
     }
     let reader = reader.at_current_revision().await?;
     let is_backup = args.source.file().is_some();

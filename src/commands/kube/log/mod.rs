@@ -43,8 +43,8 @@ pub struct KubeLogArgs {
     objects: Vec<String>,
     #[command(flatten)]
     filter: FilterOptions,
-    /// Show only changes of the last DURATION, such as 1h or 2d
-    #[arg(long, value_name = "DURATION", value_parser = time::seconds)]
+    /// Show only changes since TIME, such as 1h or '2027-01-31 12:00' in UTC
+    #[arg(long, value_name = "TIME", value_parser = time::parse)]
     since: Option<i64>,
     /// Add the versions of one object in the snapshots of this directory
     #[arg(long, value_name = "DIR", conflicts_with = "from", value_hint = clap::ValueHint::DirPath)]
@@ -78,8 +78,8 @@ pub(super) async fn run(
         Some(object) => args.versions(&reader, object, cx).await?,
         None => overview(args, &reader, &selected, &mut problems, cx).await?,
     };
-    if let Some(age) = args.since {
-        let start = time::date_and_time(time::now().saturating_sub(age));
+    if let Some(since) = args.since {
+        let start = time::date_and_time(since);
         let had_changes = !logged.is_empty();
         // Deletions have no time, and must not be missed.
         logged.retain(|change| match &change.time {

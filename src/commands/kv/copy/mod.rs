@@ -21,7 +21,9 @@ use crate::keys::bulk::Stop;
 use crate::keys::copy_rename::{CopyOptions, CopyRequest, CopyStats, copy};
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, DestinationOptions, GuardOptions, bytes_of};
+use crate::settings::options::{
+    Candidates, DestinationOptions, GuardOptions, ImpliedPrefix, bytes_of,
+};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -49,8 +51,10 @@ pub struct CopyArgs {
     /// Destination: a context, or endpoints separated by commas [default: this cluster]
     #[arg(long, value_name = "CONTEXT|ENDPOINTS", add = Candidates::Contexts)]
     to: Option<String>,
+    #[command(flatten)]
+    _implied: ImpliedPrefix,
     /// Copy only the key SRC_PREFIX, not the keys that begin with it
-    #[arg(long)]
+    #[arg(long, conflicts_with = "implied_prefix")]
     exact: bool,
     /// Skip keys that exist
     #[arg(long)]

@@ -13,13 +13,17 @@ use crate::kubernetes::KeyNames;
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, OutputChoice, SourceOptions, bytes_of, revision};
+use crate::settings::options::{
+    Candidates, ImpliedPrefix, OutputChoice, SourceOptions, bytes_of, revision,
+};
 
 #[derive(Args, Clone, Debug)]
 pub(crate) struct LevelsOptions {
     /// Key prefix; a directory's name ends with the separator [default: all keys]
     #[arg(value_name = "PREFIX", default_value = "", hide_default_value = true, add = Candidates::Keys)]
     prefix: OsString,
+    #[command(flatten)]
+    _implied: ImpliedPrefix,
     /// Separator between the levels of a key
     #[arg(long, value_name = "TEXT", default_value = "/")]
     separator: OsString,

@@ -26,7 +26,7 @@ const LOST_HINT: &str =
 #[derive(Args, Clone, Copy, Debug)]
 pub(crate) struct ClaimOptions {
     /// Give up after DURATION with exit code 5; 0 tries once
-    #[arg(long, value_name = "DURATION", value_parser = duration::parse_time)]
+    #[arg(long, value_name = "DURATION", num_args = 0..=1, value_parser = duration::parse_time)]
     pub(crate) wait: Option<Duration>,
 }
 

@@ -36,7 +36,7 @@ pub struct SelectionArgs {
     #[arg(value_name = "DIR")]
     directory: PathBuf,
     /// Use only backups of this cluster (ID in hex)
-    #[arg(long, value_name = "ID", value_parser = cluster_id)]
+    #[arg(long = "cluster-id", alias = "cluster", value_name = "ID", value_parser = cluster_id)]
     cluster: Option<u64>,
 }
 

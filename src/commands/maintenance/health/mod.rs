@@ -50,9 +50,9 @@ pub struct HealthArgs {
     /// Meaning of the exit codes
     #[arg(long, value_name = "CODES", default_value = "etcdtool")]
     exit_codes: ExitCodes,
-    /// Wait at most DURATION until the cluster is healthy
-    #[arg(long, value_name = "DURATION", default_value = "0s", hide_default_value = true, value_parser = not_negative)]
-    wait: Duration,
+    /// Wait until the cluster is healthy, for at most DURATION if given
+    #[arg(long, value_name = "DURATION", num_args = 0..=1, value_parser = not_negative)]
+    wait: Option<Option<Duration>>,
     /// Time between two samples of the metrics; 0 for no rates and percentiles
     #[arg(long, value_name = "DURATION", default_value = "2s", value_parser = not_negative)]
     sample: Duration,
@@ -160,11 +160,11 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
     args.overwrite.confirm(&args.save, None, cx)?;
     let draft = args.save.as_deref().map(Draft::beside).transpose()?;
     let draft = draft.map(|draft| args.overwrite.protect(draft));
-    let start = Instant::now();
+    let (start, limit) = (Instant::now(), args.wait.unwrap_or(Some(Duration::ZERO)));
     let seen = loop {
         let seen = health::collect(&scope, cx.connector()).await?;
         let is_good = args.nagios_code(&seen) == nagios::OK;
-        if is_good || start.elapsed() >= args.wait {
+        if is_good || limit.is_some_and(|limit| start.elapsed() >= limit) {
             break seen;
         }
         sleep(PAUSE).await;

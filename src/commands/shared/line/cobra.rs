@@ -42,11 +42,16 @@ fn argument(argument: Arg, mode: Mode) -> Arg {
             .hide_default_value(true)
             .value_name("BOOL")
             .value_parser(boolean::switch),
-        ArgAction::Set if !argument.is_require_equals_set() => argument.allow_hyphen_values(true),
+        ArgAction::Set if needs_value(&argument) => argument.allow_hyphen_values(true),
         _ => argument,
     }
 }
 
 fn is_integer(argument: &Arg) -> bool {
     argument.get_value_parser().type_id() == TypeId::of::<i64>()
+}
+
+fn needs_value(flag: &Arg) -> bool {
+    let is_optional = flag.get_num_args().is_some_and(|it| it.min_values() == 0);
+    !is_optional && !flag.is_require_equals_set()
 }

@@ -235,8 +235,14 @@ impl Command {
             }
             Self::Version(args) => Box::pin(printer.run(version::run(args, cx))),
             Self::Help(args) => {
-                let help = |words: &[String], color| help_of(words, cx.settings().mode, color);
-                Box::pin(ready(help_command::run(args, help, printer)))
+                let mode = cx.settings().mode;
+                let help = |words: &[String], color| help_of(words, mode, color);
+                Box::pin(ready(help_command::run(
+                    args,
+                    help,
+                    mode.is_native(),
+                    printer,
+                )))
             }
         }
     }

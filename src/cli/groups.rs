@@ -40,31 +40,31 @@ pub(super) enum Origin {
 /// The name of a command, its origin, and the function that adds its arguments, its subcommands and its help.
 pub(super) type Entry = (&'static str, Origin, fn(clap::Command) -> clap::Command);
 
-/// The groups of the help with their commands. Each is a folder of `commands/`.
+/// The groups of the help. Each is a folder of `commands/`. Commands for the same task stand together.
 #[rustfmt::skip]
 pub(super) const GROUPS: &[(&str, &[Entry])] = &[
     ("Keys", &[
         ("get", Both, get::GetArgs::augment_args),
+        ("ls", Ours, ls::LsArgs::augment_args),
+        ("tree", Ours, tree::TreeArgs::augment_args),
+        ("browse", Ours, browse::BrowseArgs::augment_args),
+        ("count", Ours, count::CountArgs::augment_args),
+        ("du", Ours, du::DuArgs::augment_args),
         ("put", Both, put::PutArgs::augment_args),
         ("edit", Ours, edit::EditArgs::augment_args),
         ("del", Both, del::DelArgs::augment_args),
         ("txn", Both, txn::TxnArgs::augment_args),
-        ("compaction", Both, compaction::CompactionArgs::augment_args),
-        ("export", Ours, export::ExportArgs::augment_args),
-        ("import", Ours, import::ImportArgs::augment_args),
         ("copy", Ours, copy::CopyArgs::augment_args),
         ("rename", Ours, rename::RenameArgs::augment_args),
-        ("count", Ours, count::CountArgs::augment_args),
-        ("browse", Ours, browse::BrowseArgs::augment_args),
-        ("ls", Ours, ls::LsArgs::augment_args),
-        ("tree", Ours, tree::TreeArgs::augment_args),
-        ("du", Ours, du::DuArgs::augment_args),
-        ("diff", Ours, diff::DiffArgs::augment_args),
         ("history", Ours, history::HistoryArgs::augment_args),
         ("revert", Ours, revert::RevertArgs::augment_args),
         ("undelete", Ours, undelete::UndeleteArgs::augment_args),
+        ("export", Ours, export::ExportArgs::augment_args),
+        ("import", Ours, import::ImportArgs::augment_args),
+        ("diff", Ours, diff::DiffArgs::augment_args),
         ("mirror", Ours, mirror::MirrorArgs::augment_args),
         ("make-mirror", Both, make_mirror::MakeMirrorArgs::augment_args),
+        ("compaction", Both, compaction::CompactionArgs::augment_args),
     ]),
     ("Watches", &[
         ("watch", Both, watch::WatchArgs::augment_args),
@@ -78,8 +78,8 @@ pub(super) const GROUPS: &[(&str, &[Entry])] = &[
     ("Cluster", &[
         ("member", Both, MemberCommand::augment_subcommands),
         ("move-leader", Both, move_leader::MoveLeaderArgs::augment_args),
-        ("downgrade", Both, DowngradeCommand::augment_subcommands),
         ("upgrade", Ours, UpgradeCommand::augment_subcommands),
+        ("downgrade", Both, DowngradeCommand::augment_subcommands),
     ]),
     ("Auth", &[
         ("auth", Both, AuthCommand::augment_subcommands),

@@ -9,10 +9,37 @@ use super::grammar::{grammar_for, root, whole};
 use super::groups::{GROUPS, Origin};
 use super::placement::subcommand;
 use crate::base::mode::Mode;
+use crate::commands::local::help::topics;
 use crate::commands::local::version::version_of_original;
+use crate::output::wrap;
 
-/// The options that the root's `-h` shows; `--help` shows all of them.
-const MOST_USED: &[&str] = &["endpoints", "context", "output", "version"];
+/// The options that the drop-in's `-h` shows; its `--help` shows all of them, as that of etcdctl does.
+const MOST_USED: &[&str] = &["endpoints", "output", "version"];
+/// What `etcdtool` alone and `-h` show. With the prompts before and after it, it fits 24 lines.
+const FIRST_SCREEN: &str = "\
+One tool for etcd: keys, watches, leases, members, users, maintenance
+
+Usage: etcdtool [--endpoints HOST:PORT,...] <COMMAND>
+
+Keys:
+  etcdtool browse                     Look at keys and values
+  etcdtool get shop/ --prefix         Read keys; -o json is for scripts
+  etcdtool put shop/color blue        Write a key; edit opens an editor
+  etcdtool del shop/color             Delete a key; undelete brings it back
+  etcdtool watch shop/ --prefix       Show changes as they happen
+  etcdtool export shop.jsonl          Write keys to a file; import reads it
+
+Cluster:
+  etcdtool member list                Show the members
+  etcdtool health                     Check the cluster; top is a live view
+  etcdtool diagnose                   Find why it is slow or does not start
+  etcdtool snapshot save etcd.db      Save a backup
+
+More:
+  etcdtool --help                     All commands, and the topics of the manual
+  etcdtool help which-command         How similar commands differ
+  etcdtool options                    Flags for TLS, log-in and output
+";
 const WIDTH: usize = 80;
 /// Where the explanations of options begin.
 const COLUMN: usize = 28;
@@ -51,7 +78,10 @@ pub(super) fn version(mode: Mode) -> String {
 /// The help for a line with `-h` or `--help`: of the command with whose name the line begins, or of the program.
 pub(super) fn help_for(line: &[OsString], mode: Mode, color: bool) -> String {
     let is_long = line.iter().any(|word| word == "--help");
-    let text = help_of_command(line, mode, is_long).unwrap_or_else(|| overview(mode, is_long));
+    let text = help_of_command(line, mode, is_long).unwrap_or_else(|| match mode {
+        Mode::Native if !is_long => first_screen(),
+        _ => overview(mode, is_long),
+    });
     shown(&text, color)
 }
 
@@ -60,7 +90,7 @@ pub fn help_of(words: &[String], mode: Mode, color: bool) -> Option<String> {
     let words = words.iter().map(OsString::from);
     let line: Vec<_> = [mode.program().into()].into_iter().chain(words).collect();
     match line.len() {
-        1 => Some(help_for(&line, mode, color)),
+        1 => Some(shown(&overview(mode, false), color)),
         _ => help_of_command(&line, mode, true).map(|text| shown(&text, color)),
     }
 }
@@ -111,15 +141,33 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
     Some(with_text(command.clone().about(about), text).render_help())
 }
 
-/// The help of the program: all commands, and the options that every command takes.
+fn first_screen() -> StyledStr {
+    let heading = *Styles::styled().get_header();
+    let lines = FIRST_SCREEN.lines().map(|line| match line.split_once(':') {
+        Some((title, rest)) if !title.contains(' ') => {
+            format!("{heading}{title}:{heading:#}{rest}\n")
+        }
+        _ => format!("{line}\n"),
+    });
+    lines.collect::<String>().into()
+}
+
+/// The help of the program with all commands.
 fn overview(mode: Mode, is_long: bool) -> StyledStr {
     // The usage ends with <COMMAND> only if there is one.
     let mut root = root(mode).subcommand(Command::new("command"));
     root.build();
-    let program = mode.program();
-    let is_listed = |option: &&Arg| is_long || MOST_USED.contains(&option.get_id().as_str());
-    let mut text = groups(mode, root.get_styles());
-    text += &arguments(root.get_arguments().filter(is_listed), root.get_styles());
+    let (program, styles) = (mode.program(), root.get_styles());
+    let mut text = groups(mode, styles);
+    if mode.is_native() {
+        let heading = styles.get_header();
+        let names = wrap(&topics::names().collect::<Vec<_>>().join(", "), WIDTH - 2);
+        text += &format!("{heading}Topics:{heading:#}\n  {}\n", names.join("\n  "));
+        text += &format!("\n`{program} help TOPIC` shows a page of the manual.");
+    } else {
+        let is_listed = |option: &&Arg| is_long || MOST_USED.contains(&option.get_id().as_str());
+        text += &arguments(root.get_arguments().filter(is_listed), styles);
+    }
     text += &format!("\n`{program} COMMAND --help` shows the options of a command.\n");
     text += &format!("`{program} options` explains the options of all commands.");
     with_text(root, text).render_help()
@@ -221,20 +269,6 @@ fn explanation(option: &Arg) -> Vec<String> {
     }
     let mut lines = wrap(&summary, WIDTH - COLUMN);
     lines.extend(wrap(&details, WIDTH - COLUMN));
-    lines
-}
-
-fn wrap(text: &str, width: usize) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
-        match lines.last_mut() {
-            Some(line) if line.chars().count() + 1 + word.chars().count() <= width => {
-                *line += " ";
-                *line += word;
-            }
-            _ => lines.push(word.to_owned()),
-        }
-    }
     lines
 }
 

@@ -8,7 +8,7 @@ type Report = (Kind, Stage, &'static str);
 type Refusal = (&'static str, Option<ServerError>, Option<Report>);
 
 /// The hint for a cluster without a quorum.
-pub const MAJORITY: &str = "too few members are up or connected to each other: `etcdtool endpoint status --cluster` shows which; start those that are down, or see docs/lost-majority.md if they are lost for good";
+pub const MAJORITY: &str = "too few members are up or connected to each other: `etcdtool endpoint status --cluster` shows which; start those that are down, or see `etcdtool help lost-majority` if they are lost for good";
 
 const SIZE_LIMIT: &str = "the servers' --max-request-bytes is the limit, 1.5 MiB unless set: write less at once, or raise it on every member";
 

@@ -138,7 +138,7 @@ const SECTIONS: &[(&str, &[Setting])] = &[
     ]),
     ("Timeouts and limits", &[
         setting("dial-timeout", Duration, "2s", ALL, "Timeout for connecting"),
-        setting("command-timeout", Duration, "5s", ALL, "Timeout for the whole command, unless it streams"),
+        setting("command-timeout", Duration, "5s", ALL, "Time limit; unless it is set, only time without progress counts"),
         setting("wait-for-server", Duration, "0s", OURS, "Wait up to DURATION for a server that is starting\nThe command starts as soon as a member answers and has a leader."),
         setting("retries", Count, "", OURS, "Maximum number of retries; by default until the timeout\nReads are retried, and writes that were certainly not applied."),
         setting("keepalive-time", Duration, "10s", ALL, "Interval between keepalive pings, at least 10s"),

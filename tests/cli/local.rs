@@ -2,6 +2,7 @@
 
 pub(crate) mod completion;
 mod config;
+mod flags;
 mod help;
 mod man;
 mod playground;

@@ -123,7 +123,7 @@ fn quorum(members: &[Member]) -> Finding {
         }
         _ => {
             let message = format!(
-                "the cluster has no quorum: {respond}, and {needed} are needed; if the others are lost for good, see docs/lost-majority.md"
+                "the cluster has no quorum: {respond}, and {needed} are needed; if the others are lost for good, see `etcdtool help lost-majority`"
             );
             Finding::new(Level::Critical, QUORUM, message)
         }

@@ -22,7 +22,7 @@ use crate::base::error::Result;
 use crate::output::Printer;
 use crate::settings::context::Context;
 
-/// Read Kubernetes objects in etcd and in backups, and bring back deleted ones
+/// Read and check Kubernetes objects, and bring back deleted ones
 #[derive(Clone, Debug, Subcommand)]
 pub enum KubeCommand {
     Get(get::KubeGetArgs),

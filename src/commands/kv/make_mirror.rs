@@ -29,7 +29,7 @@ deleted. Leases are not mirrored. Other keys at the destination stay.";
 
 /// Copy changes of keys to another cluster, as etcdctl does
 #[derive(Args, Clone, Debug)]
-// `ma` was unambiguous before `man` existed.
+// The abbreviation is ambiguous without an alias.
 #[command(after_help = EXAMPLES, alias = "ma")]
 pub struct MakeMirrorArgs {
     /// Endpoints of the destination cluster, separated by commas

@@ -39,7 +39,7 @@ const HINT: &str = "--batched renames them one by one; until the end, readers se
 
 /// Move keys to another prefix
 #[derive(Args, Clone, Debug)]
-// `re` was unambiguous before `revert` existed.
+// The abbreviation is ambiguous without an alias.
 #[command(after_help = EXAMPLES, alias = "re")]
 pub struct RenameArgs {
     /// Prefix of the keys

@@ -46,7 +46,7 @@ Examples:
 
 --cursor saves the position at most every 100 ms, after each revision if there is a COMMAND, and at
 the end on SIGINT, SIGTERM and SIGHUP. No event is lost. After a crash, the events of the last
-moment are repeated, in whole revisions. docs/watching.md describes --resync.
+moment are repeated, in whole revisions. `etcdtool help watching` describes --resync.
 
 COMMAND gets the event as a line of JSON on standard input, and ETCD_WATCH_REVISION,
 ETCD_WATCH_EVENT_TYPE, ETCD_WATCH_KEY and ETCD_WATCH_VALUE in its environment; the last three are
@@ -58,7 +58,7 @@ and waits until one is reachable. At the start it fails if no member is reachabl
 
 /// Show changes of keys as they happen
 #[derive(Args, Clone, Debug)]
-// They were unambiguous before `wait` existed.
+// These abbreviations are ambiguous without an alias.
 #[command(after_help = EXAMPLES, aliases = ["w", "wa"])]
 pub struct WatchArgs {
     #[command(flatten)]

@@ -111,7 +111,7 @@ impl Printer {
     }
 
     /// The width of the terminal, if there is one.
-    pub(super) fn columns(&self) -> Option<usize> {
+    pub fn columns(&self) -> Option<usize> {
         let size = self.is_terminal.then(terminal_size::terminal_size)?;
         size.map(|(Width(width), _)| width.into())
     }

@@ -88,7 +88,7 @@ fn continue_from_survivor(version: &Version) {
     old.stop(1);
     wait_for("a hint at the page", || {
         let refused = old.tool(["move-leader"]).run();
-        refused.stderr_text().contains("docs/lost-majority.md")
+        refused.stderr_text().contains("help lost-majority")
     });
     old.stop(0);
 

@@ -94,19 +94,17 @@ fn help_of_a_command_lists_only_its_own_options() {
 }
 
 #[test]
-fn root_help_and_options_command_list_every_global_option() {
-    for line in ["--help", "options"] {
-        let help = offline(words(line)).run().expect(0);
-        let text = help.stdout_text();
-        let root = etcdtool::cli::command();
-        let options = root.get_arguments().filter(|it| !it.is_hide_set());
-        for flag in options.filter_map(|option| option.get_long()) {
-            let count = text.lines().filter(|line| {
-                let mut words = line.split([' ', '[', '.']);
-                line.starts_with("  ") && words.any(|word| word == format!("--{flag}"))
-            });
-            assert_eq!(count.count(), 1, "--{flag} in\n{text}");
-        }
+fn options_command_lists_every_global_option() {
+    let help = offline(["options"]).run().expect(0);
+    let text = help.stdout_text();
+    let root = etcdtool::cli::command();
+    let options = root.get_arguments().filter(|it| !it.is_hide_set());
+    for flag in options.filter_map(|option| option.get_long()) {
+        let count = text.lines().filter(|line| {
+            let mut words = line.split([' ', '[', '.']);
+            line.starts_with("  ") && words.any(|word| word == format!("--{flag}"))
+        });
+        assert_eq!(count.count(), 1, "--{flag} in\n{text}");
     }
 }
 
@@ -114,7 +112,9 @@ fn root_help_and_options_command_list_every_global_option() {
 fn every_command_is_in_one_group() {
     let help = offline(["--help"]).run().expect(0);
     let text = help.stdout_text();
-    let (groups, _) = text.split_once("\nOptions:\n").unwrap();
+    assert!(!text.contains("--cacert"), "{text}");
+    assert_eq!(offline(["help"]).run().expect(0).stdout_text(), text);
+    let (groups, _) = text.split_once("\nTopics:\n").unwrap();
     for command in etcdtool::cli::command().get_subcommands() {
         let entries = groups.lines().filter(|line| {
             line.starts_with("  ") && line.split_whitespace().next() == Some(command.get_name())
@@ -130,106 +130,67 @@ fn every_command_is_in_one_group() {
 }
 
 #[test]
-fn root_help_fits_on_a_page() {
-    let help = offline(["-h"]).env("COLUMNS", "100").run().expect(0);
-    insta::assert_snapshot!(help.snapshot(), @r#"
-        code: 0
-        --- stdout
-        One tool for etcd: keys, watches, leases, members, users, maintenance
-
-        Usage: etcdtool [OPTIONS] <COMMAND>
-
-        Keys:
-          get          Read a key or a range of keys
-          put          Write a key
-          edit         Change a value in an editor
-          del          Delete a key or a range of keys
-          txn          Run several requests as one transaction, under conditions
-          compaction   Drop the history before a revision
-          export       Write keys to a file, with their leases and revisions
-          import       Write the keys of a file to the cluster
-          copy         Copy keys to another prefix or cluster
-          rename       Move keys to another prefix
-          count        Count keys
-          browse       Browse keys and values on the terminal
-          ls           List the keys of one level
-          tree         Show keys as a tree
-          du           Sum up the keys, bytes and revisions of each directory
-          diff         Show the keys that differ between clusters, backups, revisions or members
-          history      Show the changes of keys, the newest one last
-          revert       Write the earlier state of keys again
-          undelete     Restore deleted keys
-          mirror       Keep a copy of keys in another cluster, across restarts
-          make-mirror  Copy changes of keys to another cluster, as etcdctl does
-
-        Watches:
-          watch        Show changes of keys as they happen
-          wait         Wait until a key exists, is deleted, or has a value
-
-        Leases and locks:
-          lease        Create, renew, revoke and list leases
-          lock         Hold a lock while a command runs
-          elect        Campaign in an election, or show its leader
-
-        Cluster:
-          member       List, add, remove, replace, update and promote members
-          move-leader  Make another member the leader
-          downgrade    Downgrade the cluster to the previous minor version
-          upgrade      Prepare an upgrade of etcd
-
-        Auth:
-          auth         Turn authentication on or off
-          user         Add, change and list users
-          role         Add, change and list roles and their permissions
-
-        Maintenance:
-          health       Check the health of the whole cluster
-          top          Show the state and load of all members, live
-          ping         Test the connection to each endpoint step by step
-          endpoint     Show the status and health of each endpoint
-          alarm        List and disarm alarms
-          space        Show what uses the databases, and free the space of old revisions
-          defrag       Defragment the database of one member after the other
-          snapshot     Save, check, restore and salvage backups
-          backup       Save, list, check and remove scheduled backups
-          hashkv       Hash the keys and their history in a backup, without a server
-          migrate      Prepare the data of a stopped member for another version of etcd
-          check        Check the performance of the cluster under load
-          bench        Measure the latency and throughput of the cluster
-
-        Kubernetes:
-          kube         Read Kubernetes objects in etcd and in backups, and bring back deleted ones
-
-        Local:
-          config       Manage contexts: named clusters in a config file
-          playground   Start a local cluster of real etcd members
-          completion   Print a completion script for a shell
-          man          Write a man page for each command
-          options      Show the flags that all commands have
-          version      Show the version of this program and of the server
-
-        Connection:
-              --context <NAME>      Context of the config file; '' for none
-              --endpoints <LIST>    Endpoints of the cluster, separated by commas
-                                    [default: 127.0.0.1:2379]
-
-        Output:
-          -o, --output <FORMAT>     Output format: auto, table, plain, json, jsonl or
-                                    yaml [default: auto]
-
-        Options:
-          -V, --version             Print version
-          -h, --help                Print help
-
-        `etcdtool COMMAND --help` shows the options of a command.
-        `etcdtool options` explains the options of all commands.
-        --- stderr
-        "#);
-    assert!(help.stdout_text().lines().count() < 90, "{help}");
-    for line in ["help", ""] {
-        let same = offline(words(line)).env("COLUMNS", "100").run().expect(0);
-        assert_eq!(same.stdout_text(), help.stdout_text(), "{line}");
+fn first_help_fits_one_screen_and_its_examples_can_be_run() {
+    let help = offline(["-h"]).run().expect(0);
+    let text = help.stdout_text();
+    assert!(text.lines().count() <= 22, "{text}");
+    assert!(text.lines().all(|line| line.len() <= 80), "{text}");
+    assert_eq!(offline(words("")).run().expect(0).stdout_text(), text);
+    let examples = text
+        .lines()
+        .filter_map(|line| line.strip_prefix("  etcdtool "));
+    let examples: Vec<_> = examples.filter_map(|it| it.split("  ").next()).collect();
+    assert!(examples.len() > 10);
+    for example in examples {
+        assert!(super::flags::is_accepted(example), "{example}");
     }
+}
+
+/// All but the page for developers.
+#[test]
+fn every_page_of_the_manual_is_a_topic() {
+    let overview = offline(["help"]).run().expect(0);
+    let overview = overview.stdout_text();
+    let (_, topics) = overview.split_once("\nTopics:\n").unwrap();
+    let docs = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("docs");
+    let mut count = 0;
+    for entry in std::fs::read_dir(&docs).unwrap() {
+        let file = entry.unwrap().file_name().into_string().unwrap();
+        let Some(name) = file.strip_suffix(".md").filter(|it| *it != "architecture") else {
+            continue;
+        };
+        assert!(
+            topics.split([' ', ',', '\n']).any(|it| it == name),
+            "{name}"
+        );
+        let page = std::fs::read_to_string(docs.join(&file)).unwrap();
+        let title = page.lines().next().unwrap().trim_start_matches("# ");
+        let shown = offline(["help", name]).run().expect(0);
+        let text = shown.stdout_text();
+        assert!(text.lines().any(|line| line == title), "{name}: {text}");
+        // A link that is left names a file that the user lacks.
+        assert!(!text.contains(".md"), "{name}: {text}");
+        count += 1;
+    }
+    assert!(count > 30, "{count}");
+}
+
+#[test]
+fn a_page_follows_the_help_of_the_command_with_its_name() {
+    let shown = |line: &str| {
+        offline(words(line))
+            .run()
+            .expect(0)
+            .stdout_text()
+            .to_string()
+    };
+    let (help, both) = (shown("health --help"), shown("help health"));
+    assert!(both.starts_with(&help) && both.contains("\nSupport bundles\n"));
+    assert_eq!(shown("help which command"), shown("help which-command"));
+    let wrong = offline(["help", "lost-majorty"]).run().expect(2);
+    assert!(wrong.stderr_text().contains("did you mean lost-majority?"));
+    let original = crate::support::tool_as("etcdctl", ["help", "auth"]).run();
+    assert!(!original.expect(0).stdout_text().contains("etcdtool help"));
 }
 
 #[test]

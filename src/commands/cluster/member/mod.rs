@@ -22,7 +22,7 @@ use crate::settings::context::Context;
 #[derive(Clone, Debug, Subcommand)]
 pub enum MemberCommand {
     Add(add::AddArgs),
-    // They were unambiguous before `replace` existed.
+    // These abbreviations are ambiguous without an alias.
     #[command(aliases = ["r", "re"])]
     Remove(remove::RemoveArgs),
     Replace(replace::ReplaceArgs),

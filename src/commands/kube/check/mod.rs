@@ -55,7 +55,7 @@ pub struct KubeCheckArgs {
     /// Don't fail for objects that cannot be checked, as without their key
     #[arg(long)]
     allow_unchecked: bool,
-    /// First wait until the control plane and the nodes work, for at most DURATION if given
+    /// First wait until the control plane works, for at most DURATION if given
     #[arg(long, value_name = "DURATION", num_args = 0..=1, default_missing_value = "true", value_parser = wait, conflicts_with = "from")]
     wait: Option<Wait>,
     /// Another spelling of the value of --wait

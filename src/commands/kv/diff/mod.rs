@@ -49,7 +49,7 @@ The output has a line for each key that differs:
 Leases and revisions are compared only between members of one cluster. Exit code 0 if there is no
 difference, 5 if there is one.";
 
-/// Show the keys that differ between clusters, backups, revisions or members
+/// Compare the keys of clusters, files, revisions or members
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct DiffArgs {

@@ -47,7 +47,7 @@ when it is gone at the source.";
 
 /// Keep a copy of keys in another cluster, across restarts
 #[derive(Args, Clone, Debug)]
-// `mi` was unambiguous before `migrate` existed.
+// The abbreviation is ambiguous without an alias.
 #[command(after_help = EXAMPLES, alias = "mi")]
 pub struct MirrorArgs {
     /// Destination cluster: a context, or endpoints separated by commas

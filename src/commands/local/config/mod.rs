@@ -27,6 +27,7 @@ use crate::settings::context::Context;
     reason = "a command's help is the doc comment of its arguments"
 )]
 pub enum ConfigCommand {
+    #[command(aliases = ["list", "ls"])]
     GetContexts(get_contexts::GetContextsArgs),
     // The names in kubectl.
     #[command(alias = "use-context")]
@@ -36,7 +37,7 @@ pub enum ConfigCommand {
     #[command(alias = "delete-context")]
     Delete(delete::DeleteArgs),
     Explain(explain::ExplainArgs),
-    // They were unambiguous before `import-kube` existed.
+    // These abbreviations are ambiguous without an alias.
     #[command(aliases = ["i", "im", "imp", "impo", "impor", "import", "import-"])]
     ImportEnv(import_env::ImportEnvArgs),
     ImportKube(import_kube::ImportKubeArgs),

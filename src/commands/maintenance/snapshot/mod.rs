@@ -22,7 +22,7 @@ use crate::settings::context::Context;
 /// Save, check, restore and salvage backups
 #[derive(Clone, Debug, Subcommand)]
 pub enum SnapshotCommand {
-    // They were unambiguous before `status` and `salvage` existed.
+    // These abbreviations are ambiguous without an alias.
     #[command(aliases = ["s", "sa"])]
     Save(SaveArgs),
     Status(StatusArgs),

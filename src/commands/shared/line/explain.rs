@@ -39,7 +39,9 @@ pub fn reason(error: &clap::Error) -> String {
     let argument = text(error, ContextKind::InvalidArg).unwrap_or_default();
     match error.kind() {
         ErrorKind::UnknownArgument if !argument.starts_with('-') => "too many arguments".to_owned(),
-        ErrorKind::UnknownArgument if is_short(&argument) && !may_be_secret(error) => {
+        ErrorKind::UnknownArgument
+            if is_short(&argument) && (!may_be_secret(error) || is_in_words(&argument)) =>
+        {
             format!("unknown flag {argument}")
         }
         ErrorKind::UnknownArgument => "unknown flag".to_owned(),
@@ -119,6 +121,15 @@ fn hint(error: &clap::Error, grammar: &Grammar) -> Option<String> {
 
 fn may_be_secret(error: &clap::Error) -> bool {
     WITH_SECRETS.contains(&command(error).as_str())
+}
+
+/// Whether it is written as our long flags are, and as hardly any password is.
+fn is_in_words(flag: &str) -> bool {
+    let is_word = |word: &str| {
+        (1..=12).contains(&word.len()) && word.bytes().all(|it| it.is_ascii_lowercase())
+    };
+    let words = flag.strip_prefix("--");
+    words.is_some_and(|words| words.split('-').count() <= 3 && words.split('-').all(is_word))
 }
 
 fn unknown_command(error: &clap::Error) -> Option<String> {

@@ -75,7 +75,7 @@ fn txn_mistakes_have_line_and_column() {
         code: 2
         --- stdout
         --- stderr
-        error: line 2: unknown flag
+        error: line 2: unknown flag --nope
 
         $ etcdtool txn <<< "\nwatch a\n\n\n"
         code: 2

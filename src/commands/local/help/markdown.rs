@@ -1,0 +1,197 @@
+//! Turns the Markdown of our own pages into text for a terminal.
+
+use std::mem::take;
+
+use clap::builder::Styles;
+
+use super::topics;
+use crate::output::wrap;
+
+/// Longer lines are hard to read.
+const MAX_WIDTH: usize = 100;
+
+pub(super) fn render(page: &str, width: usize, color: bool) -> String {
+    let styles = if color {
+        Styles::styled()
+    } else {
+        Styles::plain()
+    };
+    let mut text = Text {
+        width: width.min(MAX_WIDTH),
+        styles,
+        lines: Vec::new(),
+        paragraph: String::new(),
+        indent: (String::new(), 0),
+        heading: None,
+    };
+    let mut is_code = false;
+    for line in page.lines() {
+        if line.trim_start().starts_with("```") {
+            text.end_paragraph();
+            is_code = !is_code;
+        } else if is_code {
+            text.lines.push(format!("  {line}"));
+        } else {
+            text.add(line);
+        }
+    }
+    text.end_paragraph();
+    text.lines.join("\n") + "\n"
+}
+
+struct Text {
+    width: usize,
+    styles: Styles,
+    lines: Vec<String>,
+    /// The words that are not wrapped yet.
+    paragraph: String,
+    /// What precedes the first line of the paragraph, and the indentation of the others.
+    indent: (String, usize),
+    /// The names of the columns, within a table.
+    heading: Option<Vec<String>>,
+}
+
+impl Text {
+    /// Adds a line that is not in a block of code.
+    fn add(&mut self, line: &str) {
+        let content = line.trim_start();
+        if content.starts_with('|') {
+            return self.row(content);
+        }
+        let (first, rest) = content.split_once(' ').unwrap_or((content, ""));
+        let is_number = |it: &str| it.parse::<u8>().is_ok();
+        if content.is_empty() {
+            self.end_paragraph();
+            self.heading = None;
+            self.lines.push(String::new());
+        } else if line.starts_with('#') {
+            let style = self.styles.get_header();
+            self.lines.push(format!("{style}{rest}{style:#}"));
+        } else if first == "-" || first.strip_suffix('.').is_some_and(is_number) {
+            let mark = line.strip_suffix(rest).unwrap_or_default();
+            self.begin_paragraph(mark, mark.len(), rest);
+        } else if self.paragraph.is_empty() {
+            let indent = line.strip_suffix(content).unwrap_or_default();
+            self.begin_paragraph(indent, indent.len(), content);
+        } else {
+            self.paragraph += " ";
+            self.paragraph += content;
+        }
+    }
+
+    /// Cells have whole sentences, which narrow columns would tear apart. So a row becomes its first cell, with the others
+    /// below it.
+    fn row(&mut self, line: &str) {
+        // An escaped bar is a part of its cell.
+        let line = line.replace("\\|", "\0");
+        let cells = line.trim_matches('|').split('|');
+        let cells: Vec<_> = cells.map(|it| it.trim().replace('\0', "|")).collect();
+        let Some(heading) = self.heading.clone() else {
+            self.heading = Some(cells);
+            return;
+        };
+        if line.starts_with("|--") {
+            return;
+        }
+        let filled = heading.iter().zip(&cells).filter(|(_, it)| !it.is_empty());
+        for (place, (name, cell)) in filled.enumerate() {
+            match place {
+                0 => self.begin_paragraph("  ", 4, cell),
+                _ if heading.len() == 2 || name.is_empty() => {
+                    self.begin_paragraph("      ", 6, cell)
+                }
+                _ => self.begin_paragraph("      ", 8, &format!("{name}: {cell}")),
+            }
+        }
+    }
+
+    fn begin_paragraph(&mut self, first: &str, others: usize, words: &str) {
+        self.end_paragraph();
+        self.indent = (first.to_owned(), others);
+        words.clone_into(&mut self.paragraph);
+    }
+
+    fn end_paragraph(&mut self) {
+        let (first, others) = take(&mut self.indent);
+        let words = inline(&take(&mut self.paragraph));
+        let lines = wrap(&words, self.width.saturating_sub(others)).into_iter();
+        self.lines
+            .extend(lines.enumerate().map(|(place, line)| match place {
+                0 => format!("{first}{line}"),
+                _ => format!("{:others$}{line}", ""),
+            }));
+    }
+}
+
+/// The text without the marks of bold words, and with the command that shows a page in place of a link to it.
+fn inline(text: &str) -> String {
+    // Every second part is code, in which stars are patterns.
+    let parts = text
+        .split('`')
+        .enumerate()
+        .map(|(place, part)| match place % 2 {
+            0 => part.replace("**", ""),
+            _ => part.to_owned(),
+        });
+    let text = parts.collect::<Vec<_>>().join("`");
+    let (mut plain, mut rest) = (String::new(), text.as_str());
+    while let Some((before, after)) = rest.split_once("](")
+        && let Some((before, label)) = before.rsplit_once('[')
+        && let Some((target, after)) = after.split_once(')')
+    {
+        plain += before;
+        plain += &link(label, target);
+        rest = after;
+    }
+    plain + rest
+}
+
+fn link(label: &str, target: &str) -> String {
+    let file = target.split('#').next().unwrap_or_default();
+    let topic = file.strip_suffix(".md");
+    match topic.filter(|topic| topics::page(topic).is_some()) {
+        Some(topic) if label == file => format!("`etcdtool help {topic}`"),
+        Some(topic) if label == format!("`{topic}`") => label.to_owned(),
+        Some(topic) => format!("{label} (`etcdtool help {topic}`)"),
+        None if target.starts_with("http") => format!("{label} ({target})"),
+        None => label.to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_page_becomes_narrow_text() {
+        let page = "\
+# Title
+
+**Bold** text on
+two lines with `a/**`, see [locks](locks.md#fences) or [output.md](output.md).
+
+1. A step that needs more than one line of text
+   ```sh
+   etcdtool get [a](b) | cat
+   ```
+
+| flag | value | default |
+|---|---|---|
+| `--a` | `x \\| y` | |
+";
+        insta::assert_snapshot!(render(page, 40, false), @r"
+        Title
+
+        Bold text on two lines with `a/**`, see
+        locks (`etcdtool help locks`) or
+        `etcdtool help output`.
+
+        1. A step that needs more than one line
+           of text
+             etcdtool get [a](b) | cat
+
+          `--a`
+              value: `x | y`
+        ");
+    }
+}

@@ -125,7 +125,9 @@ pub(super) const UNLISTED: &[Entry] = &[
 
 /// Subcommands that etcdctl doesn't have, of commands that it has.
 pub(super) const OURS_BELOW: &[(&str, &str)] = &[
+    ("auth", "can-i"),
     ("auth", "forget"),
+    ("auth", "who-can"),
     ("member", "replace"),
     ("snapshot", "check"),
     ("snapshot", "restore"),

@@ -8,7 +8,8 @@ use crate::base::error::{Error, ServerError};
 use crate::commands::auth::role::permission::{
     self, GrantPermissionArgs, PermissionOptions, RevokePermissionArgs,
 };
-use crate::commands::auth::user::{self, AddArgs, PasswdArgs};
+use crate::commands::auth::user::add::{AddArgs, add};
+use crate::commands::auth::user::{self, PasswdArgs};
 use crate::output::{DoneOutput, DoneTextOutput, Printer};
 use crate::settings::context::Context;
 
@@ -49,7 +50,7 @@ pub async fn add_user(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Re
         }
     };
     cx.identify()?;
-    Ok(printer.run(user::add(name, password, cx)).await?)
+    Ok(printer.run(add(name, password, cx)).await?)
 }
 
 pub async fn change_password(args: &PasswdArgs, cx: &Context, printer: &mut Printer) -> Result {

@@ -1,5 +1,6 @@
 //! `auth enable`, `disable` and `status`, and commands with authentication on.
 
+mod access;
 mod keys;
 mod role;
 mod user;
@@ -60,6 +61,30 @@ fn hint_on_a_wrong_password_names_the_endpoint() {
         let refused = as_user(&cluster, "root:wrong", &line).run().expect(code);
         let hint = format!("`etcdtool --endpoints {endpoint} user list`");
         assert!(refused.stderr_text().contains(&hint), "{refused}");
+    }
+}
+
+#[test]
+fn auth_enable_offers_to_create_root_on_a_terminal() {
+    for version in versions() {
+        let cluster = Cluster::start(&version, 1, &[]);
+        let offer = |answer: &str| {
+            let mut terminal = Terminal::start(tool(&cluster, words("auth enable")));
+            terminal.wait_for("Create it with the role root, and turn authentication on? [y/N] ");
+            terminal.type_line(answer);
+            terminal
+        };
+        assert_eq!(offer("n").end().1, 5);
+        assert_eq!(run(&cluster, "user list").expect(0).stdout_text(), "");
+        let mut terminal = offer("y");
+        for prompt in ["Password of root: ", "for confirmation: "] {
+            terminal.wait_for(prompt);
+            terminal.type_line("pw");
+        }
+        let (shown, code) = terminal.end();
+        assert_eq!(code, 0, "{shown}");
+        run(&cluster, "get a").expect(7);
+        as_user(&cluster, "root:pw", "put a 1").run().expect(0);
     }
 }
 

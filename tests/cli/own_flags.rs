@@ -16,6 +16,7 @@ const CHANGES: &[(&str, &str)] = &[
     ("member remove", "m1"),
     ("member update", "m1 --peer-urls http://127.0.0.1:1"),
     ("role delete", "own"),
+    ("user add", "other --no-password --readwrite own/"),
     ("user delete", "own"),
 ];
 

@@ -1,5 +1,6 @@
 //! Commands for authentication, users and roles.
 
+pub mod access;
 pub mod disable;
 mod enable;
 pub mod forget;
@@ -9,11 +10,19 @@ pub mod user;
 
 use clap::Subcommand;
 use etcd_client::AuthClient;
+use etcd_client::proto::PbAuthUserListResponse;
+use futures_util::{StreamExt, TryStreamExt, stream};
 
 use crate::base::Outcome;
-use crate::base::error::Result;
+use crate::base::error::{Error, Kind, Result};
 use crate::output::Printer;
 use crate::settings::context::Context;
+
+/// etcd requires a user and a role of this name. The role has all permissions, whatever is granted to it.
+const ROOT: &str = "root";
+
+/// Number of concurrent requests for users or roles.
+const CONCURRENT: usize = 32;
 
 /// Turn authentication on or off
 #[derive(Clone, Debug, Subcommand)]
@@ -21,6 +30,8 @@ pub enum AuthCommand {
     Enable(enable::EnableArgs),
     Disable(disable::DisableArgs),
     Status(status::StatusArgs),
+    CanI(access::CanIArgs),
+    WhoCan(access::WhoCanArgs),
     Forget(forget::ForgetArgs),
 }
 
@@ -35,6 +46,8 @@ impl AuthCommand {
             Self::Enable(_) => printer.run(enable::enable(cx)).await,
             Self::Disable(args) => disable::disable(args, cx, printer).await,
             Self::Status(_) => printer.run(status::status(cx)).await,
+            Self::CanI(args) => printer.run(access::can_i(args, cx)).await,
+            Self::WhoCan(args) => printer.run(access::who_can(args, cx)).await,
             Self::Forget(_) => forget::run(cx, printer),
         }
     }
@@ -42,4 +55,34 @@ impl AuthCommand {
 
 async fn connect(cx: &Context) -> Result<AuthClient> {
     Ok(cx.connection().client().await?.auth_client())
+}
+
+/// The response about a user or a role; `None` if that does not exist.
+fn if_found<T>(response: std::result::Result<T, etcd_client::Error>) -> Result<Option<T>> {
+    match response.map_err(Error::from) {
+        Err(error) if error.kind() == Kind::NotFound => Ok(None),
+        response => response.map(Some),
+    }
+}
+
+/// The users with their roles, without those that were deleted after they were listed.
+async fn with_roles(users: &[String], auth: &AuthClient) -> Result<Vec<(String, Vec<String>)>> {
+    let requests = users.iter().map(async |user| {
+        let found = if_found(auth.clone().user_get(user.as_str()).await)?;
+        Ok::<_, Error>(found.map(|found| (user.clone(), found.0.roles)))
+    });
+    let found: Vec<_> = stream::iter(requests)
+        .buffered(CONCURRENT)
+        .try_collect()
+        .await?;
+    Ok(found.into_iter().flatten().collect())
+}
+
+/// The users who have the role.
+async fn holders(role: &str, auth: &mut AuthClient) -> Result<PbAuthUserListResponse> {
+    let all = auth.user_list().await?.0;
+    let users = with_roles(&all.users, auth).await?.into_iter();
+    let users = users.filter(|(_, roles)| roles.iter().any(|held| held == role));
+    let users = users.map(|(user, _)| user).collect();
+    Ok(PbAuthUserListResponse { users, ..all })
 }

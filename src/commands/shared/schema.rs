@@ -4,6 +4,7 @@ use schemars::{JsonSchema, Schema};
 
 use crate::base::error::Report;
 use crate::cluster::backups::BackupRecord;
+use crate::commands::auth::access::output::{CanIOutput, WhoCanOutput};
 use crate::commands::auth::forget::AuthForgetOutput;
 use crate::commands::auth::role::output::{RoleGetOutput, RoleListOutput};
 use crate::commands::auth::status::AuthStatusOutput;
@@ -118,6 +119,8 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("member-plan", of::<PlanDocument<'_>>()),
         ("move-leader", of::<MoveLeaderOutput>()),
         ("downgrade", of::<DowngradeOutput>()),
+        ("auth-can-i", of::<CanIOutput>()),
+        ("auth-who-can", of::<WhoCanOutput>()),
         ("auth-status", of::<AuthStatusOutput>()),
         ("auth-forget", of::<AuthForgetOutput>()),
         ("user-list", of::<UserListOutput>()),

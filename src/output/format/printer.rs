@@ -96,6 +96,12 @@ impl Printer {
         }
     }
 
+    /// Whether an output of this type is printed as a table on a terminal, which can have more columns than in a pipe.
+    pub fn is_terminal_table<O: Output>(&self) -> bool {
+        let is_table = |choice| decided(choice, O::AUTO, true) == OutputChoice::Table;
+        self.is_terminal && matches!(self.format, Format::Ours(choice) if is_table(choice))
+    }
+
     /// Whether JSON, YAML or a table was requested, which show fields that plain text leaves out.
     pub fn shows_fields(&self) -> bool {
         use OutputChoice::{Json, Jsonl, Table, Yaml};

@@ -111,7 +111,7 @@ fn grants_without_effect_are_reported() {
             "role grant-permission same write p/ --prefix",
             "this replaces the read permission of the role same for the same keys",
         );
-        check("role grant-permission same read p/", "");
+        check("role grant-permission same read p", "");
         check("user grant-role same same", "");
         check(
             "user grant-role same same",

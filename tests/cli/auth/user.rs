@@ -1,5 +1,6 @@
 //! `user`.
 
+mod account;
 mod new_password;
 
 use crate::support::{Servers, Terminal, Transcript, offline_line, run, tool, words};

@@ -82,6 +82,7 @@ fn prefix_can_precede_or_follow_its_text_in_every_command() {
         let start = match path.as_str() {
             "diff" => "diff old.db".to_owned(),
             "role grant-permission" => format!("{path} shop read"),
+            "auth can-i" | "auth who-can" => format!("{path} read"),
             _ => completed(&path, &command, is_switch.into()),
         };
         assert_eq!(

@@ -11,7 +11,7 @@ use self::output::{RoleGetOutput, RoleListOutput};
 use self::permission::{GrantPermissionArgs, RevokePermissionArgs};
 use super::connect;
 use super::user::output::UserListOutput;
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::Result;
 use crate::base::{Outcome, printable};
 use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
@@ -130,20 +130,7 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
 /// The users who have the role; an error if the role doesn't exist.
 async fn holders(role: &str, auth: &mut AuthClient) -> Result<PbAuthUserListResponse> {
     auth.role_get(role).await?;
-    let all = auth.user_list().await?.0;
-    let mut users = Vec::new();
-    for user in all.users {
-        let roles = match auth.user_get(user.as_str()).await.map_err(Error::from) {
-            Ok(roles) => roles,
-            // It was deleted after the users were listed.
-            Err(error) if error.kind() == Kind::NotFound => continue,
-            Err(error) => return Err(error),
-        };
-        if roles.roles().iter().any(|held| held == role) {
-            users.push(user);
-        }
-    }
-    Ok(PbAuthUserListResponse { users, ..all })
+    super::holders(role, auth).await
 }
 
 fn question(role: &str, users: &[String]) -> String {

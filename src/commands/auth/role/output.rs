@@ -1,5 +1,6 @@
 //! The output of `role get` and `role list`.
 
+use std::fmt;
 use std::io::{self, Write};
 
 use etcd_client::PermissionType;
@@ -114,6 +115,12 @@ impl Permission {
             range_end_base64: end_base64,
             keys: scope.describe(key, end),
         }
+    }
+}
+
+impl fmt::Display for Permission {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", self.r#type, self.keys)
     }
 }
 

@@ -8,17 +8,15 @@ use etcd_client::{AuthClient, Permission, PermissionType, RoleRevokePermissionOp
 
 use super::output::key_range;
 use crate::base::error::{Error, Result};
+use crate::base::printable;
 use crate::client::request::KeyRange;
-use crate::commands::auth::connect;
+use crate::commands::auth::{ROOT, connect};
 use crate::output::DoneOutput;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, bytes_of};
 
 /// The empty key, which can't be stored; as the end of a range, no end.
 const NUL: &[u8] = b"\0";
-
-/// This role has all permissions, whatever is granted to it.
-const ROOT: &str = "root";
 
 /// Grant a role read or write access to a key or a range of keys
 #[derive(Args, Clone, Debug)]
@@ -85,6 +83,7 @@ pub(crate) async fn grant(args: &GrantPermissionArgs, cx: &Context) -> Result<Do
         cx.reporter().status(&remark);
     }
     let response = auth.role_grant_permission(role, permission).await?;
+    args.keys.warn_of_missing_prefix(cx);
     Ok(DoneOutput::new(
         response.0.header,
         format!("Role {role} updated"),
@@ -152,7 +151,7 @@ pub(crate) struct PermissionOptions {
 
 impl PermissionOptions {
     /// The key and the end of the range for etcd; an empty end stands for the key alone.
-    fn range(&self) -> Result<(Vec<u8>, Vec<u8>)> {
+    pub(in crate::commands::auth) fn range(&self) -> Result<(Vec<u8>, Vec<u8>)> {
         let key = bytes_of(&self.key);
         let end = self.range_end.as_ref().map(bytes_of);
         match end {
@@ -167,6 +166,19 @@ impl PermissionOptions {
             _ if key.is_empty() => self.of_empty(),
             Some(end) => Ok((key, end)),
             None => self.of_one(key),
+        }
+    }
+
+    /// Warns of a single key that looks like a prefix: etcd accepts it, and the keys below it stay forbidden.
+    pub(in crate::commands::auth) fn warn_of_missing_prefix(&self, cx: &Context) {
+        let key = bytes_of(&self.key);
+        let prefix = key.strip_suffix(b"*").unwrap_or(&key);
+        let is_single = !self.prefix && !self.from_key && self.range_end.is_none();
+        if is_single && prefix.ends_with(b"/") {
+            let (key, prefix) = (printable(&key), printable(prefix));
+            cx.reporter().warn(&format!(
+                "this is only for the key '{key}' itself: for the keys below it, use '{prefix}' --prefix"
+            ));
         }
     }
 

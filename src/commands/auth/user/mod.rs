@@ -1,59 +1,34 @@
 //! `user`: the users of the cluster.
 
+mod account;
+pub mod add;
 pub mod new_password;
 pub mod output;
 
 use clap::{Args, Subcommand};
-use etcd_client::{AuthClient, UserAddOptions};
+use etcd_client::AuthClient;
 use secrecy::{ExposeSecret, SecretString};
 
-use self::new_password::{NewPasswordOptions, check_not_empty};
+use self::new_password::NewPasswordOptions;
 use self::output::{UserDetailOutput, UserGetOutput, UserListOutput};
-use super::connect;
 use super::role::output::RoleGetOutput;
-use crate::base::error::{Error, Result};
+use super::{connect, with_roles};
+use crate::base::error::Result;
 use crate::base::{Outcome, printable};
 use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, GuardOptions, secret};
+use crate::settings::options::{Candidates, GuardOptions};
 
 /// Add, change and list users
 #[derive(Clone, Debug, Subcommand)]
 pub enum UserCommand {
-    Add(AddArgs),
+    Add(add::AddArgs),
     Delete(DeleteArgs),
     Get(GetArgs),
     List(ListArgs),
     Passwd(PasswdArgs),
     GrantRole(GrantRoleArgs),
     RevokeRole(RevokeRoleArgs),
-}
-
-/// Add a user without roles
-///
-/// It prompts for the password unless a flag gives it. NAME:PASSWORD and --new-user-password work as in
-/// etcdctl, but are visible in the process list.
-#[derive(Args, Clone, Debug)]
-#[command(after_help = "\
-Examples:
-  etcdtool user add alice                 # prompts for the password
-  etcdtool user add alice --new-password-file alice.txt
-  pass show etcd/alice | etcdtool user add alice --new-password-stdin
-  etcdtool user add alice --no-password   # certificate log-in only")]
-pub struct AddArgs {
-    /// Name of the user
-    #[arg(value_name = "NAME[:PASSWORD]", value_parser = secret)]
-    pub(crate) name: SecretString,
-    #[command(flatten)]
-    pub(crate) source: NewPasswordOptions,
-    /// Password; visible in the process list
-    #[arg(long, value_name = "PASSWORD", value_parser = secret, help_heading = "New password",
-        conflicts_with_all = ["new_password_file", "new_password_stdin"])]
-    pub(crate) new_user_password: Option<SecretString>,
-    /// Add a user without a password, for log-ins with a client certificate
-    #[arg(long, help_heading = "New password",
-        conflicts_with_all = ["new_password_file", "new_password_stdin"])]
-    pub(crate) no_password: bool,
 }
 
 /// Delete a user
@@ -91,6 +66,8 @@ pub struct GetArgs {
 }
 
 /// List the users
+///
+/// On a terminal, the table also has their roles.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -145,7 +122,7 @@ pub struct RevokeRoleArgs {
 impl UserCommand {
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
         match self {
-            Self::Add(args) => run_add(args, cx, printer).await,
+            Self::Add(args) => add::run(args, cx, printer).await,
             Self::Delete(args) => delete(args, cx, printer).await,
             Self::Get(args) => get(args, cx, printer).await,
             Self::List(_) => list(cx, printer).await,
@@ -153,64 +130,6 @@ impl UserCommand {
             Self::GrantRole(args) => grant_role(args, cx, printer).await,
             Self::RevokeRole(args) => revoke_role(args, cx, printer).await,
         }
-    }
-}
-
-async fn run_add(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    printer.check::<DoneOutput>()?;
-    let (name, password) = args.name_and_password(cx)?;
-    cx.identify()?;
-    if name == "root" && password.is_none() {
-        cx.reporter().warn_always(
-            "this user can log in only with a client certificate for the name root: without one, 'auth enable' locks everybody out",
-        );
-    }
-    printer.run(add(name, password, cx)).await
-}
-
-pub(crate) async fn add(
-    name: &str,
-    password: Option<SecretString>,
-    cx: &Context,
-) -> Result<DoneOutput> {
-    let without_password = UserAddOptions::new().with_no_pwd();
-    let options = password.is_none().then_some(without_password);
-    let password = password.unwrap_or_default();
-    let mut auth = connect(cx).await?;
-    // The password is sent as it is: servers ignore the field for a hashed one, and would set an empty password.
-    let response = auth
-        .user_add(name, password.expose_secret(), options)
-        .await?;
-    Ok(DoneOutput::new(
-        response.0.header,
-        format!("User {name} created"),
-    ))
-}
-
-impl AddArgs {
-    /// The name, and the password unless the user has none.
-    fn name_and_password(&self, cx: &Context) -> Result<(&str, Option<SecretString>)> {
-        let name = self.name.expose_secret();
-        let warn = |flag| cx.reporter().warn_of_visible("password", flag);
-        if self.no_password {
-            return Ok((name, None));
-        }
-        if let Some(password) = &self.new_user_password
-            && !password.expose_secret().is_empty()
-        {
-            warn("--new-user-password");
-            return Ok((name, Some(password.clone())));
-        }
-        let Some((name, password)) = name.split_once(':') else {
-            return Ok((name, Some(self.source.password(name, cx)?)));
-        };
-        if name.is_empty() {
-            return Err(Error::usage("empty user name is not allowed"));
-        }
-        warn("NAME:PASSWORD");
-        let password = SecretString::from(password);
-        check_not_empty(&password)?;
-        Ok((name, Some(password)))
     }
 }
 
@@ -266,8 +185,12 @@ async fn read(name: &str, auth: &mut AuthClient) -> Result<UserGetOutput> {
 
 async fn list(cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<UserListOutput>()?;
-    let response = connect(cx).await?.user_list().await?.0;
-    printer.print(&UserListOutput::from(response))?;
+    let mut auth = connect(cx).await?;
+    let mut users = UserListOutput::from(auth.user_list().await?.0);
+    if printer.is_terminal_table::<UserListOutput>() {
+        users.roles = Some(with_roles(&users.users, &auth).await?);
+    }
+    printer.print(&users)?;
     Ok(Outcome::DONE)
 }
 

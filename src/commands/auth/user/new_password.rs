@@ -51,7 +51,8 @@ impl NewPasswordOptions {
     }
 }
 
-fn ask(name: &str, cx: &Context) -> Result<SecretString> {
+/// Prompts for the password twice.
+pub(in crate::commands::auth) fn ask(name: &str, cx: &Context) -> Result<SecretString> {
     let instead = "--new-password-stdin reads the password from standard input, --new-password-file from a file";
     let first = cx.ask_secret(&format!("Password of {name}: "), instead)?;
     check_not_empty(&first)?;

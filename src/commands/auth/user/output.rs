@@ -128,7 +128,10 @@ pub struct UserListOutput {
     /// Response header.
     header: Header,
     /// User names.
-    users: Vec<String>,
+    pub(super) users: Vec<String>,
+    /// The users with their roles, for the table on a terminal.
+    #[serde(skip)]
+    pub(super) roles: Option<Vec<(String, Vec<String>)>>,
 }
 
 impl From<PbAuthUserListResponse> for UserListOutput {
@@ -136,6 +139,7 @@ impl From<PbAuthUserListResponse> for UserListOutput {
         Self {
             header: response.header.into(),
             users: response.users,
+            roles: None,
         }
     }
 }
@@ -154,7 +158,12 @@ impl Output for UserListOutput {
     }
 
     fn table(&self) -> Table {
-        table!(&self.users, |user| { "USER" => user })
+        match &self.roles {
+            Some(users) => {
+                table!(users, |(user, roles)| { "USER" => user, "ROLES" => roles.join(", ") })
+            }
+            None => table!(&self.users, |user| { "USER" => user }),
+        }
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

@@ -1,0 +1,94 @@
+//! Evaluates permissions as etcd does: those of all roles of a user count together.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use etcd_client::{AuthClient, PermissionType};
+use futures_util::{StreamExt, TryStreamExt, stream};
+
+use crate::base::error::{Error, Result};
+use crate::client::request::KeyRange;
+use crate::commands::auth::{CONCURRENT, ROOT, if_found};
+
+/// For how many keys of a range a user has access.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Coverage {
+    Nothing,
+    Part,
+    All,
+}
+
+/// The permissions of each role, with their types as numbers.
+pub(super) struct Grants(BTreeMap<String, Vec<(i32, KeyRange)>>);
+
+impl Grants {
+    pub(super) async fn read(
+        roles: impl Iterator<Item = &String>,
+        auth: &AuthClient,
+    ) -> Result<Self> {
+        let requests = BTreeSet::from_iter(roles).into_iter().map(async |role| {
+            Ok::<_, Error>((role.clone(), permissions(role, auth.clone()).await?))
+        });
+        let roles = stream::iter(requests).buffered(CONCURRENT);
+        Ok(Self(roles.try_collect().await?))
+    }
+
+    /// The access of a user with these roles, and the roles that contribute to it.
+    pub(super) fn coverage(
+        &self,
+        roles: &[String],
+        needs: &[PermissionType],
+        wanted: &KeyRange,
+    ) -> (Coverage, Vec<String>) {
+        let (mut least, mut granting) = (Coverage::All, BTreeSet::new());
+        for need in needs {
+            let types = [*need, PermissionType::Readwrite].map(i32::from);
+            let mut ranges = Vec::new();
+            for role in roles {
+                for (granted, range) in self.0.get(role).into_iter().flatten() {
+                    if types.contains(granted) && range.common(wanted).is_some() {
+                        ranges.push(range);
+                        granting.insert(role.clone());
+                    }
+                }
+            }
+            least = least.min(coverage(&ranges, wanted));
+        }
+        (least, granting.into_iter().collect())
+    }
+}
+
+async fn permissions(role: &str, mut auth: AuthClient) -> Result<Vec<(i32, KeyRange)>> {
+    // A user can have this role although it was never added.
+    if role == ROOT {
+        return Ok(vec![(
+            PermissionType::Readwrite.into(),
+            KeyRange::prefix(""),
+        )]);
+    }
+    let found = if_found(auth.role_get(role).await)?;
+    let granted = found.into_iter().flat_map(|role| role.0.perm);
+    let granted = granted.map(|it| (it.perm_type, KeyRange::between(it.key, it.range_end)));
+    // Older servers store permissions that match no key.
+    let has_keys = |range: &KeyRange| !range.key().is_empty() && range.contains(range.key());
+    Ok(granted.filter(|(_, range)| has_keys(range)).collect())
+}
+
+/// How much of `wanted` the ranges cover together. Each of them has a key in common with it.
+fn coverage(ranges: &[&KeyRange], wanted: &KeyRange) -> Coverage {
+    let mut rest = wanted.clone();
+    while let Some(range) = ranges.iter().find(|range| range.contains(rest.key())) {
+        let next = match range.end() {
+            Some(end) if !range.is_single() => end.to_vec(),
+            _ => [range.key(), b"\0"].concat(),
+        };
+        if range.includes(&rest) || rest.end() == Some(next.as_slice()) {
+            return Coverage::All;
+        }
+        rest = KeyRange::between(next, rest.end().unwrap_or_default());
+    }
+    if ranges.is_empty() {
+        Coverage::Nothing
+    } else {
+        Coverage::Part
+    }
+}

@@ -1,0 +1,162 @@
+//! `auth can-i` and `auth who-can`: what the permissions allow, without trying it.
+
+mod grants;
+pub mod output;
+
+use clap::{Args, ValueEnum};
+use etcd_client::PermissionType;
+
+use self::grants::{Coverage, Grants};
+use self::output::{CanIOutput, UserAccess, WhoCanOutput};
+use super::role::permission::PermissionOptions;
+use super::{connect, with_roles};
+use crate::base::error::{Error, Result};
+use crate::client::{self, request::KeyRange};
+use crate::settings::context::Context;
+use crate::settings::options::Candidates;
+
+const CAN_I_EXAMPLES: &str = "\
+Examples:
+  etcdtool auth can-i write shop/cart
+  etcdtool auth can-i write shop/cart --as shop
+  etcdtool auth can-i read shop/ --prefix --as shop
+
+Prints yes, or no with exit code 5. For a range, yes means all of its keys. While authentication is
+off, the answer is always yes.";
+
+/// Check whether a user may read or write a key
+#[derive(Args, Clone, Debug)]
+#[command(after_help = CAN_I_EXAMPLES)]
+pub struct CanIArgs {
+    #[command(flatten)]
+    question: Question,
+    /// Check USER instead of the user who logs in; needs the role root
+    #[arg(long = "as", value_name = "USER", add = Candidates::Users)]
+    as_user: Option<String>,
+}
+
+const WHO_CAN_EXAMPLES: &str = "\
+Examples:
+  etcdtool auth who-can write shop/cart
+  etcdtool auth who-can read shop/ --prefix -o json | jq -r '.users[].user'
+
+Needs the role root. Users with access to only a part of a range are named in a warning.";
+
+/// List the users who may read or write a key
+#[derive(Args, Clone, Debug)]
+#[command(after_help = WHO_CAN_EXAMPLES)]
+pub struct WhoCanArgs {
+    #[command(flatten)]
+    question: Question,
+}
+
+#[derive(Args, Clone, Debug)]
+struct Question {
+    /// Type of access
+    #[arg(value_name = "TYPE", ignore_case = true)]
+    access: Access,
+    #[command(flatten)]
+    keys: PermissionOptions,
+}
+
+#[derive(Clone, Copy, Debug, ValueEnum)]
+enum Access {
+    #[value(aliases = ["get", "watch"])]
+    Read,
+    #[value(aliases = ["put", "del", "delete"])]
+    Write,
+    Readwrite,
+}
+
+impl Question {
+    fn needs(&self) -> &'static [PermissionType] {
+        match self.access {
+            Access::Read => &[PermissionType::Read],
+            Access::Write => &[PermissionType::Write],
+            Access::Readwrite => &[PermissionType::Read, PermissionType::Write],
+        }
+    }
+
+    fn range(&self, cx: &Context) -> Result<KeyRange> {
+        let (key, end) = self.keys.range()?;
+        let range = KeyRange::between(key, end);
+        if self.keys.key.is_empty() && range.is_single() {
+            return Err(Error::usage("the key is empty").hint("all keys are '' --prefix"));
+        }
+        if !range.contains(range.key()) {
+            return Err(Error::usage(
+                "the range is empty: RANGE_END must come after KEY",
+            ));
+        }
+        self.keys.warn_of_missing_prefix(cx);
+        Ok(range)
+    }
+}
+
+pub(super) async fn can_i(args: &CanIArgs, cx: &Context) -> Result<CanIOutput> {
+    let range = args.question.range(cx)?;
+    let auth_enabled = client::has_authentication(&cx.silent_connection()).await?;
+    // Without authentication, the name in the settings need not be that of a user.
+    let own = || client::user_name(&cx.settings().connection).filter(|_| auth_enabled);
+    let user = args.as_user.clone().or_else(own);
+    let (mut is_granted, mut roles) = (false, Vec::new());
+    if let Some(user) = &user {
+        let mut auth = connect(cx).await?;
+        let held = auth.user_get(user.as_str()).await?.0.roles;
+        let grants = Grants::read(held.iter(), &auth).await?;
+        let (coverage, granting) = grants.coverage(&held, args.question.needs(), &range);
+        (is_granted, roles) = (coverage == Coverage::All, granting);
+    } else if auth_enabled {
+        let error = Error::usage("the user to check is not known");
+        return Err(error.hint("log in with --user, or name the user with --as"));
+    }
+    if !auth_enabled {
+        let later = match &user {
+            Some(user) if is_granted => format!("; once it is on, {user} still may"),
+            Some(user) => format!("; once it is on, {user} may not"),
+            None => String::new(),
+        };
+        cx.reporter().warn(&format!("{AUTH_IS_OFF}{later}"));
+    }
+    Ok(CanIOutput {
+        allowed: is_granted || !auth_enabled,
+        auth_enabled,
+        user,
+        roles,
+    })
+}
+
+const AUTH_IS_OFF: &str = "authentication is off, so every client may do this";
+
+pub(super) async fn who_can(args: &WhoCanArgs, cx: &Context) -> Result<WhoCanOutput> {
+    let range = args.question.range(cx)?;
+    let mut auth = connect(cx).await?;
+    let names = auth.user_list().await?.0.users;
+    let users = with_roles(&names, &auth).await?;
+    let grants = Grants::read(users.iter().flat_map(|(_, roles)| roles), &auth).await?;
+    let mut found = WhoCanOutput {
+        auth_enabled: client::has_authentication(&cx.silent_connection()).await?,
+        users: Vec::new(),
+        partial_users: Vec::new(),
+    };
+    for (user, held) in users {
+        match grants.coverage(&held, args.question.needs(), &range) {
+            (Coverage::All, roles) => found.users.push(UserAccess { user, roles }),
+            (Coverage::Part, roles) => found.partial_users.push(UserAccess { user, roles }),
+            (Coverage::Nothing, _) => {}
+        }
+    }
+    if !found.auth_enabled {
+        let warning = format!("{AUTH_IS_OFF}; the list applies once it is on");
+        cx.reporter().warn(&warning);
+    }
+    if !found.partial_users.is_empty() {
+        let users = Vec::from_iter(found.partial_users.iter().map(|it| it.user.as_str()));
+        let warning = format!(
+            "also allowed for a part of these keys: {}",
+            users.join(", ")
+        );
+        cx.reporter().warn(&warning);
+    }
+    Ok(found)
+}

@@ -1,0 +1,91 @@
+//! The output of `auth can-i` and `auth who-can`.
+
+use std::io::{self, Write};
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::error::Kind;
+use crate::output::{Auto, Cell, Lines, Output, Table, Text, table};
+
+/// The output of `auth can-i`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct CanIOutput {
+    /// Whether the server allows it now, for all keys of the range.
+    pub(super) allowed: bool,
+    /// Whether authentication is enabled. If not, everything is allowed.
+    pub(super) auth_enabled: bool,
+    /// User name; null without authentication and without `--as`.
+    pub(super) user: Option<String>,
+    /// The user's roles with such a permission for at least one of the keys.
+    pub(super) roles: Vec<String>,
+}
+
+impl CanIOutput {
+    fn answer(&self) -> &'static str {
+        if self.allowed { "yes" } else { "no" }
+    }
+}
+
+impl Output for CanIOutput {
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        writeln!(out, "{}", self.answer())
+    }
+
+    fn table(&self) -> Table {
+        table!(
+            "USER" => self.user.as_deref().unwrap_or_default(),
+            "ALLOWED" => Cell::verdict(self.answer(), self.allowed),
+            "ROLES" => self.roles.join(", "),
+        )
+    }
+
+    fn failure(&self) -> Option<Kind> {
+        (!self.allowed).then_some(Kind::ConditionNotMet)
+    }
+}
+
+/// The output of `auth who-can`. With jsonl each of `users` is a line.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct WhoCanOutput {
+    /// Whether authentication is enabled. If not, every client has access.
+    pub(super) auth_enabled: bool,
+    /// The users with access to the key, or to all keys of the range.
+    pub(super) users: Vec<UserAccess>,
+    /// The users with access to only a part of the range.
+    pub(super) partial_users: Vec<UserAccess>,
+}
+
+/// A user with access.
+#[derive(Debug, Serialize, JsonSchema)]
+pub(super) struct UserAccess {
+    /// User name.
+    pub(super) user: String,
+    /// The roles that grant the access.
+    pub(super) roles: Vec<String>,
+}
+
+impl Output for WhoCanOutput {
+    const AUTO: Auto = Auto::Table;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let mut users = self.users.iter();
+        users.try_for_each(|it| writeln!(out, "{}", it.user))
+    }
+
+    fn table(&self) -> Table {
+        table!(&self.users, |it| { "USER" => &it.user, "GRANTED BY" => it.roles.join(", ") })
+    }
+
+    fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
+        out.all(&self.users)
+    }
+}

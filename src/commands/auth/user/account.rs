@@ -1,0 +1,232 @@
+//! The roles and permissions of a new user.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ffi::OsString;
+
+use clap::Args;
+use etcd_client::proto::{PbAuthRoleGetResponse, PbAuthUserGetResponse};
+use etcd_client::{AuthClient, Permission, PermissionType};
+
+use super::output::{UserDetailOutput, UserGetOutput};
+use crate::base::error::{Error, Kind, Result};
+use crate::base::{printable, shell_word};
+use crate::client::{self, request::KeyRange};
+use crate::commands::auth::role::output::RoleGetOutput;
+use crate::commands::auth::{ROOT, holders, if_found};
+use crate::output::DoneOutput;
+use crate::settings::context::Context;
+use crate::settings::options::{Candidates, bytes_of};
+
+#[derive(Args, Clone, Debug)]
+pub(super) struct AccessOptions {
+    /// Allow reading the keys with PREFIX; can be repeated
+    #[arg(long, value_name = "PREFIX", add = Candidates::Keys)]
+    read: Vec<OsString>,
+    /// Allow writing the keys with PREFIX; can be repeated
+    #[arg(long, value_name = "PREFIX", add = Candidates::Keys)]
+    write: Vec<OsString>,
+    /// Allow reading and writing the keys with PREFIX; can be repeated
+    #[arg(long, value_name = "PREFIX", add = Candidates::Keys)]
+    readwrite: Vec<OsString>,
+    /// Grant the existing role ROLE; can be repeated
+    #[arg(long, value_name = "ROLE", add = Candidates::Roles)]
+    pub(super) role: Vec<String>,
+}
+
+impl AccessOptions {
+    pub(super) fn is_empty(&self) -> bool {
+        let prefixes = [&self.read, &self.write, &self.readwrite];
+        self.role.is_empty() && prefixes.iter().all(|given| given.is_empty())
+    }
+
+    /// One permission for each prefix: etcd would replace an earlier one for the same keys.
+    pub(super) fn permissions(&self, user: &str, cx: &Context) -> Result<Vec<Permission>> {
+        let mut types = BTreeMap::new();
+        for (prefixes, wanted) in [
+            (&self.read, PermissionType::Read),
+            (&self.write, PermissionType::Write),
+            (&self.readwrite, PermissionType::Readwrite),
+        ] {
+            for prefix in prefixes {
+                let known = types.entry(bytes_of(prefix)).or_insert(wanted);
+                if *known != wanted {
+                    *known = PermissionType::Readwrite;
+                }
+            }
+        }
+        // An unset variable in a script must not open all keys.
+        if types.keys().any(Vec::is_empty) {
+            return Err(Error::usage("the prefix is empty")
+                .hint("for all keys, use `etcdtool role grant-permission` with '' --prefix"));
+        }
+        if user == ROOT && !types.is_empty() {
+            let error = Error::usage("the role root always has all permissions");
+            return Err(error.hint("use --role root, or another name for the user"));
+        }
+        for prefix in types.keys().filter(|prefix| prefix.ends_with(b"*")) {
+            let prefix = printable(prefix);
+            let warning = format!("the * in '{prefix}' is part of the prefix, not a wildcard");
+            cx.reporter().warn(&warning);
+        }
+        let permissions = types.into_iter().map(|(prefix, wanted)| {
+            let range = KeyRange::prefix(prefix);
+            Permission::new(wanted, range.key()).with_range_end(range.end().unwrap_or_default())
+        });
+        Ok(permissions.collect())
+    }
+}
+
+/// A user that does not exist yet, with its roles.
+pub(super) struct Account {
+    user: String,
+    /// The permissions for the role with the name of the user.
+    permissions: Vec<Permission>,
+    /// All roles of the user, as they will be.
+    roles: BTreeMap<String, PbAuthRoleGetResponse>,
+    /// The roles to create.
+    missing: BTreeSet<String>,
+}
+
+impl Account {
+    /// Checks that the user can be added with exactly this access. Changes nothing.
+    pub(super) async fn plan(
+        user: &str,
+        permissions: Vec<Permission>,
+        roles: &[String],
+        auth: &mut AuthClient,
+    ) -> Result<Self> {
+        if if_found(auth.user_get(user).await)?.is_some() {
+            let error = client::refusal("cannot add the user", None, "user name already exists");
+            return Err(error.hint(
+                "`etcdtool user grant-role` and `etcdtool role grant-permission` change its access",
+            ));
+        }
+        let mut account = Self {
+            user: user.to_owned(),
+            permissions,
+            roles: BTreeMap::new(),
+            missing: BTreeSet::new(),
+        };
+        if account.has_own_role() {
+            account.plan_own_role(auth).await?;
+        }
+        for role in roles {
+            if !account.roles.contains_key(role) {
+                account.plan_role(role, auth).await?;
+            }
+        }
+        Ok(account)
+    }
+
+    pub(super) fn has_own_role(&self) -> bool {
+        !self.permissions.is_empty()
+    }
+
+    /// A role that an earlier run has left is used again, unless the user or others would get more than was asked for.
+    async fn plan_own_role(&mut self, auth: &mut AuthClient) -> Result<()> {
+        let role = self.user.as_str();
+        let wanted = PbAuthRoleGetResponse {
+            header: None,
+            perm: self.permissions.iter().cloned().map(Into::into).collect(),
+        };
+        if let Some(found) = if_found(auth.role_get(role).await)? {
+            if !found.0.perm.iter().all(|it| wanted.perm.contains(it)) {
+                return Err(taken(role, "has other permissions"));
+            }
+            if !holders(role, auth).await?.users.is_empty() {
+                return Err(taken(role, "other users have it"));
+            }
+        } else {
+            self.missing.insert(role.to_owned());
+        }
+        self.roles.insert(role.to_owned(), wanted);
+        Ok(())
+    }
+
+    async fn plan_role(&mut self, role: &str, auth: &mut AuthClient) -> Result<()> {
+        let found = if_found(auth.role_get(role).await)?;
+        if found.is_none() {
+            // Only this role is of use without permissions.
+            if role != ROOT {
+                let message = format!("no such role: {}", printable(role.as_bytes()));
+                return Err(Error::new(Kind::NotFound, message).hint(
+                    "`etcdtool role list` shows the roles; --read, --write and --readwrite create one for the user",
+                ));
+            }
+            self.missing.insert(role.to_owned());
+        }
+        let found = found.map(|found| found.0).unwrap_or_default();
+        self.roles.insert(role.to_owned(), found);
+        Ok(())
+    }
+
+    fn role_outputs(&self) -> Vec<RoleGetOutput> {
+        let roles = self.roles.iter();
+        roles
+            .map(|(name, role)| RoleGetOutput::new(name, role.clone()))
+            .collect()
+    }
+
+    /// The user as `user get --detail` will show it.
+    pub(super) fn preview(&self) -> UserDetailOutput {
+        let user = PbAuthUserGetResponse {
+            header: None,
+            roles: self.roles.keys().cloned().collect(),
+        };
+        UserDetailOutput::new(UserGetOutput::new(&self.user, user), self.role_outputs())
+    }
+
+    pub(super) fn confirm(&self, cx: &Context) -> Result<()> {
+        let roles = self.role_outputs();
+        for (role, permission) in roles.iter().flat_map(RoleGetOutput::permissions) {
+            let new = if self.missing.contains(role) {
+                "new "
+            } else {
+                ""
+            };
+            cx.reporter()
+                .line(&format!("  {new}role {role}: {permission}"));
+        }
+        let user = printable(self.user.as_bytes());
+        cx.agree(&format!("Add the user {user} with these permissions?"))
+    }
+
+    pub(super) async fn create_roles(&self, auth: &mut AuthClient) -> Result<()> {
+        for role in &self.missing {
+            auth.role_add(role.as_str()).await?;
+        }
+        for permission in &self.permissions {
+            auth.role_grant_permission(self.user.as_str(), permission.clone())
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// Grants the roles to the user, which exists by now.
+    pub(super) async fn grant_roles(&self, auth: &mut AuthClient) -> Result<DoneOutput> {
+        let (user, mut header) = (self.user.as_str(), None);
+        let roles = Vec::from_iter(self.roles.keys().map(String::as_str));
+        for role in &roles {
+            let granted = auth.user_grant_role(user, *role).await.map_err(|error| {
+                Error::from(error).hint(format!(
+                    "the user was created: grant the roles {} with `etcdtool user grant-role`",
+                    roles.join(", ")
+                ))
+            });
+            header = granted?.0.header;
+        }
+        let noun = if roles.len() == 1 { "role" } else { "roles" };
+        let message = format!("User {user} created with the {noun} {}", roles.join(", "));
+        Ok(DoneOutput::new(header, message))
+    }
+}
+
+/// The error for a role with the name of the user that is in use for something else.
+fn taken(role: &str, reason: &str) -> Error {
+    let role = printable(role.as_bytes());
+    let message = format!("the role {role} exists, and {reason}");
+    let role = shell_word(&role);
+    Error::new(Kind::ConditionNotMet, message).hint(format!(
+        "`etcdtool role get {role}` shows it; to grant it as it is, use only --role {role}"
+    ))
+}

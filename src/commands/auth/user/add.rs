@@ -1,0 +1,176 @@
+//! `user add`
+
+use clap::Args;
+use etcd_client::{AuthClient, UserAddOptions};
+use secrecy::{ExposeSecret, SecretString};
+
+use super::account::{AccessOptions, Account};
+use super::new_password::{NewPasswordOptions, check_not_empty};
+use super::output::UserDetailOutput;
+use crate::base::Outcome;
+use crate::base::error::{Error, Result};
+use crate::client;
+use crate::commands::auth::{ROOT, connect};
+use crate::output::{DoneOutput, Printer};
+use crate::settings::context::Context;
+use crate::settings::options::{GuardOptions, secret};
+
+/// Add a user
+///
+/// --read, --write and --readwrite put the permissions into a role with the name of the user, after a preview on a terminal.
+///
+/// It prompts for the password unless a flag gives it. NAME:PASSWORD and --new-user-password work as in
+/// etcdctl, but are visible in the process list.
+#[derive(Args, Clone, Debug)]
+#[command(after_help = "\
+Examples:
+  etcdtool user add alice                 # prompts for the password
+  etcdtool user add shop --readwrite shop/ --read config/
+  etcdtool user add bob --role readers
+  etcdtool user add alice --new-password-file alice.txt
+  pass show etcd/alice | etcdtool user add alice --new-password-stdin
+  etcdtool user add alice --no-password   # certificate log-in only")]
+pub struct AddArgs {
+    /// Name of the user
+    #[arg(value_name = "NAME[:PASSWORD]", value_parser = secret)]
+    pub(crate) name: SecretString,
+    #[command(flatten)]
+    access: AccessOptions,
+    #[command(flatten)]
+    guard: GuardOptions,
+    #[command(flatten)]
+    pub(crate) source: NewPasswordOptions,
+    /// Password; visible in the process list
+    #[arg(long, value_name = "PASSWORD", value_parser = secret, help_heading = "New password",
+        conflicts_with_all = ["new_password_file", "new_password_stdin"])]
+    pub(crate) new_user_password: Option<SecretString>,
+    /// Add a user without a password, for log-ins with a client certificate
+    #[arg(long, help_heading = "New password",
+        conflicts_with_all = ["new_password_file", "new_password_stdin"])]
+    pub(crate) no_password: bool,
+}
+
+pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    if args.guard.dry_run {
+        printer.check::<UserDetailOutput>()?;
+        let account = plan(args, cx).await?;
+        cx.reporter().status("this user would be added");
+        printer.print(&account.preview())?;
+        return Ok(Outcome::DONE);
+    }
+    if !args.access.is_empty() {
+        return printer.run(add_with_access(args, cx)).await;
+    }
+    printer.check::<DoneOutput>()?;
+    let (name, password) = (args.name()?, args.password(cx)?);
+    cx.identify()?;
+    printer.run(add(name, password, cx)).await
+}
+
+async fn plan(args: &AddArgs, cx: &Context) -> Result<Account> {
+    let name = args.name()?;
+    let permissions = args.access.permissions(name, cx)?;
+    cx.identify()?;
+    Account::plan(
+        name,
+        permissions,
+        &args.access.role,
+        &mut connect(cx).await?,
+    )
+    .await
+}
+
+async fn add_with_access(args: &AddArgs, cx: &Context) -> Result<DoneOutput> {
+    let (name, account) = (args.name()?, plan(args, cx).await?);
+    if account.has_own_role() && cx.must_ask(args.guard) {
+        account.confirm(cx)?;
+    }
+    let password = args.password(cx)?;
+    let mut auth = cx.connection_after_question().client().await?.auth_client();
+    // The user comes last, so that the same command can continue after a failure.
+    account.create_roles(&mut auth).await?;
+    create(name, password, &mut auth).await?;
+    let done = account.grant_roles(&mut auth).await?;
+    if cx.reporter().shows_status()
+        && let Ok(false) = client::has_authentication(&cx.silent_connection()).await
+    {
+        let note = "note: permissions apply only after `etcdtool auth enable`";
+        cx.reporter().status(note);
+    }
+    Ok(done)
+}
+
+pub(crate) async fn add(
+    name: &str,
+    password: Option<SecretString>,
+    cx: &Context,
+) -> Result<DoneOutput> {
+    create(name, password, &mut connect(cx).await?).await
+}
+
+pub(in crate::commands::auth) async fn create(
+    name: &str,
+    password: Option<SecretString>,
+    auth: &mut AuthClient,
+) -> Result<DoneOutput> {
+    let without_password = UserAddOptions::new().with_no_pwd();
+    let options = password.is_none().then_some(without_password);
+    let password = password.unwrap_or_default();
+    // The password is sent as it is: servers ignore the field for a hashed one, and would set an empty password.
+    let response = auth
+        .user_add(name, password.expose_secret(), options)
+        .await?;
+    Ok(DoneOutput::new(
+        response.0.header,
+        format!("User {name} created"),
+    ))
+}
+
+impl AddArgs {
+    /// The password of `--new-user-password`.
+    fn given_password(&self) -> Option<&SecretString> {
+        let given = self.new_user_password.as_ref();
+        given.filter(|password| !password.expose_secret().is_empty())
+    }
+
+    /// The parts of NAME:PASSWORD. With a flag that decides on the password, a colon belongs to the name.
+    fn split(&self) -> Option<(&str, &str)> {
+        let has_flag = self.no_password || self.given_password().is_some();
+        self.name
+            .expose_secret()
+            .split_once(':')
+            .filter(|_| !has_flag)
+    }
+
+    fn name(&self) -> Result<&str> {
+        match self.split() {
+            Some(("", _)) => Err(Error::usage("empty user name is not allowed")),
+            Some((name, _)) => Ok(name),
+            None => Ok(self.name.expose_secret()),
+        }
+    }
+
+    /// Returns none for a user without a password.
+    fn password(&self, cx: &Context) -> Result<Option<SecretString>> {
+        let warn = |flag| cx.reporter().warn_of_visible("password", flag);
+        if self.no_password {
+            if self.name()? == ROOT {
+                cx.reporter().warn_always(
+                    "this user can log in only with a client certificate for the name root: without one, 'auth enable' locks everybody out",
+                );
+            }
+            return Ok(None);
+        }
+        if let Some(password) = self.given_password() {
+            warn("--new-user-password");
+            return Ok(Some(password.clone()));
+        }
+        let Some((_, password)) = self.split() else {
+            return self.source.password(self.name()?, cx).map(Some);
+        };
+        warn("NAME:PASSWORD");
+        let password = SecretString::from(password);
+        check_not_empty(&password)?;
+        Ok(Some(password))
+    }
+}

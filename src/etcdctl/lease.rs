@@ -36,7 +36,10 @@ pub async fn revoke(args: &RevokeArgs, cx: &Context) -> Result<LeaseRevokeOutput
 
 /// An expired lease is an answer, too.
 pub async fn timetolive(args: &TimetoliveArgs, cx: &Context) -> Result<LeaseTimetoliveOutput> {
-    let lease = client::time_to_live(&cx.connection(), args.lease_id, args.keys).await;
+    let id = args
+        .lease_id()
+        .ok_or_else(|| Failure::usage("bad lease ID, expecting ID in Hex"))?;
+    let lease = client::time_to_live(&cx.connection(), id, args.keys).await;
     let lease = lease.map_err(bad_connection)?;
     Ok(LeaseTimetoliveOutput::new(lease, args.keys))
 }

@@ -6,6 +6,7 @@ mod keep_alive;
 mod list;
 mod lock;
 mod revoke;
+mod timetolive;
 
 use crate::support::{Cluster, Servers, Transcript, newest, run, tool};
 
@@ -33,7 +34,7 @@ fn invalid_lease_ids_are_usage_errors() {
         "revoke zz",
         "revoke",
         "revoke 1 2",
-        "timetolive 0x",
+        "timetolive ''",
         "keep-alive ''",
         "keep-alive 99999999999999999",
         "keep-alive 1234 -o table",

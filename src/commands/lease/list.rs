@@ -21,11 +21,14 @@ Examples:
 const CONCURRENT: usize = 64;
 
 /// List the leases with their remaining time and number of keys
+///
+/// On a terminal, the table names the first keys of each lease.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ListArgs {}
 
 pub async fn run(_: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    let is_terminal = printer.is_terminal();
     let mut show = printer.list::<LeaseListOutput>()?;
     let only_ids = show.is_etcdctls();
     let connection = cx.endless_connection();
@@ -34,7 +37,8 @@ pub async fn run(_: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Ou
     if !only_ids {
         response.leases.sort_by_key(|lease| lease.id);
     }
-    let leases = LeaseListOutput::from(response);
+    let mut leases = LeaseListOutput::from(response);
+    leases.has_key_names = is_terminal;
     show.begin(&leases)?;
     if !only_ids {
         let ids = leases.response.leases.iter().map(|lease| lease.id);

@@ -243,6 +243,9 @@ pub struct LeaseListOutput {
     /// The IDs, which are all that etcdctl shows.
     #[serde(skip)]
     pub response: PbLeaseLeasesResponse,
+    /// Whether the table has the names of keys.
+    #[serde(skip)]
+    pub has_key_names: bool,
 }
 
 impl From<PbLeaseLeasesResponse> for LeaseListOutput {
@@ -251,6 +254,7 @@ impl From<PbLeaseLeasesResponse> for LeaseListOutput {
             header: response.header.into(),
             leases: Vec::new(),
             response,
+            has_key_names: false,
         }
     }
 }
@@ -266,15 +270,36 @@ pub struct Lease {
     granted_ttl: i64,
     /// Number of attached keys.
     keys: usize,
+    /// The first keys in byte order.
+    #[serde(skip)]
+    first_keys: Vec<Vec<u8>>,
+}
+
+/// Maximum number of keys that the table names for a lease.
+const MAX_NAMED: usize = 3;
+
+impl Lease {
+    fn key_names(&self) -> String {
+        let names = self
+            .first_keys
+            .iter()
+            .map(|key| printable(key).into_owned());
+        let more = self.keys.saturating_sub(MAX_NAMED);
+        let more = (more > 0).then(|| format!("… and {more} more"));
+        Vec::from_iter(names.chain(more)).join("\n")
+    }
 }
 
 impl From<&PbLeaseTimeToLiveResponse> for Lease {
     fn from(lease: &PbLeaseTimeToLiveResponse) -> Self {
+        let mut keys = Vec::from_iter(&lease.keys);
+        keys.sort_unstable();
         Self {
             id: LeaseId(lease.id),
             ttl: lease.ttl,
             granted_ttl: lease.granted_ttl,
-            keys: lease.keys.len(),
+            keys: keys.len(),
+            first_keys: keys.into_iter().take(MAX_NAMED).cloned().collect(),
         }
     }
 }
@@ -295,6 +320,7 @@ impl List for LeaseListOutput {
             ttl,
             granted_ttl,
             keys,
+            ..
         } = lease;
         writeln!(
             out,
@@ -307,7 +333,7 @@ impl List for LeaseListOutput {
             "LEASE" => lease.id,
             "TTL" => seconds(lease.ttl),
             "GRANTED TTL" => seconds(lease.granted_ttl),
-            "KEYS" => lease.keys,
+            "KEYS" => if self.has_key_names { lease.key_names() } else { lease.keys.to_string() },
         })
     }
 

@@ -1,37 +1,77 @@
 //! `lease timetolive`: shows the remaining time of a lease.
 
+use std::ffi::OsString;
+
 use clap::Args;
 
 use super::output::LeaseTimetoliveOutput;
-use crate::base::error::Result;
-use crate::client;
-use crate::client::lease::{lease_id, no_such_lease};
+use crate::base::error::{Error, Kind, Result};
+use crate::base::printable;
+use crate::client::lease::{hex_id, lease_id, no_such_lease};
+use crate::client::{self, Connection};
 use crate::settings::context::Context;
-use crate::settings::options::Candidates;
+use crate::settings::options::{Candidates, bytes_of};
 
 const EXAMPLES: &str = "\
 Examples:
   etcdtool lease timetolive 694d77aa9e38260f
+  etcdtool lease timetolive services/web-1    # the lease of this key
   etcdtool lease timetolive 694d77aa9e38260f --keys -o json | jq '.keys|length'
 
-Exit code 4 if the lease does not exist or has expired.";
+A word of hex digits is a lease ID, and any other word a key. Exit code 4 if the lease or the key
+does not exist, or if the key has no lease. Under the name etcdctl, only IDs are accepted.";
 
 /// Show the remaining time of a lease
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct TimetoliveArgs {
-    /// Lease ID in hex
-    #[arg(value_parser = lease_id, add = Candidates::Leases)]
-    pub(crate) lease_id: i64,
+    /// Lease ID in hex, or a key that is attached to the lease
+    #[arg(value_name = "LEASE_ID|KEY", add = Candidates::Leases)]
+    lease_or_key: OsString,
     /// Show the keys attached to the lease
     #[arg(long)]
     pub(crate) keys: bool,
 }
 
-pub async fn run(args: &TimetoliveArgs, cx: &Context) -> Result<LeaseTimetoliveOutput> {
-    let lease = client::time_to_live(&cx.connection(), args.lease_id, args.keys).await?;
-    if lease.ttl < 0 {
-        return Err(no_such_lease(args.lease_id));
+impl TimetoliveArgs {
+    /// Returns none for a key.
+    pub(crate) fn lease_id(&self) -> Option<i64> {
+        lease_id(self.lease_or_key.to_str()?).ok()
     }
-    Ok(LeaseTimetoliveOutput::new(lease, args.keys))
+}
+
+pub async fn run(args: &TimetoliveArgs, cx: &Context) -> Result<LeaseTimetoliveOutput> {
+    let (key, connection) = (bytes_of(&args.lease_or_key), cx.connection());
+    let id = match args.lease_id() {
+        Some(id) => id,
+        None => lease_of(&key, &connection).await?,
+    };
+    let lease = client::time_to_live(&connection, id, args.keys).await?;
+    if lease.ttl >= 0 {
+        return Ok(LeaseTimetoliveOutput::new(lease, args.keys));
+    }
+    // Keys such as `db` consist of hex digits.
+    Err(match lease_of(&key, &connection).await {
+        Ok(other) if other != id => no_such_lease(id).hint(format!(
+            "'{}' was read as a lease ID; for the key of that name, run `etcdtool lease timetolive {}`",
+            printable(&key),
+            hex_id(other)
+        )),
+        _ => no_such_lease(id),
+    })
+}
+
+async fn lease_of(key: &[u8], connection: &Connection) -> Result<i64> {
+    if key.is_empty() {
+        return Err(Error::usage("the lease ID or key is empty"));
+    }
+    // With `keys_only`, etcd 3.7 does not return the lease.
+    let found = connection.kv().await?.get(key, None).await?.0;
+    let key = printable(key);
+    let message = match found.kvs.first().map(|kv| kv.lease) {
+        None => format!("'{key}' is neither a lease ID in hex nor an existing key"),
+        Some(0) => format!("the key '{key}' has no lease: it does not expire"),
+        Some(lease) => return Ok(lease),
+    };
+    Err(Error::new(Kind::NotFound, message))
 }

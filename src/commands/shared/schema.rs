@@ -38,6 +38,7 @@ use crate::commands::kv::shared::rows::RowsDocument;
 use crate::commands::kv::tree::TreeDocument;
 use crate::commands::kv::txn::output::TxnDocument;
 use crate::commands::lease::lock::detached::DetachedLockOutput;
+use crate::commands::lease::lock::status::LockStatusOutput;
 use crate::commands::lease::output::{
     LeaseGrantOutput, LeaseKeepAliveOutput, LeaseListOutput, LeaseRevokeOutput,
     LeaseTimetoliveOutput,
@@ -108,6 +109,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("undelete", of::<ImportDocument<'_>>()),
         ("history", of::<HistoryOutput>()),
         ("lock-detach", of::<DetachedLockOutput>()),
+        ("lock-status", of::<LockStatusOutput>()),
         ("lease-grant", of::<LeaseGrantOutput>()),
         ("lease-revoke", of::<LeaseRevokeOutput>()),
         ("lease-timetolive", of::<LeaseTimetoliveOutput>()),

@@ -65,6 +65,41 @@ fn lock_runs_a_command_while_it_holds_the_lock() {
 }
 
 #[test]
+fn lock_status_lists_the_holder_and_then_the_waiting_clients() {
+    SERVERS.each(|server| {
+        let status =
+            |flags: &str| tool(server, words("lock queue --status").chain(words(flags))).run();
+        status("").expect(4);
+        let mut clients = Vec::new();
+        for length in 1..=3 {
+            clients.push(Running::start(tool(server, words("lock queue --ttl 600"))));
+            wait_for("the client's key", || {
+                queue_length(server, "queue") == length
+            });
+        }
+        let document = status("-o json").expect(0).json();
+        crate::schema::check("lock-status", &document);
+        assert!(
+            document["queue"][2]["ttl"].as_i64() > Some(300),
+            "{document}"
+        );
+        let listed = status("").expect(0);
+        let lines = Vec::from_iter(listed.stdout_text().lines());
+        assert_eq!(lines.len(), 3, "{listed}");
+        // The clients get the lock in the listed order.
+        for (place, (line, mut client)) in lines.iter().zip(clients).enumerate() {
+            let state = if place == 0 { "holder " } else { "waiting " };
+            assert!(
+                line.starts_with(state) && line.ends_with(&client.line()),
+                "{listed}"
+            );
+            client.signal(rustix::process::Signal::TERM);
+        }
+        status("").expect(4);
+    });
+}
+
+#[test]
 fn lock_passes_on_input_and_exit_code() {
     let server = SERVERS.newest();
     for (script, code) in [("exit 0", 0), ("exit 42", 42), ("kill -9 $$", 137)] {

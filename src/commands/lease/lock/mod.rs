@@ -2,6 +2,7 @@
 
 pub mod claim;
 pub mod detached;
+pub mod status;
 
 use std::ffi::OsString;
 
@@ -19,6 +20,7 @@ Examples:
   etcdtool lock backup -- pg_dump -f backup.sql shop   # exits with its code
   etcdtool lock --wait 0 backup -- ./backup   # exit code 5 if it is held
   etcdtool lock backup   # holds it until Ctrl-C
+  etcdtool lock backup --status   # the holder, and the clients that wait
   token=$(etcdtool lock deploy --detach --ttl 10m)
   etcdtool lock --renew $token
   etcdtool lock --release $token
@@ -60,10 +62,16 @@ pub struct LockArgs {
     /// Release a detached lock
     #[arg(long, conflicts_with_all = ["command", "ttl", "wait", "detach"])]
     release: bool,
+    /// Show the holder and the waiting clients; exit with code 4 if it is not held
+    #[arg(long, aliases = ["holder", "list"], conflicts_with_all = ["command", "ttl", "wait", "detach", "renew", "release"])]
+    status: bool,
 }
 
 pub async fn run(args: &LockArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let name = bytes_of(&args.name);
+    if args.status {
+        return printer.run(status::status(&name, cx)).await;
+    }
     if args.renew {
         return printer.run(detached::renew(&name, cx)).await;
     }

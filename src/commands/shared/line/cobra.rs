@@ -1,6 +1,7 @@
 //! Makes clap accept what cobra accepts.
 
 use std::any::TypeId;
+use std::ffi::OsString;
 
 use clap::{Arg, ArgAction, Command};
 
@@ -23,6 +24,9 @@ fn argument(argument: Arg, mode: Mode) -> Arg {
     let argument = values::unmarking(argument);
     let argument = match argument.get_id().as_str() {
         "lease" | "lease_id" if mode.is_drop_in() => argument.value_parser(etcdctls_lease_id),
+        "lease_or_key" if mode.is_drop_in() => argument
+            .value_name("LEASE_ID")
+            .value_parser(|text: &str| etcdctls_lease_id(text).map(|_| OsString::from(text))),
         // A number of seconds. Our own TTLs have another type.
         "ttl" if mode.is_drop_in() && is_integer(&argument) => {
             argument.value_parser(integer::parse)

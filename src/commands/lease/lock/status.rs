@@ -1,0 +1,132 @@
+//! `lock --status`: the holder of a lock and the clients that wait for it.
+
+use std::io::{self, Write};
+
+use etcd_client::proto::PbKeyValue;
+use etcd_client::{SortOrder, SortTarget};
+use futures_util::{StreamExt, TryStreamExt, stream};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::error::{Error, Kind, Result};
+use crate::base::printable;
+use crate::client::request::{GetRequest, KeyRange, Sort};
+use crate::client::{self, Connection};
+use crate::keys::{ReadMode, Scan, ScanOptions};
+use crate::output::key_value::OwnedKeyValue;
+use crate::output::{Auto, Header, Lines, Output, Table, Text, table};
+use crate::settings::context::Context;
+
+/// Maximum number of keys that are shown: the name may be the prefix of other data.
+const MAX_SHOWN: i64 = 1000;
+/// Number of concurrent requests for leases.
+const CONCURRENT: usize = 64;
+
+pub(super) async fn status(name: &[u8], cx: &Context) -> Result<LockStatusOutput> {
+    let connection = cx.endless_connection();
+    connection.require_one_cluster().await?;
+    // Every key below the name counts, as it does for the clients that wait.
+    let request = GetRequest {
+        limit: MAX_SHOWN,
+        sort: Sort {
+            target: SortTarget::Create,
+            order: SortOrder::Ascend,
+        },
+        ..GetRequest::of(KeyRange::prefix([name, b"/"].concat()))
+    };
+    let options = ScanOptions::new(cx.command_timeout()).with_mode(ReadMode::SingleCall);
+    let mut scan = Scan::start(connection.clone(), request, options).await?;
+    let found = scan.gather().await?;
+    if found.kvs.is_empty() {
+        let message = format!("the lock {} is not held", printable(name));
+        return Err(Error::new(Kind::NotFound, message));
+    }
+    if found.more {
+        let warning = format!(
+            "only the first {MAX_SHOWN} of {} keys are shown",
+            found.count
+        );
+        cx.reporter().warn(&warning);
+    }
+    let keys = found.kvs.into_iter().enumerate();
+    let requests = keys.map(|(place, kv)| contender(place == 0, kv, &connection));
+    let queue = stream::iter(requests).buffered(CONCURRENT);
+    Ok(LockStatusOutput {
+        header: found.header.into(),
+        queue: queue.try_collect().await?,
+    })
+}
+
+async fn contender(is_holder: bool, kv: PbKeyValue, connection: &Connection) -> Result<Contender> {
+    let mut ttl = None;
+    if kv.lease != 0 {
+        let lease =
+            client::time_to_live(&connection.with_command_timeout(), kv.lease, false).await?;
+        // A lease that has just expired has a negative one.
+        ttl = Some(lease.ttl.max(0));
+    }
+    let kv = OwnedKeyValue(kv);
+    Ok(Contender { is_holder, ttl, kv })
+}
+
+/// The output of `lock --status`. With jsonl each client is a line.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct LockStatusOutput {
+    /// Response header.
+    header: Header,
+    /// The holder, then the waiting clients in their order; at most 1000.
+    queue: Vec<Contender>,
+}
+
+/// A client that holds a lock or waits for it.
+#[derive(Debug, Serialize, JsonSchema)]
+struct Contender {
+    /// Whether it holds the lock.
+    is_holder: bool,
+    /// Remaining time of its lease in seconds; null for a key without a lease, which never expires.
+    ttl: Option<i64>,
+    /// Its key. In an election, the value is the proposal.
+    kv: OwnedKeyValue,
+}
+
+impl Contender {
+    fn state(&self) -> &'static str {
+        if self.is_holder { "holder" } else { "waiting" }
+    }
+
+    fn ttl(&self) -> String {
+        self.ttl
+            .map_or_else(|| "none".to_owned(), |ttl| format!("{ttl}s"))
+    }
+}
+
+impl Output for LockStatusOutput {
+    const AUTO: Auto = Auto::Table;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        self.queue.iter().try_for_each(|it| {
+            write!(out, "{} {} ", it.state(), it.ttl())?;
+            out.key(&it.kv.0.key)?;
+            writeln!(out)
+        })
+    }
+
+    fn table(&self) -> Table {
+        let table = table!(&self.queue, |it| {
+            "STATE" => it.state(),
+            "KEY" => printable(&it.kv.0.key),
+            "TTL" => it.ttl(),
+            "SINCE REVISION" => it.kv.0.create_revision,
+            "VALUE" => printable(&it.kv.0.value),
+        });
+        table.expendable(["SINCE REVISION", "VALUE"])
+    }
+
+    fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
+        out.all(&self.queue)
+    }
+}

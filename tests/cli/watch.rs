@@ -1,6 +1,7 @@
 //! `watch`: events, formats, commands for events, and its end.
 
 mod cursor;
+mod debounce;
 mod interactive;
 mod resume;
 mod resync;

@@ -1,4 +1,4 @@
-//! The command that a watch runs for each event.
+//! The command that a watch runs for its events.
 
 use std::ffi::OsString;
 use std::io;
@@ -32,48 +32,78 @@ impl FailedCommand {
     }
 }
 
-/// Runs the command for each event, one after the other, until a run fails. `has_input`: it gets the event as JSON.
-pub(super) async fn run_for_each(
+/// How a command gets the events.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Delivery {
+    /// A run for each event, without input, as in etcdctl.
+    VariablesOnly,
+    /// A run for each event, with its JSON on standard input.
+    EachEvent,
+    /// One run with the JSON of all events, and the variables of the last one.
+    Together,
+}
+
+/// Runs the command for the events, one run after the other, until one fails.
+pub(super) async fn run(
     command: &[OsString],
-    watched: &WatchOutput,
-    has_input: bool,
+    outputs: &[&WatchOutput],
+    delivery: Delivery,
     reporter: &Reporter,
 ) -> Result<Option<FailedCommand>> {
     let [program, arguments @ ..] = command else {
         return Ok(None);
     };
-    let response = &watched.response;
-    let revision = response.header.map_or(0, |header| header.revision);
-    for (event, line) in response.events.iter().zip(watched.event_lines()) {
-        let failed = |error: io::Error| {
-            let program = program.to_string_lossy();
-            let message = format!("cannot run {program}");
-            Error::failed(message).cause(Stage::Local, None, error.to_string())
-        };
-        let variables = variables(revision, event);
-        let mut child = process::command(program, arguments);
-        child.envs(variables.iter().map(|(name, value)| (name, value)));
-        if watched.synthetic {
-            child.env("ETCD_WATCH_SYNTHETIC", "true");
-        }
-        let child = if has_input {
-            spawn_within_limits(child.stdin(Stdio::piped()), variables, reporter)
-        } else {
-            // `watch -i` reads standard input.
-            child.stdin(Stdio::null()).spawn()
-        };
-        let mut child = child.map_err(failed)?;
-        if let Some(mut stdin) = child.stdin.take() {
-            // The command need not read it.
-            tokio::spawn(async move { stdin.write_all(&line).await });
-        }
-        let status = child.wait().await.map_err(failed)?;
-        if !status.success() {
-            let command = command.to_vec();
-            return Ok(Some(FailedCommand { command, status }));
+    let mut left: usize = outputs.iter().map(|it| it.response.events.len()).sum();
+    let mut input = Vec::new();
+    for watched in outputs {
+        for (event, line) in watched.response.events.iter().zip(watched.event_lines()) {
+            input.extend(line);
+            left -= 1;
+            if delivery == Delivery::Together && left > 0 {
+                continue;
+            }
+            let input =
+                Some(std::mem::take(&mut input)).filter(|_| delivery != Delivery::VariablesOnly);
+            let child = process::command(program, arguments);
+            let ended = run_once(child, watched, event, input, reporter).await;
+            let status = ended.map_err(|error| {
+                let message = format!("cannot run {}", program.to_string_lossy());
+                Error::failed(message).cause(Stage::Local, None, error.to_string())
+            })?;
+            if !status.success() {
+                let command = command.to_vec();
+                return Ok(Some(FailedCommand { command, status }));
+            }
         }
     }
     Ok(None)
+}
+
+/// Runs the command with the variables of an event of `watched`.
+async fn run_once(
+    mut command: Command,
+    watched: &WatchOutput,
+    event: &Event,
+    input: Option<Vec<u8>>,
+    reporter: &Reporter,
+) -> io::Result<ExitStatus> {
+    let revision = watched.response.header.map_or(0, |header| header.revision);
+    let variables = variables(revision, event);
+    command.envs(variables.iter().map(|(name, value)| (name, value)));
+    if watched.synthetic {
+        command.env("ETCD_WATCH_SYNTHETIC", "true");
+    }
+    let mut child = if input.is_some() {
+        spawn_within_limits(command.stdin(Stdio::piped()), variables, reporter)?
+    } else {
+        // `watch -i` reads standard input.
+        command.stdin(Stdio::null()).spawn()?
+    };
+    if let (Some(mut stdin), Some(input)) = (child.stdin.take(), input) {
+        // The command need not read it.
+        tokio::spawn(async move { stdin.write_all(&input).await });
+    }
+    child.wait().await
 }
 
 /// Starts the command. If the system refuses the size of its environment, the key or the value or both are left out.

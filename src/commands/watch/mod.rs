@@ -1,5 +1,6 @@
 //! `watch`: shows changes as they happen, or runs a command for each.
 
+mod burst;
 mod cursor;
 pub(crate) mod exec;
 mod interactive;
@@ -18,6 +19,7 @@ use std::time::Duration;
 
 use clap::Args;
 
+use self::burst::Burst;
 use self::cursor::CursorFile;
 use self::output::WatchOutput;
 use self::tracker::Tracker;
@@ -30,7 +32,7 @@ use crate::client::watcher::RetryPolicy;
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, FilterOptions};
+use crate::settings::options::{Candidates, FilterOptions, positive};
 
 pub use self::exec::variables;
 
@@ -40,6 +42,7 @@ Examples:
   etcdtool watch jobs/ --prefix --match 'jobs/*/state'
   etcdtool watch config --rev 4711 -o jsonl        # from that revision on
   etcdtool watch config -- sh -c 'systemctl reload app'
+  etcdtool watch config/ --prefix --debounce 1s -- systemctl reload app
   etcdtool watch jobs/ users/ --prefix -- jq -r .kv.key
   etcdtool watch -i                                # then: watch jobs/ --prefix
   etcdtool watch jobs/ --prefix --cursor at.json --resync -o jsonl
@@ -51,7 +54,8 @@ moment are repeated, in whole revisions. `etcdtool help watching` describes --re
 COMMAND gets the event as a line of JSON on standard input, and ETCD_WATCH_REVISION,
 ETCD_WATCH_EVENT_TYPE, ETCD_WATCH_KEY and ETCD_WATCH_VALUE in its environment; the last three are
 quoted. A key or value that is too large for a variable is only on standard input. COMMAND runs for
-one event at a time.
+one event at a time. With --debounce, it runs once for a burst of events, and at the latest after
+ten times DURATION: standard input has all of them, and the variables describe the last one.
 
 When its member fails, a running watch continues at another one without losing or repeating events,
 and waits until one is reachable. At the start it fails if no member is reachable.";
@@ -68,6 +72,9 @@ pub struct WatchArgs {
     cursor: Option<PathBuf>,
     #[command(flatten)]
     filter: FilterOptions,
+    /// Run COMMAND once for a burst of events, after DURATION without a new one
+    #[arg(long, value_name = "DURATION", value_parser = positive, requires = "command", conflicts_with = "interactive")]
+    debounce: Option<Duration>,
     /// After a compaction, report the gap and the changed keys, and continue
     #[arg(long, conflicts_with = "interactive")]
     resync: bool,
@@ -157,6 +164,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     }
     let mut watches = Watches::new(cx, printer.stream::<WatchOutput>()?, retry_policy);
     watches.filter = args.filter.patterns();
+    watches.burst = args.debounce.map(Burst::new);
     if args.cursor.is_some() || args.resync {
         // The order of the words does not matter for the files.
         requests.sort_by(|one, other| one.range.key().cmp(other.range.key()));

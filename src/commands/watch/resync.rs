@@ -2,7 +2,7 @@
 
 use std::ffi::OsString;
 
-use super::exec::{self, FailedCommand};
+use super::exec::{self, Delivery, FailedCommand};
 use super::known_keys::Keys;
 use super::output::{Gap, WatchOutput};
 use super::tracker::Tracker;
@@ -26,6 +26,7 @@ pub(super) struct Resync<'a, 'b> {
     pub(super) cx: &'a Context,
     pub(super) show: &'a mut Show<'b, WatchOutput>,
     pub(super) command: &'a [OsString],
+    pub(super) delivery: Delivery,
     pub(super) retry_policy: RetryPolicy,
     pub(super) missing: Missing,
 }
@@ -107,7 +108,8 @@ impl Resync<'_, '_> {
                     ..WatchOutput::seen(response(events))
                 };
                 self.show.next(&watched)?;
-                let ran = exec::run_for_each(self.command, &watched, true, self.cx.reporter());
+                let outputs = [&watched];
+                let ran = exec::run(self.command, &outputs, self.delivery, self.cx.reporter());
                 if let Some(failed) = ran.await? {
                     return Ok(Listed::Failed(failed));
                 }

@@ -1,7 +1,7 @@
-//! `wait`: waits until a condition holds for a key.
+//! `wait`: waits until a condition holds for a key, or for the number of keys with a prefix.
 
 use std::ffi::OsString;
-use std::io;
+use std::io::{self, Write};
 use std::time::Duration;
 
 use clap::Args;
@@ -11,13 +11,13 @@ use serde::Serialize;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::golang::duration;
 use crate::base::pattern::Pattern;
-use crate::base::printable;
+use crate::base::{counted, printable};
 use crate::client::request::{GetRequest, KeyRange, WatchRequest};
 use crate::client::watcher::{RetryPolicy, Watcher};
-use crate::client::{DELETE, Deadline, Pair, refusal};
-use crate::keys::{Scan, ScanOptions};
+use crate::client::{DELETE, Deadline, Event, Pair, refusal};
+use crate::keys::{ReadMode, Scan, ScanOptions};
 use crate::output::key_value::{self, OwnedKeyValue, write_key_value};
-use crate::output::{Header, Output, Table, Text, go_duration};
+use crate::output::{Header, Output, Table, Text, go_duration, table};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, bytes_of};
 
@@ -27,6 +27,7 @@ Examples:
   etcdtool wait maintenance --absent --timeout 5m
   etcdtool wait jobs/7 --value done && ./report
   etcdtool wait config --grep '\"version\": *[3-9]'
+  etcdtool wait services/ --prefix --count 3       # prints the number of keys
 
 No change is missed between two reads, so a value that is replaced at once counts, too. When its
 member fails, the command continues at another one. After the timeout the key is read once more:
@@ -59,13 +60,34 @@ pub struct WaitArgs {
     /// Wait until the value matches the regular expression REGEX
     #[arg(long = "grep", alias = "match", value_name = "REGEX", group = "condition", value_parser = Pattern::parse)]
     pattern: Option<Pattern>,
+    /// Wait until a key with the prefix KEY exists; with --absent, until none does
+    #[arg(long, conflicts_with_all = ["value", "pattern"])]
+    prefix: bool,
+    /// With --prefix, wait until at least N keys exist
+    #[arg(long, value_name = "N", requires = "prefix", conflicts_with_all = ["absent", "value", "pattern"],
+        value_parser = clap::value_parser!(u32).range(1..))]
+    count: Option<u32>,
     /// Exit with code 5 after DURATION; 0s only checks the key [default: never]
     #[arg(long, value_name = "DURATION", value_parser = duration::parse_time)]
     timeout: Option<Duration>,
 }
 
 impl WaitArgs {
+    fn range(&self) -> KeyRange {
+        if self.prefix {
+            KeyRange::prefix(bytes_of(&self.key))
+        } else {
+            KeyRange::single(bytes_of(&self.key))
+        }
+    }
+
     fn is_met(&self, found: &WaitOutput) -> bool {
+        if self.prefix && self.absent {
+            return found.count == 0;
+        }
+        if self.prefix {
+            return found.count >= i64::from(self.count.unwrap_or(1));
+        }
         let value = found.kv.as_ref().map(|kv| kv.0.value.as_slice());
         match (value, &self.value, &self.pattern) {
             (None, ..) => self.absent,
@@ -77,7 +99,9 @@ impl WaitArgs {
 
     fn timed_out(&self, limit: &Deadline, found: &WaitOutput) -> Error {
         let (key, after) = (bytes_of(&self.key), go_duration(limit.allowed()));
+        let keys = format!("has {}", counted(found.count, "key", "keys"));
         let state = match &found.kv {
+            _ if self.prefix => keys.as_str(),
             None => "does not exist",
             Some(_) if self.absent => "exists",
             Some(_) => "has another value",
@@ -113,11 +137,21 @@ pub async fn run(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
 }
 
 async fn read(args: &WaitArgs, options: ScanOptions, cx: &Context) -> Result<WaitOutput> {
-    let request = GetRequest::of(KeyRange::single(bytes_of(&args.key)));
-    let mut scan = Scan::start(cx.endless_connection(), request, options).await?;
+    let request = GetRequest {
+        count_only: args.prefix,
+        ..GetRequest::of(args.range())
+    };
+    let mode = if args.prefix {
+        ReadMode::SingleCall
+    } else {
+        options.mode
+    };
+    let mut scan = Scan::start(cx.endless_connection(), request, options.with_mode(mode)).await?;
     let response = scan.gather().await?;
     Ok(WaitOutput {
         header: response.header.into(),
+        count: response.count,
+        is_prefix: args.prefix,
         kv: response.kvs.into_iter().next().map(OwnedKeyValue),
     })
 }
@@ -129,7 +163,7 @@ async fn follow(args: &WaitArgs, found: &mut WaitOutput, cx: &Context) -> Result
     watcher.expect_cluster(&found.header.into());
     watcher.require_all_events();
     watcher.add(WatchRequest {
-        range: KeyRange::single(bytes_of(&args.key)),
+        range: args.range(),
         revision: found.header.revision + 1,
         prev_kv: false,
         progress_notify: false,
@@ -148,12 +182,14 @@ async fn follow(args: &WaitArgs, found: &mut WaitOutput, cx: &Context) -> Result
             let reason = &response.cancel_reason;
             return Err(refusal("waiting failed", watcher.endpoint(), reason));
         }
-        for event in response.events {
-            let kv = event.kv.filter(|_| event.r#type != DELETE);
-            *found = WaitOutput {
-                header: response.header.into(),
-                kv: kv.map(|kv| OwnedKeyValue(Pair::from(&kv).into())),
-            };
+        // The changes of a transaction count together.
+        let revision = |event: &Event| event.kv.as_ref().map(|kv| kv.mod_revision);
+        for events in response
+            .events
+            .chunk_by(|one, other| revision(one) == revision(other))
+        {
+            found.header = response.header.into();
+            events.iter().for_each(|event| found.apply(event));
             if args.is_met(found) {
                 return Ok(());
             }
@@ -166,8 +202,21 @@ async fn follow(args: &WaitArgs, found: &mut WaitOutput, cx: &Context) -> Result
 pub struct WaitOutput {
     /// Response header.
     pub header: Header,
-    /// The key when the condition held; null if it did not exist.
+    /// The key when the condition held; null if it did not exist, and with `--prefix`.
     pub kv: Option<OwnedKeyValue>,
+    /// Number of keys when the condition held; 0 or 1 without `--prefix`.
+    count: i64,
+    #[serde(skip)]
+    is_prefix: bool,
+}
+
+impl WaitOutput {
+    fn apply(&mut self, event: &Event) {
+        let kv = event.kv.as_ref().filter(|_| event.r#type != DELETE);
+        self.count += kv.map_or(-1, |kv| i64::from(kv.create_revision == kv.mod_revision));
+        let kv = kv.filter(|_| !self.is_prefix);
+        self.kv = kv.map(|kv| OwnedKeyValue(Pair::from(kv).into()));
+    }
 }
 
 impl Output for WaitOutput {
@@ -176,11 +225,17 @@ impl Output for WaitOutput {
     }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        if self.is_prefix {
+            return writeln!(out, "{}", self.count);
+        }
         let mut kv = self.kv.iter();
         kv.try_for_each(|kv| write_key_value(out, &kv.0, false))
     }
 
     fn table(&self) -> Table {
+        if self.is_prefix {
+            return table!("KEYS" => self.count);
+        }
         key_value::table(self.kv.iter().map(|kv| &kv.0), true)
     }
 }

@@ -7,7 +7,7 @@ use rustix::process::Signal;
 
 use crate::support::{
     Action, Cluster, Member, Proxy, Running, Servers, newest, put, run, signal, successful_calls,
-    tool, wait_for, words,
+    tool, txn_from_stdin, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -109,6 +109,50 @@ fn wait_misses_no_change_after_its_first_read() {
     wait_with_changes(server, "gap/short", short);
     let compacted = &["put gap/old 1", "put gap/old done", "compaction --latest"];
     wait_with_changes(server, "gap/old", compacted);
+}
+
+#[test]
+fn wait_counts_the_keys_of_a_prefix_after_each_revision() {
+    SERVERS.each_deployment(|server| {
+        put(server, "many/a", "1");
+        put(server, "many/b", "1");
+        assert_eq!(
+            run(server, "wait many/ --prefix").expect(0).stdout_text(),
+            "2\n"
+        );
+        let late = run(server, "wait many/ --prefix --count 3 --timeout 0s").expect(5);
+        assert!(late.stderr_text().contains("'many/' has 2 keys"), "{late}");
+        let start = |flags: &str| {
+            let line = format!("wait many/ --prefix {flags} -o json -v");
+            let mut waiting = Running::start(tool(server, words(&line)));
+            // For the first read, and for the watch.
+            waiting.wait_for_stderr("connected to");
+            waiting.wait_for_stderr("connected to");
+            waiting
+        };
+        let result = |waiting: Running| {
+            let found: serde_json::Value = serde_json::from_str(&waiting.end().1).unwrap();
+            (
+                found["count"].as_i64(),
+                found["header"]["revision"].as_i64(),
+            )
+        };
+        let (three, none) = (start("--count 3"), start("--absent"));
+        put(server, "many/a", "2");
+        txn_from_stdin(server, "\nput many/c 1\ndel many/b\n\n\n").expect(0);
+        let third = put(server, "many/d", "1");
+        assert_eq!(result(three), (Some(3), Some(third)));
+        run(server, "del many/ --prefix").expect(0);
+        assert_eq!(result(none).0, Some(0));
+    });
+    for flags in [
+        "--count 3",
+        "--prefix --count 0",
+        "--prefix --value a",
+        "--prefix --count 1 --absent",
+    ] {
+        run(SERVERS.newest(), &format!("wait many/ {flags}")).expect(2);
+    }
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! Running watches: shows their events and runs their commands.
 
+mod ended;
+
 use std::collections::VecDeque;
 use std::ffi::OsString;
 use std::future::ready;
@@ -9,18 +11,19 @@ use std::time::Duration;
 use futures_util::StreamExt;
 use futures_util::future::BoxFuture;
 use futures_util::stream::FuturesUnordered;
-use tokio::time::{Interval, MissedTickBehavior, interval};
+use tokio::time::{Interval, MissedTickBehavior, interval, sleep};
 
-use super::exec::{self, FailedCommand};
+use super::burst::{Burst, Shown};
+use super::exec::{self, Delivery, FailedCommand};
 use super::output::WatchOutput;
-use super::resync::{Missing, Resync};
+use super::resync::Missing;
 use super::tracker::Tracker;
 use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result, ServerError, Stage};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::process::Signals;
 use crate::client::request::WatchRequest;
 use crate::client::watcher::{Message, RetryPolicy, WatchNumber, Watcher};
-use crate::client::{Pair, WatchResponse, denied_keys, identify, refusal};
+use crate::client::{Pair, WatchResponse};
 use crate::commands::next_signal;
 use crate::keys::KeyFilter;
 use crate::output::{Show, reader_gone};
@@ -45,6 +48,8 @@ pub(crate) struct Watches<'a> {
     trackers: Vec<Tracker>,
     /// The events to show.
     pub(super) filter: KeyFilter,
+    /// With `--debounce`, the events that wait for the command. All watches use the first queue then.
+    pub(super) burst: Option<Burst>,
     save_interval: Interval,
     /// The watches that need a resync.
     missing: VecDeque<(WatchNumber, Missing)>,
@@ -60,12 +65,10 @@ struct Watch {
     waiting: VecDeque<Message>,
 }
 
-/// The command has run for each event of a message.
+/// The command has run for the events of these messages.
 struct Finished {
-    watch: WatchNumber,
     queue: WatchNumber,
-    response: WatchResponse,
-    next_revision: i64,
+    messages: Vec<Shown>,
     failed: Option<FailedCommand>,
 }
 
@@ -101,6 +104,7 @@ impl<'a> Watches<'a> {
             retry_policy,
             trackers: Vec::new(),
             filter: KeyFilter::default(),
+            burst: None,
             save_interval,
             missing: VecDeque::new(),
             reader_gone: Box::pin(reader_gone()),
@@ -205,6 +209,10 @@ impl<'a> Watches<'a> {
         {
             return self.resync(number, missing).await;
         }
+        let time_left = self.burst.as_ref().and_then(Burst::time_left);
+        if time_left.is_some_and(|left| left.is_zero()) {
+            return self.end_burst().map(|()| None);
+        }
         let needs_save = self.trackers.iter().any(Tracker::needs_save);
         let mut watches = self.watches.iter();
         let can_read = watches.all(|watch| watch.waiting.len() < MAX_WAITING);
@@ -215,11 +223,24 @@ impl<'a> Watches<'a> {
             Some(finished) = self.commands.next() => self.command_finished(finished?),
             message = self.watcher.next(), if can_read => match message {
                 Ok(message) => self.receive(message),
-                Err(error) => self.flush().and(Err(error)),
+                Err(error) => self.fail(error).await,
             },
+            () = sleep(time_left.unwrap_or_default()), if time_left.is_some() => Ok(None),
             // Nothing else is ready: a flood of events is written in large pieces.
             () = ready(()), if self.is_buffered => self.flush().map(|()| None),
         }
+    }
+
+    /// Ends with an error of the watcher. The revision that it names for resuming is after the collected events.
+    async fn fail(&mut self, error: Error) -> Result<Option<End>> {
+        self.flush()?;
+        if self.has_burst() {
+            self.end_burst()?;
+            if let Some(finished) = self.commands.next().await {
+                self.command_finished(finished?)?;
+            }
+        }
+        Err(error)
     }
 
     fn receive(&mut self, message: Message) -> Result<Option<End>> {
@@ -248,6 +269,11 @@ impl<'a> Watches<'a> {
             && let Some(mut message) = watch.waiting.pop_front()
         {
             if message.response.canceled {
+                // The events before the end get their command first.
+                if self.burst.as_ref().is_some_and(|burst| !burst.is_empty()) {
+                    watch.waiting.push_front(message);
+                    return self.end_burst().map(|()| None);
+                }
                 return self.watch_ended(message);
             }
             let events = &mut message.response.events;
@@ -259,9 +285,9 @@ impl<'a> Watches<'a> {
             let (source, next_revision) = (message.watch, message.next_after);
             let watched = WatchOutput::seen(message.response);
             let is_progress = watched.response.events.is_empty();
-            let tracker = self.trackers.get_mut(source);
+            let tracker = self.trackers.get(source);
             let is_shown = if is_notification {
-                tracker.as_ref().is_none_or(|it| it.shows_progress)
+                tracker.is_none_or(|it| it.shows_progress)
             } else {
                 !is_progress
             };
@@ -269,128 +295,78 @@ impl<'a> Watches<'a> {
                 self.show.add(&watched)?;
                 self.is_buffered = true;
             }
-            if watch.command.is_empty() || is_progress {
-                if let Some(tracker) = tracker {
-                    tracker.advance(&watched.response, next_revision);
-                }
-                continue;
+            let shown = Shown {
+                watch: source,
+                output: watched,
+                next_revision,
+            };
+            match &mut self.burst {
+                Some(burst) if !is_progress || !burst.is_empty() => burst.add(shown),
+                _ if is_progress || watch.command.is_empty() => self.advance(&shown),
+                _ => self.start_command(number, vec![shown])?,
             }
-            watch.is_command_running = true;
-            let command = watch.command.clone();
-            // etcdctl's commands have no input.
-            let has_input = self.retry_policy != RetryPolicy::Etcdctl;
-            // The output of the command comes after the event.
-            self.flush()?;
-            let reporter = self.cx.reporter();
-            self.commands.push(Box::pin(async move {
-                let failed = exec::run_for_each(&command, &watched, has_input, reporter).await?;
-                Ok(Finished {
-                    watch: source,
-                    queue: number,
-                    response: watched.response,
-                    next_revision,
-                    failed,
-                })
-            }));
         }
         Ok(None)
+    }
+
+    /// Records that a message is delivered.
+    fn advance(&mut self, shown: &Shown) {
+        if let Some(tracker) = self.trackers.get_mut(shown.watch) {
+            tracker.advance(&shown.output.response, shown.next_revision);
+        }
+    }
+
+    fn has_burst(&self) -> bool {
+        self.burst.as_ref().is_some_and(|burst| !burst.is_empty())
+    }
+
+    fn end_burst(&mut self) -> Result<()> {
+        let messages = self.burst.as_mut().map(Burst::take);
+        self.start_command(0, messages.unwrap_or_default())
+    }
+
+    fn delivery(&self) -> Delivery {
+        match self.burst {
+            Some(_) => Delivery::Together,
+            None if self.retry_policy == RetryPolicy::Etcdctl => Delivery::VariablesOnly,
+            None => Delivery::EachEvent,
+        }
+    }
+
+    fn start_command(&mut self, queue: WatchNumber, messages: Vec<Shown>) -> Result<()> {
+        // The output of the command comes after the events.
+        self.flush()?;
+        let (delivery, reporter) = (self.delivery(), self.cx.reporter());
+        let Some(watch) = self.watches.get_mut(queue) else {
+            return Ok(());
+        };
+        watch.is_command_running = true;
+        let command = watch.command.clone();
+        self.commands.push(Box::pin(async move {
+            let outputs = Vec::from_iter(messages.iter().map(|shown| &shown.output));
+            let failed = exec::run(&command, &outputs, delivery, reporter).await?;
+            Ok(Finished {
+                queue,
+                messages,
+                failed,
+            })
+        }));
+        Ok(())
     }
 
     fn command_finished(&mut self, finished: Finished) -> Result<Option<End>> {
         if let Some(failed) = finished.failed {
             return Ok(Some(End::Command(failed)));
         }
-        if let Some(tracker) = self.trackers.get_mut(finished.watch) {
-            tracker.advance(&finished.response, finished.next_revision);
+        for shown in &finished.messages {
+            self.advance(shown);
+        }
+        if self.is_tracked() {
             self.save()?;
         }
         if let Some(watch) = self.watches.get_mut(finished.queue) {
             watch.is_command_running = false;
         }
         self.show_waiting(finished.queue)
-    }
-
-    /// Reports what changed in the missing revisions, and restarts the watch.
-    async fn resync(&mut self, number: WatchNumber, missing: Missing) -> Result<Option<End>> {
-        self.save()?;
-        let (tracker, watch) = (self.trackers.get_mut(number), self.watches.get(number));
-        let (Some(tracker), Some(watch)) = (tracker, watch) else {
-            return Ok(None);
-        };
-        let resync = Resync {
-            cx: self.cx,
-            show: &mut self.show,
-            command: &watch.command,
-            retry_policy: self.retry_policy,
-            missing,
-        };
-        if let Some(failed) = resync.run(tracker).await? {
-            return Ok(Some(End::Command(failed)));
-        }
-        let request = WatchRequest {
-            revision: tracker.next_revision(),
-            ..watch.request.clone()
-        };
-        let queue = watch.queue;
-        self.watcher.add_again(number, request);
-        // Messages of other watches may have waited.
-        self.show_waiting(queue)
-    }
-
-    fn watch_ended(&mut self, message: Message) -> Result<Option<End>> {
-        let (next, oldest) = (message.next_revision, message.response.compact_revision);
-        if oldest > 0 && self.trackers.get(message.watch).is_some_and(|it| it.resync) {
-            let missing = Missing { from: next, oldest };
-            self.missing.push_back((message.watch, missing));
-            return Ok(None);
-        }
-        self.flush()?;
-        let reason = match message.failure.as_deref() {
-            Some(failure) => failure,
-            None if oldest > 0 => "etcdserver: mvcc: required revision has been compacted",
-            None => message.response.cancel_reason.as_str(),
-        };
-        let error = if oldest > 0 {
-            self.compacted(next, oldest)
-        } else {
-            self.refused(message.watch, reason)
-        };
-        let reason = reason.to_owned();
-        Ok(Some(End::Watch(Canceled {
-            error,
-            reason,
-            response: message.response,
-        })))
-    }
-
-    fn compacted(&self, next: i64, oldest: i64) -> Error {
-        let cause = if oldest == next {
-            format!("the deletions of revision {next} were compacted")
-        } else {
-            format!("revision {next} was compacted, the oldest one is {oldest}")
-        };
-        let restart = if self.is_tracked() {
-            // --rev has no effect on an existing file, and old members lack a part of the oldest revision.
-            let first = if oldest == next { oldest + 1 } else { oldest };
-            format!("start with another cursor file and --rev {first}")
-        } else {
-            format!("start with --rev {oldest}")
-        };
-        Error::failed("the watch ended")
-            .cause(Stage::ServerRefusal, self.watcher.endpoint(), cause)
-            .hint(format!(
-                "--resync lists the keys, reports the changes, and continues; or {restart}"
-            ))
-    }
-
-    fn refused(&self, number: WatchNumber, reason: &str) -> Error {
-        let (ended, endpoint) = ("the watch ended", self.watcher.endpoint());
-        match self.watches.get(number) {
-            Some(watch) if identify(reason) == Some(ServerError::PermissionDenied) => {
-                let settings = &self.cx.settings().connection;
-                denied_keys(ended, endpoint, settings, &watch.request.range)
-            }
-            _ => refusal(ended, endpoint, reason),
-        }
     }
 }

@@ -1,0 +1,100 @@
+//! A watch that the server has ended: it continues after a resync, or fails with the reason.
+
+use super::{Canceled, End, Watches};
+use crate::base::error::{Error, Result, ServerError, Stage};
+use crate::client::request::WatchRequest;
+use crate::client::watcher::{Message, WatchNumber};
+use crate::client::{denied_keys, identify, refusal};
+use crate::commands::watch::resync::{Missing, Resync};
+
+impl Watches<'_> {
+    /// Reports what changed in the missing revisions, and restarts the watch.
+    pub(super) async fn resync(
+        &mut self,
+        number: WatchNumber,
+        missing: Missing,
+    ) -> Result<Option<End>> {
+        self.save()?;
+        let delivery = self.delivery();
+        let (tracker, watch) = (self.trackers.get_mut(number), self.watches.get(number));
+        let (Some(tracker), Some(watch)) = (tracker, watch) else {
+            return Ok(None);
+        };
+        let resync = Resync {
+            cx: self.cx,
+            show: &mut self.show,
+            command: &watch.command,
+            delivery,
+            retry_policy: self.retry_policy,
+            missing,
+        };
+        if let Some(failed) = resync.run(tracker).await? {
+            return Ok(Some(End::Command(failed)));
+        }
+        let request = WatchRequest {
+            revision: tracker.next_revision(),
+            ..watch.request.clone()
+        };
+        let queue = watch.queue;
+        self.watcher.add_again(number, request);
+        // Messages of other watches may have waited.
+        self.show_waiting(queue)
+    }
+
+    pub(super) fn watch_ended(&mut self, message: Message) -> Result<Option<End>> {
+        let (next, oldest) = (message.next_revision, message.response.compact_revision);
+        if oldest > 0 && self.trackers.get(message.watch).is_some_and(|it| it.resync) {
+            let missing = Missing { from: next, oldest };
+            self.missing.push_back((message.watch, missing));
+            return Ok(None);
+        }
+        self.flush()?;
+        let reason = match message.failure.as_deref() {
+            Some(failure) => failure,
+            None if oldest > 0 => "etcdserver: mvcc: required revision has been compacted",
+            None => message.response.cancel_reason.as_str(),
+        };
+        let error = if oldest > 0 {
+            self.compacted(next, oldest)
+        } else {
+            self.refused(message.watch, reason)
+        };
+        let reason = reason.to_owned();
+        Ok(Some(End::Watch(Canceled {
+            error,
+            reason,
+            response: message.response,
+        })))
+    }
+
+    fn compacted(&self, next: i64, oldest: i64) -> Error {
+        let cause = if oldest == next {
+            format!("the deletions of revision {next} were compacted")
+        } else {
+            format!("revision {next} was compacted, the oldest one is {oldest}")
+        };
+        let restart = if self.is_tracked() {
+            // --rev has no effect on an existing file, and old members lack a part of the oldest revision.
+            let first = if oldest == next { oldest + 1 } else { oldest };
+            format!("start with another cursor file and --rev {first}")
+        } else {
+            format!("start with --rev {oldest}")
+        };
+        Error::failed("the watch ended")
+            .cause(Stage::ServerRefusal, self.watcher.endpoint(), cause)
+            .hint(format!(
+                "--resync lists the keys, reports the changes, and continues; or {restart}"
+            ))
+    }
+
+    fn refused(&self, number: WatchNumber, reason: &str) -> Error {
+        let (ended, endpoint) = ("the watch ended", self.watcher.endpoint());
+        match self.watches.get(number) {
+            Some(watch) if identify(reason) == Some(ServerError::PermissionDenied) => {
+                let settings = &self.cx.settings().connection;
+                denied_keys(ended, endpoint, settings, &watch.request.range)
+            }
+            _ => refusal(ended, endpoint, reason),
+        }
+    }
+}

@@ -23,6 +23,7 @@ mod exit_codes;
 mod faults;
 mod fuzz;
 mod generated;
+mod guides;
 mod keys;
 mod kine;
 mod kube;

@@ -128,6 +128,7 @@ pub(super) const OURS_BELOW: &[(&str, &str)] = &[
     ("auth", "can-i"),
     ("auth", "forget"),
     ("auth", "who-can"),
+    ("downgrade", "status"),
     ("member", "replace"),
     ("snapshot", "check"),
     ("snapshot", "restore"),

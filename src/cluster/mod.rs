@@ -6,6 +6,7 @@ pub mod alarms;
 pub mod backups;
 pub mod comparison;
 pub mod defragmentation;
+pub mod downgrade;
 pub mod health;
 pub mod joining_member;
 pub mod load;

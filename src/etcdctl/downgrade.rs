@@ -7,7 +7,9 @@ use crate::output::Printer;
 use crate::settings::context::Context;
 
 pub async fn run(command: &DowngradeCommand, cx: &Context, printer: &mut Printer) -> Result {
-    let (action, target) = command.action();
+    let Some((action, target)) = command.action() else {
+        return Ok(command.run(cx, printer).await?);
+    };
     if target == Some("") {
         return Err(Failure::usage("target version not provided"));
     }

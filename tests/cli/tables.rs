@@ -31,6 +31,7 @@ fn tables_fit_the_terminal_and_never_split_names_or_urls() {
             ("get key -o table", &["value".to_owned()]),
             ("config explain", &endpoints),
             ("ping --cluster", &endpoints),
+            ("ping --cluster", &names),
         ] {
             let shown = run_on_terminal(tool(&cluster, words(line)), columns);
             for whole in expected {
@@ -41,6 +42,23 @@ fn tables_fit_the_terminal_and_never_split_names_or_urls() {
     let piped = run(&cluster, "endpoint status --cluster -o table").expect(0);
     for heading in ["ENDPOINT", "STORAGE", "TERM", "APPLIED", "DOWNGRADE"] {
         assert!(piped.stdout_text().contains(heading), "{piped}");
+    }
+}
+
+#[test]
+fn terminals_show_members_by_name() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    for (line, expected) in [
+        ("ping", "ENDPOINT ┆ ok "),
+        ("ping", " m1 at http://"),
+        ("endpoint status", " m1 "),
+        ("defrag", ", m1, "),
+        ("move-leader m1", "Leadership is at m1 already"),
+        ("member promote m1", "Member m1 is a voter already"),
+    ] {
+        let shown = run_on_terminal(tool(&cluster, words(line)), 200);
+        let shown = Vec::from_iter(shown.split_whitespace()).join(" ");
+        assert!(shown.contains(expected), "{line}: {shown}");
     }
 }
 

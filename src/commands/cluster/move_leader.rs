@@ -185,10 +185,11 @@ impl Output for MoveLeaderOutput {
     }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let [from, to] = [&self.from, &self.to].map(|it| out.member(&it.name, it.id.to_string()));
         if self.moved {
-            self.write_out(WriteOut::Simple, out)
+            writeln!(out, "Leadership transferred from {from} to {to}")
         } else {
-            writeln!(out, "Leadership is at {} already", self.to.id)
+            writeln!(out, "Leadership is at {to} already")
         }
     }
 

@@ -10,6 +10,7 @@ use crate::commands::auth::role::output::{RoleGetOutput, RoleListOutput};
 use crate::commands::auth::status::AuthStatusOutput;
 use crate::commands::auth::user::output::{UserGetOutput, UserListOutput};
 use crate::commands::cluster::downgrade::output::DowngradeOutput;
+use crate::commands::cluster::downgrade::status::DowngradeStatusOutput;
 use crate::commands::cluster::member::add::MemberAddOutput;
 use crate::commands::cluster::member::output::{MemberChangeOutput, MemberListOutput};
 use crate::commands::cluster::member::plan::PlanDocument;
@@ -121,6 +122,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("member-plan", of::<PlanDocument<'_>>()),
         ("move-leader", of::<MoveLeaderOutput>()),
         ("downgrade", of::<DowngradeOutput>()),
+        ("downgrade-status", of::<DowngradeStatusOutput>()),
         ("auth-can-i", of::<CanIOutput>()),
         ("auth-who-can", of::<WhoCanOutput>()),
         ("auth-status", of::<AuthStatusOutput>()),

@@ -53,6 +53,15 @@ impl<'a> Text<'a> {
         self.out.set_tone(Tone::Plain)
     }
 
+    /// How a sentence names a member: by name on a terminal, if it has one, and else by `id`, which scripts read.
+    pub fn member(&self, name: &str, id: String) -> String {
+        if self.out.escapes_controls() && !name.is_empty() {
+            name.to_owned()
+        } else {
+            id
+        }
+    }
+
     /// Writes a key like [`Text::bytes`], but on a terminal in one line.
     pub fn key(&mut self, key: &[u8]) -> io::Result<()> {
         if self.out.escapes_controls() && !self.hex {

@@ -3,7 +3,7 @@
 use rustix::process::Signal;
 
 use crate::support::{
-    Cluster, Servers, Terminal, installed, newest, run, signal, tool, wait_for, words,
+    Cluster, Members, Servers, Terminal, installed, newest, run, signal, tool, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -24,6 +24,11 @@ fn target(server: &Cluster) -> serde_json::Value {
 fn downgrade_is_validated_enabled_and_cancelled() {
     SERVERS.each_version(|server| {
         let below = minor_below(server);
+        let status = run(server, "downgrade status").expect(0);
+        let is_offered = status
+            .stdout_text()
+            .contains(&format!("downgrade enable {below}`"));
+        assert_eq!(is_offered, server.version.at_least(&[3, 6]), "{status}");
         if !server.version.at_least(&[3, 5]) {
             for line in [
                 "validate 3.3",
@@ -148,7 +153,48 @@ fn downgrade_needs_all_members() {
     let refused = run(&cluster, "downgrade enable 3.5").expect(5);
     let reason = "no response from m3";
     assert!(refused.stderr_text().contains(reason), "{refused}");
+    let unknown = run(&cluster, "downgrade status").expect(6);
+    let step = "next: restart no other member until m3 responds";
+    assert!(unknown.stdout_text().contains(step), "{unknown}");
     let status = run(&cluster, "endpoint status -o json").expect(6).json();
     let target = &status["endpoints"][0]["status"]["downgrade_target"];
     assert!(target.is_null(), "{status}");
+}
+
+#[test]
+fn downgrade_status_leads_through_a_downgrade() {
+    let mut members = Members::start(&installed(&[3, 7]), 2, &[]);
+    let status = |members: &Members| members.tool(words("downgrade status -o json")).run();
+    // The cluster's version is set a moment after its start.
+    wait_for("the version of the cluster", || {
+        members.tool(words("downgrade validate 3.6")).run().code == 0
+    });
+    assert_eq!(status(&members).expect(0).json()["phase"], "none");
+    members.tool(words("downgrade enable 3.6")).run().expect(0);
+    let mut restarted = Vec::new();
+    for _ in 0..2 {
+        let next = status(&members).expect(0).json();
+        crate::schema::check("downgrade-status", &next);
+        assert_eq!(next["phase"], "replacing");
+        assert_eq!(next["target_version"], "3.6");
+        let place = usize::from(next["next_member"] == "m2");
+        let statuses = members
+            .tool(words("endpoint status -o json"))
+            .run()
+            .expect(0)
+            .json();
+        let leads = statuses["endpoints"][place]["status"]["is_leader"] == true;
+        assert!(
+            !leads || !restarted.is_empty(),
+            "the leader is the last one"
+        );
+        restarted.push(place);
+        members.stop(place);
+        members.start_one(place, &installed(&[3, 6]), &[]);
+        wait_for("the member", || status(&members).code == 0);
+    }
+    assert_ne!(restarted[0], restarted[1]);
+    wait_for("the end", || {
+        status(&members).expect(0).json()["phase"] == "none"
+    });
 }

@@ -1,6 +1,7 @@
 //! `downgrade`: prepares the cluster for members of the previous minor version.
 
 pub mod output;
+pub mod status;
 
 use std::time::Duration;
 
@@ -11,6 +12,7 @@ use self::output::{DowngradeAction, DowngradeOutput};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, printable};
 use crate::client::{self, Connection};
+use crate::cluster::downgrade::has_converted;
 use crate::cluster::upgrade::Minor;
 use crate::cluster::{MemberStatus, Survey, naming};
 use crate::output::Printer;
@@ -20,6 +22,7 @@ use crate::settings::options::GuardOptions;
 /// Downgrade the cluster to the previous minor version
 #[derive(Clone, Debug, Subcommand)]
 pub enum DowngradeCommand {
+    Status(status::StatusArgs),
     Validate(ValidateArgs),
     Enable(EnableArgs),
     Cancel(CancelArgs),
@@ -74,17 +77,20 @@ Needs etcd 3.5 or later; 3.5 reports an error if no downgrade is enabled (exit c
 pub struct CancelArgs {}
 
 impl DowngradeCommand {
-    /// The action, and the target version.
-    pub(crate) fn action(&self) -> (DowngradeAction, Option<&str>) {
+    /// The action, and the target version; `None` for the command that sends no request about a downgrade.
+    pub(crate) fn action(&self) -> Option<(DowngradeAction, Option<&str>)> {
         match self {
-            Self::Validate(args) => (DowngradeAction::Validate, Some(&args.version)),
-            Self::Enable(args) => (DowngradeAction::Enable, Some(&args.version)),
-            Self::Cancel(_) => (DowngradeAction::Cancel, None),
+            Self::Status(_) => None,
+            Self::Validate(args) => Some((DowngradeAction::Validate, Some(&args.version))),
+            Self::Enable(args) => Some((DowngradeAction::Enable, Some(&args.version))),
+            Self::Cancel(_) => Some((DowngradeAction::Cancel, None)),
         }
     }
 
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-        let (mut action, target) = self.action();
+        let Some((mut action, target)) = self.action() else {
+            return printer.run(status::run(cx)).await;
+        };
         if target == Some("") {
             return Err(Error::usage("target version not provided"));
         }
@@ -120,7 +126,7 @@ impl DowngradeCommand {
             // The server has accepted this version.
             let target = target.parse().map_err(Error::usage)?;
             wait_for_conversion(target, cx).await?;
-            let message = "now replace the etcd program of each member, one after the other";
+            let message = "now replace the etcd program of each member, one after the other: `etcdtool downgrade status` names the next one";
             cx.reporter().status(message);
         }
         Ok(Outcome::DONE)
@@ -206,22 +212,12 @@ async fn wait_for_conversion(target: Minor, cx: &Context) -> Result<()> {
         if start.elapsed() >= CONVERSION_TIME {
             let message = format!("the downgrade is enabled, but {problem}");
             let hint = format!(
-                "replace the etcd program of a member only when `etcdtool endpoint status --cluster -o table` shows storage version {target}"
+                "replace the etcd program of a member only when `etcdtool downgrade status` shows storage version {target}"
             );
             return Err(Error::new(Kind::ConditionNotMet, message).hint(hint));
         }
         sleep(PAUSE).await;
     }
-}
-
-fn has_converted(member: &MemberStatus, target: Minor) -> bool {
-    let is_reached = |version: &str| {
-        version
-            .parse()
-            .is_ok_and(|version: Minor| version <= target)
-    };
-    let status = member.status();
-    status.is_some_and(|it| is_reached(&it.storage_version) || is_reached(&it.version))
 }
 
 /// Prints the versions of the members on stderr.

@@ -1,5 +1,6 @@
 //! The output of the `downgrade` commands.
 
+use std::fmt;
 use std::io::{self, Write};
 
 use etcd_client::proto::PbDowngradeResponse;
@@ -39,7 +40,7 @@ pub struct DowngradeOutput {
 
 /// The version of a member.
 #[derive(Debug, Serialize, JsonSchema)]
-struct MemberVersion {
+pub(super) struct MemberVersion {
     /// Member ID in hex.
     id: Id,
     /// Member name.
@@ -48,6 +49,17 @@ struct MemberVersion {
     version: Option<String>,
     /// Version of the storage format; empty before etcd 3.6, null if the server did not respond.
     storage_version: Option<String>,
+}
+
+impl fmt::Display for MemberVersion {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let version = self.version.as_deref().unwrap_or("no response");
+        write!(f, "{} ({}): {version}", self.name, self.id)?;
+        match self.storage_version.as_deref() {
+            None | Some("") => Ok(()),
+            Some(storage) => write!(f, ", storage {storage}"),
+        }
+    }
 }
 
 impl From<&MemberStatus> for MemberVersion {

@@ -28,6 +28,8 @@ pub(super) struct ChangeOptions {
 /// A change of a member that may be made.
 pub(super) struct Confirmed {
     pub(super) id: u64,
+    /// Empty if it has never started.
+    pub(super) name: String,
     /// To other members, since this one may stop before it responds.
     pub(super) connection: Connection,
     pub(super) waiting: Waiting,
@@ -64,12 +66,13 @@ impl ChangeOptions {
         self.check_format::<MemberChangeOutput>(printer)?;
         let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
         let member = survey.member_to_change(name)?;
-        let id = member.id;
+        let (id, name) = (member.id, member.name.clone());
         let others = endpoints_without(id, &survey, cx);
         let plan = plan(survey, member).await;
         let deadline = self.confirm(&plan, cx, printer)?;
         Ok(deadline.map(|deadline| Confirmed {
             id,
+            name,
             connection: cx.connector().connect_to(others, deadline),
             waiting: Waiting::for_change(&plan, cx),
         }))

@@ -199,6 +199,9 @@ pub struct MemberChangeOutput {
     change: MemberChange,
     /// Member ID in hex.
     id: Id,
+    /// Member name; empty if it is not known.
+    #[serde(skip)]
+    pub(super) name: String,
     /// The members after the change, in etcd's order.
     members: Vec<Member>,
 }
@@ -210,12 +213,31 @@ impl MemberChangeOutput {
         header: Option<PbResponseHeader>,
         members: Vec<PbMember>,
     ) -> Self {
+        let changed = members.iter().find(|member| member.id == id);
         Self {
             header: header.into(),
             change,
             id: Id(id),
+            name: changed
+                .map(|member| member.name.clone())
+                .unwrap_or_default(),
             members: members.into_iter().map(Member::from).collect(),
         }
+    }
+
+    fn padded_id(&self) -> String {
+        format!("{:16x}", self.id.0)
+    }
+
+    fn write_sentence(&self, member: &str, out: &mut Text<'_>) -> io::Result<()> {
+        let change = match self.change {
+            MemberChange::Removed => "removed from",
+            MemberChange::Updated => "updated in",
+            MemberChange::Promoted => "promoted in",
+            MemberChange::VotedAlready => "is a voter already in",
+        };
+        let Id(cluster) = self.header.cluster_id;
+        writeln!(out, "Member {member} {change} cluster {cluster:16x}")
     }
 }
 
@@ -227,14 +249,8 @@ impl Output for MemberChangeOutput {
     }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let change = match self.change {
-            MemberChange::Removed => "removed from",
-            MemberChange::Updated => "updated in",
-            MemberChange::Promoted => "promoted in",
-            MemberChange::VotedAlready => "is a voter already in",
-        };
-        let (Id(id), Id(cluster)) = (self.id, self.header.cluster_id);
-        writeln!(out, "Member {id:16x} {change} cluster {cluster:16x}")
+        let member = out.member(&self.name, self.padded_id());
+        self.write_sentence(&member, out)
     }
 
     fn table(&self) -> Table {
@@ -243,7 +259,7 @@ impl Output for MemberChangeOutput {
 
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
         match format {
-            WriteOut::Simple => self.plain(out),
+            WriteOut::Simple => self.write_sentence(&self.padded_id(), out),
             _ => write_response(format, out, self.header, &self.members),
         }
     }

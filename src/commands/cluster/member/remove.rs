@@ -42,6 +42,7 @@ pub(super) async fn run(args: &RemoveArgs, cx: &Context, printer: &mut Printer) 
     };
     let Confirmed {
         id,
+        name,
         connection,
         mut waiting,
     } = confirmed;
@@ -49,12 +50,11 @@ pub(super) async fn run(args: &RemoveArgs, cx: &Context, printer: &mut Printer) 
     let response = waiting
         .repeat(&connection, cx, is_unsettled, remove)
         .await?;
-    printer.print(&MemberChangeOutput::new(
-        MemberChange::Removed,
-        id,
-        response.header,
-        response.members,
-    ))?;
+    let mut removed =
+        MemberChangeOutput::new(MemberChange::Removed, id, response.header, response.members);
+    // The response no longer lists the member.
+    removed.name = name;
+    printer.print(&removed)?;
     Ok(Outcome::DONE)
 }
 

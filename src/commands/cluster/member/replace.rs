@@ -29,12 +29,13 @@ use crate::settings::options::{Candidates, not_negative};
 
 const EXAMPLES: &str = "\
 Examples:
-  etcdtool member replace m3 --peer-urls http://10.0.0.4:2380 --dry-run
+  etcdtool member replace m3 --dry-run
+  etcdtool member replace m3                   # at the same address
   etcdtool member replace m3 --peer-urls http://10.0.0.4:2380
 
 It removes the member, adds a learner with the same name, writes the environment variables for
 starting it, waits until it has started and caught up, and promotes it. It can be interrupted at
-any time: the same command continues. The URLs can be those of the old member.
+any time: the same command continues.
 
 Exit code 5 if the member still responds, if the cluster would lose its quorum, or if etcd could
 refuse the new member: because of another learner or, in older versions, of another voter that is
@@ -49,9 +50,9 @@ pub struct ReplaceArgs {
     /// Dead member (name, or ID in hex)
     #[arg(value_name = "ID|NAME", add = Candidates::Members)]
     member: String,
-    /// Peer URLs of the new member, separated by commas
+    /// Peer URLs of the new member, separated by commas [default: the old ones]
     #[arg(long, value_name = "URLS")]
-    peer_urls: String,
+    peer_urls: Option<String>,
     /// File for the variables that start the new member [default: NAME.env]
     #[arg(long, value_name = "FILE")]
     env: Option<PathBuf>,
@@ -75,7 +76,11 @@ pub(super) async fn run(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    let urls = peer_urls::parse(&args.peer_urls)?;
+    let given = args
+        .peer_urls
+        .as_deref()
+        .map(peer_urls::parse)
+        .transpose()?;
     args.change.check_format::<MemberChangeOutput>(printer)?;
     let is_dry_run = args.change.is_dry_run();
     let default = || PathBuf::from(format!("{}.env", args.member));
@@ -88,12 +93,16 @@ pub(super) async fn run(
         );
         return Err(Error::usage(message).hint("--env FILE names another file"));
     }
-    let other_urls = earlier.as_ref().map(|it| it.peer_urls.join(","));
-    let earlier = earlier.filter(|it| it.peer_urls == urls);
     // Fails before any change if the file cannot be written.
     let file = (!is_dry_run).then(|| Draft::beside(&path)).transpose()?;
 
     let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
+    let urls = match given {
+        Some(urls) => urls,
+        None => default_urls(&survey, &args.member, earlier.as_ref())?,
+    };
+    let other_urls = earlier.as_ref().map(|it| it.peer_urls.join(","));
+    let earlier = earlier.filter(|it| it.peer_urls == urls);
     let progress = Progress::find(&survey, args, &urls, earlier.as_ref());
     let Progress { old, new, others } = progress.map_err(|error| match &other_urls {
         Some(urls) if error.kind() == Kind::NotFound => {
@@ -173,6 +182,21 @@ pub(super) async fn run(
             error.hint(CONTINUE)
         }
     })
+}
+
+/// The peer URLs of the member or, once an earlier run has removed it, those of that run.
+fn default_urls(
+    survey: &Survey,
+    member: &str,
+    earlier: Option<&JoiningMember>,
+) -> Result<Vec<String>> {
+    match (survey.find(member), earlier) {
+        (Ok(old), _) => Ok(old.member.peer_ur_ls.clone()),
+        (Err(error), Some(earlier)) if error.kind() == Kind::NotFound => {
+            Ok(earlier.peer_urls.clone())
+        }
+        (Err(error), _) => Err(error),
+    }
 }
 
 impl Progress {

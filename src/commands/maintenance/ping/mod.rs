@@ -5,9 +5,11 @@ pub mod output;
 use std::time::Duration;
 
 use clap::Args;
+use etcd_client::proto::PbMember;
 
 use self::output::PingOutput;
 use super::endpoint;
+use super::shared::members;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::client::{self, Connection, Endpoint, PingReport, Step};
@@ -49,7 +51,10 @@ pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result
     let Some(count) = args.count else {
         printer.check::<PingOutput>()?;
         let endpoints = endpoint::endpoints(args.cluster, cx).await?;
-        let pinged = ping(&endpoints, cx).await?;
+        let mut pinged = ping(&endpoints, cx).await?;
+        if printer.is_terminal_table::<PingOutput>() {
+            pinged.members = Some(listed_members(&endpoints, &pinged, cx).await);
+        }
         printer.print(&pinged)?;
         warn(&pinged, cx);
         return outcome(failure(&pinged));
@@ -101,7 +106,22 @@ async fn ping(endpoints: &[Endpoint], cx: &Context) -> Result<PingOutput> {
     let pinged = pinged.map(|(endpoint, probed)| Ok((endpoint, probed?)));
     Ok(PingOutput {
         endpoints: pinged.collect::<Result<_>>()?,
+        members: None,
     })
+}
+
+/// The members as the first good endpoint lists them; none if there is no such endpoint.
+async fn listed_members(
+    endpoints: &[Endpoint],
+    pinged: &PingOutput,
+    cx: &Context,
+) -> Vec<PbMember> {
+    let mut reports = endpoints.iter().zip(&pinged.endpoints);
+    let Some((good, _)) = reports.find(|(_, (_, probed))| probed.failure().is_none()) else {
+        return Vec::new();
+    };
+    let deadline = cx.connector().fresh_deadline();
+    members::known(&cx.connector().connection_to_within(good.clone(), deadline)).await
 }
 
 /// The times of all rounds at one endpoint.

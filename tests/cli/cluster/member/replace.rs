@@ -135,10 +135,9 @@ fn interrupted_replacement_continues() {
     let folder = Folder::new();
     let old = members(&cluster).into_iter().find(|it| it["name"] == "m3");
     let old = old.unwrap();
-    // A rebuilt machine keeps its URLs.
-    let flags = format!("--peer-urls {}", old["peer_urls"][0].as_str().unwrap());
+    // A rebuilt machine keeps its URLs, which are the default.
     let interrupt = |after: &str, number| {
-        let mut replacing = Running::start(replace(&cluster, &folder, &flags));
+        let mut replacing = Running::start(replace(&cluster, &folder, ""));
         replacing.wait_for_stderr(after);
         replacing.signal(number);
     };
@@ -151,18 +150,19 @@ fn interrupted_replacement_continues() {
         .find(|it| it["is_learner"] == true);
     let learner = learner.unwrap();
     assert_ne!(learner["id"], old["id"]);
+    assert_eq!(learner["peer_urls"], old["peer_urls"]);
     let remove = format!("member remove {}", learner["id"].as_str().unwrap());
     run(&cluster, &remove).expect(0);
     assert_eq!(members(&cluster).len(), 2);
     interrupt("added learner", Signal::INT);
     assert_eq!(members(&cluster).len(), 3);
-    let late = replace(&cluster, &folder, &format!("{flags} --wait 300ms"));
+    let late = replace(&cluster, &folder, "--wait 300ms");
     late.run().expect(5);
 
     let _newcomer = NewMember::start(&version, &folder);
-    replace(&cluster, &folder, &flags).run().expect(0);
+    replace(&cluster, &folder, "").run().expect(0);
     assert_eq!(voters(&cluster), ["m1", "m2", "m3"]);
-    replace(&cluster, &folder, &flags).run().expect(0);
+    replace(&cluster, &folder, "").run().expect(0);
 }
 
 #[test]
@@ -235,7 +235,7 @@ fn unsafe_replacements_are_refused() {
     };
     let to_url = format!("--peer-urls {url}");
     refused(&to_url, 5, "it still responds, and its data would be lost");
-    refused("", 2, "--peer-urls");
+    refused("", 5, "it still responds");
     let file = format!("{to_url} --env no/such/folder/m3.env");
     refused(&file, 2, "no such file or directory");
     let taken = before[0]["peer_urls"][0].as_str().unwrap();

@@ -6,7 +6,7 @@ pub mod tls;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
-use etcd_client::proto::{PbResponseHeader, PbStatusResponse};
+use etcd_client::proto::{PbMember, PbResponseHeader, PbStatusResponse};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -21,6 +21,8 @@ use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone};
 pub struct PingOutput {
     /// The endpoints, as on the command line, and their steps.
     pub endpoints: Vec<(String, PingReport)>,
+    /// For the table on a terminal: the members whose names are known.
+    pub members: Option<Vec<PbMember>>,
 }
 
 impl PingOutput {
@@ -194,13 +196,24 @@ impl<'a> EndpointPing<'a> {
         Ok(())
     }
 
-    fn rows(&self, table: &mut Table) {
-        let well = if self.well { "well" } else { "failed" };
+    /// `members` are given on a terminal. In a pipe, the table has the word of the JSON field for a good endpoint.
+    fn rows(&self, table: &mut Table, members: Option<&[PbMember]>) {
+        let result = match (self.well, members) {
+            (true, Some(_)) => "ok",
+            (true, None) => "well",
+            (false, _) => "failed",
+        };
+        let id = self.member.as_ref().map(|member| &member.member_id);
+        let mut members = members.into_iter().flatten();
+        let endpoint = match members.find(|it| Some(&Id(it.id).to_string()) == id) {
+            Some(member) => format!("{} at {}", member.name, self.endpoint),
+            None => self.endpoint.to_owned(),
+        };
         table.row([
             "ENDPOINT".into(),
-            Cell::verdict(well, self.well),
+            Cell::verdict(result, self.well),
             milliseconds(self.took_seconds).into(),
-            self.endpoint.into(),
+            endpoint.into(),
         ]);
         let mut has_failed = false;
         for step in &self.steps {
@@ -258,7 +271,7 @@ impl Output for PingOutput {
         let view = self.view();
         let mut table = Table::new(&["STEP", "RESULT", "TOOK", "DETAIL"]);
         for endpoint in view.endpoints {
-            endpoint.rows(&mut table);
+            endpoint.rows(&mut table, self.members.as_deref());
         }
         for remark in view.remarks {
             table.row(["NOTE".into(), "".into(), "".into(), remark.into()]);

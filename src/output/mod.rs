@@ -10,6 +10,7 @@ pub(crate) mod done;
 pub(crate) mod etcdctl;
 mod format;
 mod header;
+pub mod json_text;
 pub mod key_value;
 mod strings;
 

@@ -9,7 +9,8 @@ use etcd_client::proto::PbKeyValue;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Serialize, Serializer};
 
-use super::{Table, Text, table};
+use super::json_text::{self, Token};
+use super::{Table, Text, Tone, table};
 use crate::base::printable;
 use crate::client::Pair;
 use crate::client::lease::hex_id;
@@ -184,8 +185,24 @@ pub fn write_key_value<'a>(
     if let Some(yaml) = object.flatten() {
         return out.write_all(yaml.as_bytes());
     }
-    out.bytes(kv.value)?;
+    let is_read = out.decodes() && out.is_terminal() && !out.hex;
+    let text = is_read.then(|| str::from_utf8(kv.value).ok()).flatten();
+    match text.and_then(json_text::indented) {
+        Some(json) => write_json(out, &json)?,
+        None => out.bytes(kv.value)?,
+    }
     out.write_all(b"\n")
+}
+
+fn write_json(out: &mut Text<'_>, json: &str) -> io::Result<()> {
+    json_text::tokens(json).try_for_each(|(token, text)| {
+        let tone = match token {
+            Token::Name => Tone::Name,
+            Token::String => Tone::Quoted,
+            Token::Literal | Token::Punctuation | Token::Space => Tone::Plain,
+        };
+        out.in_tone(tone, |out| out.write_all(text.as_bytes()))
+    })
 }
 
 pub(crate) fn table<'a>(

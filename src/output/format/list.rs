@@ -135,7 +135,7 @@ impl<L: List> ShowList<'_, L> {
                 .map_err(as_cut_off);
         }
         let (hex, is_terminal) = (self.output.hex, self.output.is_terminal);
-        let decodes = self.output.decodes();
+        let (decodes, color) = (self.output.decodes(), self.output.color && is_terminal);
         let out = &mut self.output.out;
         let written = match self.format {
             Format::Etcdctl(format) => {
@@ -148,7 +148,7 @@ impl<L: List> ShowList<'_, L> {
             Format::Ours(_) => {
                 let heading = list.heading().filter(|_| is_first && is_terminal);
                 let heading = heading.map_or(Ok(()), |heading| writeln!(out, "{heading}"));
-                let mut text = Text::new(out, hex).decoding(decodes);
+                let mut text = Text::new(out, hex).in_color(color).decoding(decodes);
                 heading.and_then(|()| list.plain(item, &mut text))
             }
         };

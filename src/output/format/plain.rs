@@ -39,6 +39,11 @@ impl<'a> Text<'a> {
         self.decodes
     }
 
+    /// Whether a person reads the text.
+    pub fn is_terminal(&self) -> bool {
+        self.out.escapes_controls()
+    }
+
     /// Writes text in the colour of its meaning. A line break belongs after it: pagers colour each line on its own.
     pub fn in_tone(
         &mut self,

@@ -12,6 +12,10 @@ pub enum Tone {
     Plain,
     Good,
     Bad,
+    /// The name of a field in a document.
+    Name,
+    /// A string in a document.
+    Quoted,
 }
 
 impl Tone {
@@ -19,8 +23,9 @@ impl Tone {
     pub(super) fn code(self) -> &'static str {
         match self {
             Self::Plain => "\x1b[0m",
-            Self::Good => "\x1b[32m",
+            Self::Good | Self::Quoted => "\x1b[32m",
             Self::Bad => "\x1b[31m",
+            Self::Name => "\x1b[1;34m",
         }
     }
 }

@@ -164,3 +164,58 @@ fn editor_of_browse_leaves_no_file_after_a_signal() {
     assert_eq!(screen.end(), 143);
     wait_for("an empty folder", || is_empty(folder.path()));
 }
+
+#[test]
+fn json_is_edited_indented_and_written_in_its_old_form() {
+    let server = SERVERS.newest();
+    let write = |text: &str| tool(server, ["put", "edit/form", text]).run().expect(0);
+    // Only a line of its own matches.
+    let script = r#"sed -i "s/^  .b.: 1,/\"b\":   2,/" $1"#;
+    for before in [
+        r#"{"b":1,"a":[1.10,"\u00e9"]}"#,
+        "{\"b\": 1, \"a\": []}\n",
+        "{\n  \"b\": 1,\n\t\"a\": []}",
+    ] {
+        write(before);
+        let (unchanged, code) = Terminal::start(edit("edit/form", "true")).end();
+        assert!(
+            code == 0 && unchanged.contains("nothing was written"),
+            "{unchanged}"
+        );
+        let mut terminal = Terminal::start(edit("edit/form", script));
+        terminal.wait_for("Write this value? [y/N] ");
+        terminal.type_line("y");
+        assert_eq!(terminal.end().1, 0);
+        let expected = before
+            .replace("  \"b\": 1", "\"b\":   2")
+            .replacen("1,", "2,", 1);
+        assert_eq!(value("edit/form"), expected);
+    }
+    // A script gets the stored text.
+    write(r#"{"b":1}"#);
+    edit("edit/form", "sed -i s/:1}/:2}/ $1").run().expect(0);
+    assert_eq!(value("edit/form"), r#"{"b":2}"#);
+}
+
+#[test]
+fn json_is_indented_and_coloured_only_on_a_terminal() {
+    let server = SERVERS.newest();
+    let json = r#"{"b":1.10,"a":"x"}"#;
+    put(server, "edit/shown", json);
+    let shown = |flag: &str| {
+        Terminal::start(tool(server, ["get", "edit/shown", flag]))
+            .end()
+            .0
+    };
+    let indented = "edit/shown\r\n{\r\n  \"b\": 1.10,\r\n  \"a\": \"x\"\r\n}\r\n";
+    assert_eq!(shown("--color=never"), indented);
+    let coloured = shown("--color=always");
+    assert!(
+        coloured.contains("\x1b[1;34m\"a\"\x1b[0m: \x1b[32m\"x\"\x1b[0m"),
+        "{coloured:?}"
+    );
+    assert_eq!(shown("--raw"), json);
+    assert_eq!(shown("-wsimple"), format!("edit/shown\r\n{json}\r\n"));
+    let piped = stdout_of(server, "get edit/shown --decode --color=always");
+    assert_eq!(piped, format!("edit/shown\n{json}\n"));
+}

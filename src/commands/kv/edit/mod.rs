@@ -27,6 +27,7 @@ Examples:
   EDITOR='sed -i s/debug/info/' etcdtool edit config --yes
 
 VISUAL or EDITOR is the editor, by default vi, and notepad on Windows. The key keeps its lease.
+JSON in one line opens indented, except in scripts and with --yes, and is written back in one line.
 If another client changes the value meanwhile, the editor opens again with both versions.";
 
 /// Change a value in an editor
@@ -43,9 +44,22 @@ pub struct EditArgs {
     yes: bool,
 }
 
+impl EditArgs {
+    fn asks(&self, cx: &Context) -> bool {
+        cx.must_ask(GuardOptions {
+            yes: self.yes,
+            dry_run: false,
+        })
+    }
+}
+
 pub async fn run(args: &EditArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<PutOutput>()?;
     let mut edit = Edit::open(&bytes_of(&args.key), &cx.connection()).await?;
+    // The editor of a script, such as sed, expects the stored text.
+    if !args.asks(cx) {
+        edit.keep_layout();
+    }
     match write(args, &mut edit, cx, printer).await {
         Ok(Some(put)) => printer.print(&put).map(|()| Outcome::DONE),
         Ok(None) => {
@@ -84,11 +98,7 @@ fn confirm(
     cx: &Context,
     printer: &Printer,
 ) -> Result<()> {
-    let guard = GuardOptions {
-        yes: args.yes,
-        dry_run: false,
-    };
-    let asks = cx.must_ask(guard);
+    let asks = args.asks(cx);
     if asks {
         let plain = Format::Ours(OutputChoice::Plain);
         let color = printer.is_colorful();

@@ -16,6 +16,7 @@ use crate::keys::diff::KeyDifference;
 use crate::keys::kubernetes::is_object;
 use crate::keys::syntax::Syntax;
 use crate::output::diff::DiffOutput;
+use crate::output::json_text::{OneLine, indented};
 use crate::output::key_value::OwnedKeyValue;
 
 pub(crate) const QUESTION: &str = "Write this value?";
@@ -25,22 +26,41 @@ pub(crate) struct Edit {
     editor: Editor,
     current: PbKeyValue,
     syntax: Option<Syntax>,
-    /// What the editor opens next.
-    text: String,
+    /// Whether JSON in one line is indented for the editor.
+    indents: bool,
+    /// Both versions after a conflict, which the editor opens instead of the value.
+    merged: Option<String>,
 }
 
 impl Edit {
     pub(crate) async fn open(key: &[u8], connection: &Connection) -> Result<Self> {
         let current = read(key, connection).await?;
-        let text = text_of(&current)?.to_owned();
-        let syntax = Syntax::of(&text);
+        let syntax = Syntax::of(text_of(&current)?);
         let extension = syntax.map_or_else(|| "txt".to_owned(), |it| it.name().to_lowercase());
         Ok(Self {
             editor: Editor::new(&extension)?,
             current,
             syntax,
-            text,
+            indents: true,
+            merged: None,
         })
+    }
+
+    /// Opens the value as it is stored.
+    pub(super) fn keep_layout(&mut self) {
+        self.indents = false;
+    }
+
+    /// The form in which an indented text is written back; none if the value is edited as it is.
+    fn form(&self) -> Option<OneLine> {
+        let text = text_of(&self.current).ok().filter(|_| self.indents)?;
+        OneLine::of(text)
+    }
+
+    /// A value as the editor shows it.
+    fn shown(&self, value: &str) -> String {
+        let json = self.form().and_then(|_| indented(value));
+        json.unwrap_or_else(|| value.to_owned())
     }
 
     pub(crate) fn key(&self) -> &[u8] {
@@ -49,9 +69,13 @@ impl Edit {
 
     /// Runs the editor. Returns none if the value stays the same.
     pub(crate) async fn change(&mut self) -> Result<Option<String>> {
-        let edited = self.editor.edit(&self.text).await?;
         let before = text_of(&self.current)?;
-        let value = without_additions(&edited, before);
+        let shown = self.shown(before);
+        let text = self.merged.as_deref().unwrap_or(&shown);
+        let edited = without_additions(&self.editor.edit(text).await?, &shown);
+        // A text that is no longer JSON stays as it was saved.
+        let compact = self.form().and_then(|form| form.compact(&edited));
+        let value = compact.unwrap_or(edited);
         if value == before {
             return Ok(None);
         }
@@ -105,8 +129,9 @@ impl Edit {
         let Some(OwnedKeyValue(present)) = put.present else {
             return Err(condition::not_met(&self.current.key, None, "written"));
         };
-        self.text = merge(value, text_of(&present)?, present.mod_revision);
         self.current = present;
+        let (ours, theirs) = (self.shown(value), self.shown(text_of(&self.current)?));
+        self.merged = Some(merge(&ours, &theirs, self.current.mod_revision));
         Ok(None)
     }
 

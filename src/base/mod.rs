@@ -25,5 +25,5 @@ pub use printable::{
     counted, no_response_within, printable, printable_lines, rounded, shell_bytes, shell_word,
     to_hex, unix_word, without_controls,
 };
-pub use progress::{Progress, Unit, grouped};
+pub use progress::{BAR_DELAY, Progress, Unit, grouped};
 pub use reporter::{MAX_LISTED_KEYS, Reporter};

@@ -2,6 +2,8 @@
 
 use std::fmt;
 use std::io::Read;
+use std::thread;
+use std::time::Duration;
 
 use indicatif::{
     HumanCount, HumanFloatCount, ProgressBar, ProgressDrawTarget, ProgressState, ProgressStyle,
@@ -14,61 +16,92 @@ pub enum Unit {
     Items,
 }
 
-/// A progress bar, hidden if stderr is not a terminal. Dropping it removes it from the screen.
+/// Shorter work shows no bar.
+pub const BAR_DELAY: Duration = Duration::from_millis(500);
+
+/// A progress bar, which appears after [`BAR_DELAY`] if stderr is a terminal. Dropping it removes it from the screen.
 #[derive(Debug)]
-pub struct Progress(ProgressBar);
+pub struct Progress {
+    bar: ProgressBar,
+    is_visible: bool,
+}
 
 impl Progress {
-    pub(super) fn new(visible: bool, what: &str, total: Option<u64>, unit: Unit) -> Self {
-        let target = if visible {
-            ProgressDrawTarget::stderr()
-        } else {
-            ProgressDrawTarget::hidden()
-        };
-        let bar = ProgressBar::with_draw_target(total, target).with_message(what.to_owned());
+    pub(super) fn new(is_visible: bool, what: &str, total: Option<u64>, unit: Unit) -> Self {
+        let bar = ProgressBar::with_draw_target(total, ProgressDrawTarget::hidden());
+        let bar = bar.with_message(what.to_owned());
         // The templates are constants; an invalid one would keep the default style.
         if let Ok(style) = ProgressStyle::with_template(template(total, unit)) {
             bar.set_style(style.with_key("rate", write_rate));
         }
-        Self(bar)
+        if is_visible {
+            // A thread, so that the bar also appears for work that is stuck. Without one, the bar stays hidden.
+            let bar = bar.downgrade();
+            let _ = thread::Builder::new().spawn(move || {
+                thread::sleep(BAR_DELAY);
+                if let Some(bar) = bar.upgrade() {
+                    show(&bar);
+                }
+            });
+        }
+        Self { bar, is_visible }
+    }
+
+    fn show_now(&self) {
+        if self.is_visible {
+            show(&self.bar);
+        }
     }
 
     pub(super) fn line(visible: bool) -> Self {
         let progress = Self::new(visible, "", None, Unit::Items);
         if let Ok(style) = ProgressStyle::with_template("{msg}") {
-            progress.0.set_style(style);
+            progress.bar.set_style(style);
         }
+        progress.show_now();
         progress
     }
 
     pub fn say(&self, text: impl Into<String>) {
-        self.0.set_message(text.into());
+        self.bar.set_message(text.into());
     }
 
     /// The handle that hides the bar while other lines are printed.
     pub(super) fn bar(&self) -> WeakProgressBar {
-        self.0.downgrade()
+        self.bar.downgrade()
     }
 
     /// Advances by the bytes that are read from `input`.
     pub fn reading<R: Read + Send>(&self, input: R) -> impl Read + Send + use<R> {
-        self.0.wrap_read(input)
+        self.bar.wrap_read(input)
     }
 
-    /// Advances by work from before the bar was shown, which does not count for the rate.
+    /// Shows the bar at once, advanced by earlier work, which does not count for the rate.
     pub fn skip(&self, done: u64) {
-        self.0.inc(done);
-        self.0.reset_eta();
+        self.bar.inc(done);
+        self.bar.reset_eta();
+        self.show_now();
     }
 
     pub fn advance(&self, by: u64) {
-        self.0.inc(by);
+        self.bar.inc(by);
     }
 }
 
 impl Drop for Progress {
     fn drop(&mut self) {
-        self.0.finish_and_clear();
+        self.bar.finish_and_clear();
+    }
+}
+
+fn show(bar: &ProgressBar) {
+    if !bar.is_hidden() {
+        return;
+    }
+    bar.set_draw_target(ProgressDrawTarget::stderr());
+    // Before the first advance, there can still be a prompt for a password.
+    if bar.position() > 0 {
+        bar.tick();
     }
 }
 

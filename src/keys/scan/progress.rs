@@ -1,13 +1,8 @@
 //! The progress of a search, which can read for a long time without any output.
 
-use std::time::Duration;
-
 use tokio::time::Instant;
 
-use crate::base::{Progress, Reporter, Unit};
-
-/// Shorter searches show no bar. It would be mixed with the output of the next program in a pipe.
-const DELAY: Duration = Duration::from_millis(500);
+use crate::base::{BAR_DELAY, Progress, Reporter, Unit};
 
 pub(super) struct SearchProgress {
     reporter: Reporter,
@@ -39,7 +34,7 @@ impl SearchProgress {
         self.read += keys;
         if let Some(bar) = &self.bar {
             bar.advance(keys);
-        } else if self.read <= self.total && self.since.elapsed() >= DELAY {
+        } else if self.read <= self.total && self.since.elapsed() >= BAR_DELAY {
             let total = Some(self.total);
             let bar = self.reporter.progress("searching", total, Unit::Items);
             self.bar.insert(bar).skip(self.read);

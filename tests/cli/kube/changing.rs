@@ -167,12 +167,10 @@ fn long_reads_show_their_progress_on_a_terminal() {
     let keys = (0..120).map(|number| format!("/registry/secrets/other/{number}").into_bytes());
     write_keys(&kubernetes.server, keys, b"{}");
     kubernetes.save();
-    // The proxy does not pass on watches.
-    let (slow, direct) = (proxy.endpoint(), kubernetes.server.endpoint_list());
-    for (line, endpoint, progress) in [
-        ("get -n shop", &slow, "searching"),
-        ("diff monday.db", &direct, "comparing"),
-        ("log cm/settings -n shop", &direct, "reading the history"),
+    let endpoint = proxy.endpoint();
+    for (line, progress) in [
+        ("get -n shop", "searching"),
+        ("diff monday.db", "comparing"),
     ] {
         let line = format!("kube {line} --etcd-prefix /registry --endpoints {endpoint}");
         let program = tool(&kubernetes.server, words(&line)).in_folder(kubernetes.folder.path());

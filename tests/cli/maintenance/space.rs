@@ -6,8 +6,8 @@ use serde_json::Value;
 use crate::readme::run_examples;
 use crate::schema::check;
 use crate::support::{
-    Cluster, Finished, Members, NewMember, Program, Servers, Terminal, Version, free_url,
-    installed, newest, offline, run, signal, tool, versions, wait_for, words,
+    Cluster, Finished, Members, NewMember, Program, Servers, Version, free_url, installed, newest,
+    offline, run, signal, tool, versions, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -205,7 +205,6 @@ fn largest_prefixes_are_those_of_du() {
     };
     let lines: String = many.chain(one).map(line).collect();
     tool(server, ["import", "-"]).stdin(lines).run().expect(0);
-    Terminal::start(tool(server, ["space", "--keys"])).wait_for("reading keys");
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("backup.db");
     let file = file.to_str().unwrap();

@@ -1,8 +1,8 @@
-//! The progress bar of searches.
+//! The progress bar of searches, and of quick work.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
-use crate::support::{Servers, SlowProxy, Terminal, put, tool, words, write_keys};
+use crate::support::{Servers, SlowProxy, Terminal, put, tool, wait_for, words, write_keys};
 
 static SERVERS: Servers = Servers::new();
 
@@ -35,4 +35,22 @@ fn slow_search_shows_its_progress_on_a_terminal() {
             "{line}: {shown}"
         );
     }
+}
+
+#[test]
+fn quick_work_shows_no_progress() {
+    let server = SERVERS.newest();
+    put(server, "quick/a", "1");
+    // On a busy machine, the same work can be slow.
+    wait_for("a quick run", || {
+        let start = Instant::now();
+        let du = tool(server, words("du quick/")).env("TERM", "xterm");
+        let (shown, code) = Terminal::start(du).end();
+        let is_quick = start.elapsed() < etcdtool::base::BAR_DELAY;
+        assert!(
+            code == 0 && !(is_quick && shown.contains("reading")),
+            "{shown}"
+        );
+        !shown.contains("reading")
+    });
 }

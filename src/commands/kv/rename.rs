@@ -33,7 +33,7 @@ All keys are renamed in one transaction, or none: exit code 5 if one of them has
 meanwhile. Values and leases stay; revisions and versions start anew. Keys that are created under
 SRC_PREFIX while the command runs keep their names. With --batched, readers see some keys under
 the old prefix and some under the new one; after an interruption, running it again completes the
-rename.";
+rename. On a terminal, the command offers --batched if the keys do not fit into one transaction.";
 
 const HINT: &str = "--batched renames them one by one; until the end, readers see both prefixes";
 
@@ -90,8 +90,9 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
     drop(progress);
     check_new_names(args, &preview)?;
     kubernetes::warn(&preview.stats.broken_objects, cx);
+    let offers_batches = asks && !args.batched && is_too_large(args, &preview, &request).await;
     if asks {
-        ask(&preview, cx)?;
+        ask(&preview, offers_batches, cx)?;
     }
     let mut answer = CopyOutput {
         what: Relocation::Rename,
@@ -100,7 +101,7 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
         revision: preview.revision,
         counts: preview.stats.clone(),
     };
-    if !args.batched {
+    if !args.batched && !offers_batches {
         in_one_transaction(args, preview, &request).await?;
     } else if !is_dry {
         request.destination.confirm("renaming").await?;
@@ -158,16 +159,33 @@ fn check_new_names(args: &RenameArgs, preview: &RenamePreview) -> Result<()> {
     Err(Error::new(Kind::ConditionNotMet, message).hint("--overwrite replaces them"))
 }
 
-fn ask(preview: &RenamePreview, cx: &Context) -> Result<()> {
+/// Whether the keys do not fit into one transaction. The rename itself reports other problems.
+async fn is_too_large(args: &RenameArgs, preview: &RenamePreview, request: &CopyRequest) -> bool {
+    let Some(copies) = &preview.copies else {
+        return true;
+    };
+    let connection = request.destination.with_command_timeout();
+    let checked = check_rename(&connection, copies, !args.overwrite).await;
+    checked.is_err_and(|error| error.is_request_too_large())
+}
+
+fn ask(preview: &RenamePreview, offers_batches: bool, cx: &Context) -> Result<()> {
     let all = preview.stats.all();
     let is_harmless = all <= 1 && preview.stats.broken_objects.count() == 0;
-    if is_harmless {
+    if is_harmless && !offers_batches {
         return Ok(());
     }
     let some = preview.first_keys.iter().map(Vec::as_slice);
     cx.reporter()
         .some_keys(some, usize::try_from(all).unwrap_or(usize::MAX));
-    cx.agree(&format!("Rename {}?", counted(all, "key", "keys")))
+    let keys = counted(all, "key", "keys");
+    if !offers_batches {
+        return cx.agree(&format!("Rename {keys}?"));
+    }
+    cx.reporter().line(&format!(
+        "The keys do not fit into one transaction.\n{HINT}."
+    ));
+    cx.agree(&format!("Rename {keys} with --batched?"))
 }
 
 /// Renames the keys. A dry run only has the servers check the transaction.

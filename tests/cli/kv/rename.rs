@@ -6,7 +6,9 @@ use etcdtool::keys::PrefixRewrite;
 use etcdtool::keys::copy_rename::{CopyRequest, preview_rename, rename_atomically};
 
 use super::copy::{SERVERS, below, fill, hidden_progress};
-use crate::support::{Cluster, block_on, connection, newest, run, stdout_of, tool};
+use crate::support::{
+    Cluster, Terminal, block_on, connection, newest, run, stdout_of, tool, write_keys,
+};
 
 #[test]
 fn rename_is_atomic_unless_batched() {
@@ -113,5 +115,21 @@ fn rename_fails_if_keys_change_meanwhile() {
         assert!(!rename());
         assert_eq!(below(server, "raced/"), []);
         assert_eq!(below(server, "racing/").len(), 3);
+    });
+}
+
+#[test]
+fn rename_of_many_keys_offers_batches_in_its_only_question() {
+    SERVERS.each(|server| {
+        let keys = (0..300).map(|number| format!("offer/{number}").into_bytes());
+        write_keys(server, keys, b"x");
+        for (answer, code, renamed) in [("n", 5, 0), ("y", 0, 300)] {
+            let mut terminal = Terminal::start(tool(server, ["rename", "offer/", "offered/"]));
+            let shown = terminal.wait_for("Rename 300 keys with --batched? [y/N] ");
+            assert!(shown.contains("readers see both prefixes"), "{shown}");
+            terminal.type_line(answer);
+            assert_eq!(terminal.end().1, code);
+            assert_eq!(below(server, "offered/").len(), renamed);
+        }
     });
 }

@@ -12,6 +12,7 @@ mod format;
 mod header;
 pub mod json_text;
 pub mod key_value;
+pub(crate) mod prefixes;
 mod strings;
 
 use std::time::Duration;

@@ -1,7 +1,7 @@
-//! `du --since`
+//! `du --since`, and the table of prefixes on a terminal.
 
 use super::ls::{OTHERS, output};
-use crate::support::{run, tool};
+use crate::support::{Cluster, Terminal, newest, put, run, tool, words, write_keys};
 
 #[test]
 fn du_shows_what_has_grown() {
@@ -50,5 +50,50 @@ fn du_shows_what_has_grown() {
         let plain = output(server, &format!("du grown/ --depth 0 --since {backup}"));
         assert_eq!(plain, "       +1     +15 B        +2 (total) grown/\n");
         run(server, "du --since-rev 1 --top 3").expect(2);
+        run(server, "du --backups .").expect(2);
     });
+}
+
+/// On a server of its own, because it shows all keys.
+#[test]
+fn terminal_shows_one_table_with_the_largest_prefixes_first() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    let folder = tempfile::tempdir().unwrap();
+    let here = |line: &str| tool(&server, words(line)).in_folder(folder.path());
+    let shown = |line: &str| Terminal::start(here(line).env("TERM", "dumb")).end().0;
+    let prefixes = |line: &str| {
+        let shown = shown(line);
+        let rows = shown.lines().skip(1);
+        let names = rows.filter_map(|row| row.split_whitespace().last());
+        names.collect::<Vec<_>>().join(" ")
+    };
+    put(&server, "/r/a/1", "x");
+    put(&server, "/r/b/1", &"x".repeat(100));
+    put(&server, "/r/c/1", "xx");
+    here("snapshot save backup.db").run().expect(0);
+    assert_eq!(prefixes("du"), "/r/ /r/b/ /r/c/ /r/a/ (total)");
+    assert_eq!(prefixes("du --depth 1"), "/ (total)");
+    for (line, heading, row) in [
+        ("du", "REVISIONS ", "        1 "),
+        ("space --keys", "  WRITTEN ", "    106 B "),
+        ("snapshot status backup.db", "", ""),
+    ] {
+        let shown = shown(line);
+        let heading = format!("     KEYS      SIZE {heading}PREFIX\r\n");
+        let row = format!("\n        1     106 B {row}/r/b/\r\n");
+        assert!(shown.contains(&heading) && shown.contains(&row), "{shown}");
+    }
+    put(&server, "/r/a/2", "x");
+    put(&server, "/r/b/1", "x");
+    put(&server, "/r/c/2", "longer");
+    assert_eq!(
+        prefixes("du --since backup.db"),
+        "/r/c/ /r/a/ /r/ /r/b/ (total)"
+    );
+    assert_eq!(output(&server, "du").lines().count(), 2);
+
+    let many = (0..250).map(|number| format!("many/{number}/key").into_bytes());
+    write_keys(&server, many, b"x");
+    assert!(shown("du many/").contains("and 150 more directories"));
+    assert_eq!(shown("du many/ -o plain").lines().count(), 252);
 }

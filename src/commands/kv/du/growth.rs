@@ -5,12 +5,13 @@ use std::io::{self, Write};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::ranking::Ranked;
 use crate::base::printable;
 use crate::commands::kv::shared::rows::{Row, write_name};
 use crate::keys::keyspace::Growth;
 use crate::kubernetes::KeyNames;
 use crate::output::key_value::Key;
-use crate::output::{Table, Text, readable_size, table};
+use crate::output::{Table, Text, prefixes, readable_size, table};
 
 /// How much a directory has changed. Negative numbers mean that it became smaller.
 #[derive(Serialize, JsonSchema)]
@@ -43,7 +44,17 @@ fn signed_size(bytes: i64) -> String {
 
 impl Growth {
     fn note(&self) -> &'static str {
-        if self.is_total { "total" } else { "" }
+        if self.is_total { prefixes::TOTAL } else { "" }
+    }
+}
+
+impl Ranked for Growth {
+    fn directory(&self) -> Option<&[u8]> {
+        (!self.is_total).then_some(self.name.as_slice())
+    }
+
+    fn bytes(&self) -> i128 {
+        self.bytes.into()
     }
 }
 
@@ -65,21 +76,15 @@ impl Row for Growth {
     }
 
     fn plain(&self, names: Option<KeyNames>, out: &mut Text<'_>) -> io::Result<()> {
-        let (size, revisions) = (signed_size(self.bytes), self.revisions);
-        write!(out, "{:>+9} {size:>9} {revisions:>+9} ", self.keys)?;
-        if self.is_total {
-            out.write_all(b"(total) ")?;
-        }
-        out.key(&self.name)?;
+        let [keys, revisions] = [self.keys, self.revisions].map(|it| format!("{it:+}"));
+        let cells = [keys, signed_size(self.bytes), revisions];
+        prefixes::write_row(out, cells, self.note(), &self.name)?;
         write_name(out, &self.name, names)?;
         out.write_all(b"\n")
     }
 
     fn heading(_names: Option<KeyNames>) -> Option<String> {
-        Some(format!(
-            "{:>9} {:>9} {:>9} PREFIX",
-            "KEYS", "SIZE", "REVISIONS"
-        ))
+        Some(prefixes::heading(Some("REVISIONS")))
     }
 
     fn table<'r>(rows: impl IntoIterator<Item = &'r Self>) -> Table {

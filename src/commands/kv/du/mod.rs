@@ -2,23 +2,27 @@
 
 pub mod growth;
 pub mod output;
+mod ranking;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
-use clap::Args;
-use clap::builder::{OsStringValueParser, TypedValueParser};
+use clap::builder::{OsStringValueParser, Resettable, TypedValueParser};
+use clap::{Arg, ArgGroup, Args};
 
+use self::ranking::{MAX_DEPTH, Ranked, Ranking};
+use super::shared::known_times::{EarlierState, KnownTimes};
 use super::shared::levels::LevelsOptions;
 use super::shared::reading;
 use super::shared::show::ShowRows;
-use crate::base::Outcome;
-use crate::base::error::Result;
+use crate::base::error::{Error, Result};
+use crate::base::{Outcome, time};
 use crate::client::request::GetRequest;
-use crate::keys::keyspace::{Directories, Usage, compare};
+use crate::keys::keyspace::{Directories, Levels, Usage, compare};
 use crate::keys::{KeySource, Scan, ScanOptions};
 use crate::output::Printer;
+use crate::settings::Format;
 use crate::settings::context::Context;
-use crate::settings::options::{SourceOptions, revision};
+use crate::settings::options::{OutputChoice, SourceOptions, revision};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -26,28 +30,31 @@ Examples:
   etcdtool du /registry/ --depth 2
   etcdtool du --depth 0 --top 10   # the total, and the top keys
   etcdtool du --since monday.db    # what has grown since a backup
+  etcdtool du --since 2d --backups /var/backups/etcd
   etcdtool du -o jsonl |
     jq -r 'select(.kind == \"directory\") | [.bytes, .key] | @tsv' | sort -n
 
 Each line has the number of keys, the bytes of keys and values, the revisions, and the directory.
-A directory follows its subdirectories, and the total comes last. All keys and values are read.
+A terminal shows the 100 largest directories first, or those that have grown most. Elsewhere, a
+directory follows its subdirectories. The total comes last. All keys and values are read.
 The revisions are the sum of the versions of the current keys: how often they were written since
 they were created. They show which keys are written often, not what the database file contains.";
 
 /// Sum up the keys, bytes and revisions of each directory
 #[derive(Args, Clone, Debug)]
-#[command(after_help = EXAMPLES)]
+#[command(after_help = EXAMPLES, mut_arg("backups", also_for_since))]
+#[command(group(ArgGroup::new("times").args(["at", "since"]).multiple(true)))]
 pub struct DuArgs {
     #[command(flatten)]
     levels: LevelsOptions,
-    /// Show directories down to level N
-    #[arg(long, value_name = "N", default_value_t = 1)]
-    depth: usize,
+    /// Show directories down to level N [default: 1, or more on a terminal]
+    #[arg(long, value_name = "N")]
+    depth: Option<usize>,
     /// Show the N largest keys, and the N most frequently written ones
     #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true)]
     top: usize,
-    /// Show the changes since a backup
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["since_rev", "top"], value_hint = clap::ValueHint::AnyPath,
+    /// Show the changes since TIME, which needs --backups, or since a backup file
+    #[arg(long, value_name = "TIME|FILE", conflicts_with_all = ["since_rev", "top"], value_hint = clap::ValueHint::AnyPath,
         value_parser = OsStringValueParser::new().map(PathBuf::from))]
     since: Option<PathBuf>,
     /// Show the changes since REVISION
@@ -55,9 +62,55 @@ pub struct DuArgs {
     since_rev: Option<i64>,
 }
 
+fn also_for_since(backups: Arg) -> Arg {
+    let backups = backups.requires(Resettable::Reset).requires("times");
+    backups.help("Directory of `backup create`, for --at and --since")
+}
+
 impl DuArgs {
     pub fn source(&self) -> &SourceOptions {
         &self.levels.source
+    }
+
+    /// The depth to sum up, and on a terminal the order of the rows.
+    fn layout<R: Ranked>(&self, levels: &Levels, printer: &Printer) -> (usize, Option<Ranking<R>>) {
+        if !printer.is_terminal() || printer.format() != Format::Ours(OutputChoice::Auto) {
+            return (self.depth.unwrap_or(1), None);
+        }
+        let ranking = Ranking::new(self.depth.is_none().then(|| levels.clone()));
+        (self.depth.unwrap_or(MAX_DEPTH), Some(ranking))
+    }
+
+    /// The state with which `current` is compared.
+    async fn earlier(&self, current: &KeySource, cx: &Context) -> Result<EarlierState> {
+        let keys = match &self.since {
+            Some(file) if self.source().file() != Some(file) => {
+                if let Some((directory, time)) = self.since_time(file)? {
+                    return KnownTimes::state(directory, time, cx).await;
+                }
+                KeySource::new(Some(file), cx.endless_connection())
+            }
+            _ => current.clone(),
+        };
+        let revision = self.since_rev.unwrap_or(0);
+        Ok(EarlierState { keys, revision })
+    }
+
+    /// The directory of the backups and the time, unless the value of `--since` is a file.
+    fn since_time(&self, since: &Path) -> Result<Option<(&Path, i64)>> {
+        if since.exists() || since == Path::new("-") {
+            return Ok(None);
+        }
+        let text = since.to_string_lossy();
+        let no_file = || Error::usage(format!("--since: there is no file {text}"));
+        match (self.levels.at.backups(), time::parse(&text)) {
+            (Some(directory), Ok(time)) => Ok(Some((directory, time))),
+            (Some(_), Err(expected)) => Err(no_file().hint(expected)),
+            (None, Ok(_)) => Err(no_file().hint(
+                "a time needs --backups DIR, because etcd has no times; --since-rev takes a revision",
+            )),
+            (None, Err(_)) => Ok(None),
+        }
     }
 }
 
@@ -65,7 +118,9 @@ pub async fn run(args: &DuArgs, cx: &Context, printer: &mut Printer) -> Result<O
     if args.since.is_some() || args.since_rev.is_some() {
         return growth(args, cx, printer).await;
     }
-    let mut usage = Usage::new(args.levels.levels()?, args.depth, args.top);
+    let levels = args.levels.levels()?;
+    let (depth, mut ranking) = args.layout(&levels, printer);
+    let mut usage = Usage::new(levels, depth, args.top);
     let (source, request) = args.levels.open(true, cx).await?;
     let names = args.levels.names(&source, printer, cx).await;
     let mut show = ShowRows::new(names, printer)?;
@@ -77,16 +132,15 @@ pub async fn run(args: &DuArgs, cx: &Context, printer: &mut Printer) -> Result<O
         progress.advance(piece.len() as u64);
         for pair in piece.pairs() {
             for used in usage.add(&pair?) {
-                show.row(used)?;
+                add_row(used, &mut ranking, &mut show)?;
             }
         }
     }
     drop(progress);
     for used in usage.finish() {
-        show.row(used)?;
+        add_row(used, &mut ranking, &mut show)?;
     }
-    show.end()?;
-    Ok(Outcome::DONE)
+    end(ranking, show, cx)
 }
 
 /// Shows the changes since an earlier state.
@@ -94,15 +148,14 @@ async fn growth(args: &DuArgs, cx: &Context, printer: &mut Printer) -> Result<Ou
     let levels = args.levels.levels()?;
     let (source, request) = args.levels.open(true, cx).await?;
     let names = args.levels.names(&source, printer, cx).await;
+    let (depth, mut ranking) = args.layout(&levels, printer);
     let mut show = ShowRows::new(names, printer)?;
-    let earlier = match &args.since {
-        Some(file) if args.source().file() != Some(file) => {
-            KeySource::new(Some(file), cx.endless_connection())
-        }
-        _ => source.clone(),
-    };
+    let EarlierState {
+        keys: earlier,
+        revision,
+    } = args.earlier(&source, cx).await?;
     let earlier_request = GetRequest {
-        revision: args.since_rev.unwrap_or(0),
+        revision,
         ..request.clone()
     };
     let ranges = [
@@ -110,13 +163,36 @@ async fn growth(args: &DuArgs, cx: &Context, printer: &mut Printer) -> Result<Ou
         (&source, request.clone()),
     ];
     let progress = reading::progress("comparing", ranges, cx).await?;
-    let (timeout, levels) = (cx.command_timeout(), (levels, args.depth));
+    let (timeout, levels) = (cx.command_timeout(), (levels, depth));
     let mut old = Directories::start(earlier, earlier_request, timeout, levels.clone()).await?;
     let mut new = Directories::start(source, request, timeout, levels).await?;
     show.begin(*new.header())?;
     let advance = |keys| progress.advance(keys);
-    compare(&mut old, &mut new, advance, |growth| show.row(growth)).await?;
+    let add = |growth| add_row(growth, &mut ranking, &mut show);
+    compare(&mut old, &mut new, advance, add).await?;
     drop(progress);
+    end(ranking, show, cx)
+}
+
+fn add_row<R: Ranked>(
+    row: R,
+    ranking: &mut Option<Ranking<R>>,
+    show: &mut ShowRows<'_, R>,
+) -> Result<()> {
+    match ranking {
+        Some(ranking) => ranking.row(row, show),
+        None => show.row(row),
+    }
+}
+
+fn end<R: Ranked>(
+    ranking: Option<Ranking<R>>,
+    show: ShowRows<'_, R>,
+    cx: &Context,
+) -> Result<Outcome> {
     show.end()?;
+    if let Some(ranking) = ranking {
+        ranking.report_omitted(cx.reporter());
+    }
     Ok(Outcome::DONE)
 }

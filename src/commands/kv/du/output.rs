@@ -5,12 +5,13 @@ use std::io::{self, Write};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::ranking::Ranked;
 use crate::base::printable;
 use crate::commands::kv::shared::rows::{Row, write_name};
 use crate::keys::keyspace::{Used, UsedBy};
 use crate::kubernetes::KeyNames;
 use crate::output::key_value::Key;
-use crate::output::{Table, Text, readable_size, table};
+use crate::output::{Table, Text, prefixes, readable_size, table};
 
 /// The size of a directory, of a large or often written key, or of all keys.
 #[derive(Serialize, JsonSchema)]
@@ -44,10 +45,20 @@ impl Used {
     fn note(&self) -> &'static str {
         match self.by {
             UsedBy::Directory => "",
-            UsedBy::Total => "total",
+            UsedBy::Total => prefixes::TOTAL,
             UsedBy::Biggest => "biggest",
             UsedBy::MostRewritten => "most rewritten",
         }
+    }
+}
+
+impl Ranked for Used {
+    fn directory(&self) -> Option<&[u8]> {
+        (self.by == UsedBy::Directory).then_some(self.name.as_slice())
+    }
+
+    fn bytes(&self) -> i128 {
+        self.bytes.into()
     }
 }
 
@@ -70,21 +81,15 @@ impl Row for Used {
     }
 
     fn plain(&self, names: Option<KeyNames>, out: &mut Text<'_>) -> io::Result<()> {
-        let (keys, size, revisions) = (self.keys, readable_size(self.bytes), self.revisions);
-        write!(out, "{keys:>9} {size:>9} {revisions:>9} ")?;
-        if self.by != UsedBy::Directory {
-            write!(out, "({}) ", self.note())?;
-        }
-        out.key(&self.name)?;
+        let size = readable_size(self.bytes);
+        let cells = [self.keys.to_string(), size, self.revisions.to_string()];
+        prefixes::write_row(out, cells, self.note(), &self.name)?;
         write_name(out, &self.name, names)?;
         out.write_all(b"\n")
     }
 
     fn heading(_names: Option<KeyNames>) -> Option<String> {
-        Some(format!(
-            "{:>9} {:>9} {:>9} PREFIX",
-            "KEYS", "SIZE", "REVISIONS"
-        ))
+        Some(prefixes::heading(Some("REVISIONS")))
     }
 
     fn table<'r>(rows: impl IntoIterator<Item = &'r Self>) -> Table {

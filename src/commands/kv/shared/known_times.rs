@@ -32,12 +32,25 @@ impl AtOptions {
         self.at.is_some()
     }
 
+    pub(crate) fn backups(&self) -> Option<&Path> {
+        self.backups.as_deref()
+    }
+
     /// The state at the time, or `otherwise`.
     pub(crate) async fn open(&self, otherwise: EarlierState, cx: &Context) -> Result<EarlierState> {
         match (self.at, &self.backups) {
             (Some(at), Some(directory)) => KnownTimes::state(directory, at, cx).await,
             _ => Ok(otherwise),
         }
+    }
+
+    /// The state at the time, for keys that will be written to a cluster.
+    pub(crate) async fn open_verified(&self, cx: &Context) -> Result<Option<EarlierState>> {
+        let (Some(at), Some(directory)) = (self.at, &self.backups) else {
+            return Ok(None);
+        };
+        let state = KnownTimes::open(directory, at, KeySource::verified, cx).await;
+        state.map(Some)
     }
 }
 
@@ -177,9 +190,18 @@ impl KnownTimes {
 
     /// The keys at a time.
     pub(crate) async fn state(directory: &Path, at: i64, cx: &Context) -> Result<EarlierState> {
+        Self::open(directory, at, KeySource::new, cx).await
+    }
+
+    async fn open(
+        directory: &Path,
+        at: i64,
+        source: fn(Option<&Path>, Connection) -> KeySource,
+        cx: &Context,
+    ) -> Result<EarlierState> {
         let times = Self::read(directory, cx).await?;
         let known = times.before(at, cx)?;
-        let keys = KeySource::new(known.snapshot.as_deref(), cx.endless_connection());
+        let keys = source(known.snapshot.as_deref(), cx.endless_connection());
         if known.snapshot.is_none() {
             // The cluster is read at the revision of the backup.
             let current = CurrentCluster::ask(&cx.connection()).await?;

@@ -31,7 +31,7 @@ pub(crate) struct LevelsOptions {
     #[arg(long, value_name = "REVISION", value_parser = revision, default_value_t = 0, hide_default_value = true)]
     rev: i64,
     #[command(flatten)]
-    at: AtOptions,
+    pub(crate) at: AtOptions,
     #[command(flatten)]
     pub(crate) source: SourceOptions,
 }

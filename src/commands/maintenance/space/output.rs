@@ -13,7 +13,7 @@ use crate::cluster::quota::Quota;
 use crate::keys::prefixes::{KeySizes, Prefix};
 use crate::keys::space::KeySpace;
 use crate::output::key_value::Key;
-use crate::output::{Cell, Id, Output, Table, Text, Tone, readable_size, table};
+use crate::output::{Cell, Id, Output, Table, Text, Tone, prefixes, readable_size, table};
 
 pub use super::reclaim::output::{ReclaimedMember, SpaceReclaimDocument, SpaceReclaimOutput};
 
@@ -265,17 +265,12 @@ impl Output for SpaceOutput {
         let (Some(keys), Some(old)) = (&self.keys, self.old_revisions()) else {
             return Ok(());
         };
-        let [size, written, count] = ["SIZE", "WRITTEN", "KEYS"];
-        writeln!(out, "\n{size:>9} {written:>9} {count:>9}  PREFIX")?;
-        for Prefix { name, sizes } in &keys.prefixes {
-            write!(out, "{}  ", columns(sizes))?;
-            match name.as_slice() {
-                b"" => write!(out, "keys without /")?,
-                name => out.key(name)?,
-            }
-            writeln!(out)?;
+        writeln!(out)?;
+        if out.is_terminal() {
+            prefixes::write_table(out, &keys.prefixes, Some(&keys.total), true)?;
+        } else {
+            write_for_scripts(keys, out)?;
         }
-        writeln!(out, "{}  all keys", columns(&keys.total))?;
         writeln!(out, "\n{old}. WRITTEN is since revision {}.", keys.since)
     }
 
@@ -308,6 +303,21 @@ impl Output for SpaceOutput {
         }
         table.expendable(["ENDPOINT"])
     }
+}
+
+/// Writes the prefixes with the size in the first column, where scripts expect it.
+fn write_for_scripts(keys: &KeySpace, out: &mut Text<'_>) -> io::Result<()> {
+    let [size, written, count] = ["SIZE", "WRITTEN", "KEYS"];
+    writeln!(out, "{size:>9} {written:>9} {count:>9}  PREFIX")?;
+    for Prefix { name, sizes } in &keys.prefixes {
+        write!(out, "{}  ", columns(sizes))?;
+        match name.as_slice() {
+            b"" => write!(out, "keys without /")?,
+            name => out.key(name)?,
+        }
+        writeln!(out)?;
+    }
+    writeln!(out, "{}  all keys", columns(&keys.total))
 }
 
 fn columns(sizes: &KeySizes) -> String {

@@ -14,7 +14,7 @@ use crate::keys::prefixes::Prefix;
 use crate::keys::snapshot_file::Contents;
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::Key;
-use crate::output::{Cell, Id, Output, Table, Text, readable_size, table};
+use crate::output::{Cell, Id, Output, Table, Text, prefixes, readable_size, table};
 use crate::settings::options::WriteOut;
 
 #[derive(Debug)]
@@ -274,9 +274,14 @@ impl Output for SnapshotStatusOutput {
         for (name, value) in lines {
             writeln!(out, "{}", format!("{name:<11} {value}").trim_end())?;
         }
-        if !self.contents.prefixes.is_empty() {
-            writeln!(out, "\n{:>9} {:>9} PREFIX", "KEYS", "SIZE")?;
+        if self.contents.prefixes.is_empty() {
+            return Ok(());
         }
+        writeln!(out)?;
+        if out.is_terminal() {
+            return prefixes::write_table(out, &self.contents.prefixes, None, false);
+        }
+        writeln!(out, "{}", prefixes::heading(None))?;
         let mut prefixes = self.contents.prefixes.iter();
         prefixes.try_for_each(|Prefix { name, sizes }| {
             let (size, name) = (readable_size(sizes.bytes), printable(name));

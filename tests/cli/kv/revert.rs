@@ -49,10 +49,53 @@ fn revert_restores_changed_deleted_and_new_keys() {
         );
         assert_eq!(count_keys(server, "r/"), 3);
     });
-    run(SERVERS.newest(), "revert r/changed").expect(2);
+    run(SERVERS.newest(), "revert r/ --prefix").expect(2);
     let nothing = run(SERVERS.newest(), "revert r --rev 2").expect(0);
     let message = "no key differs from that state\nnote: --prefix finds 3 keys below 'r/'\n";
     assert_eq!(nothing.stderr_text(), message);
+}
+
+#[test]
+fn revert_takes_the_last_change_back() {
+    SERVERS.each(|server| {
+        let revert = |change: &str, left: &str| {
+            let done = run(server, "revert last/a").expect(0);
+            assert!(done.stderr_text().contains(change), "{done}");
+            assert_eq!(content(server, "last/a"), left);
+        };
+        run(server, "revert last/a").expect(4);
+        put(server, "last/a", "1");
+        revert("which created the key", "");
+        revert("which deleted the key", "last/a 1 ");
+        put(server, "last/a", "2");
+        put(server, "last/b", "later");
+        revert("which wrote the key", "last/a 1 ");
+        revert("which wrote the key", "last/a 2 ");
+    });
+}
+
+#[test]
+fn revert_and_du_take_a_time() {
+    let server = SERVERS.newest();
+    let folder = tempfile::tempdir().unwrap();
+    let here = |line: &str| tool(server, words(line)).in_folder(folder.path()).run();
+    put(server, "timed/a/1", "old");
+    std::fs::create_dir(folder.path().join("backups")).unwrap();
+    here("backup create backups").expect(0);
+    put(server, "timed/a/1", "new");
+    put(server, "timed/a/2", "new");
+    let grown = here("du timed/ --since now --backups backups").expect(0);
+    assert!(grown.stdout_text().starts_with("       +1 "), "{grown}");
+    let refused = here("du timed/ --since now").expect(2);
+    assert!(refused.stderr_text().contains("--backups"), "{refused}");
+    // An existing file wins.
+    here("snapshot save now").expect(0);
+    let same = here("du timed/ --since now --backups backups").expect(0);
+    assert!(same.stdout_text().starts_with("       +0 "), "{same}");
+
+    here("revert timed/ --prefix --at 2020-01-01 --backups backups").expect(4);
+    here("revert timed/ --prefix --at now --backups backups").expect(0);
+    assert_eq!(content(server, "timed/"), "timed/a/1 old ");
 }
 
 /// On a server of its own, because it compacts.
@@ -67,6 +110,11 @@ fn backup_restores_keys_after_a_compaction() {
     put(&server, "b/2", "new");
     run(&server, "del b/1").expect(0);
     run(&server, "compaction --latest").expect(0);
+    let compacted = run(&server, "revert b/2").expect(1);
+    assert!(
+        compacted.stderr_text().contains("--from FILE"),
+        "{compacted}"
+    );
     let lost = run(&server, "undelete b/ --prefix").expect(4);
     assert!(lost.stderr_text().contains("--from FILE"), "{lost}");
     run(&server, &format!("undelete b/ --prefix --from {backup}")).expect(0);

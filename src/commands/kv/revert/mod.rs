@@ -1,11 +1,13 @@
 //! `revert`: writes the earlier state of keys again.
 
+mod last_change;
 pub(crate) mod restore;
 
 use clap::Args;
 
 use self::restore::{RestoreOptions, restore};
 use super::import::output::ImportOutput;
+use super::shared::known_times::{AtOptions, EarlierState};
 use super::shared::missing;
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
@@ -16,37 +18,53 @@ use crate::settings::options::revision;
 
 const EXAMPLES: &str = "\
 Examples:
+  etcdtool revert config                         # take the last change back
   etcdtool revert config --rev 4711              # 'history config' lists them
   etcdtool revert app/ --prefix --rev 4711 --dry-run
+  etcdtool revert app/ --prefix --at '2 hours ago' --backups /var/backups/etcd
   etcdtool revert app/ --prefix --from backup.db --undo before.jsonl
   etcdtool import before.jsonl                   # undo that
 
-Keys that did not exist at REVISION are deleted. Each key is written only if nobody has changed it
+Keys that did not exist in that state are deleted. Each key is written only if nobody has changed it
 since the preview: exit code 5 if a key was left out for that. Keys get their earlier lease, or keep
 the current one if that has ended.";
 
 /// Write the earlier state of keys again
 ///
-/// Asks for confirmation on a terminal before it changes more than one key.
+/// By default it takes the last change of KEY back. Asks for confirmation on a terminal before it changes more than one key.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct RevertArgs {
     #[command(flatten)]
     options: RestoreOptions,
-    /// Restore the state as of REVISION; with --from, by default the last one
-    #[arg(long, value_name = "REVISION", value_parser = revision, required_unless_present = "from")]
+    /// Restore the state as of REVISION [default: before the last change]
+    #[arg(long, value_name = "REVISION", value_parser = revision)]
     rev: Option<i64>,
+    #[command(flatten)]
+    at: AtOptions,
 }
 
 pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ImportOutput>()?;
-    let changes = args
-        .options
-        .changes(args.options.source(cx), args.rev.unwrap_or(0), cx)
-        .await?;
+    let (options, range) = (&args.options, args.options.range());
+    let is_given = args.rev.is_some() || options.from.is_some() || args.at.is_given();
+    let last = if is_given {
+        None
+    } else {
+        Some(last_change::find(&range, cx).await?)
+    };
+    let at = args.at.open_verified(cx).await?;
+    let EarlierState { keys, revision } = at.unwrap_or_else(|| EarlierState {
+        keys: options.source(cx),
+        revision: last.map(|last| last - 1).or(args.rev).unwrap_or(0),
+    });
+    let changes = options.changes(keys, revision, cx).await?;
+    if let Some(last) = last {
+        last_change::check_still_last(last, &changes.differences)?;
+    }
     let differences = changes.differences;
     // The earlier state may have no keys because its revision or the prefix is wrong.
-    if args.options.range().is_whole_keyspace() && matches!(changes.keys, (0, 1..)) {
+    if range.is_whole_keyspace() && matches!(changes.keys, (0, 1..)) {
         let message = "no key existed then: this would delete every key in the store";
         return Err(
             Error::usage(message).hint("`etcdtool del '' --prefix --all` deletes every key")
@@ -54,8 +72,8 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
     if differences.is_empty() {
         cx.reporter().status("no key differs from that state");
-        let now = GetRequest::of(args.options.range());
+        let now = GetRequest::of(range);
         missing::mention_prefix(cx.endless_connection().into(), &now, cx).await;
     }
-    restore(&args.options, differences, cx, printer).await
+    restore(options, differences, cx, printer).await
 }

@@ -64,7 +64,7 @@ impl RestoreOptions {
         revision: i64,
         cx: &Context,
     ) -> Result<Changes> {
-        if revision == 0 && self.from.is_none() {
+        if revision == 0 && matches!(source, KeySource::Cluster(_)) {
             return Err(Error::usage(
                 "--rev 0 is the current state: revisions count from 1",
             ));

@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::mirror::is_checkpoint;
-use super::{KeySource, PrefixRewrite, ReadMode, Scan, ScanOptions, SortedKeys};
+use super::{FileKeys, KeySource, PrefixRewrite, ReadMode, Scan, ScanOptions, SortedKeys};
 use crate::base::Progress;
 use crate::base::error::Result;
 use crate::client::Pair;
@@ -21,6 +21,32 @@ pub struct DiffSource {
     pub prefix: Vec<u8>,
     /// 0 for the current one.
     pub revision: i64,
+}
+
+/// One of the two sets of keys that are compared.
+pub enum DiffSide {
+    Stored(DiffSource),
+    /// A file in a format of `import`. All these keys have the prefix.
+    File {
+        keys: FileKeys,
+        prefix: Vec<u8>,
+    },
+}
+
+impl DiffSide {
+    fn prefix(&self) -> &[u8] {
+        match self {
+            Self::Stored(DiffSource { prefix, .. }) | Self::File { prefix, .. } => prefix,
+        }
+    }
+
+    /// None for a file, which has no revisions to choose from.
+    pub fn stored(&mut self) -> Option<&mut DiffSource> {
+        match self {
+            Self::Stored(source) => Some(source),
+            Self::File { .. } => None,
+        }
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -119,10 +145,16 @@ pub async fn align_members(
 
 impl KeyDiff {
     pub async fn start(old: &DiffSource, new: &DiffSource, options: &DiffOptions) -> Result<Self> {
+        let [old, new] = [old, new].map(|source| DiffSide::Stored(source.clone()));
+        Self::between(old, new, options).await
+    }
+
+    pub async fn between(old: DiffSide, new: DiffSide, options: &DiffOptions) -> Result<Self> {
+        let new_prefix = new.prefix().to_vec();
         // A mirror's checkpoint is no part of the mirrored data.
-        let shows_checkpoints = options.are_members || new.prefix.starts_with(b"__etcdtool");
-        let read = async |source: &DiffSource| {
-            let rewrite = PrefixRewrite::new(source.prefix.clone(), new.prefix.clone());
+        let shows_checkpoints = options.are_members || new_prefix.starts_with(b"__etcdtool");
+        let read = async |side: DiffSide| {
+            let rewrite = PrefixRewrite::new(side.prefix(), new_prefix.clone());
             let excluded = Arc::clone(&options.excluded);
             let convert = move |pair: Pair<'_>| {
                 let key = rewrite.apply(pair.key);
@@ -130,11 +162,16 @@ impl KeyDiff {
                     || !shows_checkpoints && is_checkpoint(pair.value);
                 (!is_excluded).then(|| PbKeyValue { key, ..pair.into() })
             };
-            let request = source.request(options.are_members);
             let convert = Box::new(convert);
-            SortedKeys::start(source.keys.clone(), request, options.timeout, convert).await
+            match side {
+                DiffSide::Stored(source) => {
+                    let request = source.request(options.are_members);
+                    SortedKeys::start(source.keys, request, options.timeout, convert).await
+                }
+                DiffSide::File { keys, .. } => Ok(SortedKeys::of_file(keys, convert)),
+            }
         };
-        let old_names = PrefixRewrite::new(new.prefix.clone(), old.prefix.clone());
+        let old_names = PrefixRewrite::new(new_prefix.clone(), old.prefix());
         let (old, new) = tokio::try_join!(read(old), read(new))?;
         Ok(Self {
             old,

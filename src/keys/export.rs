@@ -3,12 +3,13 @@
 use std::io::{self, Write};
 use std::path::Path;
 
+use ring::digest::{SHA256, digest};
 use tokio::sync::mpsc;
 
-use super::records::{Header, RecordWriter, Written};
+use super::records::{Header, RecordWriter, TreeSyntax, TreeWriter, Written};
 use super::scan::{HeldKeys, Scan};
-use crate::base::Progress;
 use crate::base::error::{Error, Result, Stage};
+use crate::base::{Progress, Reporter, counted, to_hex};
 use crate::client::Piece;
 
 /// The number of bytes that are written at once.
@@ -73,6 +74,52 @@ pub async fn export_in_thread(
     exported.map_err(|error| Error::failed(error.to_string()))?
 }
 
+/// Writes the rest of the scan as a tree, or nothing. `name` is that of the file.
+pub async fn export_tree(
+    scan: &mut Scan,
+    syntax: TreeSyntax,
+    name: &Path,
+    progress: &Progress,
+    reporter: &Reporter,
+    mut write: impl FnMut(&[u8]) -> Result<()>,
+) -> Result<Exported> {
+    let (mut tree, mut leased) = (TreeWriter::new(syntax), 0_u64);
+    while let Some(held) = scan.next_held().await? {
+        for pair in held.piece.pairs() {
+            let pair = pair?;
+            leased += u64::from(pair.lease != 0);
+            tree.add(pair)?;
+        }
+        progress.advance(held.read);
+    }
+    let mut bytes = tree.finish(name)?.into_bytes();
+    if leased > 0 {
+        let keys = counted(leased, "key has", "keys have");
+        reporter.warn(&format!(
+            "{keys} a lease, which a tree does not store: importing it removes the lease; --match can leave keys out"
+        ));
+    }
+    let written = Written {
+        keys: scan.keys() as u64,
+        bytes: bytes.len() as u64,
+        sha256: to_hex(digest(&SHA256, &bytes).as_ref()),
+    };
+    if is_compressed(name) {
+        let mut zstd = compressor().map_err(failed)?;
+        let finished = zstd.write_all(&bytes).and_then(|()| zstd.finish());
+        bytes = finished.map_err(failed)?;
+    }
+    write(&bytes)?;
+    let size = bytes.len() as u64;
+    Ok(Exported { written, size })
+}
+
+fn compressor() -> io::Result<zstd::Encoder<'static, Vec<u8>>> {
+    let mut encoder = zstd::Encoder::new(Vec::new(), zstd::DEFAULT_COMPRESSION_LEVEL)?;
+    encoder.include_checksum(true)?;
+    Ok(encoder)
+}
+
 struct Encoder<W> {
     /// Collects lines until they are written.
     records: RecordWriter<Vec<u8>>,
@@ -83,11 +130,7 @@ struct Encoder<W> {
 
 impl<W: FnMut(&[u8]) -> Result<()>> Encoder<W> {
     fn begin(header: &Header, is_compressed: bool, write: W) -> Result<Self> {
-        let zstd = is_compressed.then(|| {
-            let mut encoder = zstd::Encoder::new(Vec::new(), zstd::DEFAULT_COMPRESSION_LEVEL)?;
-            encoder.include_checksum(true)?;
-            Ok(encoder)
-        });
+        let zstd = is_compressed.then(compressor);
         Ok(Self {
             records: RecordWriter::begin(Vec::new(), header).map_err(failed)?,
             zstd: zstd.transpose().map_err(failed)?,

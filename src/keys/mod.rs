@@ -31,13 +31,13 @@ pub mod syntax;
 pub mod txn;
 
 pub use existing_file::describe as describe_file;
-pub use export::{Exported, export, export_in_thread, is_compressed};
+pub use export::{Exported, export, export_in_thread, export_tree, is_compressed};
 pub use history::{History, SavedHistory, each_change_in};
 pub use key_file::KeyFile;
 pub use lookup::read_keys;
 pub use prefix::PrefixRewrite;
 pub use scan::{KeyCount, KeyFilter, KeySource, ReadMode, Scan, ScanOptions, count_keys};
-pub use sorted_keys::SortedKeys;
+pub use sorted_keys::{FileKeys, SortedKeys};
 pub use split::split;
 
 use crate::client::request::{Compare, CompareOperator, CompareTarget};

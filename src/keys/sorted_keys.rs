@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use etcd_client::proto::PbKeyValue;
+use tokio::sync::mpsc;
 
 use super::{KeySource, Scan, ScanOptions};
 use crate::base::error::Result;
@@ -14,9 +15,21 @@ use crate::client::request::GetRequest;
 /// Converts a key, or returns none to leave it out. The order of the keys must not change.
 pub(super) type Convert = Box<dyn Fn(Pair<'_>) -> Option<PbKeyValue> + Send + Sync>;
 
+/// The keys of a file that is no database.
+pub struct FileKeys {
+    /// 0 if the file has none.
+    pub(super) revision: i64,
+    /// The keys in their order. An error is the last part.
+    pub(super) parts: mpsc::Receiver<Result<Vec<PbKeyValue>>>,
+}
+
+enum Input {
+    Scan(Box<Scan>),
+    File(FileKeys),
+}
+
 pub struct SortedKeys {
-    scan: Scan,
-    /// The requested revision; 0 for the current one.
+    input: Input,
     revision: i64,
     convert: Convert,
     ready: VecDeque<PbKeyValue>,
@@ -31,29 +44,52 @@ impl SortedKeys {
         convert: Convert,
     ) -> Result<Self> {
         let (revision, options) = (request.revision, ScanOptions::new(timeout));
+        let scan = Scan::start(source, request, options).await?;
         Ok(Self {
-            scan: Scan::start(source, request, options).await?,
-            revision,
+            revision: match revision {
+                0 => scan.header().revision,
+                revision => revision,
+            },
+            input: Input::Scan(Box::new(scan)),
             convert,
             ready: VecDeque::new(),
         })
     }
 
+    pub(super) fn of_file(keys: FileKeys, convert: Convert) -> Self {
+        Self {
+            revision: keys.revision,
+            input: Input::File(keys),
+            convert,
+            ready: VecDeque::new(),
+        }
+    }
+
     /// The revision of the keys.
     pub fn revision(&self) -> i64 {
-        match self.revision {
-            0 => self.scan.header().revision,
-            revision => revision,
-        }
+        self.revision
     }
 
     /// Returns none after the last key.
     pub async fn peek(&mut self) -> Result<Option<&PbKeyValue>> {
-        while self.ready.is_empty()
-            && let Some(piece) = self.scan.next().await?
-        {
-            for pair in piece.pairs() {
-                self.ready.extend((self.convert)(pair?));
+        while self.ready.is_empty() {
+            match &mut self.input {
+                Input::Scan(scan) => {
+                    let Some(piece) = scan.next().await? else {
+                        break;
+                    };
+                    for pair in piece.pairs() {
+                        self.ready.extend((self.convert)(pair?));
+                    }
+                }
+                Input::File(file) => {
+                    let Some(part) = file.parts.recv().await else {
+                        break;
+                    };
+                    for kv in &part? {
+                        self.ready.extend((self.convert)(kv.into()));
+                    }
+                }
             }
         }
         Ok(self.ready.front())

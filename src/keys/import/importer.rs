@@ -1,6 +1,6 @@
 //! Imports files: checks them, compares them with the cluster, or writes their records.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -9,6 +9,7 @@ use super::leases::Leases;
 use super::line_writer::{Change, Decision, LineWriter};
 use super::options::{ImportOptions, WriteIf};
 use super::repeated::RepeatedKeys;
+use super::revert::Revert;
 use super::stats::{ImportStats, LineProblem};
 use super::{Feed, UndoLog};
 use crate::base::Progress;
@@ -52,6 +53,8 @@ pub struct Inspected {
     pub header: Option<Header>,
     /// The number of valid records.
     pub keys: u64,
+    /// The keys as they are written; only if other keys are pruned.
+    pub names: HashSet<Vec<u8>>,
     /// The number of keys with a lease.
     pub leased: u64,
     /// The first folders of keys that could replace Kubernetes objects by other data.
@@ -97,6 +100,9 @@ pub async fn inspect(
                 && !inspected.suspicious_folders.contains(folder)
             {
                 inspected.suspicious_folders.insert(folder.to_vec());
+            }
+            if options.prune.is_some() {
+                inspected.names.insert(record.key);
             }
         }
     }
@@ -151,6 +157,9 @@ pub struct ImportPreview {
     pub first_keys: Vec<Vec<u8>>,
     /// The first keys that would be overwritten, with both values.
     pub first_changes: Vec<KeyDifference>,
+    /// Keys that would be deleted.
+    pub pruned: u64,
+    pub first_pruned: Vec<Vec<u8>>,
     /// The format of each file.
     pub formats: Vec<RecordFormat>,
 }
@@ -275,6 +284,28 @@ impl Importer {
         let written = self.write_all(feed, stop, progress).await;
         let finished = self.writer.finish().await;
         written.and(finished)
+    }
+
+    /// Deletes those of these keys that still have the same value. Nothing can be imported after that.
+    pub async fn prune(
+        &mut self,
+        stale: Vec<KeyDifference>,
+        stop: &mut Stop,
+        progress: &Progress,
+    ) -> Result<()> {
+        self.begin_file(None);
+        let (connection, bulk) = (self.writer.connection.clone(), self.options.bulk.clone());
+        let revert = Revert::new(
+            connection,
+            self.writer.timeout,
+            bulk,
+            self.undo.take(),
+            false,
+        );
+        let mut revert = revert.continuing(self.writer.stats.clone());
+        let deleted = revert.restore(stale, stop, progress).await;
+        self.writer.stats.clone_from(revert.stats());
+        deleted
     }
 
     async fn write_all(

@@ -15,6 +15,8 @@ pub struct ImportOptions {
     /// Every key must have the first prefix.
     pub rewrite: PrefixRewrite,
     pub leases: LeaseMode,
+    /// The prefix in the cluster below which keys that the files lack are deleted.
+    pub prune: Option<Vec<u8>>,
     /// The revision at which the user has agreed to overwrite keys. Those that were written later are conflicts.
     pub confirmed_at: Option<i64>,
     pub bulk: BulkOptions,

@@ -114,6 +114,12 @@ impl Revert {
         }
     }
 
+    /// Adds to the results of earlier writes.
+    pub(super) fn continuing(mut self, stats: ImportStats) -> Self {
+        self.writer.stats = stats;
+        self
+    }
+
     pub fn stats(&self) -> &ImportStats {
         &self.writer.stats
     }

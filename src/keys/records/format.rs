@@ -58,6 +58,16 @@ pub fn unsupported_export_name(path: &Path) -> Option<(&'static str, &'static st
     }
 }
 
+/// Whether the name has the extension of YAML.
+pub fn is_yaml_name(path: &Path) -> bool {
+    matches!(extension(path, &[".zst"]).as_deref(), Some("yaml" | "yml"))
+}
+
+/// Whether the name has the extension of a snapshot.
+pub fn is_snapshot_name(path: &Path) -> bool {
+    extension(path, &[".zst", ".gz", ".xz", ".zip"]).is_some_and(|it| it == "db")
+}
+
 /// The extension in lower case, before a suffix of `compressions`.
 pub(super) fn extension(path: &Path, compressions: &[&str]) -> Option<String> {
     let name = path.file_name()?.to_string_lossy().to_lowercase();

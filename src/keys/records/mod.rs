@@ -17,7 +17,9 @@ mod key_list;
 mod lines;
 mod properties;
 mod tree;
+mod tree_writer;
 mod writer;
+mod yaml_scalar;
 
 use std::io::BufRead;
 use std::path::PathBuf;
@@ -29,7 +31,7 @@ use self::env::Env;
 pub use self::error::{Problem, RecordError, STDIN};
 use self::etcd_v2::V2Keys;
 use self::etcdctl::{Fields, Pairs};
-pub use self::format::{RecordFormat, unsupported_export_name};
+pub use self::format::{RecordFormat, is_snapshot_name, is_yaml_name, unsupported_export_name};
 pub use self::header::{FilePart, Header, Range, START as EXPORT, UNDO_FORMAT};
 pub use self::input::{NamedEncoding, open_text};
 use self::jsonl::Jsonl;
@@ -37,6 +39,7 @@ use self::key_list::KeyList;
 use self::properties::Properties;
 pub use self::tree::Lists;
 use self::tree::Tree;
+pub use self::tree_writer::{TreeSyntax, TreeWriter};
 pub use self::writer::{RecordWriter, Written};
 use crate::client::Pair;
 

@@ -11,11 +11,11 @@ use foldhash::quality::RandomState;
 use super::document::{self, Document, Event, Scalar};
 use super::{Reader, Record, RecordError, RecordFormat};
 
-const SEPARATOR: u8 = b'/';
+pub(super) const SEPARATOR: u8 = b'/';
 /// The maximum nesting depth.
 const MAX_DEPTH: usize = 1_000;
 /// The maximum size of a document, in bytes.
-const MAX_TEXT: usize = 64 << 20;
+pub(super) const MAX_TEXT: usize = 64 << 20;
 
 /// How lists are imported.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]

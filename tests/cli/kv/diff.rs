@@ -1,5 +1,6 @@
 //! `diff`: clusters, contexts, revisions, backups and members side by side.
 
+mod files;
 mod members;
 mod sources;
 

@@ -1,6 +1,7 @@
 //! `export`: content, ranges, files and streams.
 
 mod jobs;
+mod tree;
 
 use std::ffi::OsString;
 use std::os::unix::ffi::OsStringExt;
@@ -204,7 +205,8 @@ fn export_file_is_the_same_with_progress_on_a_terminal() {
 #[test]
 fn export_usage_errors_exit_with_2() {
     for (line, message) in [
-        ("export -o yaml", "remove -o and -w"),
+        ("export -o table", "remove -o and -w"),
+        ("export -o yaml --format json", "remove -o and -w"),
         ("export -w json", "remove -o and -w"),
         ("export /no/such/folder/file", "no such file or directory"),
         ("export /dev", "exists and is not a regular file"),
@@ -215,7 +217,8 @@ fn export_usage_errors_exit_with_2() {
         ("export --jobs 2 /dev/stdout", "--jobs needs FILE"),
         ("export jobs/", "select the keys with --prefix"),
         ("export jobs.csv", "cannot export CSV"),
-        ("export jobs.YML.zst", "cannot export YAML"),
+        ("export jobs.YML.zst --format jsonl", "cannot export YAML"),
+        ("export --jobs 2 jobs.yaml", "a tree is one file"),
         ("export jobs.jsonl.gz", "use the extension .zst"),
         ("export --jobs 2 jobs.csv", "cannot export CSV"),
         ("export --rev -1", "revisions count from 1"),

@@ -4,6 +4,7 @@ mod encodings;
 mod formats;
 mod interrupted;
 mod leases;
+mod prune;
 mod refused;
 mod several_files;
 mod snapshots;

@@ -12,11 +12,12 @@ use clap::builder::{OsStringValueParser, TypedValueParser};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::shared::file_options::FileOptions;
 use super::shared::known_times::{EarlierState, KnownTimes};
 use super::shared::reading;
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, time};
-use crate::keys::diff::{DiffOptions, DiffSource, DiffStats, KeyDiff, align_members};
+use crate::base::{Outcome, Unit, time};
+use crate::keys::diff::{DiffOptions, DiffSide, DiffSource, DiffStats, KeyDiff, align_members};
 use crate::output::diff::DiffOutput;
 use crate::output::{Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
@@ -27,6 +28,7 @@ pub(crate) use self::source::Source;
 const EXAMPLES: &str = "\
 Examples:
   etcdtool diff backup.db                     # changes since the backup
+  etcdtool diff app.yaml --prefix app/        # a file that `import` reads
   etcdtool diff rev=4711 --values             # changes since a revision
   etcdtool diff --at '1 day ago' --backups /var/backups/etcd
   etcdtool diff @staging @prod --prefix app/  # two contexts
@@ -35,7 +37,8 @@ Examples:
   etcdtool diff backup.db --limit 1 > /dev/null || echo changed
 
 OLD and NEW are the current cluster if omitted, or one of these:
-  FILE          a backup, or the data directory of a member; - is standard input
+  FILE          a backup, a data directory, or any file that `import` reads
+  -             a backup on standard input; other formats need --format
   @NAME         a context
   HOST:PORT     endpoints, separated by commas
   rev=REVISION  the current cluster as of REVISION
@@ -86,6 +89,8 @@ pub struct DiffArgs {
     /// Stop after N differences
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
     limit: Option<u64>,
+    #[command(flatten)]
+    files: FileOptions,
 }
 
 pub(crate) fn source() -> impl TypedValueParser<Value = Source> {
@@ -124,7 +129,8 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     } else {
         Some(printer.stream::<DiffOutput>()?)
     };
-    let mut diff = start(args, cx).await?;
+    let started = start(args, cx).await;
+    let mut diff = started.map_err(|error| mention_format(args, error))?;
     while let Some(difference) = diff.next().await? {
         if let Some(show) = &mut show {
             let shown = show.add(&DiffOutput {
@@ -146,6 +152,12 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
         cx.reporter()
             .status("note: neither source has keys with this prefix");
     }
+    let text_files = args.sources().map(|it| it.text_file(&args.files).is_some());
+    let only_in_store = match text_files {
+        [true, false] => stats.added,
+        [false, true] => stats.removed,
+        _ => 0,
+    };
     let shown = match show {
         Some(show) => show.end(),
         None => printer.print(&DiffSummaryOutput {
@@ -154,8 +166,25 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
             new_revision,
         }),
     };
+    if only_in_store > 0 && args.prefix.is_empty() && args.new_prefix.is_none() {
+        cx.reporter()
+            .status("note: the file was compared with all keys; --prefix selects some of them");
+    }
     let failure = (stats.different() > 0).then_some(Kind::ConditionNotMet);
     Outcome::of_verdict(shown, failure)
+}
+
+/// A pipe is read as a snapshot by default, and looks damaged if it has another format.
+fn mention_format(args: &DiffArgs, error: Error) -> Error {
+    if error.kind() != Kind::Unhealthy || !args.sources().iter().any(Source::is_stream) {
+        return error;
+    }
+    let hints = error.hint_text().into_iter();
+    let hints: Vec<_> = hints
+        .chain(["other formats in a pipe need --format"])
+        .collect();
+    let hint = hints.join("; ");
+    error.hint(hint)
 }
 
 async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
@@ -167,41 +196,48 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
     let mut old = match (args.at, &args.backups) {
         (Some(at), Some(directory)) => {
             let EarlierState { keys, revision } = KnownTimes::state(directory, at, cx).await?;
-            DiffSource {
+            DiffSide::Stored(DiffSource {
                 keys,
                 prefix,
                 revision,
-            }
+            })
         }
-        _ => old.open(prefix, cx).await?,
+        _ => old.open_side(prefix, &args.files, cx).await?,
     };
-    let mut new = new.open(new_prefix, cx).await?;
+    let mut new = new.open_side(new_prefix, &args.files, cx).await?;
     if args.rev > 0 {
-        if old.revision.max(new.revision) > 0 {
-            return Err(Error::usage(
-                "--rev and rev=REVISION cannot be used together",
-            ));
+        for source in [old.stored(), new.stored()].into_iter().flatten() {
+            if source.revision > 0 {
+                return Err(Error::usage(
+                    "--rev and rev=REVISION cannot be used together",
+                ));
+            }
+            source.revision = args.rev;
         }
-        (old.revision, new.revision) = (args.rev, args.rev);
     }
     let timeout = cx.command_timeout();
-    let are_members = may_be_members && align_members(&mut old, &mut new, timeout).await?;
-    if are_members {
-        let revision = old.revision;
-        cx.reporter().status(&format!(
-            "the endpoints are members of one cluster: comparing both as of revision {revision}"
-        ));
-    }
+    let mut are_members = false;
+    let progress = match (old.stored(), new.stored()) {
+        (Some(old), Some(new)) => {
+            are_members = may_be_members && align_members(old, new, timeout).await?;
+            if are_members {
+                let revision = old.revision;
+                cx.reporter().status(&format!(
+                    "the endpoints are members of one cluster: comparing both as of revision {revision}"
+                ));
+            }
+            let ranges = [&*old, &*new].map(|source| (&source.keys, source.request(are_members)));
+            reading::progress("comparing", ranges, cx).await?
+        }
+        _ => cx.reporter().progress("comparing", None, Unit::Items),
+    };
     let options = DiffOptions {
         are_members,
         excluded: args.exclude.iter().map(bytes_of).collect::<Arc<_>>(),
         timeout,
     };
-    let ranges = [&old, &new].map(|source| (&source.keys, source.request(are_members)));
-    let progress = reading::progress("comparing", ranges, cx).await?;
-    Ok(KeyDiff::start(&old, &new, &options)
-        .await?
-        .with_progress(progress))
+    let diff = KeyDiff::between(old, new, &options).await?;
+    Ok(diff.with_progress(progress))
 }
 
 /// The output of `diff --summary`.

@@ -5,9 +5,15 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use crate::base::error::{Error, Result};
+use crate::base::files;
 use crate::client::ConnectionSettings;
 use crate::commands::kv::mirror::connect_with;
-use crate::keys::diff::DiffSource;
+use crate::commands::kv::shared::file_options::FileOptions;
+use crate::keys::diff::{DiffSide, DiffSource};
+use crate::keys::import::{Input, is_text_file, read_sorted};
+use crate::keys::records::{RecordFormat, STDIN};
+use crate::keys::snapshot_file::database_path;
+use crate::keys::snapshot_source::is_snapshot;
 use crate::keys::{KeyFile, KeySource};
 use crate::settings::context::Context;
 use crate::settings::options::{DestinationOptions, revision};
@@ -57,8 +63,46 @@ impl Source {
         matches!(self, Self::File(path) if path == Path::new("-"))
     }
 
+    pub(super) fn is_stream(&self) -> bool {
+        self.is_stdin() || matches!(self, Self::File(path) if files::is_stream(path))
+    }
+
     pub(crate) fn is_file(&self) -> bool {
         matches!(self, Self::File(_))
+    }
+
+    /// The file, if it is in a format of `import`. A stream can be read only once, so it is a snapshot unless a flag
+    /// describes its text.
+    pub(super) fn text_file(&self, options: &FileOptions) -> Option<&Path> {
+        let Self::File(path) = self else {
+            return None;
+        };
+        let is_text = if options.given().is_some() {
+            options.format != Some(RecordFormat::Snapshot) && !is_snapshot(&database_path(path))
+        } else {
+            is_text_file(path)
+        };
+        is_text.then_some(path.as_path())
+    }
+
+    /// Like [`Source::open`], but also reads the formats of `import`.
+    pub(super) async fn open_side(
+        &self,
+        prefix: Vec<u8>,
+        options: &FileOptions,
+        cx: &Context,
+    ) -> Result<DiffSide> {
+        let Some(path) = self.text_file(options) else {
+            return self.open(prefix, cx).await.map(DiffSide::Stored);
+        };
+        let (input, name) = if self.is_stdin() {
+            cx.announce_stdin("keys");
+            (Input::Stream(cx.take_stdin()), STDIN.to_owned())
+        } else {
+            (Input::File(path.to_owned()), path.display().to_string())
+        };
+        let keys = read_sorted(input, options.read_options(path), name, prefix.clone()).await?;
+        Ok(DiffSide::File { keys, prefix })
     }
 
     pub(crate) async fn open(&self, prefix: Vec<u8>, cx: &Context) -> Result<DiffSource> {

@@ -50,6 +50,7 @@ pub(super) async fn run(
             request,
             filter: args.filter.clone(),
             part: Some(part),
+            tree: None,
         };
         jobs.push(fill(named(file, part), work, args.overwrite, cx, &progress));
     }

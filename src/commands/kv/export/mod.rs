@@ -1,5 +1,6 @@
 //! `export`: writes keys to a file.
 
+mod format;
 mod jobs;
 pub mod output;
 mod swapped;
@@ -9,6 +10,7 @@ use std::path::{Path, PathBuf, is_separator};
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
 
+use self::format::ExportFormat;
 use self::output::ExportOutput;
 use super::shared::reading;
 use crate::base::error::{Error, Result};
@@ -18,19 +20,17 @@ use crate::base::process::Signals;
 use crate::base::{Outcome, Progress, counted};
 use crate::client::request::GetRequest;
 use crate::commands::shared::overwrite::OverwriteOptions;
-use crate::keys::records::{FilePart, Header, unsupported_export_name};
+use crate::keys::records::{FilePart, Header, TreeSyntax, is_yaml_name, unsupported_export_name};
 use crate::keys::{self, Exported, KeySource, Scan, ScanOptions};
 use crate::output::Printer;
-use crate::settings::Format;
 use crate::settings::context::Context;
-use crate::settings::options::{
-    ExportedRangeOptions, FilterOptions, OutputChoice, SourceOptions, revision,
-};
+use crate::settings::options::{ExportedRangeOptions, FilterOptions, SourceOptions, revision};
 
 const EXAMPLES: &str = "\
 Examples:
   etcdtool export all.jsonl.zst            # every key, compressed by zstd
   etcdtool export --prefix jobs/ jobs.jsonl
+  etcdtool export --prefix app/ app.yaml   # a tree, for editing and for Git
   etcdtool export --prefix jobs/ | jq -r 'select(.value) | .key'
   etcdtool export --prefix jobs/ --rev 1200 | etcdtool import -
   etcdtool export --from backup.db --prefix jobs/ | etcdtool import -
@@ -41,10 +41,13 @@ All keys are as of one revision; exit code 1 if it is compacted during the expor
 only once it is complete, and only its owner may read it. Its last line has the number of keys, so
 that an incomplete copy is detected.";
 
+/// The name with which a tree on standard output is verified. `import` treats `.json` in the same way.
+const STDOUT_NAME: &str = "keys.yaml";
+
 /// Write keys to a file, with their leases and revisions
 ///
 /// The file has a JSON object per line: the source, each key, and at the end the number of keys and a checksum.
-/// `import` reads it.
+/// A tree in YAML or JSON has only the keys and values. `import` reads all of them.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ExportArgs {
@@ -55,6 +58,9 @@ pub struct ExportArgs {
     keys: ExportedRangeOptions,
     #[command(flatten)]
     pub(super) filter: FilterOptions,
+    /// Format of the file [default: yaml for .yaml and .yml, else jsonl]
+    #[arg(long, value_name = "FORMAT", value_enum)]
+    format: Option<ExportFormat>,
     /// Read the keys as of REVISION
     #[arg(long, value_name = "REVISION", value_parser = revision)]
     rev: Option<i64>,
@@ -105,16 +111,23 @@ pub fn check_name(file: &Path) -> Result<()> {
 
 pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let source = KeySource::new(args.source.file(), cx.endless_connection());
+    let tree = format::choose(args.format, args.file(), printer)?.tree();
+    if tree.is_some() && args.jobs > 1 {
+        return Err(Error::usage("a tree is one file: remove --jobs"));
+    }
     if let Some(file) = args.file() {
         swapped::check(args, &source, file, cx).await?;
-        check_name(file)?;
+        if tree.is_none() || !is_yaml_name(file) {
+            check_name(file)?;
+        }
+        format::mention_tree(args.format, file, cx);
         let files = jobs::names(file, args.jobs);
         args.overwrite.confirm(files, args.source.file(), cx)?;
     }
     let mut signals = Signals::for_command()?;
     // A signal drops the export, which removes the incomplete file.
     let exported = tokio::select! {
-        exported = export(args, source, cx, printer) => exported,
+        exported = export(args, source, tree, cx, printer) => exported,
         signal = signals.next() => {
             if let Some(file) = args.file() {
                 let file = file.display();
@@ -131,6 +144,7 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
 async fn export(
     args: &ExportArgs,
     source: KeySource,
+    tree: Option<TreeSyntax>,
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<()> {
@@ -142,12 +156,14 @@ async fn export(
         request: args.request(),
         filter: args.filter.clone(),
         part: None,
+        tree,
     };
     let Some(file) = args.file() else {
-        check_format(printer)?;
         let progress = work.progress(cx).await?;
         let (header, exported) = work
-            .read(cx, false, &progress, |bytes| printer.piece(bytes))
+            .read(cx, Path::new(STDOUT_NAME), &progress, |bytes| {
+                printer.piece(bytes)
+            })
             .await?;
         drop(progress);
         cx.reporter().status(&format!(
@@ -168,6 +184,8 @@ pub struct Work {
     pub request: GetRequest,
     pub filter: FilterOptions,
     pub part: Option<FilePart>,
+    /// None for JSON lines.
+    pub tree: Option<TreeSyntax>,
 }
 
 impl Work {
@@ -181,8 +199,7 @@ impl Work {
         let mut target = overwrite.open(file).await?;
         let progress = self.progress(cx).await?;
         let write = |bytes: &[u8]| target.write(bytes);
-        let is_compressed = keys::is_compressed(file);
-        let (header, exported) = self.read(cx, is_compressed, &progress, write).await?;
+        let (header, exported) = self.read(cx, file, &progress, write).await?;
         drop(progress);
         target.finish()?;
         Ok(ExportOutput::new(file.to_owned(), &header, exported))
@@ -214,12 +231,18 @@ impl Work {
     async fn read(
         self,
         cx: &Context,
-        is_compressed: bool,
+        name: &Path,
         progress: &Progress,
         write: impl FnMut(&[u8]) -> Result<()>,
     ) -> Result<(Header, Exported)> {
+        let (tree, is_compressed) = (self.tree, keys::is_compressed(name));
         let (mut scan, header) = self.start(cx).await?;
-        let exported = keys::export(&mut scan, &header, is_compressed, progress, write).await?;
+        let exported = match tree {
+            Some(syntax) => {
+                keys::export_tree(&mut scan, syntax, name, progress, cx.reporter(), write).await?
+            }
+            None => keys::export(&mut scan, &header, is_compressed, progress, write).await?,
+        };
         Ok((header, exported))
     }
 
@@ -227,18 +250,4 @@ impl Work {
         let range = (&self.source, self.request.clone());
         reading::progress("exporting", [range], cx).await
     }
-}
-
-/// On standard output the keys have only one format.
-fn check_format(printer: &mut Printer) -> Result<()> {
-    let known = [OutputChoice::Auto, OutputChoice::Plain, OutputChoice::Jsonl];
-    if known
-        .map(Format::Ours)
-        .contains(&printer.requested_format())
-    {
-        return Ok(());
-    }
-    Err(Error::usage(
-        "an export to standard output has only one format: remove -o and -w",
-    ))
 }

@@ -1,12 +1,12 @@
-//! Asks before existing keys are overwritten.
+//! Asks before existing keys are overwritten or deleted.
 
 use std::collections::BTreeSet;
 
 use super::ImportArgs;
 use super::dry_run::preview;
 use super::source::{Source, total_keys};
-use crate::base::counted;
 use crate::base::error::Result;
+use crate::base::{MAX_LISTED_KEYS, counted};
 use crate::client::request::KeyRange;
 use crate::client::watcher;
 use crate::commands::kv::shared::kubernetes;
@@ -16,13 +16,14 @@ use crate::keys::import::{ImportOptions, Inspected, WriteIf};
 use crate::keys::kubernetes::has_objects;
 use crate::settings::context::Context;
 
-/// Asks on a terminal before it overwrites more than one key, and returns the revision at that time. Elsewhere it only warns
+/// Asks on a terminal before it overwrites more than one key or deletes any, and returns the revision at that time. Elsewhere it only warns
 /// about Kubernetes objects.
 pub(super) async fn confirm(
     args: &ImportArgs,
     plan: &ImportOptions,
     sources: &[Source],
     inspected: &[Inspected],
+    stale: &[KeyDifference],
     cx: &Context,
     stop: &Stop,
 ) -> Result<Option<i64>> {
@@ -44,16 +45,30 @@ pub(super) async fn confirm(
     let (preview, _) = preview(args, plan, sources, total, cx, stop).await?;
     kubernetes::warn(&preview.broken_objects, cx);
     let changed = preview.changed;
-    let must_ask = asks && (changed > 1 || preview.broken_objects.count() > 0);
-    let Some(first) = preview.first_changes.first().filter(|_| must_ask) else {
+    let must_ask = asks && (changed > 1 || preview.broken_objects.count() > 0 || !stale.is_empty());
+    let first = preview.first_changes.first().or(stale.first());
+    let Some(first) = first.filter(|_| must_ask) else {
         return Ok(None);
     };
     let key = KeyRange::single(first.key());
     let now = watcher::now(&cx.endless_connection().with_command_timeout(), &key).await?;
-    let keys = preview.first_changes.iter().map(KeyDifference::key);
+    let overwritten = counted(changed, "key", "keys");
+    let list = |sign: &[u8], keys: &[KeyDifference], total: usize| {
+        let keys = keys.iter().take(MAX_LISTED_KEYS);
+        let lines: Vec<_> = keys.map(|it| [sign, it.key()].concat()).collect();
+        cx.reporter()
+            .some_keys(lines.iter().map(Vec::as_slice), total);
+    };
     let total = usize::try_from(changed).unwrap_or(usize::MAX);
-    cx.reporter().some_keys(keys, total);
-    cx.agree(&format!("Overwrite {}?", counted(changed, "key", "keys")))?;
+    if stale.is_empty() {
+        list(b"", &preview.first_changes, total);
+        cx.agree(&format!("Overwrite {overwritten}?"))?;
+    } else {
+        list(b"~ ", &preview.first_changes, total);
+        list(b"- ", stale, stale.len());
+        let deleted = stale.len();
+        cx.agree(&format!("Overwrite {overwritten} and delete {deleted}?"))?;
+    }
     Ok(Some(now.revision))
 }
 

@@ -3,7 +3,8 @@
 use super::cluster::check_cluster;
 use super::report::{check_end, check_tally, report_problems};
 use super::source::{Source, progress, total_keys};
-use super::{ImportArgs, parts};
+use super::{ImportArgs, parts, prune};
+use crate::base::MAX_LISTED_KEYS;
 use crate::base::error::Result;
 use crate::commands::kv::shared::kubernetes;
 use crate::keys::bulk::Stop;
@@ -22,14 +23,24 @@ pub(super) async fn run(
     printer.check::<ImportPreview>()?;
     let mut inspected = Vec::new();
     for source in sources {
-        inspected.extend(source.inspect(plan, cx, stop).await?);
+        if let Some(file) = source.inspect(plan, cx, stop).await? {
+            // The keys of unreadable lines would be listed as deleted.
+            if args.prune {
+                source.check(args, plan, &file, cx)?;
+            }
+            inspected.push(file);
+        }
     }
     let headers = parts::headers(&inspected);
     parts::check(&headers)?;
+    let stale = prune::find(plan, &inspected, cx).await?;
     parts::warn_missing(&headers, cx);
     check_cluster(plan, &headers, cx).await?;
     let total = total_keys(sources, &inspected);
-    let (preview, ended) = preview(args, plan, sources, total, cx, stop).await?;
+    let (mut preview, ended) = preview(args, plan, sources, total, cx, stop).await?;
+    preview.pruned = stale.len() as u64;
+    let first = stale.iter().take(MAX_LISTED_KEYS);
+    preview.first_pruned = first.map(|it| it.key().to_vec()).collect();
     report_problems(&preview.failed, cx);
     kubernetes::warn(&preview.broken_objects, cx);
     printer.print(&preview)?;

@@ -6,6 +6,7 @@ mod dry_run;
 pub mod output;
 mod parts;
 mod plan;
+mod prune;
 mod report;
 mod source;
 mod undo;
@@ -20,10 +21,10 @@ use tokio::sync::watch;
 
 use self::plan::LeaseChoice;
 use self::source::Source;
+use super::shared::file_options::FileOptions;
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
 use crate::keys::import::UndoFile;
-use crate::keys::records::{ColumnNames, Lists, NamedEncoding, RecordFormat};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, Ttl};
@@ -35,6 +36,7 @@ const EXAMPLES: &str = "\
 Examples:
   etcdtool import jobs.jsonl.zst
   etcdtool import settings.yaml --dry-run   # show what would change
+  etcdtool import app.yaml --prefix app/ --prune   # and delete other keys
   etcdtool import jobs.jsonl --skip-equal --undo before.jsonl
   etcdtool import before.jsonl              # undo that import
   etcdtool import jobs.*-of-*.jsonl.zst     # files of export --jobs
@@ -58,18 +60,8 @@ pub struct ImportArgs {
     /// Files to read, also compressed by gzip, zstd, xz or zip; - for standard input
     #[arg(value_name = "FILE", required = true, value_parser = OsStringValueParser::new().map(PathBuf::from))]
     files: Vec<PathBuf>,
-    /// Format of the files [default: detected]
-    #[arg(long, value_name = "FORMAT", value_enum)]
-    format: Option<RecordFormat>,
-    /// Text encoding, such as windows-1252; UTF-8 and UTF-16 are detected
-    #[arg(long, value_name = "ENCODING")]
-    encoding: Option<NamedEncoding>,
-    /// Names of the columns in a CSV file: key=NAME,value=NAME
-    #[arg(long, value_name = "COLUMNS")]
-    columns: Option<ColumnNames>,
-    /// How to import lists in a document
-    #[arg(long, value_name = "MODE", value_enum, default_value = "index")]
-    lists: Lists,
+    #[command(flatten)]
+    reading: FileOptions,
     /// Write only keys that don't exist
     #[arg(long, conflicts_with_all = ["if_unchanged", "skip_equal"])]
     if_absent: bool,
@@ -79,6 +71,9 @@ pub struct ImportArgs {
     /// Skip keys that have the same value and lease already
     #[arg(long)]
     skip_equal: bool,
+    /// Delete the keys below --prefix that the files do not have
+    #[arg(long, conflicts_with_all = ["if_absent", "if_unchanged", "keep_going", "partial"])]
+    prune: bool,
     /// Import only keys with this prefix [default: all keys]
     #[arg(
         long,

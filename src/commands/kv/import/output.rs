@@ -28,7 +28,7 @@ pub struct ImportDocument<'a> {
     complete: bool,
     /// Number of keys written.
     written: u64,
-    /// How many of the written keys were deleted, to restore a state without them.
+    /// How many of the written keys were deleted: by `--prune`, or to restore a state without them.
     deleted: u64,
     /// Number of keys that had the value of the file already.
     unchanged: u64,
@@ -150,6 +150,8 @@ pub struct ImportDryRunDocument<'a> {
     changed: u64,
     /// Number of keys with the value of the file.
     equal: u64,
+    /// Number of keys that `--prune` deletes.
+    pruned: u64,
     /// Number of keys that `--if-absent` leaves alone, because they exist.
     skipped: u64,
     /// Number of keys that `--if-unchanged` leaves alone, because they have changed.
@@ -164,6 +166,8 @@ pub struct ImportDryRunDocument<'a> {
     first_keys: Vec<Key<'a>>,
     /// The first keys that would be overwritten, at most 5.
     first_changes: Vec<DiffDocument<'a>>,
+    /// The first keys that `--prune` deletes, at most 10.
+    first_pruned: Vec<Key<'a>>,
 }
 
 impl Output for ImportPreview {
@@ -172,6 +176,7 @@ impl Output for ImportPreview {
             new: self.new,
             changed: self.changed,
             equal: self.equal,
+            pruned: self.pruned,
             skipped: self.skipped,
             conflicts: self.failed.conflicts,
             failed: self.failed.failed,
@@ -179,12 +184,16 @@ impl Output for ImportPreview {
             formats: names(&self.formats),
             first_keys: self.first_keys.iter().map(Key::from).collect(),
             first_changes: self.first_changes.iter().map(DiffDocument::from).collect(),
+            first_pruned: self.first_pruned.iter().map(Key::from).collect(),
         }
     }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let (new, changed, equal) = (self.new, self.changed, self.equal);
         write!(out, "new {new}, changed {changed}, equal {equal}")?;
+        if self.pruned > 0 {
+            write!(out, ", deleted {}", self.pruned)?;
+        }
         if self.skipped > 0 {
             write!(out, ", skipped {}", self.skipped)?;
         }
@@ -197,14 +206,8 @@ impl Output for ImportPreview {
         let mut formats = names(&self.formats);
         formats.dedup();
         writeln!(out, "\nformat: {}", formats.join(", "))?;
-        if !self.first_keys.is_empty() {
-            writeln!(out, "first keys:")?;
-        }
-        for key in &self.first_keys {
-            out.write_all(b"  ")?;
-            out.key(key)?;
-            out.write_all(b"\n")?;
-        }
+        write_keys("first keys:", &self.first_keys, out)?;
+        write_keys("first deleted keys:", &self.first_pruned, out)?;
         if !self.first_changes.is_empty() {
             writeln!(out, "first changes:")?;
         }
@@ -213,6 +216,15 @@ impl Output for ImportPreview {
     }
 
     fn table(&self) -> Table {
+        if self.pruned > 0 {
+            return table!(
+                "NEW" => self.new,
+                "CHANGED" => self.changed,
+                "EQUAL" => self.equal,
+                "DELETED" => self.pruned,
+                "FAILED" => self.failed.failed,
+            );
+        }
         table!(
             "NEW" => self.new,
             "CHANGED" => self.changed,
@@ -220,4 +232,15 @@ impl Output for ImportPreview {
             "FAILED" => self.failed.failed,
         )
     }
+}
+
+fn write_keys(title: &str, keys: &[Vec<u8>], out: &mut Text<'_>) -> io::Result<()> {
+    if !keys.is_empty() {
+        writeln!(out, "{title}")?;
+    }
+    keys.iter().try_for_each(|key| {
+        out.write_all(b"  ")?;
+        out.key(key)?;
+        out.write_all(b"\n")
+    })
 }

@@ -1,7 +1,5 @@
 //! How keys are read and written, from the flags.
 
-use std::path::Path;
-
 use clap::ValueEnum;
 
 use super::ImportArgs;
@@ -9,7 +7,6 @@ use crate::base::error::{Error, Result};
 use crate::keys::PrefixRewrite;
 use crate::keys::bulk::{BulkOptions, Stop};
 use crate::keys::import::{ImportOptions, LeaseMode, WriteIf};
-use crate::keys::records::{Lists, ReadOptions};
 use crate::settings::options::{Ttl, bytes_of};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -30,25 +27,18 @@ impl ImportArgs {
             (.., true) => WriteIf::Different,
             _ => WriteIf::Always,
         };
+        let prefix = bytes_of(&self.prefix);
+        let rewrite = PrefixRewrite::new(bytes_of(&self.strip_prefix), bytes_of(&self.add_prefix));
+        let prune = self.prune.then(|| pruned_prefix(&prefix, &rewrite));
         Ok(ImportOptions {
             write_if,
-            prefix: bytes_of(&self.prefix),
-            rewrite: PrefixRewrite::new(bytes_of(&self.strip_prefix), bytes_of(&self.add_prefix)),
+            prefix,
+            rewrite,
+            prune: prune.transpose()?,
             leases: self.lease_plan()?,
             confirmed_at: None,
             bulk: self.bulk(stop),
         })
-    }
-
-    pub(super) fn read_options(&self, file: &Path) -> ReadOptions {
-        ReadOptions {
-            name: file.to_owned(),
-            format: self.format,
-            encoding: self.encoding,
-            columns: self.columns.clone(),
-            lists: self.lists,
-            ..ReadOptions::default()
-        }
     }
 
     fn lease_plan(&self) -> Result<LeaseMode> {
@@ -88,14 +78,26 @@ impl ImportArgs {
             (!self.prefix.is_empty(), "--prefix"),
             (!self.strip_prefix.is_empty(), "--strip-prefix"),
             (!self.add_prefix.is_empty(), "--add-prefix"),
-            (self.format.is_some(), "--format"),
-            (self.encoding.is_some(), "--encoding"),
-            (self.columns.is_some(), "--columns"),
-            (self.lists != Lists::Index, "--lists"),
+            (self.prune, "--prune"),
             (self.keep_going, "--keep-going"),
             (self.partial, "--partial"),
         ]
         .into_iter()
         .find_map(|(is_given, flag)| is_given.then_some(flag))
+        .or(self.reading.given())
     }
+}
+
+/// The prefix that the imported keys have in the cluster.
+fn pruned_prefix(prefix: &[u8], rewrite: &PrefixRewrite) -> Result<Vec<u8>> {
+    // If the stripped prefix is the longer one, the keys have only the added one in common.
+    let rest = prefix.strip_prefix(rewrite.from()).unwrap_or_default();
+    let pruned = [rewrite.to(), rest].concat();
+    if pruned.is_empty() {
+        let error =
+            Error::usage("--prune needs a prefix: it would delete all other keys in the store");
+        return Err(error
+            .hint("name it with --prefix, or with --add-prefix if the keys of the file lack it"));
+    }
+    Ok(pruned)
 }

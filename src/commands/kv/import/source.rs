@@ -42,7 +42,7 @@ impl Source {
         let is_one_of_several = args.files.len() > 1;
         let sources = args.files.iter().map(|path| Self {
             path: path.clone(),
-            options: args.read_options(path),
+            options: args.reading.read_options(path),
             is_one_of_several,
             stamp: stamp(path),
             snapshot: is_snapshot(&database_path(path)).then(|| {
@@ -56,6 +56,11 @@ impl Source {
                 "{} can be read only once: import it separately",
                 stream.name()
             ))),
+            Some(stream) if args.prune => Err(Error::usage(format!(
+                "--prune checks all keys first, but {} can be read only once",
+                stream.name()
+            ))
+            .hint("save it to a file, and import that")),
             _ => Ok(sources),
         }
     }
@@ -166,7 +171,7 @@ impl Source {
             && !(args.partial && inspected.is_truncated())
         {
             let error = broken.explained(&name);
-            return Err(if inspected.is_truncated() {
+            return Err(if inspected.is_truncated() && !args.prune {
                 error.hint("nothing was sent; --partial imports the complete lines")
             } else {
                 error
@@ -177,7 +182,12 @@ impl Source {
             report_problems(&inspected.invalid, cx);
             let lines = counted(invalid, "line", "lines");
             let message = format!("{lines} of {name} cannot be imported; nothing was sent");
-            return Err(Error::failed(message).hint("--keep-going imports the others"));
+            let error = Error::failed(message);
+            return Err(if args.prune {
+                error
+            } else {
+                error.hint("--keep-going imports the others")
+            });
         }
         Ok(())
     }

@@ -9,11 +9,12 @@ use super::confirm::confirm;
 use super::output::ImportOutput;
 use super::report::{check_end, check_tally, report_formats, report_problems};
 use super::source::{Source, progress, total_keys};
-use super::{ImportArgs, parts};
+use super::{ImportArgs, parts, prune};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, counted};
 use crate::commands::kv::shared::stoppable::{report_interruption, run_until_signal};
 use crate::keys::bulk::Stop;
+use crate::keys::diff::KeyDifference;
 use crate::keys::import::{ImportOptions, Importer, Inspected, UndoLog};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -36,17 +37,26 @@ pub(super) async fn run(
         }
     }
     parts::check(&parts::headers(&inspected))?;
-    plan.confirmed_at = confirm(args, &plan, sources, &inspected, cx, &stop).await?;
+    let stale = prune::find(&plan, &inspected, cx).await?;
+    plan.confirmed_at = confirm(args, &plan, sources, &inspected, &stale, cx, &stop).await?;
     cx.endless_connection().confirm("importing").await?;
-    let work = write(args, plan, sources, &inspected, cx, printer, stop);
+    let checked = Checked { inspected, stale };
+    let work = write(args, plan, sources, checked, cx, printer, stop);
     run_until_signal(Box::pin(work), stopper, cx).await
+}
+
+/// What was found before the first write.
+struct Checked {
+    inspected: Vec<Inspected>,
+    /// The keys that `--prune` deletes.
+    stale: Vec<KeyDifference>,
 }
 
 async fn write(
     args: &ImportArgs,
     plan: ImportOptions,
     sources: &[Source],
-    inspected: &[Inspected],
+    Checked { inspected, stale }: Checked,
     cx: &Context,
     printer: &mut Printer,
     mut stop: Stop,
@@ -57,7 +67,8 @@ async fn write(
     let Some(first) = source.open(true, cx, &mut stop).await? else {
         return Ok(());
     };
-    let (total, mut headers) = (total_keys(sources, inspected), parts::headers(inspected));
+    let total = total_keys(sources, &inspected).map(|keys| keys + stale.len() as u64);
+    let mut headers = parts::headers(&inspected);
     // A stream was not checked.
     if headers.is_empty() {
         headers.extend(first.header().cloned());
@@ -67,6 +78,7 @@ async fn write(
     let undo = start_undo_log(args.undo.as_deref(), cx).await?;
     let progress = progress("importing", total, cx);
     let connection = cx.endless_connection();
+    let pruned_prefix = plan.prune.clone().filter(|_| args.undo.is_none());
     let mut importer = Importer::new(connection, cx.command_timeout(), plan, undo);
     let (mut first, mut formats, mut is_whole) = (Some(first), Vec::new(), true);
     // The outer error ends the import, the inner one only its file: the keys before it are written.
@@ -89,6 +101,16 @@ async fn write(
                 return Ok(ended);
             }
         }
+        if stale.is_empty() || *stop.borrow() {
+            return Ok(Ok(()));
+        }
+        // A key that was not written may be the replacement of a stale one.
+        if check_tally(importer.stats()).is_ok() {
+            Box::pin(importer.prune(stale, &mut stop, &progress)).await?;
+        } else {
+            cx.reporter()
+                .warn_always("nothing was deleted, because not all keys were written");
+        }
         Ok(Ok(()))
     }
     .await;
@@ -96,13 +118,16 @@ async fn write(
     let is_stopped = *stop.borrow();
     let tally = importer.stats().clone();
     report_problems(&tally, cx);
+    if let Some(prefix) = pruned_prefix {
+        prune::report_undo(&prefix, &tally, cx);
+    }
     let ended = match written {
         Ok(ended) => ended,
         // After a signal nothing waits for the cluster.
         Err(error) if is_stopped && error.kind() == Kind::Unreachable => Ok(()),
         Err(error) => return Err(error.after_writing(tally.written)),
     };
-    if args.format.is_none() {
+    if args.reading.format.is_none() {
         report_formats(&formats, cx);
     }
     printer.print(&ImportOutput {

@@ -2,6 +2,7 @@
 
 pub mod condition;
 pub mod fence;
+pub mod file_options;
 pub mod known_times;
 pub mod kubernetes;
 pub mod levels;

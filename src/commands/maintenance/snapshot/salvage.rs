@@ -74,6 +74,7 @@ pub(super) async fn run(
         request: GetRequest::of(KeyRange::prefix("")),
         filter: FilterOptions::default(),
         part: None,
+        tree: None,
     };
     // From here on there is an incomplete file, which a signal must not leave behind.
     let mut signals = Signals::for_command()?;

@@ -1,0 +1,65 @@
+//! Names and values in YAML. Files in Git must not change with the style of a library, so the rules are here.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+
+/// A name or value in one line, with quotes only if it needs them.
+pub(super) fn inline(bytes: &[u8]) -> String {
+    match str::from_utf8(bytes) {
+        Err(_) => format!("!!binary {}", STANDARD.encode(bytes)),
+        Ok(text) if is_plain(text) => text.to_owned(),
+        Ok(text) if text.contains('"') && !text.contains(needs_escape) => {
+            format!("'{}'", text.replace('\'', "''"))
+        }
+        Ok(text) => {
+            let escaped = text.chars().map(|character| match character {
+                '"' | '\\' => format!("\\{character}"),
+                '\n' => "\\n".to_owned(),
+                _ if needs_escape(character) => format!("\\u{:04x}", u32::from(character)),
+                _ => character.to_string(),
+            });
+            format!("\"{}\"", escaped.collect::<String>())
+        }
+    }
+}
+
+/// A value. The lines of a text become a block with this indentation, so that Git shows the changed ones.
+pub(super) fn value(bytes: &[u8], indent: &str) -> String {
+    let text = str::from_utf8(bytes).unwrap_or_default();
+    let (body, header) = match text.strip_suffix('\n') {
+        Some(body) => (body, "|"),
+        None => (text, "|-"),
+    };
+    // Editors remove blanks at the end of lines, and YAML interprets those around a block.
+    let is_block = body.contains('\n')
+        && body.trim() == body
+        && !body.contains(" \n")
+        && !body.contains(|it| it != '\n' && needs_escape(it));
+    if !is_block {
+        return inline(bytes);
+    }
+    let lines = body.split('\n').map(|line| match line {
+        "" => "\n".to_owned(),
+        line => format!("\n{indent}{line}"),
+    });
+    format!("{header}{}", lines.collect::<String>())
+}
+
+/// Numbers and booleans need no quotes: `import` reads them as they are written.
+fn is_plain(text: &str) -> bool {
+    let is_safe = |it: char| it.is_alphanumeric() || "_./-:@+=, ".contains(it);
+    text.starts_with(|it: char| it.is_alphanumeric() || matches!(it, '_' | '/'))
+        && text.chars().all(is_safe)
+        && !text.ends_with([' ', ':'])
+        && !text.contains(": ")
+        && !text.starts_with("//")
+        && !text.eq_ignore_ascii_case("null")
+}
+
+fn needs_escape(character: char) -> bool {
+    character.is_control()
+        || matches!(
+            character,
+            '\u{2028}' | '\u{2029}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}'
+        )
+}

@@ -1,0 +1,52 @@
+//! Files in the formats of `import` as sources.
+
+use super::SERVERS;
+use crate::support::{put, tool, words};
+
+#[test]
+fn files_of_import_are_compared() {
+    let server = SERVERS.newest();
+    let folder = tempfile::tempdir().unwrap();
+    let here = |line: &str| tool(server, words(line)).in_folder(folder.path());
+    let write = |name: &str, text: &[u8]| std::fs::write(folder.path().join(name), text).unwrap();
+    put(server, "git/a", "1");
+    put(server, "git/b", "2");
+    here("export --prefix git/ keys.jsonl.zst").run().expect(0);
+    here("del git/a").run().expect(0);
+    put(server, "git/b", "3");
+    put(server, "git/c", "4");
+    let yaml = b"\xef\xbb\xbfgit:\r\n  b: 2\r\n  a: 1\r\nother: 5\r\n";
+    write("keys.yaml", yaml);
+    write("keys.csv", b"Name,Wert\ngit/b,\xe4\ngit/b,2\ngit/a,1\n");
+    for source in [
+        "keys.yaml",
+        "keys.jsonl.zst",
+        "keys.csv --columns key=Name,value=Wert --encoding latin1",
+        "- --format tree",
+    ] {
+        let diff = here(&format!("diff {source} --prefix git/")).stdin(yaml);
+        let shown = diff.run().expect(5);
+        assert_eq!(
+            shown.stdout_text(),
+            "- git/a\n~ git/b\n+ git/c\n",
+            "{source}"
+        );
+    }
+    let all = here("diff keys.yaml --summary").run().expect(5);
+    assert!(all.stderr_text().contains("--prefix"), "{all}");
+    let files = here("diff keys.yaml keys.jsonl.zst --prefix git/");
+    files.run().expect(0);
+
+    let piped = here("diff -").stdin(yaml).run().expect(6);
+    assert!(piped.stderr_text().contains("--format"), "{piped}");
+    write("download.db", b"<html>Not found");
+    here("diff download.db").run().expect(6);
+
+    // Equal keys before a mistake are no success.
+    write("broken.yaml", b"git:\n  b: 3\n  c: 4\n  d: [\n");
+    here("diff broken.yaml --prefix git/").run().expect(1);
+    let export = here("export --prefix git/").run().expect(0);
+    let (cut, _) = export.stdout_text().rsplit_once("{\"keys\"").unwrap();
+    write("cut.jsonl", cut.as_bytes());
+    here("diff cut.jsonl --prefix git/").run().expect(1);
+}

@@ -15,6 +15,7 @@ mod endpoint;
 mod first_bytes;
 mod kubernetes;
 mod list;
+mod log_entry;
 mod member_log;
 mod metrics;
 mod number;
@@ -48,6 +49,7 @@ pub(crate) const TARGETS: &[Target] = &[
     ("first_bytes", first_bytes::run),
     ("kubernetes", kubernetes::run),
     ("list", list::run),
+    ("log_entry", log_entry::run),
     ("member_log", member_log::run),
     ("metrics", metrics::run),
     ("number", number::run),

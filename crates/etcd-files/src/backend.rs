@@ -122,10 +122,10 @@ impl<'a> Backend<'a> {
         Ok(index.copied().map_or(0, u64::from_be_bytes))
     }
 
-    /// Whether the database has the term of its last entry.
-    pub(crate) fn has_term(&self) -> Result<bool, Damage> {
-        let term = self.value("meta", "term")?;
-        Ok(term.is_some_and(|term| term.iter().any(|byte| *byte != 0)))
+    /// Term of the last entry that the database has applied. etcd 3.4 does not keep it up to date.
+    pub fn applied_term(&self) -> Result<Option<u64>, Damage> {
+        let term = self.value("meta", "term")?.and_then(<[u8]>::first_chunk);
+        Ok(term.copied().map(u64::from_be_bytes).filter(|it| *it > 0))
     }
 
     /// The current revision, which may be that of a compaction.
@@ -159,7 +159,7 @@ impl<'a> Backend<'a> {
         }
     }
 
-    fn value(&self, bucket: &str, key: &str) -> Result<Option<&'a [u8]>, Damage> {
+    pub(crate) fn value(&self, bucket: &str, key: &str) -> Result<Option<&'a [u8]>, Damage> {
         match self.database.bucket(bucket)? {
             Some(bucket) => bucket.get(key.as_bytes()),
             None => Ok(None),

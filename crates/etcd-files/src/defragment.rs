@@ -127,36 +127,50 @@ fn invalidate(_: File) -> io::Result<()> {
 impl Database<'_> {
     /// Writes the buckets to an empty file, without the free pages. Returns the size of the file.
     pub fn copy_to(&self, out: &mut (impl Write + Seek)) -> Result<u64, Error> {
-        let page_size = self.page_size();
-        // The first two pages name the root, which is known only at the end.
-        out.seek(SeekFrom::Start(2 * page_size))?;
-        let mut pages = PageWriter::new(out, page_size as usize, 2);
-        let (buckets, mut used) = self.buckets_and_pages()?;
-        let mut roots = Vec::new();
-        for bucket in buckets {
-            let mut leaves = bucket.leaves(used);
-            let mut tree = TreeWriter::new(EntryKind::Value);
-            for leaf in &mut leaves {
-                for (key, value) in leaf?.entries() {
-                    tree.add(key, value, &mut pages)?;
+        write_database(out, self.page_size(), |pages| {
+            let (buckets, mut used) = self.buckets_and_pages()?;
+            let mut roots = Vec::new();
+            for bucket in buckets {
+                let mut leaves = bucket.leaves(used);
+                let mut tree = TreeWriter::new(EntryKind::Value);
+                for leaf in &mut leaves {
+                    for (key, value) in leaf?.entries() {
+                        tree.add(key, value, pages)?;
+                    }
                 }
+                used = leaves.into_used();
+                roots.push((bucket.name(), tree.finish_bucket(pages)?));
             }
-            used = leaves.into_used();
-            roots.push((bucket.name(), tree.finish_bucket(&mut pages)?));
-        }
-        let mut tree = TreeWriter::new(EntryKind::Bucket);
-        for (name, root) in &roots {
-            tree.add(name, root, &mut pages)?;
-        }
-        let root = tree.finish(&mut pages)?;
-        let page_count = pages.finish()?;
-        let size = page_count.max(MIN_PAGES) * page_size;
-        if page_count < MIN_PAGES {
-            out.seek(SeekFrom::Start(size - 1))?;
-            out.write_all(&[0])?;
-        }
-        out.rewind()?;
-        out.write_all(&Meta::encode_new(page_size as usize, root, page_count))?;
-        Ok(size)
+            Ok(roots)
+        })
     }
+}
+
+/// The name of a bucket, and its value in the list of buckets.
+type BucketRoot<'a> = (&'a [u8], Vec<u8>);
+
+/// Writes a database to an empty file, and returns its size. `write_buckets` returns them in the order of their names.
+pub(crate) fn write_database<'a>(
+    out: &mut (impl Write + Seek),
+    page_size: u64,
+    write_buckets: impl FnOnce(&mut PageWriter<'_>) -> Result<Vec<BucketRoot<'a>>, Error>,
+) -> Result<u64, Error> {
+    // The first two pages name the root, which is known only at the end.
+    out.seek(SeekFrom::Start(2 * page_size))?;
+    let mut pages = PageWriter::new(out, page_size as usize, 2);
+    let roots = write_buckets(&mut pages)?;
+    let mut tree = TreeWriter::new(EntryKind::Bucket);
+    for (name, root) in &roots {
+        tree.add(name, root, &mut pages)?;
+    }
+    let root = tree.finish(&mut pages)?;
+    let page_count = pages.finish()?;
+    let size = page_count.max(MIN_PAGES) * page_size;
+    if page_count < MIN_PAGES {
+        out.seek(SeekFrom::Start(size - 1))?;
+        out.write_all(&[0])?;
+    }
+    out.rewind()?;
+    out.write_all(&Meta::encode_new(page_size as usize, root, page_count))?;
+    Ok(size)
 }

@@ -35,7 +35,7 @@ impl Backend<'_> {
     }
 
     /// The records that a compaction at this revision would keep.
-    fn latest_at(&self, revision: i64) -> Result<Latest, Error> {
+    pub(crate) fn latest_at(&self, revision: i64) -> Result<Latest, Error> {
         let mut finder = Finder::new();
         for record in self.records() {
             let record = record?;

@@ -12,6 +12,10 @@ use crate::{Damage, Error, FileError, Log, LogRecord, RaftSnapshot};
 /// and succeed at the next attempt.
 #[derive(Debug)]
 pub struct LogContent {
+    /// ID of the member that has written the log.
+    pub member: u64,
+    /// What has ended [`read_intact`](Self::read_intact) early. The other fields describe the records before it.
+    pub damage: Option<FileError>,
     /// The raft snapshots that the log can continue, oldest first.
     pub snapshots: Vec<RaftSnapshot>,
     /// Index after which the log has all entries up to `last_index`.
@@ -38,13 +42,26 @@ pub struct LogEntry<'a> {
     pub term: u64,
     /// etcd's `InternalRaftRequest`, which can contain hashes of passwords. Empty for a new leader and for changes of members.
     pub request: &'a [u8],
+    /// ID of the member that the entry adds, changes or removes.
+    pub changed_member: Option<u64>,
 }
 
 impl LogContent {
     /// Verifies all files in a directory. Fails with `NotFound` if it has no log.
     pub fn read(directory: &Path) -> Result<Self, FileError> {
-        let files = log_files(directory).map_err(|error| FileError::new(directory, error))?;
+        let mut log = Self::read_intact(directory, None)?;
+        log.damage.take().map_or(Ok(log), Err)
+    }
+
+    /// Reads the log up to the first damage. If only the entries from index `needed` on matter, older files are skipped, and
+    /// a later gap counts as damage. Otherwise the log begins after its last gap.
+    pub fn read_intact(directory: &Path, needed: Option<u64>) -> Result<Self, FileError> {
+        let mut files = log_files(directory).map_err(|error| FileError::new(directory, error))?;
+        let first = files.iter().rposition(|it| index_in_name(it) <= needed);
+        files.drain(..first.unwrap_or(0));
         let mut log = Self {
+            member: 0,
+            damage: None,
             snapshots: Vec::new(),
             start_index: 0,
             last_index: 0,
@@ -53,12 +70,10 @@ impl LogContent {
             written: 0,
             replacements: Vec::new(),
         };
-        read_records(&files, |record| match record {
-            LogRecord::Snapshot(message) => log.snapshots.extend(snapshot(message)),
-            LogRecord::State(message) => log.commit_index = number(message, 3),
-            LogRecord::Entry(message) => log.append(entry(message).index),
-            LogRecord::Metadata(_) => {}
-        })?;
+        match read_records(&files, |record| log.add(record, needed)) {
+            Err(error) if matches!(error.error, Error::Io(_)) => return Err(error),
+            read => log.damage = read.err(),
+        }
         log.snapshots.retain(|it| it.index <= log.commit_index);
         // A snapshot from the leader replaces all entries.
         let snapshot = log.last_snapshot().index;
@@ -66,6 +81,32 @@ impl LogContent {
             (log.start_index, log.last_index) = (snapshot, snapshot);
         }
         Ok(log)
+    }
+
+    fn add(&mut self, record: LogRecord<'_>, needed: Option<u64>) -> Result<(), Damage> {
+        let range = self.start_index..=self.last_index;
+        let has_needed = self.written > 0 && needed.is_some_and(|it| range.contains(&it));
+        let continue_after = |index: u64| {
+            if has_needed && index > *range.end() {
+                let problem = "the log has a gap, where the member received a whole database";
+                return Err(Damage::of_file(problem));
+            }
+            Ok(())
+        };
+        match record {
+            LogRecord::Snapshot(message) => {
+                continue_after(number(message, 1))?;
+                self.snapshots.extend(snapshot(message));
+            }
+            LogRecord::Entry(message) => {
+                let index = entry(message).index;
+                continue_after(index.saturating_sub(1))?;
+                self.append(index);
+            }
+            LogRecord::State(message) => self.commit_index = number(message, 3),
+            LogRecord::Metadata(message) => self.member = number(message, 1),
+        }
+        Ok(())
     }
 
     fn append(&mut self, index: u64) {
@@ -104,9 +145,9 @@ impl LogContent {
             return Ok(());
         }
         let mut position = 0;
-        read_records(&self.files, |record| {
+        let read = read_records(&self.files, |record| {
             let LogRecord::Entry(message) = record else {
-                return;
+                return Ok(());
             };
             let entry = entry(message);
             let next = self.replacements.partition_point(|(at, _)| *at <= position);
@@ -116,18 +157,30 @@ impl LogContent {
                 visit(entry);
             }
             position += 1;
-        })
+            Ok(())
+        });
+        match self.files.last() {
+            Some(last) if position < self.written => read.and_then(|()| {
+                let damage = Damage::of_file("the file has become shorter while it was read");
+                Err(FileError::new(last, damage.into()))
+            }),
+            // What follows the known entries does not matter.
+            _ => Ok(()),
+        }
     }
 }
 
-fn read_records(files: &[PathBuf], mut visit: impl FnMut(LogRecord<'_>)) -> Result<(), FileError> {
+fn read_records(
+    files: &[PathBuf],
+    mut visit: impl FnMut(LogRecord<'_>) -> Result<(), Damage>,
+) -> Result<(), FileError> {
     let mut checksum = 0;
     for (place, path) in (1..).zip(files) {
         let mut read = || -> Result<u32, Error> {
             // A running etcd may cut off the file meanwhile, so that it must not be mapped.
             let file = fs::read(path)?;
             let mut records = Log::continuing(&file, checksum, place == files.len());
-            records.try_for_each(|record| record.map(&mut visit))?;
+            records.try_for_each(|record| visit(record?))?;
             match records.checksum() {
                 // Each file begins with the IDs of the member and the cluster.
                 unchanged if unchanged == checksum => {
@@ -192,6 +245,7 @@ fn entry(message: &[u8]) -> LogEntry<'_> {
         index,
         term,
         request: if is_request { data } else { &[] },
+        changed_member: (!is_request).then(|| number(data, 3)),
     }
 }
 
@@ -224,6 +278,21 @@ mod tests {
         assert_eq!(read(&[1, 2, 2, 3, 3], 0), [(1, 1), (2, 3), (3, 5)]);
         assert_eq!(read(&[1, 2, 3, 3, 2, 3], 0), [(1, 1), (2, 5), (3, 6)]);
         assert_eq!(read(&[5, 6, 4], 0), [(4, 3)]);
+    }
+
+    #[test]
+    fn a_gap_after_a_needed_entry_is_damage() {
+        let entries = [1, 2, 7, 8].map(|index| Message::default().number(3, index).0);
+        let file = wal::write(entries.iter().map(|entry| LogRecord::Entry(entry)));
+        let folder = tempfile::tempdir().unwrap();
+        fs::write(folder.path().join("0-0.wal"), file).unwrap();
+        let read = |needed| {
+            let log = LogContent::read_intact(folder.path(), needed).unwrap();
+            (log.start_index, log.last_index, log.damage.is_some())
+        };
+        assert_eq!(read(Some(1)), (0, 2, true));
+        assert_eq!(read(Some(7)), (6, 8, false));
+        assert_eq!(read(None), (6, 8, false));
     }
 
     #[test]

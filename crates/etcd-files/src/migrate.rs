@@ -35,7 +35,7 @@ impl StorageVersion {
             return Ok(Self::parse(&version));
         }
         // etcd 3.5 writes the term, earlier versions do not.
-        Ok(backend.has_term()?.then_some(Self::FIRST))
+        Ok(backend.applied_term()?.is_some().then_some(Self::FIRST))
     }
 }
 

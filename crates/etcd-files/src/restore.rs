@@ -56,7 +56,7 @@ pub enum RestoreError {
 }
 
 /// The only file of a new write-ahead log.
-const LOG_NAME: &str = "0000000000000000-0000000000000000.wal";
+pub(crate) const LOG_NAME: &str = "0000000000000000-0000000000000000.wal";
 /// etcd reserves this many bytes for a file of the log.
 const LOG_SIZE: u64 = 64_000_000;
 /// How much is copied between two calls of `proceed`.

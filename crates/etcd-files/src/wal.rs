@@ -180,18 +180,23 @@ pub(crate) fn write<'a>(records: impl IntoIterator<Item = LogRecord<'a>>) -> Vec
     );
     let mut checksum = 0;
     for record in records {
-        let (kind, data) = match record {
-            LogRecord::Metadata(data) => (METADATA, data),
-            LogRecord::Entry(data) => (ENTRY, data),
-            LogRecord::State(data) => (STATE, data),
-            LogRecord::Snapshot(data) => (SNAPSHOT, data),
-        };
-        checksum = crc32c::crc32c_append(checksum, data);
-        let message = Message::default().number(1, kind);
-        let message = message.number(2, checksum.into()).bytes(3, data);
-        write_record(&mut file, &message);
+        checksum = append(&mut file, checksum, record);
     }
     file
+}
+
+/// Adds a record behind records with this checksum, and returns the new checksum.
+pub(crate) fn append(file: &mut Vec<u8>, checksum: u32, record: LogRecord<'_>) -> u32 {
+    let (kind, data) = match record {
+        LogRecord::Metadata(data) => (METADATA, data),
+        LogRecord::Entry(data) => (ENTRY, data),
+        LogRecord::State(data) => (STATE, data),
+        LogRecord::Snapshot(data) => (SNAPSHOT, data),
+    };
+    let checksum = crc32c::crc32c_append(checksum, data);
+    let message = Message::default().number(1, kind);
+    write_record(file, &message.number(2, checksum.into()).bytes(3, data));
+    checksum
 }
 
 fn write_record(file: &mut Vec<u8>, record: &Message) {

@@ -1,0 +1,75 @@
+//! Compares two databases that should have the same history.
+
+use std::cmp::Ordering;
+
+use crate::{Backend, Damage, Error, Record};
+
+impl<'a> Backend<'a> {
+    /// The first revision with other changes of keys in the two databases, as far as both have them. Changes that one of
+    /// them has compacted or has not reached yet are no difference.
+    pub fn first_difference(&self, other: &Backend<'a>) -> Result<Option<i64>, Error> {
+        let last = self.revision()?.min(other.revision()?);
+        let compacted = [self.compact_revision()?, other.compact_revision()?];
+        let changes = [self.changes(last), other.changes(last)];
+        let difference = first_difference(changes, compacted)?;
+        if difference.is_some() || compacted.iter().any(|it| *it > last) {
+            return Ok(difference);
+        }
+        // A compaction does not explain the lack of a key that still exists.
+        Ok(first_difference(
+            [self.keys(last)?, other.keys(last)?],
+            [0, 0],
+        )?)
+    }
+
+    fn changes(&self, last: i64) -> impl Iterator<Item = Result<Record<'a>, Damage>> + use<'a> {
+        let is_later = move |record: &Record<'_>| record.revision.main > last;
+        self.records()
+            .take_while(move |record| !record.as_ref().is_ok_and(is_later))
+    }
+
+    /// The last change of each key that exists at a revision.
+    fn keys(
+        &self,
+        revision: i64,
+    ) -> Result<impl Iterator<Item = Result<Record<'a>, Damage>> + use<'a>, Error> {
+        let latest = self.latest_at(revision)?;
+        let records = (0..).zip(self.changes(revision));
+        Ok(records.filter_map(move |(number, record)| {
+            (record.is_err() || latest.contains(number)).then_some(record)
+        }))
+    }
+}
+
+/// Each side may lack records up to its compacted revision.
+fn first_difference<'a>(
+    [mut ours, mut theirs]: [impl Iterator<Item = Result<Record<'a>, Damage>>; 2],
+    [our_compaction, their_compaction]: [i64; 2],
+) -> Result<Option<i64>, Damage> {
+    let (mut our, mut their) = (ours.next().transpose()?, theirs.next().transpose()?);
+    loop {
+        let (order, revision) = match (our, their) {
+            (None, None) => return Ok(None),
+            (Some(our), None) => (Ordering::Less, our.revision),
+            (None, Some(their)) => (Ordering::Greater, their.revision),
+            (Some(our), Some(their)) => (
+                our.revision.cmp(&their.revision),
+                our.revision.min(their.revision),
+            ),
+        };
+        let differs = match order {
+            Ordering::Less => revision.main > their_compaction,
+            Ordering::Greater => revision.main > our_compaction,
+            Ordering::Equal => our != their,
+        };
+        if differs {
+            return Ok(Some(revision.main));
+        }
+        if order.is_le() {
+            our = ours.next().transpose()?;
+        }
+        if order.is_ge() {
+            their = theirs.next().transpose()?;
+        }
+    }
+}

@@ -1,0 +1,216 @@
+//! A data directory on which etcd applies entries of another member's log to a snapshot.
+
+use std::fs::{File, OpenOptions};
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+use std::sync::atomic::AtomicBool;
+
+use crate::protobuf::Message;
+use crate::restore::LOG_NAME;
+use crate::wal::{self, Log, LogRecord};
+use crate::{
+    Action, Backend, Damage, Edit, Error, LogContent, MappedFile, NewCluster, RaftSnapshot,
+    Request, Restore, RestoreError,
+};
+
+/// The data directory of one of two members. The other one never runs.
+///
+/// etcd applies the committed entries of its log when it starts, but never becomes the leader. So it adds no entry of its
+/// own: no lease expires, and no alarm is raised. Authentication stays as it is, and refuses the same requests as before.
+#[derive(Debug)]
+pub struct Replay {
+    database: PathBuf,
+    /// The last entry of the new log before the replayed ones.
+    start_index: u64,
+    entries: u64,
+    /// The last replayed entry in the original log; none if there is no entry to replay.
+    end: Option<RaftSnapshot>,
+}
+
+/// How far etcd has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ReplayProgress {
+    /// Number of entries that are applied.
+    pub entries: u64,
+    /// Whether the database has all of them.
+    pub is_done: bool,
+}
+
+/// The log ends with an alarm for this member, which does not exist. An alarm is never refused, and changes no revision.
+const END_MARK: u64 = u64::MAX;
+/// No program listens on port 0.
+const MEMBERS: [(&str, &str); 2] = [
+    (Replay::MEMBER, "https://127.0.0.1:0"),
+    ("absent", "https://[::1]:0"),
+];
+
+impl Replay {
+    /// Name of the member that must be started.
+    pub const MEMBER: &'static str = "m1";
+
+    /// Writes the directory, with the entries after the last one of the snapshot up to index `until`. The caller must
+    /// have verified the snapshot, and that the log continues it.
+    pub fn prepare(
+        snapshot: &MappedFile,
+        log: &LogContent,
+        until: u64,
+        data_dir: &Path,
+    ) -> Result<Self, RestoreError> {
+        let members = MEMBERS.map(|(name, url)| (name.to_owned(), vec![url.to_owned()]));
+        let cluster = NewCluster::new(members, "replay").ok_or(RestoreError::UnknownMember)?;
+        let restore = Restore {
+            cluster: &cluster,
+            name: Self::MEMBER,
+            data_dir,
+            wal_dir: None,
+            skip_hash_check: true,
+            bump_revision: 0,
+            disable_auth: false,
+        };
+        restore.run(snapshot, &AtomicBool::new(false))?;
+        let mut new_log = NewLog::create(&cluster, &data_dir.join("member/wal").join(LOG_NAME))?;
+        let (start_index, mut end, mut written) = (new_log.last.index, None, Ok(()));
+        let read = log.entries_after(Backend::parse(snapshot)?.applied_index()?, |entry| {
+            if entry.index > until || written.is_err() {
+                return;
+            }
+            let (index, term) = (entry.index, entry.term);
+            end = Some(RaftSnapshot { index, term });
+            if Request::decode(entry.request).is_none_or(|it| it.action != Action::None) {
+                written = new_log.add_entry(entry.request);
+            }
+        });
+        read.map_err(io::Error::other)?;
+        written?;
+        let entries = new_log.last.index - start_index;
+        new_log.finish()?;
+        Ok(Self {
+            database: data_dir.join("member/snap/db"),
+            start_index,
+            entries,
+            end,
+        })
+    }
+
+    /// Number of entries that etcd has to apply.
+    pub fn entries(&self) -> u64 {
+        self.entries
+    }
+
+    /// Reads the database of the running etcd. Returns none if it changes meanwhile.
+    pub fn progress(&self) -> Option<ReplayProgress> {
+        let file = MappedFile::open(&self.database).ok()?;
+        let backend = Backend::parse(&file).ok()?;
+        let applied = backend.applied_index().ok()?;
+        let progress = ReplayProgress {
+            entries: applied.saturating_sub(self.start_index).min(self.entries),
+            is_done: is_done(&backend).ok()?,
+        };
+        let has_changed = file.has_changed(backend.database().transaction()).ok()?;
+        (!has_changed).then_some(progress)
+    }
+
+    /// Returns the database after etcd has ended. It has the members of the snapshot again, and the index of the original
+    /// log, so that another replay can continue it.
+    pub fn finish(self, snapshot: &MappedFile) -> Result<MappedFile, Error> {
+        let file = MappedFile::open_exclusively(&self.database)?;
+        let (old, new) = (Backend::parse(snapshot)?, Backend::parse(&file)?);
+        if !is_done(&new)? {
+            return Err(io::Error::other("etcd has not applied all entries").into());
+        }
+        let mut edit = Edit::new(new.database())?;
+        for name in ["members", "members_removed"] {
+            let entries = old.decode(name, |key, value| Some((key.to_vec(), value.to_vec())));
+            let entries = entries.collect::<Result<_, _>>()?;
+            edit.update(name, |members| *members = entries)?;
+        }
+        let mark = Message::default().number(1, END_MARK).0;
+        edit.update("alarm", |all| all.retain(|it, _| !it.starts_with(&mark)))?;
+        let old_value = |key| Ok::<_, Damage>(old.value("meta", key)?.map(<[u8]>::to_vec));
+        let (mut index, mut term) = (old_value("consistent_index")?, old_value("term")?);
+        if let Some(end) = self.end {
+            index = Some(end.index.to_be_bytes().into());
+            term = term.and(Some(end.term.to_be_bytes().into()));
+        }
+        let voters = old_value("confState")?;
+        edit.update("meta", |meta| {
+            for (key, value) in [
+                ("consistent_index", index),
+                ("term", term),
+                ("confState", voters),
+            ] {
+                meta.remove(key.as_bytes());
+                meta.extend(value.map(|value| (key.as_bytes().to_vec(), value)));
+            }
+        })?;
+        edit.write(file.file())?;
+        file.check_complete()?;
+        // The map lacks the new pages, and its lock would look like that of a running etcd.
+        drop(file);
+        Ok(MappedFile::open(&self.database)?)
+    }
+}
+
+fn is_done(backend: &Backend<'_>) -> Result<bool, Damage> {
+    Ok(backend.alarms()?.iter().any(|it| it.member == END_MARK))
+}
+
+/// The log of a restored member, to which entries are added.
+struct NewLog {
+    file: File,
+    buffer: Vec<u8>,
+    checksum: u32,
+    last: RaftSnapshot,
+}
+
+impl NewLog {
+    const BUFFER: usize = 1 << 20;
+
+    fn create(cluster: &NewCluster, path: &Path) -> Result<Self, RestoreError> {
+        let member = cluster
+            .members()
+            .iter()
+            .find(|it| it.name == Replay::MEMBER);
+        let buffer = cluster.log(member.ok_or(RestoreError::UnknownMember)?);
+        let mut records = Log::new(&buffer);
+        records.try_for_each(|record| record.map(drop))?;
+        Ok(Self {
+            file: OpenOptions::new().write(true).open(path)?,
+            checksum: records.checksum(),
+            buffer,
+            last: cluster.log_end(),
+        })
+    }
+
+    fn add_entry(&mut self, request: &[u8]) -> io::Result<()> {
+        self.last.index += 1;
+        let entry = Message::default().number(1, 0).number(2, self.last.term);
+        let entry = entry.number(3, self.last.index).bytes(4, request);
+        self.checksum = wal::append(&mut self.buffer, self.checksum, LogRecord::Entry(&entry.0));
+        if self.buffer.len() >= Self::BUFFER {
+            self.file.write_all(&self.buffer)?;
+            self.buffer.clear();
+        }
+        Ok(())
+    }
+
+    /// Adds the mark of the end, and commits all entries.
+    fn finish(mut self) -> io::Result<()> {
+        // Activates NOSPACE.
+        let alarm = Message::default()
+            .number(1, 1)
+            .number(2, END_MARK)
+            .number(3, 1);
+        let header = Message::default().number(1, 1);
+        self.add_entry(
+            &Message::default()
+                .bytes(10, &alarm.0)
+                .bytes(100, &header.0)
+                .0,
+        )?;
+        let state = Message::default().number(1, self.last.term).number(2, 0);
+        let state = state.number(3, self.last.index);
+        wal::append(&mut self.buffer, self.checksum, LogRecord::State(&state.0));
+        self.file.write_all(&self.buffer)
+    }
+}

@@ -1,0 +1,231 @@
+//! The request in an entry of the write-ahead log: etcd's `InternalRaftRequest`.
+
+use crate::Alarm;
+use crate::protobuf::{Value, take_field};
+use crate::v2_data::is_v2_request;
+
+/// A request that raft has accepted. etcd may still have refused it. Passwords and their hashes are not decoded.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Request<'a> {
+    /// Name of the user, or the common name of the client's certificate; empty for none.
+    pub user: &'a [u8],
+    /// Version of the users and roles for which the request was made. It is above 1 once there have been any.
+    pub auth_revision: u64,
+    /// What was requested.
+    pub action: Action<'a>,
+}
+
+/// The effect of a request, if it succeeds.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Action<'a> {
+    /// A put, a deletion or a transaction.
+    Write(Operation<'a>),
+    /// Ends the lease with this ID, and deletes its keys.
+    RevokeLease(i64),
+    /// Raises an alarm.
+    RaiseAlarm(Alarm),
+    /// Disarms an alarm.
+    DisarmAlarm(Alarm),
+    /// Turns authentication on or off.
+    SetAuth(bool),
+    /// Another request for the database, for example for a compaction, a lease or a user.
+    Other,
+    /// Nothing that a snapshot needs: a new leader, a log-in, the v2 API, or the members and the version of the cluster.
+    #[default]
+    None,
+}
+
+/// A write of keys.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Operation<'a> {
+    /// Writes a key.
+    Put {
+        /// The key.
+        key: &'a [u8],
+        /// None keeps the value.
+        value: Option<&'a [u8]>,
+        /// None keeps the lease; 0 is no lease.
+        lease: Option<i64>,
+    },
+    /// Deletes a range of keys.
+    Delete {
+        /// The first key.
+        key: &'a [u8],
+        /// The key after the last one; empty for a single key, and `\0` for no limit.
+        end: &'a [u8],
+    },
+    /// A transaction, without its reads.
+    Txn {
+        /// The comparisons.
+        conditions: Vec<Condition<'a>>,
+        /// The writes if all conditions hold.
+        success: Vec<Operation<'a>>,
+        /// The writes otherwise.
+        failure: Vec<Operation<'a>>,
+    },
+}
+
+/// A comparison of a transaction.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Condition<'a> {
+    /// The key.
+    pub key: &'a [u8],
+    /// The revision that the last write of the key must have; 0 if the key must not exist. None for other comparisons.
+    pub mod_revision: Option<i64>,
+}
+
+/// Limits the recursion. By default, etcd accepts half as many levels of transactions.
+const MAX_DEPTH: usize = 256;
+
+impl<'a> Request<'a> {
+    /// Decodes [`LogEntry::request`](crate::LogEntry::request). Returns none if it is malformed.
+    pub fn decode(message: &'a [u8]) -> Option<Self> {
+        let mut request = Self::default();
+        if is_v2_request(message) {
+            return Some(request);
+        }
+        for (field, value) in Fields::of(message)?.0 {
+            let Value::Bytes(content) = value else {
+                continue;
+            };
+            if field == 100 {
+                let header = Fields::of(content)?;
+                (request.user, request.auth_revision) = (header.bytes(2), header.number(3));
+            } else {
+                request.action = Action::decode(field, content)?;
+            }
+        }
+        Some(request)
+    }
+}
+
+impl<'a> Action<'a> {
+    fn decode(field: u64, message: &'a [u8]) -> Option<Self> {
+        let fields = Fields::of(message)?;
+        Some(match field {
+            4 => Self::Write(fields.put()),
+            5 => Self::Write(fields.delete()),
+            6 => Self::Write(fields.txn(0)?),
+            9 => Self::RevokeLease(fields.number(1).cast_signed()),
+            10 => {
+                let (member, kind) = (fields.number(2), fields.number(3) as i32);
+                match fields.number(1) {
+                    1 => Self::RaiseAlarm(Alarm { member, kind }),
+                    2 => Self::DisarmAlarm(Alarm { member, kind }),
+                    _ => Self::None,
+                }
+            }
+            1000 => Self::SetAuth(true),
+            1011 => Self::SetAuth(false),
+            2 | 1012 | 1300..=1302 => Self::None,
+            _ => Self::Other,
+        })
+    }
+}
+
+/// The fields of a message with their numbers.
+struct Fields<'a>(Vec<(u64, Value<'a>)>);
+
+impl<'a> Fields<'a> {
+    fn of(mut message: &'a [u8]) -> Option<Self> {
+        let mut fields = Vec::new();
+        while !message.is_empty() {
+            fields.push(take_field(&mut message)?);
+        }
+        Some(Self(fields))
+    }
+
+    fn number(&self, wanted: u64) -> u64 {
+        let found = self.0.iter().rev().find_map(|field| match *field {
+            (field, Value::Number(number)) if field == wanted => Some(number),
+            _ => None,
+        });
+        found.unwrap_or(0)
+    }
+
+    fn repeated(&self, wanted: u64) -> impl Iterator<Item = &'a [u8]> {
+        self.0.iter().filter_map(move |field| match *field {
+            (field, Value::Bytes(bytes)) if field == wanted => Some(bytes),
+            _ => None,
+        })
+    }
+
+    fn bytes(&self, wanted: u64) -> &'a [u8] {
+        self.repeated(wanted).last().unwrap_or_default()
+    }
+
+    fn put(&self) -> Operation<'a> {
+        Operation::Put {
+            key: self.bytes(1),
+            value: (self.number(5) == 0).then(|| self.bytes(2)),
+            lease: (self.number(6) == 0).then(|| self.number(3).cast_signed()),
+        }
+    }
+
+    fn delete(&self) -> Operation<'a> {
+        Operation::Delete {
+            key: self.bytes(1),
+            end: self.bytes(2),
+        }
+    }
+
+    fn txn(&self, depth: usize) -> Option<Operation<'a>> {
+        if depth == MAX_DEPTH {
+            return None;
+        }
+        let conditions = self.repeated(1).map(|it| Some(Self::of(it)?.condition()));
+        Some(Operation::Txn {
+            conditions: conditions.collect::<Option<_>>()?,
+            success: self.branch(2, depth)?,
+            failure: self.branch(3, depth)?,
+        })
+    }
+
+    fn branch(&self, wanted: u64, depth: usize) -> Option<Vec<Operation<'a>>> {
+        let mut operations = Vec::new();
+        for operation in self.repeated(wanted) {
+            match Self::of(operation)?.0.pop() {
+                Some((2, Value::Bytes(put))) => operations.push(Self::of(put)?.put()),
+                Some((3, Value::Bytes(delete))) => operations.push(Self::of(delete)?.delete()),
+                Some((4, Value::Bytes(txn))) => operations.push(Self::of(txn)?.txn(depth + 1)?),
+                _ => {}
+            }
+        }
+        Some(operations)
+    }
+
+    fn condition(&self) -> Condition<'a> {
+        let is_equality = self.number(1) == 0 && self.bytes(64).is_empty();
+        // The version and the revision of the creation are 0 only for a missing key.
+        let mod_revision = match self.number(2) {
+            0 if self.number(4) == 0 => Some(0),
+            1 if self.number(5) == 0 => Some(0),
+            2 => Some(self.number(6).cast_signed()),
+            _ => None,
+        };
+        Condition {
+            key: self.bytes(3),
+            mod_revision: mod_revision.filter(|_| is_equality),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protobuf::Message;
+
+    #[test]
+    fn nesting_of_transactions_is_limited() {
+        let nested = |levels| {
+            let wrap = |txn: Vec<u8>, _| {
+                let operation = Message::default().bytes(4, &txn);
+                Message::default().bytes(2, &operation.0).0
+            };
+            let txn = (1..levels).fold(Vec::new(), wrap);
+            Request::decode(&Message::default().bytes(6, &txn).0).is_some()
+        };
+        assert!(nested(MAX_DEPTH));
+        assert!(!nested(MAX_DEPTH + 1));
+    }
+}

@@ -149,6 +149,7 @@ impl Command {
     pub fn reads_file(&self) -> bool {
         let source = match self {
             Self::Health(args) => return args.reads_file(),
+            Self::History(args) => return args.reads_file(),
             Self::Get(args) => args.source(),
             Self::Export(args) => args.source(),
             Self::Count(args) => args.source(),

@@ -131,6 +131,7 @@ pub(super) const OURS_BELOW: &[(&str, &str)] = &[
     ("downgrade", "status"),
     ("member", "replace"),
     ("snapshot", "check"),
+    ("snapshot", "replay"),
     ("snapshot", "restore"),
     ("snapshot", "salvage"),
     ("snapshot", "status"),

@@ -30,11 +30,11 @@ pub fn arrange_for_deletion<T>(keys: &mut [T]) {
 }
 
 /// The keys of a range that one revision has deleted, in the order of its transaction.
-struct Deleted {
-    revision: i64,
-    keys: Vec<Vec<u8>>,
+pub(super) struct Deleted {
+    pub(super) revision: i64,
+    pub(super) keys: Vec<Vec<u8>>,
     /// Whether one of them had no lease. Most others have expired.
-    is_deliberate: bool,
+    pub(super) is_deliberate: bool,
 }
 
 impl Deleted {
@@ -138,7 +138,7 @@ async fn read_deletions(
 }
 
 /// Also returns the earliest revision that could change the result.
-fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion, i64) {
+pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion, i64) {
     let last_with_lease = deletions.last().map(|it| it.revision);
     while deletions.pop_if(|it| !it.is_deliberate).is_some() {}
     deletions.retain(|it| it.is_deliberate || it.is_beginning() || it.is_continuation());

@@ -93,8 +93,20 @@ impl KeyFile {
         if index.is_empty() && loss.damaged > 0 {
             return Err(damaged(&path, "no key can be read").hint("use another backup"));
         }
+        let file = Self::indexed(&path, file, index, revision, reporter);
+        Ok((file, loss))
+    }
+
+    /// A file with an index of all its keys. `path` is its name in messages.
+    pub(super) fn indexed(
+        path: &Path,
+        file: MappedFile,
+        index: Index,
+        revision: i64,
+        reporter: &Reporter,
+    ) -> Self {
         let opened = Opened {
-            path: path.clone(),
+            path: path.to_owned(),
             file: file.into(),
             transaction: 0,
             range: KeyRange::prefix(""),
@@ -102,13 +114,11 @@ impl KeyFile {
             latest: revision,
             index,
         };
-        let opened = Mutex::new(Some(Arc::new(opened)));
-        let file = Self {
-            source: SnapshotSource::new(&path, reporter),
+        Self {
+            source: SnapshotSource::new(path, reporter),
             is_always_verified: false,
-            opened,
-        };
-        Ok((file, loss))
+            opened: Mutex::new(Some(Arc::new(opened))),
+        }
     }
 
     /// Reads the file, unless an earlier request has done so.

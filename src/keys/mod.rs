@@ -13,6 +13,7 @@ pub mod import;
 mod key_file;
 pub mod keyspace;
 pub mod kubernetes;
+pub mod log;
 mod lookup;
 pub mod metrics;
 pub mod mirror;

@@ -39,7 +39,7 @@ pub fn is_losing_objects(object: &StoredObject) -> bool {
     kinds.contains(&object.name.kind.as_str()) && is_terminating(object)
 }
 
-pub(super) fn is_terminating(object: &StoredObject) -> bool {
+pub fn is_terminating(object: &StoredObject) -> bool {
     let content = object.content.as_ref();
     content.is_ok_and(|it| {
         it.pointer("/metadata/deletionTimestamp")

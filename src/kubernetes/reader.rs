@@ -217,7 +217,7 @@ impl ObjectReader {
         format!("{}{key}", self.prefix)
     }
 
-    pub(super) fn key_range(&self, range: &ObjectRange) -> KeyRange {
+    pub fn key_range(&self, range: &ObjectRange) -> KeyRange {
         let key = self.full_key(&range.key);
         if range.is_single {
             KeyRange::single(key)

@@ -61,6 +61,23 @@ impl Cluster {
         spec: &Spec,
         prepare: impl FnOnce(&[Member]) -> Result<()>,
     ) -> Result<Self> {
+        let deadline = Instant::now() + spec.start_timeout;
+        // A new member first asks the others for an existing cluster. If all start at once, none can answer, which takes up
+        // to 7 seconds. So the first one starts alone.
+        let mut cluster = Self::start_first(spec, prepare).await?;
+        for index in 1..spec.size {
+            cluster.spawn(index, spec)?;
+        }
+        cluster.wait_until_healthy(deadline).await?;
+        cluster.folder.keep();
+        Ok(cluster)
+    }
+
+    /// Starts only the first member, and waits until it has opened its data. It may have no leader.
+    pub async fn start_first(
+        spec: &Spec,
+        prepare: impl FnOnce(&[Member]) -> Result<()>,
+    ) -> Result<Self> {
         spec.check()?;
         let deadline = Instant::now() + spec.start_timeout;
         let (folder, ports) = Folder::open(spec)?;
@@ -81,18 +98,11 @@ impl Cluster {
             ports,
         };
         prepare(&cluster.members)?;
-        // A new member first asks the others for an existing cluster. If all start at once, none can answer, which takes up
-        // to 7 seconds. So the first one starts alone.
         cluster.spawn(0, spec)?;
         let first = cluster.ports.iter().take(1).map(|ports| ports.peer);
         cluster
             .wait_until_ready(first.collect(), "/version", deadline)
             .await?;
-        for index in 1..spec.size {
-            cluster.spawn(index, spec)?;
-        }
-        cluster.wait_until_healthy(deadline).await?;
-        cluster.folder.keep();
         Ok(cluster)
     }
 

@@ -6,6 +6,7 @@ mod changing;
 mod checking;
 mod comparing;
 mod encrypting;
+mod from_log;
 mod judging;
 mod reading;
 mod restoring;

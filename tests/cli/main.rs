@@ -35,6 +35,7 @@ mod nohup;
 mod own_flags;
 mod pipes;
 mod readme;
+mod recovery;
 mod schema;
 mod secrets;
 mod settings;

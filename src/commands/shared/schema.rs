@@ -30,6 +30,7 @@ use crate::commands::kv::du::growth::GrowthDocument;
 use crate::commands::kv::du::output::DuDocument;
 use crate::commands::kv::export::output::{ExportJobsOutput, ExportOutput};
 use crate::commands::kv::get::output::GetOutput;
+use crate::commands::kv::history::log::LogHistoryOutput;
 use crate::commands::kv::history::output::HistoryOutput;
 use crate::commands::kv::import::output::{ImportDocument, ImportDryRunDocument};
 use crate::commands::kv::ls::LsDocument;
@@ -68,6 +69,7 @@ use crate::commands::maintenance::health::output::HealthOutput;
 use crate::commands::maintenance::migrate::MigrateOutput;
 use crate::commands::maintenance::ping::output::PingDocument;
 use crate::commands::maintenance::snapshot::check::output::SnapshotCheckDocument;
+use crate::commands::maintenance::snapshot::replay::output::SnapshotReplayOutput;
 use crate::commands::maintenance::snapshot::restore::output::SnapshotRestoreDocument;
 use crate::commands::maintenance::snapshot::salvage::SnapshotSalvageOutput;
 use crate::commands::maintenance::snapshot::save::output::SnapshotSaveOutput;
@@ -109,6 +111,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("revert", of::<ImportDocument<'_>>()),
         ("undelete", of::<ImportDocument<'_>>()),
         ("history", of::<HistoryOutput>()),
+        ("history-wal", of::<LogHistoryOutput>()),
         ("lock-detach", of::<DetachedLockOutput>()),
         ("lock-status", of::<LockStatusOutput>()),
         ("lease-grant", of::<LeaseGrantOutput>()),
@@ -145,6 +148,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("snapshot-save", of::<SnapshotSaveOutput>()),
         ("snapshot-status", of::<SnapshotStatusDocument<'_>>()),
         ("snapshot-check", of::<SnapshotCheckDocument<'_>>()),
+        ("snapshot-replay", of::<SnapshotReplayOutput>()),
         ("snapshot-restore", of::<SnapshotRestoreDocument<'_>>()),
         ("snapshot-salvage", of::<SnapshotSalvageOutput>()),
         ("check-perf", of::<CheckPerfDocument<'_>>()),

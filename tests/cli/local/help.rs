@@ -214,6 +214,8 @@ fn abbreviations_outlive_new_commands() {
         ("ma --help", "make-mirror"),
         ("snapshot s -h", "snapshot save"),
         ("snapshot sa -h", "snapshot save"),
+        ("snapshot r -h", "snapshot restore"),
+        ("snapshot re -h", "snapshot restore"),
         ("h -h", "help"),
         ("mi -h", "mirror"),
         ("member re -h", "member remove"),

@@ -1,5 +1,6 @@
 //! `kube restore`: writes manifests that bring earlier objects back.
 
+mod log;
 mod plan;
 mod report;
 
@@ -17,16 +18,17 @@ use crate::base::error::{Error, Result};
 use crate::base::{Outcome, counted};
 use crate::keys::KeySource;
 use crate::kubernetes::conflicts::{self, Conflicts};
-use crate::kubernetes::deletion;
+use crate::kubernetes::{ObjectReader, Selected, Selection, deletion};
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, revision};
+use crate::settings::options::{Candidates, LogOptions, revision};
 
 const EXAMPLES: &str = "\
 Examples:
   etcdtool kube restore ns/shop --from monday.db > shop.yaml
   etcdtool kube restore cm/a -n shop --from monday.db | kubectl create -f -
   etcdtool kube restore cm/a -n shop --rev 4711    # deleted in this revision
+  etcdtool kube restore ns/shop --from /var/lib/etcd --wal     # without backup
   etcdtool kube restore crd/widgets.example.com --with-resources --rev 4711
 
 etcd keeps earlier revisions for 5 to 10 minutes; `kube log -o table` shows those of an object.
@@ -47,6 +49,8 @@ pub struct KubeRestoreArgs {
     /// Take the objects as of REVISION, or from before their deletion in it
     #[arg(long, value_name = "REVISION", value_parser = revision)]
     rev: Option<i64>,
+    #[command(flatten)]
+    log: LogOptions,
     /// Add the custom resources of each definition, from all namespaces
     #[arg(long)]
     with_resources: bool,
@@ -70,21 +74,16 @@ pub(super) async fn run(
     }
     let mut show = ShowObjects::documents(printer)?;
     let selection = args.filter.selection(&args.objects)?;
-    let source = KeySource::verified(args.from.as_deref(), cx.endless_connection());
-    let earlier = args.reader.open(source, false, cx).await?;
-    let asked = args.rev.unwrap_or(0);
-    let earlier = earlier.at(asked);
-    let selected = selection.resolve(&earlier).await?;
-    let earlier = deletion::go_before(earlier, &selected).await?;
-    if earlier.revision() != asked {
-        let message = format!(
-            "reading revision {}, before the deletion",
-            earlier.revision()
-        );
-        cx.reporter().status(&message);
-    }
+    let Earlier {
+        reader,
+        selected,
+        lacking,
+    } = match args.from.as_deref() {
+        Some(data_dir) if args.log.wal => log::earlier(args, data_dir, &selection, cx).await?,
+        _ => earlier(args, &selection, cx).await?,
+    };
     let mut problems = Problems::new(cx.reporter()).naming_all();
-    let mut plan = Plan::read(&earlier, selected, args.with_resources, &mut problems).await?;
+    let mut plan = Plan::read(&reader, selected, args.with_resources, &mut problems).await?;
     if plan.objects.is_empty() {
         problems.end()?;
         return Err(plan.nothing_to_restore());
@@ -116,7 +115,42 @@ pub(super) async fn run(
             "`etcdtool get --raw` with a key and the same --from or --rev reads its stored value",
         ));
     }
+    if lacking > 0 {
+        let objects = counted(lacking, "object", "objects");
+        let error = Error::failed(format!(
+            "the manifest lacks {objects} without a value in the log"
+        ));
+        return Err(error.hint("--from FILE restores older objects from a backup"));
+    }
     Ok(Outcome::DONE)
+}
+
+/// The objects before their deletion.
+struct Earlier {
+    reader: ObjectReader,
+    selected: Vec<Selected>,
+    /// Number of selected objects that are known to have existed, but that the reader lacks.
+    lacking: usize,
+}
+
+async fn earlier(args: &KubeRestoreArgs, selection: &Selection, cx: &Context) -> Result<Earlier> {
+    let source = KeySource::verified(args.from.as_deref(), cx.endless_connection());
+    let asked = args.rev.unwrap_or(0);
+    let reader = args.reader.open(source, false, cx).await?.at(asked);
+    let selected = selection.resolve(&reader).await?;
+    let reader = deletion::go_before(reader, &selected).await?;
+    if reader.revision() != asked {
+        let message = format!(
+            "reading revision {}, before the deletion",
+            reader.revision()
+        );
+        cx.reporter().status(&message);
+    }
+    Ok(Earlier {
+        reader,
+        selected,
+        lacking: 0,
+    })
 }
 
 /// The conflicts with the current cluster, which may be the one that is lost.

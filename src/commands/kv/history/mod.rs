@@ -1,5 +1,6 @@
 //! `history`: shows the changes of keys that the cluster still has.
 
+pub mod log;
 pub mod output;
 
 use std::ffi::OsString;
@@ -24,13 +25,17 @@ Examples:
   etcdtool history config --diff              # only the changed lines
   etcdtool history app/ --prefix --rev 4711   # from that revision on
   etcdtool history config --backups /var/backups/etcd --at '1 day ago'
+  etcdtool history app/ --prefix --from /var/lib/etcd --wal   # also compacted
   etcdtool history app/ --prefix -o jsonl | jq 'select(.type == \"delete\")'
 
 After a compaction, only the last earlier write of each key is left. The member reads all its
 revisions since then, and delays writes meanwhile: in a large database, begin at a later --rev.
 
 The files of `backup create` have earlier changes, and times. With --backups, all changes are kept
-in memory.";
+in memory.
+
+With --wal, the number of each change is the index of its entry in the log, not a revision. The log
+has requests, not results: those that may not have been applied are marked.";
 
 /// Show the changes of keys, the newest one last
 #[derive(Args, Clone, Debug)]
@@ -54,16 +59,31 @@ pub struct HistoryArgs {
     /// Show the changed lines instead of the values
     #[arg(long)]
     diff: bool,
+    /// Data directory of a member, which may be running, for --wal
+    #[arg(long, value_name = "DATA_DIR", value_hint = clap::ValueHint::DirPath, requires = "wal")]
+    from: Option<PathBuf>,
+    /// Show the requests in the write-ahead log, also compacted ones
+    #[arg(long, requires = "from", conflicts_with_all = ["rev", "backups", "at", "diff"])]
+    wal: bool,
+}
+
+impl HistoryArgs {
+    pub fn reads_file(&self) -> bool {
+        self.wal
+    }
 }
 
 pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    let mut show = printer.list::<HistoryOutput>()?;
     let key = bytes_of(&args.key);
     let range = if args.prefix {
         KeyRange::prefix(key)
     } else {
         KeyRange::single(key)
     };
+    if let Some(data_dir) = &args.from {
+        return log::show(data_dir, &range, cx, printer);
+    }
+    let mut show = printer.list::<HistoryOutput>()?;
     if let Some(directory) = &args.backups {
         return with_backups(args, range, directory, cx, show).await;
     }

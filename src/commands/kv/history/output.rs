@@ -35,7 +35,7 @@ pub struct HistoryOutput {
 
 #[derive(Clone, Copy, Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-enum ChangeType {
+pub(super) enum ChangeType {
     Put,
     Delete,
 }
@@ -63,10 +63,17 @@ impl ChangeType {
         }
     }
 
-    fn name(self) -> &'static str {
+    pub(super) fn name(self) -> &'static str {
         match self {
             Self::Put => "put",
             Self::Delete => "delete",
+        }
+    }
+
+    pub(super) fn tone(self) -> Tone {
+        match self {
+            Self::Put => Tone::Plain,
+            Self::Delete => Tone::Bad,
         }
     }
 }
@@ -127,12 +134,8 @@ impl List for HistoryOutput {
 
     fn plain(&self, event: &Event, out: &mut Text<'_>) -> io::Result<()> {
         let (change, kv) = (ChangeType::of(event), pair(event));
-        let tone = match change {
-            ChangeType::Put => Tone::Plain,
-            ChangeType::Delete => Tone::Bad,
-        };
         write!(out, "{} ", kv.mod_revision)?;
-        out.in_tone(tone, |out| {
+        out.in_tone(change.tone(), |out| {
             write!(out, "{} ", change.name())?;
             out.key(kv.key)
         })?;

@@ -2,6 +2,7 @@
 
 pub mod check;
 pub mod file;
+pub mod replay;
 pub mod restore;
 pub mod salvage;
 pub mod save;
@@ -10,6 +11,7 @@ pub mod status;
 use clap::Subcommand;
 
 use self::check::{CheckArgs, check};
+use self::replay::ReplayArgs;
 use self::restore::RestoreArgs;
 use self::salvage::SalvageArgs;
 use self::save::{SaveArgs, run_save};
@@ -27,7 +29,10 @@ pub enum SnapshotCommand {
     Save(SaveArgs),
     Status(StatusArgs),
     Check(CheckArgs),
+    // They were unambiguous before `replay` existed.
+    #[command(aliases = ["r", "re"])]
     Restore(RestoreArgs),
+    Replay(ReplayArgs),
     Salvage(SalvageArgs),
 }
 
@@ -43,6 +48,7 @@ impl SnapshotCommand {
             Self::Status(args) => args.run(cx, printer),
             Self::Check(args) => check(args, cx, printer).await,
             Self::Restore(args) => restore::run(args, cx, printer).await,
+            Self::Replay(args) => Box::pin(replay::run(args, cx, printer)).await,
             Self::Salvage(args) => salvage::run(args, cx, printer).await,
         }
     }

@@ -22,7 +22,7 @@ use crate::playground::{Cluster, Spec};
 use crate::settings::context::Context;
 
 /// etcd reads the whole database before it is ready.
-const START_TIMEOUT: Duration = Duration::from_secs(600);
+pub(crate) const START_TIMEOUT: Duration = Duration::from_secs(600);
 
 /// Starts etcd, and reads all keys. After a signal, returns its exit code instead.
 pub(crate) async fn boot(
@@ -34,7 +34,9 @@ pub(crate) async fn boot(
 ) -> Result<std::result::Result<Booted, Outcome>> {
     let spec = Spec::single(etcd.to_owned(), START_TIMEOUT);
     spec.check()?;
-    check_version(file, etcd).await?;
+    let needed = Backend::parse(file).and_then(|backend| backend.storage_version());
+    let needed = needed.ok().flatten().and_then(|it| it.parse().ok());
+    check_version(etcd, needed).await?;
     let folder = tempfile::tempdir().map_err(anyhow::Error::from)?;
     let copy = folder.path().join("data");
     let (source, data_dir) = (Arc::clone(file), copy.clone());
@@ -65,8 +67,8 @@ pub(crate) async fn boot(
     }
 }
 
-/// Fails if the program is not etcd, or too old for the backup, which would then look damaged.
-async fn check_version(file: &MappedFile, etcd: &Path) -> Result<()> {
+/// Returns the version of the program. Fails if it is not etcd, or too old for the backup, which would then look damaged.
+pub(crate) async fn check_version(etcd: &Path, needed: Option<Minor>) -> Result<Minor> {
     let name = etcd.display();
     let output = process::command(etcd.as_os_str(), &["--version".into()]).output();
     let output = output.await.map_err(anyhow::Error::from)?;
@@ -74,17 +76,12 @@ async fn check_version(file: &MappedFile, etcd: &Path) -> Result<()> {
     let mut lines = output.lines();
     let version = lines.find_map(|line| line.strip_prefix("etcd Version: ")?.parse::<Minor>().ok());
     let version = version.ok_or_else(|| Error::usage(format!("{name} is not etcd")))?;
-    let needed = Backend::parse(file).and_then(|backend| backend.storage_version());
-    let needed = needed
-        .ok()
-        .flatten()
-        .and_then(|it| it.parse::<Minor>().ok());
     match needed {
         Some(needed) if needed > version => {
             let message = format!("the backup is of etcd {needed}, and {name} is {version}");
             Err(Error::usage(message).hint(format!("name etcd {needed} with --etcd PATH")))
         }
-        _ => Ok(()),
+        _ => Ok(version),
     }
 }
 

@@ -1,5 +1,7 @@
 //! `undelete`: restores deleted keys.
 
+mod log;
+
 use clap::Args;
 
 use super::import::output::ImportOutput;
@@ -14,7 +16,7 @@ use crate::keys::deletion::{Deletion, LastDeletion, last_deletion};
 use crate::keys::diff::KeyDifference;
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{FilterOptions, revision};
+use crate::settings::options::{FilterOptions, LogOptions, revision};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -22,6 +24,7 @@ Examples:
   etcdtool undelete app/ --prefix --dry-run
   etcdtool undelete app/ --prefix --rev 4711          # keys that existed then
   etcdtool undelete app/ --prefix --from backup.db    # after a compaction
+  etcdtool undelete app/ --prefix --from /var/lib/etcd --wal   # without backup
 
 By default it restores the keys that the last deletion has removed; exit code 5 if it is not clear
 where that began. To find it, the member reads its revisions back to there, and delays writes
@@ -40,6 +43,8 @@ pub struct UndeleteArgs {
     #[arg(long, value_name = "REVISION", value_parser = revision)]
     rev: Option<i64>,
     #[command(flatten)]
+    log: LogOptions,
+    #[command(flatten)]
     filter: FilterOptions,
 }
 
@@ -47,6 +52,10 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
     printer.check::<ImportOutput>()?;
     let (options, range) = (&args.options, args.options.range());
     args.filter.check_range(&range)?;
+    if let Some(data_dir) = options.from.as_deref().filter(|_| args.log.wal) {
+        let differences = log::missing_keys(args, data_dir, cx).await?;
+        return restore(options, differences, cx, printer).await;
+    }
     let deletion = match (args.rev, &options.from) {
         (None, None) => Some(find_deletion(&range, cx).await?),
         _ => None,
@@ -59,16 +68,27 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
     if then == 0 && (now == 0 || !range.is_single()) {
         return Err(nothing_to_restore(options, source, revision, cx).await);
     }
-    let (mut differences, filter) = (changes.differences, args.filter.patterns());
+    let mut differences = changes.differences;
+    let all = format!("--rev {revision}");
+    keep_missing(&mut differences, args, deletion.as_ref(), &all, cx);
+    restore(options, differences, cx, printer).await
+}
+
+/// Keeps the selected keys that are missing now, and of a deletion only its own. `all` is the flag for all keys of that state.
+fn keep_missing(
+    differences: &mut Vec<KeyDifference>,
+    args: &UndeleteArgs,
+    deletion: Option<&Deletion>,
+    all: &str,
+    cx: &Context,
+) {
+    let filter = args.filter.patterns();
     differences.retain(|difference| match difference {
         KeyDifference {
             old: Some(old),
             new: None,
         } => {
-            filter.accepts(&Pair::from(old))
-                && deletion
-                    .as_ref()
-                    .is_none_or(|it| it.keys.contains(&old.key))
+            filter.accepts(&Pair::from(old)) && deletion.is_none_or(|it| it.keys.contains(&old.key))
         }
         _ => false,
     });
@@ -77,10 +97,9 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
         let message = format!("no {selected}key of that state is missing");
         cx.reporter().status(&message);
     }
-    if deletion.is_some() && !range.is_single() {
-        leave_out_leases(&mut differences, revision, cx);
+    if deletion.is_some() && !args.options.range().is_single() {
+        leave_out_leases(differences, all, cx);
     }
-    restore(options, differences, cx, printer).await
 }
 
 async fn nothing_to_restore(
@@ -112,13 +131,13 @@ fn describe(range: &KeyRange) -> String {
 }
 
 /// Such keys belong to a running process, such as the holder of a lock.
-fn leave_out_leases(differences: &mut Vec<KeyDifference>, revision: i64, cx: &Context) {
+fn leave_out_leases(differences: &mut Vec<KeyDifference>, flag: &str, cx: &Context) {
     let all = differences.len();
     differences.retain(|it| it.old.as_ref().is_none_or(|old| old.lease == 0));
     if differences.len() < all {
         let keys = counted(all - differences.len(), "key", "keys");
         cx.reporter().warn(&format!(
-            "leaving out {keys} with a lease: --rev {revision} restores all keys"
+            "leaving out {keys} with a lease: {flag} restores all keys"
         ));
     }
 }
@@ -127,18 +146,43 @@ async fn find_deletion(range: &KeyRange, cx: &Context) -> Result<Deletion> {
     let progress = cx.reporter().progress("searching", None, Unit::Items);
     let found = last_deletion(&cx.endless_connection(), range, &progress).await?;
     drop(progress);
+    accept(found, range, &HISTORY, cx)
+}
+
+/// The words for a source of deletions.
+struct Terms {
+    source: &'static str,
+    step: &'static str,
+    steps: &'static str,
+    /// The flag that selects the state after a step.
+    flag: &'static str,
+    /// The hint if the source has no deletion.
+    elsewhere: &'static str,
+}
+
+const HISTORY: Terms = Terms {
+    source: "history",
+    step: "revision",
+    steps: "revisions",
+    flag: "--rev",
+    elsewhere: "after a compaction, --from FILE restores keys from a backup, and --from DATA_DIR --wal from a member's log",
+};
+
+/// Reports a deletion, and fails for any other result of the search.
+fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms, cx: &Context) -> Result<Deletion> {
+    let Terms {
+        source, step, flag, ..
+    } = terms;
     let (kind, message, hint) = match found {
         LastDeletion::Found(deletion) => {
-            report(&deletion, cx);
+            report(&deletion, terms, cx);
             return Ok(deletion);
         }
         LastDeletion::Unclear { earliest, last } => (
             Kind::ConditionNotMet,
+            format!("nothing was restored: the last deletion may have begun before {step} {last}"),
             format!(
-                "nothing was restored: the last deletion may have begun before revision {last}"
-            ),
-            format!(
-                "if it began with revision {earliest}, --rev {} restores its keys; if it is revision {last} alone, --rev {} does; --dry-run shows them",
+                "if it began with {step} {earliest}, {flag} {} restores its keys; if it is {step} {last} alone, {flag} {} does; --dry-run shows them",
                 earliest - 1,
                 last - 1
             ),
@@ -154,32 +198,35 @@ async fn find_deletion(range: &KeyRange, cx: &Context) -> Result<Deletion> {
         LastDeletion::OnlyWithLease(revision) => (
             Kind::NotFound,
             format!(
-                "only keys with a lease were deleted with the prefix '{}', last in revision {revision}",
+                "only keys with a lease were deleted with the prefix '{}', last in {step} {revision}",
                 printable(range.key())
             ),
             format!(
-                "most of them have expired; --rev {} restores those of that revision",
+                "most of them have expired; {flag} {} restores those of that {step}",
                 revision - 1
             ),
         ),
         LastDeletion::None => (
             Kind::NotFound,
-            format!("the history has no deletion of {}", describe(range)),
-            "after a compaction, --from FILE restores keys from a backup".to_owned(),
+            format!("the {source} has no deletion of {}", describe(range)),
+            terms.elsewhere.to_owned(),
         ),
     };
     Err(Error::new(kind, message).hint(hint))
 }
 
-fn report(deletion: &Deletion, cx: &Context) {
+fn report(deletion: &Deletion, terms: &Terms, cx: &Context) {
+    let Terms {
+        step, steps, flag, ..
+    } = terms;
     let mut message = match deletion.revisions {
-        (first, last) if first < last => format!("last deletion: revisions {first} to {last}"),
-        (_, last) => format!("last deletion: revision {last}"),
+        (first, last) if first < last => format!("last deletion: {steps} {first} to {last}"),
+        (_, last) => format!("last deletion: {step} {last}"),
     };
     if let Some((first, last)) = deletion.previous {
         let before = first - 1;
         message +=
-            &format!("; the one before is revision {last}: --rev {before} also restores that");
+            &format!("; the one before is {step} {last}: {flag} {before} also restores that");
     }
     cx.reporter().status(&message);
 }

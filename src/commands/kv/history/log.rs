@@ -1,0 +1,176 @@
+//! `history --wal`: the requests in the write-ahead log of a member.
+
+use std::io::{self, Write};
+use std::path::Path;
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::output::ChangeType;
+use crate::base::error::Result;
+use crate::base::{Outcome, printable};
+use crate::client::request::KeyRange;
+use crate::keys::log::{Change, Doubt, LoggedWrite, MemberLog};
+use crate::output::diff::write_value;
+use crate::output::key_value::{Key, lease_id, text_or_base64};
+use crate::output::{List, Printer, Table, Text, table};
+use crate::settings::context::Context;
+
+pub(super) fn show(
+    data_dir: &Path,
+    range: &KeyRange,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    let mut show = printer.list::<LogHistoryOutput>()?;
+    let log = MemberLog::open(data_dir, None, cx.reporter())?;
+    let mut list = LogHistoryOutput {
+        first_index: log.first_index(),
+        last_index: log.content().last_index,
+        changes: Vec::new(),
+        warnings: Vec::new(),
+    };
+    let reach = format!(
+        "{}; keys that were last written before are missing",
+        log.describe()
+    );
+    cx.reporter().status(&reach);
+    show.begin(&list)?;
+    let mut is_empty = true;
+    log.each_write(range, list.last_index, |write| {
+        is_empty = false;
+        show.item(&list, write)
+    })?;
+    list.warnings = cx.reporter().warnings();
+    show.end(&list)?;
+    // The hint of the other commands names a flag that this one lacks.
+    log.check_intact()
+        .map_err(|error| error.hint("use the log of another member"))?;
+    if is_empty {
+        cx.reporter().status("it has no write of these keys");
+    }
+    Ok(Outcome::DONE)
+}
+
+/// The output of `history --wal`. With jsonl each change is a line.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct LogHistoryOutput {
+    /// Index of the first entry of the log.
+    first_index: u64,
+    /// Index of its last entry.
+    last_index: u64,
+    /// The requested changes, the newest one last.
+    // They are written as they are read.
+    changes: Vec<RequestedChange<'static>>,
+    /// The warnings on standard error.
+    warnings: Vec<String>,
+}
+
+/// A change that was requested. Keys and values are text if they are UTF-8, else base64.
+#[derive(Debug, Serialize, JsonSchema)]
+struct RequestedChange<'a> {
+    /// Index of the entry in the log. The changes of a transaction have the same one.
+    index: u64,
+    r#type: ChangeType,
+    #[serde(flatten)]
+    key: Key<'a>,
+    /// The key after the last one, for the deletion of a range; a zero byte for no limit.
+    range_end: Option<Key<'a>>,
+    /// Missing for a deletion, and for a put that keeps the value.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    value: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    value_base64: Option<String>,
+    /// ID of the attached lease, or of the lease whose end deletes the key, in hex.
+    lease: Option<String>,
+    /// The user, or the common name of the client's certificate.
+    user: Option<String>,
+    /// Why the change may not have been applied; null if the log shows no reason.
+    doubt: Option<Doubt>,
+}
+
+fn change_type(write: &LoggedWrite<'_>) -> ChangeType {
+    match write.change {
+        Change::Put { .. } => ChangeType::Put,
+        Change::Delete { .. } | Change::Revoke { .. } => ChangeType::Delete,
+    }
+}
+
+fn value<'a>(write: &LoggedWrite<'a>) -> Option<&'a [u8]> {
+    match write.change {
+        Change::Put { value, .. } => value,
+        _ => None,
+    }
+}
+
+fn range_end<'a>(write: &LoggedWrite<'a>) -> Option<&'a [u8]> {
+    match write.change {
+        Change::Delete { end, .. } if !end.is_empty() => Some(end),
+        _ => None,
+    }
+}
+
+/// What the key and the value do not show.
+fn notes(write: &LoggedWrite<'_>) -> Vec<String> {
+    let change = match (write.change, range_end(write)) {
+        (_, Some(end)) if KeyRange::prefix(write.key).end() == Some(end) => {
+            Some("prefix".to_owned())
+        }
+        (_, Some(b"\0")) => Some("and all later keys".to_owned()),
+        (_, Some(end)) => Some(format!("up to {}", printable(end))),
+        (Change::Put { value: None, .. }, _) => Some("same value".to_owned()),
+        (Change::Revoke { .. }, _) => Some("end of its lease".to_owned()),
+        _ => None,
+    };
+    let user = (!write.user.is_empty()).then(|| format!("by {}", printable(write.user)));
+    let doubt = write.doubt.map(|doubt| doubt.describe().to_owned());
+    [change, user, doubt].into_iter().flatten().collect()
+}
+
+impl List for LogHistoryOutput {
+    const ITEMS: &'static str = "changes";
+    type Item<'i> = &'i LoggedWrite<'i>;
+
+    fn view(&self, write: Self::Item<'_>) -> impl Serialize {
+        let (value, value_base64) = value(write).map_or((None, None), text_or_base64);
+        RequestedChange {
+            index: write.index,
+            r#type: change_type(write),
+            key: write.key.into(),
+            range_end: range_end(write).map(Key::from),
+            value,
+            value_base64,
+            lease: match write.change {
+                Change::Put { lease, .. } | Change::Revoke { lease } => lease_id(lease),
+                Change::Delete { .. } => None,
+            },
+            user: (!write.user.is_empty())
+                .then(|| String::from_utf8_lossy(write.user).into_owned()),
+            doubt: write.doubt,
+        }
+    }
+
+    fn plain(&self, write: Self::Item<'_>, out: &mut Text<'_>) -> io::Result<()> {
+        let (change, notes) = (change_type(write), notes(write));
+        write!(out, "{} ", write.index)?;
+        out.in_tone(change.tone(), |out| {
+            write!(out, "{} ", change.name())?;
+            out.key(write.key)
+        })?;
+        if !notes.is_empty() {
+            write!(out, " ({})", notes.join(", "))?;
+        }
+        out.write_all(b"\n")?;
+        value(write).map_or(Ok(()), |value| write_value(value, out))
+    }
+
+    fn table<'i>(&self, writes: impl IntoIterator<Item = Self::Item<'i>>) -> Table {
+        table!(writes, |write| {
+            "INDEX" => write.index,
+            "CHANGE" => change_type(write).name(),
+            "KEY" => printable(write.key),
+            "NOTES" => notes(write).join(", "),
+            "VALUE" => printable(value(write).unwrap_or_default()),
+        })
+    }
+}

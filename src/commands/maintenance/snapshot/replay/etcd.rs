@@ -1,0 +1,99 @@
+//! One run of etcd, which applies entries of a log to a database.
+
+use std::fmt::Display;
+use std::time::Duration;
+
+use etcd_files::{Backend, MappedFile, Replay};
+use tempfile::TempDir;
+use tokio::time::{Instant, sleep};
+
+use crate::base::error::{Error, Result, Stage};
+use crate::base::{Reporter, Unit};
+use crate::commands::local::playground;
+use crate::keys::log::MemberLog;
+use crate::playground::{Cluster, Spec};
+
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
+
+pub(super) struct Replayer<'a> {
+    pub(super) spec: Spec,
+    pub(super) log: &'a MemberLog,
+    pub(super) reporter: &'a Reporter,
+}
+
+/// A database in a temporary directory.
+pub(super) struct Replayed {
+    pub(super) file: MappedFile,
+    /// Without the space that etcd has reserved at the end of the file.
+    pub(super) size: usize,
+    pub(super) revision: i64,
+    pub(super) index: u64,
+    // The last field, because fields are dropped in order: Windows does not remove open files.
+    _folder: TempDir,
+}
+
+impl Replayer<'_> {
+    /// Applies the entries up to index `until` that the database lacks to a copy of it.
+    pub(super) async fn run(&self, database: &MappedFile, until: u64) -> Result<Replayed> {
+        let folder = tempfile::tempdir().map_err(failed)?;
+        let data_dir = folder.path().join("data");
+        let replay =
+            Replay::prepare(database, self.log.content(), until, &data_dir).map_err(failed)?;
+        let mut spec = self.spec.clone();
+        // The alarms in the log decide which writes are refused, not the size of the copy.
+        spec.etcd_arg = vec![
+            "--quota-backend-bytes=-1".into(),
+            "--data-dir".into(),
+            data_dir.into(),
+        ];
+        let started = Cluster::start_first(&spec, |_| Ok(())).await;
+        let mut cluster =
+            started.map_err(|error| playground::explain(error).about("the replay failed"))?;
+        tokio::select! {
+            applied = self.wait_until_applied(&replay) => applied?,
+            ended = cluster.next_ended() => {
+                let lines = ended.map_err(playground::explain)?.map(|it| it.log_lines);
+                let error = Error::failed("etcd has ended during the replay");
+                let add = |error: Error, line: String| error.cause(Stage::Local, None, line);
+                return Err(lines.into_iter().flatten().fold(error, add));
+            }
+        }
+        cluster.stop().await.map_err(playground::explain)?;
+        let file = replay.finish(database).map_err(failed)?;
+        let backend = Backend::parse(&file).map_err(failed)?;
+        Ok(Replayed {
+            size: usize::try_from(backend.database().size()).map_err(failed)?,
+            revision: backend.revision().map_err(failed)?,
+            index: backend.applied_index().map_err(failed)?,
+            file,
+            _folder: folder,
+        })
+    }
+
+    async fn wait_until_applied(&self, replay: &Replay) -> Result<()> {
+        let bar = self
+            .reporter
+            .progress("replaying", Some(replay.entries()), Unit::Items);
+        let (timeout, mut applied, mut since) = (self.spec.start_timeout, 0, Instant::now());
+        while since.elapsed() < timeout {
+            match replay.progress() {
+                Some(progress) if progress.is_done => return Ok(()),
+                Some(progress) if progress.entries > applied => {
+                    bar.advance(progress.entries - applied);
+                    (applied, since) = (progress.entries, Instant::now());
+                }
+                _ => {}
+            }
+            sleep(POLL_INTERVAL).await;
+        }
+        Err(Error::failed(format!(
+            "etcd has applied no entry for {timeout:?}"
+        )))
+    }
+}
+
+fn failed(error: impl Display) -> Error {
+    Error::failed("the replay failed")
+        .cause(Stage::Local, None, error.to_string())
+        .hint("TMPDIR needs room for two copies of the database, and for the log")
+}

@@ -1,0 +1,191 @@
+//! `snapshot replay`: brings a backup forward with the write-ahead log of a member.
+
+mod etcd;
+pub mod output;
+mod search;
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use clap::Args;
+use clap::builder::{OsStringValueParser, TypedValueParser};
+use etcd_files::{Checksum, MappedFile};
+use sha2::{Digest, Sha256};
+
+use self::etcd::{Replayed, Replayer};
+use self::output::SnapshotReplayOutput;
+use super::check::boot::{START_TIMEOUT, check_version};
+use super::file::read;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::files::{Target, is_stdout};
+use crate::base::process::Signals;
+use crate::base::{Outcome, Reporter};
+use crate::commands::shared::overwrite::OverwriteOptions;
+use crate::keys::log::MemberLog;
+use crate::keys::log::continuation::Position;
+use crate::keys::snapshot_error::{damaged, in_use};
+use crate::keys::snapshot_file::{check_complete, summarize};
+use crate::output::{FilePath, Printer};
+use crate::playground::Spec;
+use crate::settings::context::Context;
+use crate::settings::options::revision;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool snapshot replay old.db new.db --wal /var/lib/etcd
+  etcdtool history app/ --prefix --from /var/lib/etcd --wal   # deleted in 4711
+  etcdtool snapshot replay old.db new.db --wal /var/lib/etcd --until-index 4710
+
+etcd applies the entries to a copy in TMPDIR, without serving clients. The result is compared with
+the member's database; a warning follows if that is not possible. Exit code 5 if the log does not
+continue the backup, 6 if one of them is damaged or the result differs. See `etcdtool help recovery`.";
+
+/// Bring a backup forward with the write-ahead log of a member
+///
+/// NEW is an ordinary snapshot, with the original revisions, users and leases. The member may be running; its files are
+/// only read.
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct ReplayArgs {
+    /// Snapshot to begin with
+    #[arg(value_name = "BACKUP", value_parser = OsStringValueParser::new().map(PathBuf::from))]
+    backup: PathBuf,
+    /// Snapshot to write
+    #[arg(value_name = "NEW", value_parser = OsStringValueParser::new().map(PathBuf::from))]
+    new: PathBuf,
+    /// Data directory of a member, or the directory of its log
+    #[arg(long, value_name = "DATA_DIR", value_hint = clap::ValueHint::DirPath)]
+    wal: PathBuf,
+    /// End with the entry INDEX [default: the last committed one]
+    #[arg(long, value_name = "INDEX")]
+    until_index: Option<u64>,
+    /// End with the entry that has made REVISION
+    #[arg(long, value_name = "REVISION", value_parser = revision, conflicts_with = "until_index")]
+    until_rev: Option<i64>,
+    /// Path of the etcd program, of the cluster's version [default: the one in PATH]
+    #[arg(
+        long,
+        value_name = "PATH",
+        default_value = "etcd",
+        hide_default_value = true
+    )]
+    etcd: PathBuf,
+    #[command(flatten)]
+    overwrite: OverwriteOptions,
+}
+
+pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    if args.new == Path::new("-") || is_stdout(&args.new) {
+        return Err(Error::usage(
+            "standard output has the result: name a file for the snapshot",
+        ));
+    }
+    printer.check::<SnapshotReplayOutput>()?;
+    let spec = Spec::single(args.etcd.clone(), START_TIMEOUT);
+    spec.check()?;
+    args.overwrite
+        .confirm([&args.new], Some(&args.backup), cx)?;
+    let reporter = cx.reporter();
+    let (backup, position) = open_backup(&args.backup, reporter)?;
+    check_end(args, &position)?;
+    let version = check_version(&args.etcd, position.version).await?;
+    if let Some(original) = position.version.filter(|it| *it != version) {
+        reporter.warn(&format!(
+            "the backup is of etcd {original}, and etcd {version} may apply requests differently: --etcd PATH names another one"
+        ));
+    }
+    let log = MemberLog::open(&args.wal, Some(position.index), reporter)?;
+    log.check_continues(&position)?;
+    let replayer = Replayer {
+        spec,
+        log: &log,
+        reporter,
+    };
+    let mut signals = Signals::for_command()?;
+    // On a signal, the work is dropped, which ends etcd and removes all files.
+    let written = tokio::select! {
+        biased;
+        signal = signals.next() => return Ok(Outcome::exit_code(signal.exit_code())),
+        written = replay(args, &replayer, &backup, &position) => written?,
+    };
+    printer.print(&written)?;
+    Ok(Outcome::DONE)
+}
+
+fn open_backup(path: &Path, reporter: &Reporter) -> Result<(Arc<MappedFile>, Position)> {
+    let (path, inspected) = read(path, reporter, |backend| {
+        summarize(backend, reporter)?;
+        Ok(Position::of(backend)?)
+    })?;
+    if inspected.file.is_in_use() {
+        return Err(in_use(&path));
+    }
+    let position = inspected
+        .content
+        .map_err(|damage| damaged(&path, &damage.to_string()))?;
+    match inspected.checksum {
+        Checksum::Wrong => return Err(damaged(&path, "the checksum is wrong")),
+        Checksum::Missing => reporter.warn_always(&format!(
+            "{} has no checksum: damage inside of values is not detected",
+            path.display()
+        )),
+        Checksum::Correct => {}
+    }
+    Ok((inspected.file, position))
+}
+
+/// Refuses an end that is before the backup.
+fn check_end(args: &ReplayArgs, backup: &Position) -> Result<()> {
+    let (revision, index) = (backup.revision, backup.index);
+    if args.until_rev.is_some_and(|it| it < revision)
+        || args.until_index.is_some_and(|it| it < index)
+    {
+        let message = format!("the backup is already at revision {revision} and entry {index}");
+        return Err(Error::new(Kind::ConditionNotMet, message).hint("use an earlier backup"));
+    }
+    Ok(())
+}
+
+async fn replay(
+    args: &ReplayArgs,
+    replayer: &Replayer<'_>,
+    backup: &MappedFile,
+    position: &Position,
+) -> Result<SnapshotReplayOutput> {
+    let (log, mut target) = (replayer.log, args.overwrite.open(&args.new).await?);
+    let result = match args.until_rev {
+        Some(revision) if revision == position.revision => {
+            replayer.run(backup, position.index).await?
+        }
+        Some(revision) => search::until_revision(replayer, backup, position, revision).await?,
+        None => replayer.run(backup, log.end(args.until_index)?).await?,
+    };
+    check_complete(&args.backup, backup)?;
+    let unverified = log.verify(&result.file, position)?;
+    let size = write(&result, &mut target)?;
+    check_complete(&args.new, &result.file)?;
+    target.finish()?;
+    if let Some(reason) = &unverified {
+        let message = format!("the result is not proven to equal the original: {reason}");
+        replayer.reporter.warn_always(&message);
+    }
+    Ok(SnapshotReplayOutput {
+        file: FilePath(args.new.clone()),
+        size,
+        revision: result.revision,
+        index: result.index,
+        backup_revision: position.revision,
+        backup_index: position.index,
+        verified: unverified.is_none(),
+        warnings: replayer.reporter.warnings(),
+    })
+}
+
+/// Writes the database with its checksum, and returns the number of bytes.
+fn write(result: &Replayed, target: &mut Target) -> Result<u64> {
+    let database = result.file.get(..result.size).unwrap_or_default();
+    let checksum = Sha256::digest(database);
+    target.write(database)?;
+    target.write(&checksum)?;
+    Ok((database.len() + checksum.len()) as u64)
+}

@@ -1,0 +1,64 @@
+//! The output of `snapshot replay`.
+
+use std::io::{self, Write};
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::counted;
+use crate::output::{FilePath, Output, Table, Text, table};
+
+/// The output of `snapshot replay`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct SnapshotReplayOutput {
+    /// The new snapshot.
+    pub(super) file: FilePath,
+    /// Its size in bytes.
+    pub(super) size: u64,
+    /// Its revision.
+    pub(super) revision: i64,
+    /// Index of its last entry of the log.
+    pub(super) index: u64,
+    /// Revision of the backup.
+    pub(super) backup_revision: i64,
+    /// Index of the last entry that the backup has.
+    pub(super) backup_index: u64,
+    /// Whether the member's database has this revision, and the same keys in it.
+    pub(super) verified: bool,
+    /// The warnings on standard error.
+    pub(super) warnings: Vec<String>,
+}
+
+impl Output for SnapshotReplayOutput {
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let entries = counted(
+            self.index.saturating_sub(self.backup_index),
+            "entry",
+            "entries",
+        );
+        writeln!(
+            out,
+            "{}: revision {} at entry {}, {entries} after the backup",
+            self.file.0.display(),
+            self.revision,
+            self.index
+        )?;
+        if self.verified {
+            writeln!(out, "its keys equal those of the member at that revision")?;
+        }
+        Ok(())
+    }
+
+    fn table(&self) -> Table {
+        table!(
+            "FILE" => &self.file,
+            "REVISION" => self.revision,
+            "INDEX" => self.index,
+            "VERIFIED" => self.verified.to_string(),
+        )
+    }
+}

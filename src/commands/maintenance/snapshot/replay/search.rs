@@ -1,0 +1,50 @@
+//! Finds the entry that has made a revision. The log has no revisions, so that only replays can show it.
+
+use etcd_files::MappedFile;
+
+use super::etcd::{Replayed, Replayer};
+use crate::base::error::{Error, Kind, Result};
+use crate::keys::log::continuation::Position;
+
+/// Replays up to the entry that has made `wanted`, which is after the backup.
+///
+/// An entry makes one revision or none. So the number of missing revisions is a step that never goes too far, and the first
+/// replay is the only one unless requests have failed. Then the steps grow, to get past long series of failures.
+pub(super) async fn until_revision(
+    replayer: &Replayer<'_>,
+    backup: &MappedFile,
+    position: &Position,
+    wanted: i64,
+) -> Result<Replayed> {
+    let entries = replayer.log.writing_entries(position.index)?;
+    let distance = |revision: i64| usize::try_from(wanted.abs_diff(revision)).unwrap_or(usize::MAX);
+    // The wanted entry has a place from `low` to `high` in the list, if it is there.
+    let mut low = distance(position.revision).saturating_sub(1);
+    let mut high = entries.len().saturating_sub(1);
+    // The latest result before the revision, from which the next replay continues.
+    let (mut before, mut extra) = (None::<Replayed>, 0);
+    loop {
+        let place = low.saturating_add(extra).min(low.midpoint(high)).min(high);
+        let until = entries.get(place).copied().unwrap_or(position.index);
+        let database = before.as_ref().map_or(backup, |it| &it.file);
+        let result = replayer.run(database, until).await?;
+        if result.revision == wanted && place <= low {
+            return Ok(result);
+        } else if result.revision >= wanted && place > low {
+            high = place.saturating_sub(distance(result.revision)).max(low);
+        } else if result.revision < wanted && place < high {
+            low = place.saturating_add(distance(result.revision));
+            before = Some(result);
+        } else {
+            let reached = result.revision;
+            let hint = format!("--until-rev {reached} ends with its last revision");
+            replayer
+                .log
+                .check_intact()
+                .map_err(|it| it.hint(hint.clone()))?;
+            let message = format!("the log does not reach revision {wanted}");
+            return Err(Error::new(Kind::NotFound, message).hint(hint));
+        }
+        extra = extra.saturating_mul(2).saturating_add(1);
+    }
+}

@@ -1,0 +1,169 @@
+//! The write-ahead log of a member. It has requests, not their results, and a compaction does not change it.
+
+pub mod continuation;
+mod state;
+mod tracker;
+mod writes;
+
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use etcd_files::{FileError, LogContent, LogEntry, Mismatch};
+
+pub use self::state::{LoggedKeys, LoggedValue};
+pub use self::writes::{Change, Doubt, LoggedWrite};
+use super::snapshot_file::{database_path, inspect};
+use crate::base::Reporter;
+use crate::base::error::{Error, Kind, Result, Stage, system_reason};
+
+/// A running etcd can append to a file or remove it while it is read. Damage is found at each attempt.
+const ATTEMPTS: usize = 3;
+
+/// A log that is only read, so that its member may be running.
+pub struct MemberLog {
+    /// As the user has named it.
+    path: PathBuf,
+    content: LogContent,
+    /// The database of the member, if the user has named a data directory.
+    database: Option<PathBuf>,
+    /// Index of the last entry that is known to be committed.
+    committed: u64,
+    /// Why entries after that one are lost.
+    damage: Option<String>,
+    reporter: Reporter,
+}
+
+impl MemberLog {
+    /// Verifies the log in a data directory, or in a directory of its own. `needed` is the first index that matters.
+    pub fn open(path: &Path, needed: Option<u64>, reporter: &Reporter) -> Result<Self> {
+        let read = || Self::read(path, needed, reporter);
+        let mut earlier = (1..ATTEMPTS).filter_map(|_| read().ok());
+        let intact = earlier.find(|log| log.damage.is_none());
+        intact.map_or_else(read, Ok)
+    }
+
+    fn read(path: &Path, needed: Option<u64>, reporter: &Reporter) -> Result<Self> {
+        let database = path.join("member").is_dir().then(|| database_path(path));
+        let directory = match database {
+            Some(_) => path.join("member/wal"),
+            None => path.to_owned(),
+        };
+        // etcd records that an entry is committed only with the next one, so the database can be the only evidence.
+        let applied = database.as_ref().and_then(|database| {
+            let read = inspect(database, reporter, false, |it| Ok(it.applied_index()?));
+            read.ok()?.content.ok()
+        });
+        let applied = applied.unwrap_or(0);
+        let content = LogContent::read_intact(&directory, needed).map_err(|it| unreadable(&it))?;
+        let last = content.last_index;
+        let (damage, committed) = match &content.damage {
+            Some(damage) => (Some(damage.to_string()), content.commit_index),
+            None if applied > last => {
+                let behind = Mismatch::LogBehind(last).to_string();
+                (Some(behind), content.commit_index)
+            }
+            None => (None, content.commit_index.max(applied)),
+        };
+        Ok(Self {
+            path: path.to_owned(),
+            content,
+            database,
+            committed: committed.min(last),
+            damage,
+            reporter: reporter.clone(),
+        })
+    }
+
+    pub fn content(&self) -> &LogContent {
+        &self.content
+    }
+
+    pub fn first_index(&self) -> u64 {
+        self.content.start_index.saturating_add(1)
+    }
+
+    /// Index of the last entry that is known to be committed.
+    pub fn committed(&self) -> u64 {
+        self.committed
+    }
+
+    /// How far back the log reaches.
+    pub fn describe(&self) -> String {
+        let (first, last) = (self.first_index(), self.content.last_index);
+        if first > last {
+            return "the log has no entries".to_owned();
+        }
+        format!("the log has the entries {first} to {last}")
+    }
+
+    /// Fails if the end of the log is lost.
+    pub fn check_intact(&self) -> Result<()> {
+        let Some(damage) = &self.damage else {
+            return Ok(());
+        };
+        let (path, committed) = (self.path.display(), self.committed);
+        let message = format!("the log in {path} cannot be read beyond entry {committed}");
+        let error = Error::new(Kind::Unhealthy, message).cause(Stage::Local, None, damage);
+        Err(error.hint(if committed < self.first_index() {
+            "use the log of another member".to_owned()
+        } else {
+            format!("use the log of another member, or end there with --until-index {committed}")
+        }))
+    }
+
+    /// The index of the last entry to use: the one that the user asks for, or else the last committed one.
+    pub fn end(&self, until: Option<u64>) -> Result<u64> {
+        let (committed, last) = (self.committed, self.content.last_index);
+        if until.is_none_or(|until| until > committed) {
+            self.check_intact()?;
+        }
+        match until {
+            Some(until) if until > last || until < self.content.start_index => {
+                let error = Error::new(Kind::NotFound, format!("the log has no entry {until}"));
+                return Err(error.hint(self.describe()));
+            }
+            Some(until) if until > committed => self.reporter.warn_always(&format!(
+                "the entries after {committed} are not known to be committed: the cluster may have dropped them"
+            )),
+            None if last > committed => self.reporter.warn_always(&format!(
+                "leaving out the entries after {committed}, which are not known to be committed: --until-index {last} includes them"
+            )),
+            _ => {}
+        }
+        Ok(until.unwrap_or(committed))
+    }
+
+    /// Calls `handle` with each entry after index `after`, up to `until`.
+    fn each_entry(
+        &self,
+        after: u64,
+        until: u64,
+        mut handle: impl FnMut(LogEntry<'_>) -> Result<()>,
+    ) -> Result<()> {
+        let mut handled = Ok(());
+        let read = self.content.entries_after(after, |entry| {
+            if entry.index <= until && handled.is_ok() {
+                handled = handle(entry);
+            }
+        });
+        handled?;
+        read.map_err(|error| {
+            Error::failed("the log has changed while it was read")
+                .cause(Stage::Local, None, error.to_string())
+                .hint("a running member removes its oldest file: use a copy of the directory")
+        })
+    }
+}
+
+fn unreadable(error: &FileError) -> Error {
+    let path = error.path.display();
+    let reason = match &error.error {
+        etcd_files::Error::Io(cause) if cause.kind() == ErrorKind::NotFound => {
+            return Error::usage(format!("there is no log in {path}"))
+                .hint("name the data directory of a member, or its --wal-dir if it has one");
+        }
+        etcd_files::Error::Io(cause) => system_reason(cause),
+        etcd_files::Error::Damage(damage) => damage.to_string(),
+    };
+    Error::usage(format!("cannot read a log in {path}")).cause(Stage::Local, None, reason)
+}

@@ -1,0 +1,115 @@
+//! Carries out the commands of docs/recovery.md.
+
+use std::path::Path;
+
+use crate::support::{Members, Program, newest, words};
+
+/// The deletion in the page, and the entry before it.
+const DELETION: &str = " delete app/";
+const BEFORE_DELETION: &str = "4710";
+
+/// A cluster after the deletion of `app/` and a later write.
+fn after_the_mistake() -> Members {
+    let members = Members::start(&newest(), 1, &[]);
+    for line in [
+        "put app/color red",
+        "snapshot save last-night.db",
+        "put app/color blue",
+        "put app/size large",
+        "put earlier value",
+        "del app/ --prefix --yes",
+        "put later value",
+    ] {
+        run(&members, line);
+    }
+    members
+}
+
+fn run(members: &Members, line: &str) -> String {
+    let program = members.tool(words(line).chain(["--wait-for-server", "60s"]));
+    let finished = program.in_folder(members.folder()).run().expect(0);
+    finished.stdout_text().to_owned()
+}
+
+/// The code blocks below a heading, each with its language in the first line.
+fn blocks(heading: &str) -> Vec<&'static str> {
+    let mut sections = include_str!("../../../docs/recovery.md").split("\n## ");
+    let section = sections.find(|it| it.starts_with(heading)).unwrap();
+    section.split("```").skip(1).step_by(2).collect()
+}
+
+/// Runs a command of the page in a shell; returns stdout and stderr.
+fn shell(members: &Members, command: &str) -> String {
+    let program = Path::new(env!("CARGO_BIN_EXE_etcdtool"));
+    let folders =
+        [program, &newest().program("etcd")].map(|it| it.parent().unwrap().display().to_string());
+    let path = format!("{}:{}", folders.join(":"), std::env::var("PATH").unwrap());
+    let script = format!("{} 2>&1", command.replace("/var/lib/etcd", "m1"));
+    let shell = Program::new("sh", ["-c", &script]).env("PATH", path);
+    let shell = shell.env("ETCDTOOL_ENDPOINTS", &members.client_urls[0]);
+    let finished = shell.in_folder(members.folder()).run().expect(0);
+    finished.stdout_text().to_owned()
+}
+
+/// Runs a block. A `console` block must print what it shows, except for the numbers. Returns the last output.
+fn carry_out(members: &mut Members, block: &str) -> String {
+    let mut output = String::new();
+    if let Some(commands) = block.strip_prefix("sh\n") {
+        for command in commands.lines() {
+            match command {
+                "systemctl stop etcd" => members.stop(0),
+                "systemctl start etcd" => members.start_one(0, &newest(), &[]),
+                _ => output = shell(members, command),
+            }
+        }
+    }
+    for step in block.split("\n$ ").skip(1) {
+        let (command, expected) = step.split_once('\n').unwrap();
+        output = shell(members, command);
+        let plain = |text: &str| text.trim_end().replace(char::is_numeric, "");
+        assert_eq!(plain(&output), plain(expected), "{command}");
+    }
+    output
+}
+
+#[test]
+fn last_nights_backup_and_the_log_bring_back_the_cluster() {
+    let mut members = after_the_mistake();
+    run(&members, "snapshot save flushed.db");
+    let [find, replay, undelete, restore] = blocks("A prefix was deleted, and there is last")[..]
+    else {
+        panic!("the story has other blocks");
+    };
+    let history = carry_out(&mut members, find);
+    let deletion = history.lines().find_map(|line| line.split_once(DELETION));
+    let before = deletion.unwrap().0.parse::<u64>().unwrap() - 1;
+    carry_out(
+        &mut members,
+        &replay.replace(BEFORE_DELETION, &before.to_string()),
+    );
+    let at_1402 = "app/color\nblue\napp/size\nlarge\nearlier\nvalue\n";
+    carry_out(&mut members, undelete);
+    assert_eq!(
+        run(&members, "get '' --prefix"),
+        format!("{at_1402}later\nvalue\n")
+    );
+    carry_out(&mut members, restore);
+    assert_eq!(run(&members, "get '' --prefix"), at_1402);
+}
+
+#[test]
+fn the_log_alone_brings_back_the_keys() {
+    let mut members = after_the_mistake();
+    run(&members, "compaction --latest --physical");
+    members
+        .tool(words("undelete app/ --prefix"))
+        .run()
+        .expect(4);
+    for block in blocks("A prefix was deleted, and there is no") {
+        carry_out(&mut members, block);
+    }
+    assert_eq!(
+        run(&members, "get app/ --prefix"),
+        "app/color\nblue\napp/size\nlarge\n"
+    );
+}

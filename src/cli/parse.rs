@@ -9,7 +9,7 @@ use super::grammar::{grammar_for, shortest_for, whole};
 use super::help::{help_for, version};
 use super::own_flags::has_own_flag;
 use super::placement::command_first;
-use super::respell::respelled;
+use super::respell::readings;
 use super::{Cli, Command};
 use crate::base::error::Error;
 use crate::base::mode::Mode;
@@ -77,9 +77,9 @@ pub fn parse(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
             words.truncate(index);
             continue;
         }
+        let reread = |words: Vec<_>| read(grammar_for(&words, mode), &words, mode).ok();
         if mode.is_native()
-            && let Some(words) = respelled(&words)
-            && let Ok(cli) = read(grammar_for(&words, mode), &words, mode)
+            && let Some(cli) = readings(&words).find_map(reread)
         {
             return checked(cli, &words);
         }

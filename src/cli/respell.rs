@@ -1,29 +1,32 @@
-//! A second reading of a refused line, so that a flag can be written in the same ways in every command. A line that the grammar
+//! Other readings of a refused line, so that a flag can be written in the same ways in every command. A line that the grammar
 //! accepts is never changed.
 
 use std::ffi::OsString;
 
 use crate::base::golang::duration;
 
-/// The line as the grammar expects it, if it has one of these forms.
-pub(super) fn respelled(words: &[OsString]) -> Option<Vec<OsString>> {
-    let mut words = words.to_vec();
-    let place = |flag: &str| {
-        let mut options = words.iter().take_while(|word| *word != "--");
-        options.position(|word| word == flag)
-    };
-    let (prefix, wait) = (place("--prefix"), place("--wait"));
-    // `export shop/ --prefix`. Without the slash, the word may be a file, and the prefix a variable that is not set.
-    if let Some(flag) = prefix
-        && let Some(before) = flag.checked_sub(1)
-        && words.get(before)?.as_encoded_bytes().ends_with(b"/")
-        && words.get(flag + 1).is_none_or(is_flag)
-    {
-        words.swap(before, flag);
-        return Some(words);
-    }
-    // `member promote m4 --wait 2m`: there the member can follow the flag, so that the grammar needs an equals sign.
-    let flag = wait?;
+type Line = Vec<OsString>;
+
+/// The lines that may be meant, as the grammar expects them.
+pub(super) fn readings(words: &[OsString]) -> impl Iterator<Item = Line> {
+    let rules = [prefix_first, wait_joined, wal_as_switch, wal_with_value];
+    rules.into_iter().filter_map(|rule| rule(words.to_vec()))
+}
+
+/// `export shop/ --prefix`. Without the slash, the word may be a file, and the prefix a variable that is not set.
+fn prefix_first(mut words: Line) -> Option<Line> {
+    let flag = place("--prefix", &words)?;
+    let before = flag.checked_sub(1)?;
+    let is_prefix = words.get(before)?.as_encoded_bytes().ends_with(b"/");
+    let is_flag = |word: &OsString| word.as_encoded_bytes().starts_with(b"-");
+    let lacks_value = words.get(flag + 1).is_none_or(is_flag);
+    words.swap(before, flag);
+    (is_prefix && lacks_value).then_some(words)
+}
+
+/// `member promote m4 --wait 2m`: there the member can follow the flag, so that the grammar needs an equals sign.
+fn wait_joined(mut words: Line) -> Option<Line> {
+    let flag = place("--wait", &words)?;
     let limit = words.get(flag + 1)?.to_str()?;
     duration::parse(limit).ok()?;
     let joined = format!("--wait={limit}");
@@ -31,6 +34,22 @@ pub(super) fn respelled(words: &[OsString]) -> Option<Vec<OsString>> {
     Some(words)
 }
 
-fn is_flag(word: &OsString) -> bool {
-    word.as_encoded_bytes().starts_with(b"-")
+/// `history KEY --wal DATA_DIR`, as in `snapshot replay`.
+fn wal_as_switch(mut words: Line) -> Option<Line> {
+    let flag = place("--wal", &words).filter(|_| place("--from", &words).is_none())?;
+    words.insert(flag + 1, "--from".into());
+    Some(words)
+}
+
+/// `snapshot replay BACKUP NEW --from DATA_DIR --wal`, as in `history`.
+fn wal_with_value(mut words: Line) -> Option<Line> {
+    let flag = words.remove(place("--wal", &words)?);
+    let from = place("--from", &words)?;
+    words.splice(from..=from, [flag]);
+    Some(words)
+}
+
+fn place(flag: &str, words: &[OsString]) -> Option<usize> {
+    let mut options = words.iter().take_while(|word| *word != "--");
+    options.position(|word| word == flag)
 }

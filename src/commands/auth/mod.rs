@@ -24,7 +24,7 @@ const ROOT: &str = "root";
 /// Number of concurrent requests for users or roles.
 const CONCURRENT: usize = 32;
 
-/// Turn authentication on or off
+/// Turn authentication on or off, and check access
 #[derive(Clone, Debug, Subcommand)]
 pub enum AuthCommand {
     Enable(enable::EnableArgs),

@@ -59,14 +59,16 @@ fn a_flag_takes_the_same_value_in_every_command() {
     let values = values
         .iter()
         .map(|(flag, names)| format!("--{flag} {names:?}\n"));
-    // --prefix and --from-key select the same keys in both forms. etcdctl has --keys as a switch and --ttl in seconds. --to is
+    // --prefix, --from-key and --wal mean the same in both forms. etcdctl has --keys as a switch and --ttl in seconds. --to is
     // always the destination.
     insta::assert_snapshot!(values.collect::<String>(), @r#"
     --from-key {"", "KEY"}
     --keys {"", "N"}
     --prefix {"", "PREFIX"}
+    --since {"TIME", "TIME|FILE"}
     --to {"CONTEXT|ENDPOINTS", "VERSION"}
     --ttl {"SECONDS", "TTL"}
+    --wal {"", "DATA_DIR"}
     "#);
 }
 
@@ -119,6 +121,16 @@ fn wait_takes_a_duration_or_none_in_every_command() {
         let limited = meaning(&format!("{start} --wait 2m -q"));
         assert_eq!(limited, meaning(&format!("{start} --wait=2m -q")));
         assert_ne!(limited, meaning(&format!("{start} --wait -q")));
+    }
+}
+
+#[test]
+fn wal_is_a_switch_or_takes_the_directory_in_every_command() {
+    let all = commands_with("wal");
+    assert_eq!(all.len(), 4);
+    for (path, command) in all {
+        let start = completed(&path, &command, 0);
+        assert_eq!(meaning(&format!("{start} --wal data")), meaning(&format!("{start} --from data --wal")));
     }
 }
 

@@ -29,7 +29,7 @@ pub enum SnapshotCommand {
     Save(SaveArgs),
     Status(StatusArgs),
     Check(CheckArgs),
-    // They were unambiguous before `replay` existed.
+    // These abbreviations are ambiguous without an alias.
     #[command(aliases = ["r", "re"])]
     Restore(RestoreArgs),
     Replay(ReplayArgs),

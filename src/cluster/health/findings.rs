@@ -11,7 +11,7 @@ use crate::base::rounded;
 use crate::cluster::thresholds::Severity;
 
 /// The checks without whose results no verdict is possible.
-pub(super) const QUORUM: &str = "quorum";
+pub const QUORUM: &str = "quorum";
 pub(super) const LEADER: &str = "leader";
 /// It runs only on request.
 pub(super) const DATA: &str = "data";

@@ -24,7 +24,7 @@ mod versions;
 pub(in crate::cluster) use backups::BACKUPS;
 pub use bundle::{load, save};
 pub use collect::{Scope, Target, collect};
-pub use findings::{Finding, Level, Verdict, is_working, verdict};
+pub use findings::{Finding, Level, QUORUM, Verdict, is_working, verdict};
 pub use metrics::Metrics;
 pub use observation::{
     Member, Observation, Problem, ProblemKind, Reading, Status, StrayAlarm, has_quorum,

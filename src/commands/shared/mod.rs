@@ -5,3 +5,4 @@ pub mod lost_response;
 pub mod overwrite;
 pub mod schema;
 pub mod screen;
+pub mod wrap;

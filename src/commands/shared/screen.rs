@@ -3,7 +3,10 @@
 use std::io::{self, IsTerminal, Stdout, Write};
 use std::time::Duration;
 
-use crossterm::event::{Event, EventStream, KeyCode, KeyEvent, KeyEventKind, KeyModifiers};
+use crossterm::event::{
+    DisableMouseCapture, EnableMouseCapture, Event, EventStream, KeyCode, KeyEvent, KeyEventKind,
+    KeyModifiers, MouseEvent,
+};
 use futures_util::StreamExt;
 use ratatui::backend::CrosstermBackend;
 use ratatui::crossterm::cursor::Show;
@@ -14,9 +17,10 @@ use ratatui::crossterm::terminal::{
 use ratatui::layout::{Position, Rect, Size};
 use ratatui::{Frame, Terminal};
 
-use crate::base::Outcome;
 use crate::base::error::{Error, Result, Stage};
 use crate::base::process::{JobControl, Signal, Signals};
+use crate::base::{Outcome, printable};
+use crate::settings::context::Context;
 
 const CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
@@ -26,12 +30,15 @@ pub(crate) struct Screen {
     keyboard: Option<EventStream>,
     signals: Signals,
     jobs: JobControl,
+    has_mouse: bool,
 }
 
 /// What happened at the terminal.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Input {
     Key(KeyEvent),
+    /// Only after [`Screen::use_mouse`].
+    Mouse(MouseEvent),
     /// Ctrl-Z: the caller calls [`Screen::stop`].
     Stop,
     /// For example a new size.
@@ -55,6 +62,7 @@ impl Screen {
             keyboard: None,
             signals,
             jobs,
+            has_mouse: false,
         };
         screen.resume()?;
         Ok(screen)
@@ -86,10 +94,18 @@ impl Screen {
                     _ => Input::Key(key),
                 }
             }
+            Some(Ok(Event::Mouse(mouse))) => Input::Mouse(mouse),
             Some(Ok(_)) => Input::Draw,
             Some(Err(error)) => return Err(failed(error)),
             None => Input::End(Outcome::DONE),
         })
+    }
+
+    /// Receives the mouse, or leaves it to the terminal, which then selects text with it.
+    pub(crate) fn use_mouse(&mut self, has_mouse: bool) {
+        if std::mem::replace(&mut self.has_mouse, has_mouse) != has_mouse {
+            capture_mouse(has_mouse);
+        }
     }
 
     /// Stops the process as Ctrl-Z does, and returns when it runs again.
@@ -134,6 +150,9 @@ impl Screen {
             execute!(io::stdout(), EnterAlternateScreen)
         };
         set_up().map_err(failed)?;
+        if self.has_mouse {
+            capture_mouse(true);
+        }
         self.keyboard.get_or_insert_default();
         // Draws everything again. `clear` would wait for the position of the cursor, which the keyboard's thread reads.
         let area = Rect::from((Position::ORIGIN, self.size()?));
@@ -163,7 +182,27 @@ impl Drop for Screen {
     }
 }
 
+/// The context, if there is one, and the endpoints.
+pub(crate) fn cluster_name(cx: &Context) -> String {
+    let endpoints = cx.connection().endpoint_list();
+    let name = match &cx.settings().contexts.chosen {
+        Some(context) => format!("context {context}  {endpoints}"),
+        None => endpoints,
+    };
+    printable(name.as_bytes()).into_owned()
+}
+
+fn capture_mouse(is_captured: bool) {
+    // Everything works without a mouse.
+    let _ = if is_captured {
+        execute!(io::stdout(), EnableMouseCapture)
+    } else {
+        execute!(io::stdout(), DisableMouseCapture)
+    };
+}
+
 fn leave() -> io::Result<()> {
+    capture_mouse(false);
     let is_cooked = disable_raw_mode();
     execute!(io::stdout(), Show, LeaveAlternateScreen)?;
     is_cooked

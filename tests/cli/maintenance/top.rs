@@ -148,11 +148,34 @@ fn view_survives_the_loss_of_members_and_of_the_quorum() {
     signal(cluster.pids[0], Signal::KILL);
     let shown = screen.wait_for("2 of 3 voters healthy, 0 more may fail");
     assert!(shown.contains("down"), "{shown}");
+    assert_eq!(shown.matches("voters").count(), 1, "{shown}");
     // Writes are counted through another member.
     screen.wait_for("PREFIX");
     put(&cluster, "top/lost/key", "1");
     signal(cluster.pids[1], Signal::KILL);
-    screen.wait_for("no quorum: ");
+    let shown = screen.wait_for("no quorum: ");
+    assert!(!shown.contains("voters healthy"), "{shown}");
+    screen.press("q");
+    assert_eq!(screen.end(), 0);
+}
+
+#[test]
+fn wide_view_names_the_cluster_and_has_the_usage_of_each_member() {
+    let server = SERVERS.newest();
+    let mut running = start(server, "top -i 200ms -o jsonl");
+    let document = wait_for_document(&mut running, |it| it["members"][0]["cpu_cores"].is_number());
+    for field in ["memory_bytes", "db_size_in_use"] {
+        assert!(
+            document["members"][0][field].as_u64() > Some(0),
+            "{document}"
+        );
+    }
+    let mut screen = Screen::with_size(tool(server, ["top"]), 50, 200);
+    let id = document["cluster_id"].as_str().unwrap();
+    screen.wait_for(&format!("cluster {id}  {}", server.endpoints[0]));
+    for heading in ["IN-USE", "CPU", "MEM"] {
+        screen.wait_for(heading);
+    }
     screen.press("q");
     assert_eq!(screen.end(), 0);
 }

@@ -77,7 +77,11 @@ impl<'c> Collector<'c> {
         self.last = Some(now);
         self.count_elections(now);
         let writes = options.counts_writes.then(|| self.writes.take());
-        TopOutput::new(&seen, self.elections.len(), writes)
+        let mut load = TopOutput::new(&seen, self.elections.len(), writes);
+        for member in &mut load.members {
+            self.members.add_usage(member);
+        }
+        load
     }
 
     /// Each election increases the raft term.

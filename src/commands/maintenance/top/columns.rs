@@ -35,6 +35,11 @@ impl Cell {
         }
     }
 
+    fn size(bytes: Option<u64>) -> Self {
+        let format = |bytes: f64| humanize::bytes(bytes as i64).replace(' ', "");
+        Self::number(bytes.map(|bytes| bytes as f64), format)
+    }
+
     fn judged(value: Option<f64>, format: impl Fn(f64) -> String, threshold: Threshold) -> Self {
         Self {
             level: value.map_or(Level::Ok, |value| threshold.severity(value).into()),
@@ -43,7 +48,7 @@ impl Cell {
     }
 }
 
-pub(super) const COLUMNS: [Column; 13] = [
+pub(super) const COLUMNS: [Column; 16] = [
     Column {
         heading: "NAME",
         about: "name of the member, or its ID",
@@ -68,10 +73,12 @@ pub(super) const COLUMNS: [Column; 13] = [
     Column {
         heading: "DB",
         about: "size of the database file",
-        cell: |member| {
-            let size = member.db_size.map(|size| size as f64);
-            Cell::number(size, |size| humanize::bytes(size as i64).replace(' ', ""))
-        },
+        cell: |member| Cell::size(member.db_size),
+    },
+    Column {
+        heading: "IN-USE",
+        about: "size of the part of the file that is in use",
+        cell: |member| Cell::size(member.db_size_in_use),
     },
     Column {
         heading: "QUOTA",
@@ -136,6 +143,16 @@ pub(super) const COLUMNS: [Column; 13] = [
         heading: "WATCH",
         about: "number of watchers",
         cell: |member| Cell::number(member.watchers.map(|count| count as f64), rate),
+    },
+    Column {
+        heading: "CPU",
+        about: "CPU time of the process; 100% is one core",
+        cell: |member| Cell::number(member.cpu_cores, |cores| format!("{:.0}%", cores * 100.0)),
+    },
+    Column {
+        heading: "MEM",
+        about: "resident memory of the process",
+        cell: |member| Cell::size(member.memory_bytes),
     },
 ];
 

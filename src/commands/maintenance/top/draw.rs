@@ -12,12 +12,17 @@ use super::output::{MemberLoad, TopOutput, Writes, rate};
 use super::state::State;
 use crate::base::golang::humanize;
 use crate::base::printable;
-use crate::cluster::health::Level;
+use crate::cluster::health::{Level, QUORUM};
+use crate::commands::shared::wrap::wrap_words;
 use crate::output::go_duration;
 
 /// The columns that a narrow terminal hides, in this order.
-const EXPENDABLE: [&str; 6] = ["VERSION", "WATCH", "DB", "READ", "PEERS", "ROLE"];
+const EXPENDABLE: [&str; 9] = [
+    "IN-USE", "MEM", "CPU", "VERSION", "WATCH", "DB", "READ", "PEERS", "ROLE",
+];
 const MIN_NAME: usize = 8;
+/// Begins the further lines of a finding.
+const INDENT: &str = "  ";
 
 const KEYS: &str = "q quit  ? help  space pause  s sort  +/- interval  w writes on/off  l levels";
 
@@ -42,27 +47,42 @@ impl Styles {
 
 const HEADING: Style = Style::new().add_modifier(Modifier::BOLD);
 
-pub(super) fn draw(frame: &mut Frame<'_>, load: &TopOutput, state: &State, styles: Styles) {
+pub(super) fn draw(
+    frame: &mut Frame<'_>,
+    cluster: &str,
+    load: &TopOutput,
+    state: &State,
+    styles: Styles,
+) {
     let area = frame.area();
     if state.shows_help {
         frame.render_widget(Paragraph::new(help(styles)), area);
         return;
     }
-    let notes = notes(load).into_iter().map(|(level, text)| {
-        // A span, since a line would be marked up to its end.
-        Line::from(Span::styled(text, styles.of(level)))
+    let notes = notes(load).into_iter().flat_map(|(level, text)| {
+        let lines = wrap_words(&text, usize::from(area.width).saturating_sub(INDENT.len()));
+        lines.into_iter().enumerate().map(move |(place, line)| {
+            let indent = if place == 0 { "" } else { INDENT };
+            // A span, since a line would be marked up to its end.
+            Line::from(vec![indent.into(), Span::styled(line, styles.of(level))])
+        })
     });
     let notes: Vec<_> = notes.collect();
     let height = |lines: usize| u16::try_from(lines).unwrap_or(u16::MAX);
     let [top, members, problems, writes, keys] = Layout::vertical([
-        Constraint::Length(2),
+        Constraint::Length(3),
         Constraint::Length(height(load.members.len() + 2)),
         Constraint::Length(height(notes.len() + usize::from(!notes.is_empty()))),
         Constraint::Fill(1),
         Constraint::Length(1),
     ])
     .areas(area);
-    frame.render_widget(Paragraph::new(summary(load, state, styles)), top);
+    let id = load.cluster_id.as_deref().unwrap_or("-");
+    let name = Line::styled(format!("cluster {id}  {cluster}"), HEADING);
+    frame.render_widget(
+        Paragraph::new(vec![name, summary(load, state, styles)]),
+        top,
+    );
     draw_members(frame, members, load, state, styles);
     frame.render_widget(Paragraph::new(notes), problems);
     draw_writes(frame, writes, load.writes.as_ref());
@@ -70,11 +90,16 @@ pub(super) fn draw(frame: &mut Frame<'_>, load: &TopOutput, state: &State, style
 }
 
 fn summary(load: &TopOutput, state: &State, styles: Styles) -> Line<'static> {
-    let voters = format!("{} of {} voters healthy", load.healthy_voters, load.voters);
+    let (healthy, voters) = (load.healthy_voters, load.voters);
+    // Without a quorum, a finding has the number of voters.
     let quorum = if load.has_quorum {
-        Span::raw(format!("{voters}, {} more may fail", load.fault_tolerance))
+        let findings = load.findings.iter().filter(|it| it.check == QUORUM);
+        let level = findings.map(|it| it.level).max().unwrap_or(Level::Ok);
+        let left = load.fault_tolerance;
+        let text = format!("{healthy} of {voters} voters healthy, {left} more may fail");
+        Span::styled(text, styles.of(level))
     } else {
-        Span::styled(format!("no quorum: {voters}"), styles.of(Level::Critical))
+        Span::styled("no quorum", styles.of(Level::Critical))
     };
     let leader = load
         .leader()
@@ -102,7 +127,7 @@ fn draw_members(
 ) {
     let sort = COLUMNS.get(state.sort).unwrap_or(&COLUMNS[0]);
     let members = sorted(&load.members, sort);
-    let columns = fitting(&members, area.width.into());
+    let columns = fitting(&members, sort, area.width.into());
     let headings = columns.iter().map(|(column, _)| {
         let heading = Line::styled(column.heading, HEADING).alignment(alignment(column));
         if column.heading == sort.heading {
@@ -131,8 +156,8 @@ fn alignment(column: &Column) -> Alignment {
     }
 }
 
-/// The columns that fit, and their widths. If even the last ones do not, names are cut.
-fn fitting(members: &[&MemberLoad], width: usize) -> Vec<(&'static Column, u16)> {
+/// The columns that fit, and their widths. If even the last ones do not, names are cut. The column that sorts stays.
+fn fitting(members: &[&MemberLoad], sort: &Column, width: usize) -> Vec<(&'static Column, u16)> {
     let widest = |column: &Column| {
         let cells = members.iter().map(|member| (column.cell)(member).text);
         let cells = cells.map(|text| Span::raw(text).width());
@@ -143,7 +168,7 @@ fn fitting(members: &[&MemberLoad], width: usize) -> Vec<(&'static Column, u16)>
         columns.iter().map(|(_, width)| width + 1).sum::<usize>() - 1
     };
     for expendable in EXPENDABLE {
-        if taken(&columns) > width {
+        if taken(&columns) > width && expendable != sort.heading {
             columns.retain(|(column, _)| column.heading != expendable);
         }
     }
@@ -216,7 +241,7 @@ fn help(styles: Styles) -> Text<'static> {
             "  w          count writes with a watch of all keys, which receives their values",
         ),
         Line::from("  l          number of levels in the prefixes: 1 to 4"),
-        Line::from("  q, Esc     quit             ?, h       close this help"),
+        Line::from("  q, Esc     quit             ?          close this help"),
     ]);
     Text::from(lines)
 }

@@ -6,6 +6,7 @@ use std::time::Duration;
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbStatusResponse};
 use futures_util::future::{join, join_all};
 
+use super::output::MemberLoad;
 use crate::base::error::{Kind, Result};
 use crate::client::{self, Connection, Deadline, Endpoint};
 use crate::cluster::health::{Metrics, Observation, Problem, Reading, Target};
@@ -27,6 +28,7 @@ struct Latest {
     sample: Sample,
     /// The latest known value, since most intervals have none.
     peer_round_trip: Option<f64>,
+    cpu_cores: Option<f64>,
 }
 
 /// What an endpoint returned.
@@ -99,6 +101,16 @@ impl<'c> Members<'c> {
         Observation::of(&survey, members.collect(), interval)
     }
 
+    /// Adds the CPU time and the memory of the member's process.
+    pub(super) fn add_usage(&self, member: &mut MemberLoad) {
+        let id = u64::from_str_radix(&member.id, 16).ok();
+        if let Some(latest) = id.and_then(|id| self.samples.get(&id)) {
+            let memory = latest.sample.value("process_resident_memory_bytes");
+            member.memory_bytes = memory.map(|bytes| bytes as u64);
+            member.cpu_cores = latest.cpu_cores;
+        }
+    }
+
     fn connection(&mut self, endpoint: &Endpoint) -> Connection {
         let name = (endpoint.to_string(), endpoint.member().map(|it| it.member));
         let connect = || self.cx.connector().endless_connection_to(endpoint.clone());
@@ -146,6 +158,9 @@ impl<'c> Members<'c> {
     /// The activity of a member since its last sample, which this one replaces.
     fn metrics(&mut self, id: u64, sample: Sample, earlier: Option<Latest>) -> Metrics {
         let mut metrics = Metrics::new(earlier.as_ref().map(|it| &it.sample), &sample);
+        let cpu_cores = earlier
+            .as_ref()
+            .and_then(|it| sample.rate_since(&it.sample, "process_cpu_seconds_total"));
         let mut peer_round_trip = earlier.and_then(|it| it.peer_round_trip);
         let activity = &mut metrics.activity;
         peer_round_trip = activity.peer_round_trip_p99.or(peer_round_trip);
@@ -153,6 +168,7 @@ impl<'c> Members<'c> {
         let latest = Latest {
             sample,
             peer_round_trip,
+            cpu_cores,
         };
         self.samples.insert(id, latest);
         metrics

@@ -21,6 +21,7 @@ use self::output::TopOutput;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::process::Signals;
+use crate::commands::shared::screen::cluster_name;
 use crate::output::{Printer, Show, reader_gone};
 use crate::settings::Format;
 use crate::settings::context::Context;
@@ -76,7 +77,7 @@ pub async fn run(args: &TopArgs, cx: &Context, printer: &mut Printer) -> Result<
     // From now on, the output has the problems of connections.
     cx.reporter().set_silent(true);
     let ended = if is_live {
-        screen::run(collector, options, args.count, styles).await
+        screen::run(collector, options, args.count, styles, &cluster_name(cx)).await
     } else {
         print(collector, options, args.count, show).await
     };

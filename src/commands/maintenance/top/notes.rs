@@ -2,7 +2,7 @@
 
 use super::output::TopOutput;
 use crate::base::counted;
-use crate::cluster::health::Level;
+use crate::cluster::health::{Level, QUORUM};
 use crate::cluster::thresholds::ELECTIONS;
 
 /// Number of findings: the others would leave no room for the writes.
@@ -11,6 +11,8 @@ const MAX_FINDINGS: usize = 6;
 /// The worst first.
 pub(super) fn notes(load: &TopOutput) -> Vec<(Level, String)> {
     let findings = load.findings.iter().filter(|it| it.level > Level::Ok);
+    // With a quorum, the summary has the number of voters.
+    let findings = findings.filter(|it| it.check != QUORUM || !load.has_quorum);
     let mut notes: Vec<_> = findings.map(|it| (it.level, it.message.clone())).collect();
     if load.elections > 0 {
         let elections = counted(load.elections as u64, "election", "elections");

@@ -20,6 +20,8 @@ use crate::output::{Output, Table, Text, table};
 pub struct TopOutput {
     /// UTC time, as in `2027-01-31T12:00:00Z`.
     pub time: String,
+    /// Cluster ID in hex; null if no member responds.
+    pub cluster_id: Option<String>,
     /// Number of members with a vote.
     pub voters: usize,
     /// Number of voters that respond and have a leader.
@@ -59,6 +61,8 @@ pub struct MemberLoad {
     pub version: Option<String>,
     /// Size of the database file, in bytes.
     pub db_size: Option<u64>,
+    /// Size of the part of the database file that is in use, in bytes.
+    pub db_size_in_use: Option<u64>,
     /// Maximum size of the database file, in bytes.
     pub db_size_quota: Option<u64>,
     /// Size of the database file in percent of the quota.
@@ -84,6 +88,10 @@ pub struct MemberLoad {
     pub failures: Level,
     /// Number of watchers.
     pub watchers: Option<u64>,
+    /// CPU time of the process per second: 1 is a whole core.
+    pub cpu_cores: Option<f64>,
+    /// Resident memory of the process, in bytes.
+    pub memory_bytes: Option<u64>,
     /// Alarms of this member: `NOSPACE`, `CORRUPT`.
     pub alarms: Vec<String>,
 }
@@ -130,6 +138,7 @@ impl TopOutput {
         let alarms = alarms.chain(seen.stray_alarms.iter().map(|alarm| &alarm.name));
         Self {
             time: time::date_and_time(seen.taken),
+            cluster_id: seen.cluster_id.clone(),
             alarms: Vec::from_iter(BTreeSet::from_iter(alarms.cloned())),
             voters: all,
             healthy_voters: healthy,
@@ -185,6 +194,7 @@ impl MemberLoad {
             metrics_problem: member.metrics.as_ref().err().map(|it| it.reason.clone()),
             version: status.map(|status| status.version.clone()),
             db_size: size,
+            db_size_in_use: status.map(|status| status.db_size_in_use),
             db_size_quota: quota.map(|quota| quota as u64),
             quota_used_percent: used.map(|used| (used * 10.0).round() / 10.0),
             raft_lag: leader.zip(status).map(lag),
@@ -198,6 +208,7 @@ impl MemberLoad {
             failures: failure_level(member, &activity, seen.sample_seconds),
             watchers: activity.watchers.map(|watchers| watchers as u64),
             alarms: member.alarms.clone(),
+            ..Self::default()
         }
     }
 

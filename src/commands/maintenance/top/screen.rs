@@ -15,6 +15,7 @@ pub(super) async fn run(
     options: Options,
     mut count: Option<u32>,
     styles: Styles,
+    cluster: &str,
 ) -> Result<Outcome> {
     let mut screen = Screen::open()?;
     let mut state = State::new(options);
@@ -25,7 +26,7 @@ pub(super) async fn run(
         // A key that changes the options starts the interval again.
         while state.options == options {
             if let Some(load) = &load {
-                screen.draw(|frame| draw(frame, load, &state, styles))?;
+                screen.draw(|frame| draw(frame, cluster, load, &state, styles))?;
             }
             tokio::select! {
                 input = screen.next() => match input? {
@@ -33,7 +34,7 @@ pub(super) async fn run(
                         return Ok(Outcome::DONE);
                     },
                     Input::Stop => screen.stop().await?,
-                    Input::Draw => {}
+                    Input::Draw | Input::Mouse(_) => {}
                     Input::End(outcome) => return Ok(outcome),
                 },
                 new = &mut next => {

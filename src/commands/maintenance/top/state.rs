@@ -45,7 +45,7 @@ impl State {
         match key.code {
             KeyCode::Char('q') => return Action::Quit,
             KeyCode::Esc if !self.shows_help => return Action::Quit,
-            KeyCode::Char('?' | 'h') => self.shows_help = !self.shows_help,
+            KeyCode::Char('?') => self.shows_help = !self.shows_help,
             KeyCode::Esc => self.shows_help = false,
             KeyCode::Char(' ' | 'p') => self.is_paused = !self.is_paused,
             KeyCode::Char('s' | '>') | KeyCode::Right => {

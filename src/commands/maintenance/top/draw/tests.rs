@@ -32,17 +32,25 @@ fn load() -> TopOutput {
     };
     TopOutput {
         time: "2027-01-31T12:00:00Z".to_owned(),
+        cluster_id: Some("cdf818194e3a8c32".to_owned()),
         voters: 3,
         healthy_voters: 2,
         has_quorum: true,
         fault_tolerance: 0,
         elections: 0,
         alarms: Vec::new(),
-        findings: vec![Finding::new(
-            Level::Warn,
-            "members",
-            "m3 does not respond: connection refused",
-        )],
+        findings: vec![
+            Finding::new(
+                Level::Warn,
+                QUORUM,
+                "3 of 3 voters respond, 1 more may fail",
+            ),
+            Finding::new(
+                Level::Warn,
+                "members",
+                "m3 does not respond: connection refused",
+            ),
+        ],
         members: vec![
             member("m2", "follower", 1.2),
             member("m1", "leader", 0.004),
@@ -73,7 +81,7 @@ fn drawn(width: u16, height: u16, state: &State, has_colors: bool) -> (Vec<Strin
     let mut terminal = Terminal::new(TestBackend::new(width, height)).unwrap();
     let styles = Styles { has_colors };
     terminal
-        .draw(|frame| draw(frame, &load(), state, styles))
+        .draw(|frame| draw(frame, "context prod", &load(), state, styles))
         .unwrap();
     let buffer = terminal.backend().buffer().clone();
     let rows = buffer.content().chunks(width.into());
@@ -88,6 +96,7 @@ fn drawn(width: u16, height: u16, state: &State, has_colors: bool) -> (Vec<Strin
 fn everything_fits_into_80_columns() {
     let (lines, _) = drawn(80, 24, &state(), true);
     let expected = [
+        "cluster cdf818194e3a8c32  context prod",
         "2 of 3 voters healthy, 0 more may fail  leader m1  every 2s  12:00:00Z",
         "",
         "NAME ROLE     VERSION    DB QUOTA LAG FSYNC COMMIT PEERS READ REQ/S ERR/S WATCH",
@@ -107,8 +116,8 @@ fn everything_fits_into_80_columns() {
 
 #[test]
 fn narrow_terminal_hides_columns_but_not_the_causes() {
-    let (lines, _) = drawn(50, 12, &state(), true);
-    assert_eq!(lines[2], "NAME ROLE     QUOTA LAG FSYNC COMMIT REQ/S ERR/S");
+    let (lines, _) = drawn(50, 14, &state(), true);
+    assert_eq!(lines[3], "NAME ROLE     QUOTA LAG FSYNC COMMIT REQ/S ERR/S");
     // No size may panic.
     for (width, height) in [(1, 1), (10, 3), (80, 5), (200, 60)] {
         drawn(width, height, &state(), true);
@@ -116,12 +125,21 @@ fn narrow_terminal_hides_columns_but_not_the_causes() {
 }
 
 #[test]
+fn findings_are_wrapped() {
+    let (lines, _) = drawn(30, 24, &state(), true);
+    assert_eq!(
+        lines[8..10],
+        ["m3 does not respond:", "  connection refused"]
+    );
+}
+
+#[test]
 fn values_beyond_thresholds_are_marked_also_without_colors() {
     let (lines, colored) = drawn(80, 24, &state(), true);
-    let column = lines[4].find("1.2s").unwrap() as u16;
-    let slow = (column, 4);
+    let column = lines[5].find("1.2s").unwrap() as u16;
+    let slow = (column, 5);
     assert_eq!(colored[slow].bg, Color::Red);
-    assert_eq!(colored[(column, 3)].bg, Color::Reset);
+    assert_eq!(colored[(column, 4)].bg, Color::Reset);
     let (_, plain) = drawn(80, 24, &state(), false);
     assert_eq!(plain[slow].bg, Color::Reset);
     assert!(plain[slow].modifier.contains(Modifier::REVERSED));

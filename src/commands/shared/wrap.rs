@@ -1,0 +1,71 @@
+//! Fits text into the width of a terminal.
+
+use ratatui::text::{Line, Span};
+use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
+
+/// Breaks a line at the width. Styles and spaces stay.
+pub(crate) fn wrap(line: &Line<'_>, width: usize) -> Vec<Line<'static>> {
+    let mut lines = Vec::new();
+    let (mut spans, mut used) = (Vec::new(), 0);
+    for span in &line.spans {
+        let mut text = String::new();
+        for c in span.content.chars() {
+            let needed = c.width().unwrap_or(0);
+            if used + needed > width && used > 0 {
+                spans.push(Span::styled(std::mem::take(&mut text), span.style));
+                lines.push(Line::from(std::mem::take(&mut spans)));
+                used = 0;
+            }
+            used += needed;
+            text.push(c);
+        }
+        spans.push(Span::styled(text, span.style));
+    }
+    lines.push(Line::from(spans));
+    lines
+}
+
+/// Breaks a sentence between its words, and inside those that are longer than a line.
+pub(crate) fn wrap_words(text: &str, width: usize) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ') {
+        match lines.last_mut() {
+            Some(last) if last.width() + 1 + word.width() <= width => {
+                last.push(' ');
+                last.push_str(word);
+            }
+            _ => lines.extend(wrap(&word.into(), width).iter().map(Line::to_string)),
+        }
+    }
+    lines
+}
+
+/// Shortens a text to the width by leaving out its middle.
+pub(crate) fn without_middle(text: &str, width: usize) -> String {
+    if text.width() <= width {
+        return text.to_owned();
+    }
+    let fitting = |characters: &mut dyn Iterator<Item = char>, room: usize| {
+        let mut used = 0;
+        Vec::from_iter(characters.take_while(|c| {
+            used += c.width().unwrap_or(0);
+            used <= room
+        }))
+    };
+    let start = fitting(&mut text.chars(), width.saturating_sub(width / 2 + 1));
+    let end = fitting(&mut text.chars().rev(), width / 2);
+    let end = end.into_iter().rev();
+    start.into_iter().chain(['…']).chain(end).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn text_fits_into_the_width() {
+        assert_eq!(wrap_words("a b cdefgh i", 4), ["a b", "cdef", "gh i"]);
+        assert_eq!(without_middle("abcdefgh", 5), "ab…gh");
+        assert_eq!(without_middle("界界界界", 5), "界…界");
+    }
+}

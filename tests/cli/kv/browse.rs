@@ -1,10 +1,13 @@
 //! `browse` in terminals of three sizes, on real servers.
 
+mod changes;
+mod finding;
+
 use rustix::process::Signal;
 
 use crate::support::{
-    Cluster, Member, Program, Screen, Servers, newest, offline_line, put, run, stdout_of, tool,
-    words,
+    Cluster, Member, Program, Screen, Servers, newest, offline_line, put, run, signal, stdout_of,
+    tool, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -21,6 +24,8 @@ fn start(server: &Cluster, line: &str) -> Screen {
     Screen::start(browse(server, line))
 }
 
+/// The status, with the space after it.
+const LIVE: &str = "live     ";
 const UP: &str = "\x1b[A";
 const LEFT: &str = "\x1b[D";
 const END: &str = "\x1b[F";
@@ -35,7 +40,7 @@ fn tree_and_values_fit_into_each_terminal() {
             screen.wait_for("▸ a/");
             screen.press("\r");
             // The pane beside the tree lists the name, too.
-            let shown = screen.wait_for("    json");
+            let shown = screen.wait_for("│   json");
             assert!(shown.contains("▾ a/"), "{shown}");
             screen.press("j\r");
             let shown = screen.wait_for("\"port\": 8080,");
@@ -80,7 +85,7 @@ fn changes_of_other_clients_are_shown() {
         put(server, "live/a", "one");
         put(server, "live/b/c", "1");
         let mut screen = start(server, "live/");
-        screen.wait_for("  live");
+        screen.wait_for(LIVE);
         screen.wait_for("one");
         put(server, "live/a", "two");
         screen.wait_for("two");
@@ -105,14 +110,69 @@ fn lost_connection_is_shown() {
         server.tool(["put", key, value]).run().expect(0);
     }
     let mut screen = Screen::start(server.tool(["browse", "lost/"]));
-    screen.wait_for("  live");
+    screen.wait_for(LIVE);
     server.end(Signal::KILL);
-    screen.wait_for("  no connection");
+    screen.wait_for("no connection");
     screen.press("j");
     screen.wait_for("error");
     server.restart();
-    screen.wait_for("  live");
+    screen.wait_for(LIVE);
     screen.wait_for("two");
+    screen.wait_for("q quit");
+    screen.press("q");
+    assert_eq!(screen.end(), 0);
+}
+
+#[test]
+fn frozen_server_is_not_live_and_its_error_leaves_with_it() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    put(&cluster, "frozen/a", "one");
+    let mut screen = start(&cluster, "frozen/");
+    screen.wait_for("one");
+    screen.wait_for(LIVE);
+    signal(cluster.pids[0], Signal::STOP);
+    screen.wait_for("no connection");
+    // The reason takes the place of the keys.
+    screen.wait_for_loss("q quit");
+    signal(cluster.pids[0], Signal::CONT);
+    screen.wait_for(LIVE);
+    screen.wait_for("q quit");
+    put(&cluster, "frozen/a", "two");
+    screen.wait_for("two");
+    screen.press("q");
+    assert_eq!(screen.end(), 0);
+}
+
+#[test]
+fn lease_shows_its_remaining_time() {
+    let server = SERVERS.newest();
+    run(server, "put leased/leader pg-1 --ttl 3000").expect(0);
+    let mut screen = start(server, "leased/");
+    screen.wait_for("expires in 4");
+    screen.press("q");
+    assert_eq!(screen.end(), 0);
+}
+
+#[test]
+fn wide_window_has_previews_and_json_has_colors() {
+    let server = SERVERS.newest();
+    put(server, "wide/a", r#"{"port":8080}"#);
+    tool(server, ["put", "wide/b", "first\n  second"])
+        .run()
+        .expect(0);
+    put(
+        server,
+        "wide/c",
+        r#"{"apiVersion":"v1","kind":"Secret","data":{"a":"cHc="}}"#,
+    );
+    let program = browse(server, "wide/ --color always");
+    let mut screen = Screen::with_size(program, 50, 200);
+    screen.wait_for("b  first second");
+    let shown = screen.wait_for("c  Secret, 55 B");
+    assert!(!shown.contains("cHc"), "{shown}");
+    assert_ne!(screen.color_of("\"port\": "), screen.color_of(": 8080"));
+    put(server, "wide/b", "changed");
+    screen.wait_for("b  changed");
     screen.press("q");
     assert_eq!(screen.end(), 0);
 }
@@ -179,7 +239,12 @@ fn user_sees_the_keys_of_the_own_roles() {
     for line in [
         "put mine/a visible",
         "put other/b hidden",
+        "put shared/a/1 x",
+        "put shared/b/1 x",
+        "put shared/other x",
         "role add reader",
+        "role grant-permission reader read shared/a/ --prefix",
+        "role grant-permission reader read shared/b/ --prefix",
         "role grant-permission reader read mine/ --prefix",
     ] {
         run(&cluster, line).expect(0);
@@ -198,10 +263,14 @@ fn user_sees_the_keys_of_the_own_roles() {
     let mut screen = guest("");
     let shown = screen.wait_for("mine/");
     assert!(!shown.contains("other"), "{shown}");
-    screen.press("l");
-    screen.wait_for("▾ mine/");
-    screen.press("j");
+    screen.press("lj");
     screen.wait_for("visible");
+    screen.press("jl");
+    let shown = screen.wait_for("│ ▸ b/");
+    assert!(
+        shown.contains("│ ▸ a/") && !shown.contains("other"),
+        "{shown}"
+    );
     screen.press("q");
     assert_eq!(screen.end(), 0);
     assert_eq!(guest("other/").end(), 7);
@@ -211,10 +280,11 @@ fn user_sees_the_keys_of_the_own_roles() {
 fn help_and_directories_by_keys() {
     let server = SERVERS.newest();
     put(server, "keys/a/b", "1");
+    put(server, "keys/c", "1");
     let mut screen = start(server, "keys/");
     screen.wait_for("1 key");
     screen.press("?");
-    screen.wait_for("search all keys");
+    screen.wait_for("undo your last change");
     screen.press("?");
     screen.wait_for("▸ a/");
     screen.press("l");
@@ -248,8 +318,14 @@ fn keys_are_deleted_after_a_question() {
     screen.wait_for("2 keys");
     screen.press("d");
     screen.wait_for("Delete 2 keys with the prefix 'gone/b/'? [y/N]");
+    put(server, "gone/b/3", "unseen");
+    screen.wait_for("3 keys");
     screen.press("y\r");
-    screen.wait_for("deleted 2 keys");
+    screen.wait_for("nothing was deleted");
+    screen.press("d");
+    screen.wait_for("Delete 3 keys with the prefix 'gone/b/'? [y/N]");
+    screen.press("y\r");
+    screen.wait_for("deleted 3 keys");
     screen.wait_for_loss("b/");
     screen.press("q");
     assert_eq!(screen.end(), 0);
@@ -301,7 +377,8 @@ fn protected_context_is_confirmed_by_its_name() {
     std::fs::write(&config, text).unwrap();
     let program = offline_line("browse prod/ --context live");
     let mut screen = Screen::start(program.env("ETCDTOOL_CONFIG", &config));
-    screen.wait_for("kept");
+    let shown = screen.wait_for("kept");
+    assert!(shown.contains("context live"), "{shown}");
     screen.press("dy\r");
     screen.wait_for("The context 'live' is protected. Type its name:");
     screen.press("dev\r");

@@ -56,6 +56,22 @@ impl Screen {
         });
     }
 
+    /// The colour of the first character of this text.
+    pub(crate) fn color_of(&mut self, text: &str) -> vt100::Color {
+        self.wait_for(text);
+        let screen = self.content.screen();
+        let mut rows = screen.rows(0, screen.size().1).zip(0..);
+        let place =
+            |(line, row): (String, u16)| Some((row, line[..line.find(text)?].chars().count()));
+        let (row, column) = rows.find_map(place).unwrap();
+        screen.cell(row, column as u16).unwrap().fgcolor()
+    }
+
+    /// Whether the program receives the mouse.
+    pub(crate) fn has_mouse(&self) -> bool {
+        self.content.screen().mouse_protocol_mode() != vt100::MouseProtocolMode::None
+    }
+
     pub(crate) fn press(&mut self, keys: &str) {
         self.terminal.type_text(keys);
     }
@@ -94,6 +110,7 @@ impl Screen {
         self.content.process(rest.as_bytes());
         let screen = self.content.screen();
         assert!(!screen.alternate_screen() && !screen.hide_cursor());
+        assert_eq!(screen.mouse_protocol_mode(), vt100::MouseProtocolMode::None);
         code
     }
 }

@@ -5,7 +5,11 @@ use std::io::{self, Write};
 use std::mem::take;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use super::content::{Content, MAX_TEXT, is_secret};
+use etcd_client::proto::PbKeyValue;
+use ratatui::style::{Color, Style};
+use ratatui::text::{Line, Span};
+
+use super::content::{Content, MAX_TEXT, is_secret, lines};
 use super::reader::Reader;
 use crate::base::counted;
 use crate::base::error::{Error, Result};
@@ -17,6 +21,9 @@ use crate::output::Printer;
 use crate::output::diff::DiffOutput;
 use crate::settings::Format;
 use crate::settings::options::OutputChoice;
+
+/// The maximum size of the values in a history, in bytes.
+const MAX_VALUES: usize = 32 << 20;
 
 /// What `diff --values` prints below the key.
 pub(super) struct DiffText {
@@ -49,7 +56,19 @@ impl DiffText {
         }
     }
 
-    pub(super) fn lines(&mut self, difference: &DiffOutput) -> Result<String> {
+    /// The values of a Kubernetes secret are hidden, unless they are wanted.
+    pub(super) fn of(&mut self, difference: KeyDifference, shows_secrets: bool) -> Result<String> {
+        let mut states = difference.old.iter().chain(&difference.new);
+        if !shows_secrets && states.any(is_secret) {
+            return Ok("    a secret: x shows it\n".to_owned());
+        }
+        self.text(&DiffOutput {
+            difference,
+            with_values: true,
+        })
+    }
+
+    pub(super) fn text(&mut self, difference: &DiffOutput) -> Result<String> {
         self.printer.print(difference)?;
         let mut buffer = self
             .printed
@@ -62,6 +81,16 @@ impl DiffText {
     }
 }
 
+/// Colours added and removed lines.
+pub(super) fn diff_line(line: &str) -> Line<'static> {
+    let color = match line.trim_start().chars().next() {
+        Some('+') => Color::Green,
+        Some('-') => Color::Red,
+        _ => Color::Reset,
+    };
+    Span::styled(line.to_owned(), Style::new().fg(color)).into()
+}
+
 /// The changes of a key since it was created, the newest one first.
 pub(super) async fn history(reader: &Reader, key: &[u8], shows_secrets: bool) -> Result<Content> {
     let KeySource::Cluster(connection) = &reader.source else {
@@ -69,54 +98,61 @@ pub(super) async fn history(reader: &Reader, key: &[u8], shows_secrets: bool) ->
     };
     // The member reads all revisions from this one on.
     let current = reader.value(key).await?;
-    let (created, since) = match current {
+    let (created, since) = match &current {
         Some(kv) => (kv.create_revision, "since the key was created or compacted"),
         None => (0, "since the last compaction"),
     };
     let range = KeyRange::single(key);
     let mut history = History::start(connection.clone(), range, created, true).await?;
     let mut diff = DiffText::new();
-    let (mut changes, mut size, mut count) = (VecDeque::new(), 0, 0_usize);
+    let mut changes = VecDeque::new();
+    let (mut text_size, mut value_size, mut count) = (0, 0, 0_usize);
+    let size_of = |kv: &Option<PbKeyValue>| kv.as_ref().map_or(0, |kv| kv.value.len());
     while let Some(events) = history.next().await? {
         for event in events {
-            let text = change(&event, &mut diff, shows_secrets)?;
-            size += text.len();
+            let (text, kv) = change(&event, &mut diff, shows_secrets)?;
+            text_size += text.len();
+            value_size += size_of(&kv);
             count += 1;
-            changes.push_front(text);
-            while size > MAX_TEXT && changes.len() > 1 {
-                size -= changes.pop_back().map_or(0, |text| text.len());
+            changes.push_front((text, kv));
+            while changes.len() > 1
+                && (text_size > MAX_TEXT || value_size > MAX_VALUES)
+                && let Some((text, kv)) = changes.pop_back()
+            {
+                text_size -= text.len();
+                value_size -= size_of(&kv);
             }
         }
     }
-    let summary = format!("{} {since}", counted(count, "change", "changes"));
-    let text = Vec::from(changes).concat();
-    Ok(Content {
-        is_diff: true,
-        ..Content::of_text(summary, &text)
-    })
+    let mut content = Content {
+        summary: format!("{} {since}", counted(count, "change", "changes")),
+        revision: current.map_or(0, |kv| kv.mod_revision),
+        ..Content::default()
+    };
+    for (text, kv) in changes {
+        content
+            .versions
+            .extend(kv.map(|kv| (content.lines.len(), kv)));
+        content.lines.extend(lines(&text, diff_line));
+    }
+    Ok(content)
 }
 
-fn change(event: &Event, diff: &mut DiffText, shows_secrets: bool) -> Result<String> {
-    let owned = |kv| etcd_client::proto::PbKeyValue::from(Pair::from(kv));
+/// The text of a change, and the state of the key after it.
+fn change(
+    event: &Event,
+    diff: &mut DiffText,
+    shows_secrets: bool,
+) -> Result<(String, Option<PbKeyValue>)> {
+    let owned = |kv| PbKeyValue::from(Pair::from(kv));
     let kv = event.kv.as_ref().map(owned);
     let revision = kv.as_ref().map_or(0, |kv| kv.mod_revision);
-    let is_deletion = event.r#type == DELETE;
+    let kv = kv.filter(|_| event.r#type != DELETE);
+    let name = if kv.is_some() { "put" } else { "delete" };
     let difference = KeyDifference {
         old: event.prev_kv.as_ref().map(owned),
-        new: kv.filter(|_| !is_deletion),
+        new: kv.clone(),
     };
-    let is_secret = [&difference.old, &difference.new]
-        .into_iter()
-        .flatten()
-        .any(is_secret);
-    let name = if is_deletion { "delete" } else { "put" };
-    let lines = if is_secret && !shows_secrets {
-        "    a secret: x shows it\n".to_owned()
-    } else {
-        diff.lines(&DiffOutput {
-            difference,
-            with_values: true,
-        })?
-    };
-    Ok(format!("revision {revision} {name}\n{lines}"))
+    let lines = diff.of(difference, shows_secrets)?;
+    Ok((format!("revision {revision} {name}\n{lines}"), kv))
 }

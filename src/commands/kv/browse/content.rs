@@ -1,51 +1,49 @@
 //! The lines beside the tree: a value, the content of a directory, or the history of a key.
 
-use std::fmt::Write as _;
-
 use etcd_client::proto::{PbKeyValue, PbRangeResponse};
+use ratatui::style::{Color, Style};
+use ratatui::text::{Line, Span};
 use serde_json::Value;
-use struson::reader::{JsonReader, JsonStreamReader};
-use struson::writer::{JsonStreamWriter, JsonWriter, WriterSettings};
 
 use crate::base::{counted, printable, without_controls};
-use crate::client::lease::hex_id;
+use crate::keys::kubernetes::is_object;
 use crate::keys::syntax::Syntax;
+use crate::output::json_text::{Token, indented, tokens};
 use crate::output::readable_size;
 
 /// The maximum size of a text, and that of a binary value, in bytes.
 pub(super) const MAX_TEXT: usize = 1 << 20;
 const MAX_BINARY: usize = 64 << 10;
 const BYTES_PER_LINE: usize = 8;
+/// The maximum length of a value beside its key, in characters.
+const MAX_PREVIEW: usize = 300;
 const TAB: &str = "    ";
 /// The copy of an object that kubectl stores in it.
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Content {
     pub summary: String,
     /// Without control characters.
-    pub lines: Vec<String>,
-    /// Whether lines with `+` and `-` are changes.
-    pub is_diff: bool,
+    pub lines: Vec<Line<'static>>,
     /// What `Y` copies; none for binary values.
     pub copied: Option<String>,
-    /// The revision of the last write of the key.
+    /// The revision of the last write of the key, or the one at which the directory was read.
     pub revision: i64,
+    /// The lease of the key; 0 for none.
+    pub lease: i64,
     /// The number of keys in the directory.
     pub keys: i64,
+    /// The values in the history, the newest one first, each with the number of its first line.
+    pub versions: Vec<(usize, PbKeyValue)>,
 }
 
 impl Content {
-    /// The text is shortened to a size that a terminal can show.
     pub(super) fn of_text(summary: String, text: &str) -> Self {
-        let mut ends = (0..=text.len().min(MAX_TEXT)).rev();
-        let end = ends.find(|end| text.is_char_boundary(*end));
-        let (shown, rest) = text.split_at(end.unwrap_or_default());
-        let shown = without_controls(shown.as_bytes());
-        let mut lines: Vec<_> = shown.lines().map(|line| line.replace('\t', TAB)).collect();
-        if !rest.is_empty() {
-            lines.push(format!("… and {} more", readable_size(rest.len() as u64)));
-        }
+        Self::of_lines(summary, lines(text, |line| line.to_owned().into()))
+    }
+
+    pub(super) fn of_lines(summary: String, lines: Vec<Line<'static>>) -> Self {
         Self {
             summary,
             lines,
@@ -55,22 +53,21 @@ impl Content {
 
     pub(super) fn of_value(kv: &PbKeyValue, shows_secrets: bool) -> Self {
         let (syntax, text) = text_of(kv, shows_secrets);
-        let mut summary = format!(
+        let summary = format!(
             "{syntax}, {}, revision {}, version {}",
             readable_size(kv.value.len() as u64),
             kv.mod_revision,
             kv.version
         );
-        if kv.lease != 0 {
-            let _ = write!(summary, ", lease {}", hex_id(kv.lease));
-        }
         let content = match &text {
+            Some(text) if syntax == Syntax::Json.name() => {
+                Self::of_lines(summary, lines(text, json_line))
+            }
             Some(text) => Self::of_text(summary, text),
-            None => Self {
+            None => Self::of_lines(
                 summary,
-                lines: hex(&kv.value),
-                ..Self::default()
-            },
+                hex(&kv.value).into_iter().map(Line::from).collect(),
+            ),
         };
         // The original of a text that is shown with other line breaks.
         let is_original = text.is_some() && !syntax.starts_with("Kubernetes");
@@ -78,23 +75,81 @@ impl Content {
         Self {
             copied: original.filter(|_| is_original).map(str::to_owned).or(text),
             revision: kv.mod_revision,
+            lease: kv.lease,
             ..content
         }
     }
 
     pub(super) fn of_directory(name: &[u8], keys: &PbRangeResponse) -> Self {
         let part = |key: &[u8]| printable(key.get(name.len()..).unwrap_or_default()).into_owned();
-        let mut lines: Vec<_> = keys.kvs.iter().map(|kv| part(&kv.key)).collect();
+        let mut lines: Vec<_> = keys
+            .kvs
+            .iter()
+            .map(|kv| Line::from(part(&kv.key)))
+            .collect();
         if keys.more {
-            lines.push("…".to_owned());
+            lines.push("…".into());
         }
         Self {
-            summary: counted(keys.count, "key", "keys"),
-            lines,
             keys: keys.count,
-            ..Self::default()
+            revision: keys.header.map_or(0, |header| header.revision),
+            ..Self::of_lines(counted(keys.count, "key", "keys"), lines)
         }
     }
+}
+
+/// The lines of a text, which is shortened to a size that a terminal can show.
+pub(super) fn lines(text: &str, styled: fn(&str) -> Line<'static>) -> Vec<Line<'static>> {
+    let mut ends = (0..=text.len().min(MAX_TEXT)).rev();
+    let end = ends.find(|end| text.is_char_boundary(*end));
+    let (shown, rest) = text.split_at(end.unwrap_or_default());
+    let shown = without_controls(shown.as_bytes());
+    let mut lines: Vec<_> = shown
+        .lines()
+        .map(|line| styled(&line.replace('\t', TAB)))
+        .collect();
+    if !rest.is_empty() {
+        lines.push(format!("… and {} more", readable_size(rest.len() as u64)).into());
+    }
+    lines
+}
+
+fn json_line(line: &str) -> Line<'static> {
+    let spans = tokens(line).map(|(token, text)| {
+        let color = match token {
+            Token::Name => Color::Blue,
+            Token::String => Color::Green,
+            Token::Literal => Color::Magenta,
+            Token::Punctuation | Token::Space => Color::Reset,
+        };
+        Span::styled(text.to_owned(), Style::new().fg(color))
+    });
+    spans.collect()
+}
+
+/// The start of a value in one line. A Kubernetes object has only its kind, since it can be a secret.
+pub(super) fn preview(kv: &PbKeyValue) -> String {
+    let size = readable_size(kv.value.len() as u64);
+    if is_object(&kv.value) {
+        let object = object_of(kv);
+        let kind = object.as_ref().and_then(|it| it.get("kind")?.as_str());
+        return format!(
+            "{}, {size}",
+            printable(kind.unwrap_or("Kubernetes object").as_bytes())
+        );
+    }
+    let Some(text) = as_text(&kv.value) else {
+        return format!("binary, {size}");
+    };
+    let start: String = text.chars().take(MAX_PREVIEW).collect();
+    let line = Vec::from_iter(start.split_whitespace()).join(" ");
+    without_controls(line.as_bytes()).into_owned()
+}
+
+fn as_text(value: &[u8]) -> Option<&str> {
+    std::str::from_utf8(value)
+        .ok()
+        .filter(|text| !text.contains('\0'))
 }
 
 /// The kind of the value, and its text unless it is binary.
@@ -112,30 +167,17 @@ fn text_of(kv: &PbKeyValue, shows_secrets: bool) -> (&'static str, Option<String
         };
         return (kind, Some(kube_objects::to_yaml(&object)));
     }
-    let text = std::str::from_utf8(&kv.value).ok();
-    let Some(text) = text.filter(|text| !text.contains('\0')) else {
+    let Some(text) = as_text(&kv.value) else {
         return ("binary", None);
     };
     match Syntax::of(text) {
-        Some(Syntax::Json) if !text.trim_end().contains('\n') => ("JSON", Some(indented(text))),
+        Some(Syntax::Json) if !text.trim_end().contains('\n') => {
+            ("JSON", indented(text).or(Some(text.to_owned())))
+        }
         // Each line with a colon is YAML.
         Some(syntax) if text.trim_end().contains('\n') => (syntax.name(), Some(text.to_owned())),
         _ => ("text", Some(text.to_owned())),
     }
-}
-
-/// JSON with a line for each field; the order and the numbers stay.
-fn indented(text: &str) -> String {
-    let mut out = Vec::new();
-    let settings = WriterSettings {
-        pretty_print: true,
-        ..WriterSettings::default()
-    };
-    let mut writer = JsonStreamWriter::new_custom(&mut out, settings);
-    let copied = JsonStreamReader::new(text.as_bytes()).transfer_to(&mut writer);
-    let is_written = copied.is_ok() && writer.finish_document().is_ok();
-    let indented = String::from_utf8(out).ok().filter(|_| is_written);
-    indented.unwrap_or_else(|| text.to_owned())
 }
 
 /// Hides the values of a secret. Returns whether it is one.
@@ -203,7 +245,8 @@ mod tests {
             value,
             ..PbKeyValue::default()
         };
-        Content::of_value(&kv, false).lines
+        let lines = Content::of_value(&kv, false).lines;
+        lines.iter().map(Line::to_string).collect()
     }
 
     #[test]

@@ -2,37 +2,48 @@
 
 use std::time::Duration;
 
-use tokio::time::{Instant, timeout_at};
+use tokio::time::{Instant, sleep, timeout_at};
 
+use super::filter::Filter;
+use super::reader::Reader;
 use super::tree::Change;
-use crate::base::error::Result;
+use crate::base::error::{Kind, Result};
 use crate::client::request::{KeyRange, WatchRequest};
-use crate::client::watcher::{Message, RetryPolicy, Watcher};
+use crate::client::watcher::{self, Message, RetryPolicy, Watcher};
 use crate::client::{Connection, DELETE};
 
 /// Changes are collected for this time, so that the screen is not drawn for each of them.
 const PAUSE: Duration = Duration::from_millis(100);
 
-pub(super) struct Live(Watcher);
+/// The watch ends after this time without a member that responds and has a leader.
+const PATIENCE: Duration = Duration::from_secs(4);
+const RETRY_DELAY: Duration = Duration::from_secs(1);
+
+pub(super) struct Live {
+    watcher: Watcher,
+    filter: Option<Filter>,
+}
 
 /// The end of the watch.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Ended {
-    /// Changes were compacted before they arrived.
+    /// Changes were missed, so the keys must be read again.
     Outdated,
-    /// The watch is not allowed, or not possible.
-    Refused,
+    /// No member can be used, for this reason.
+    Lost(String),
+    /// The watch is not allowed or not possible, for this reason.
+    Refused(String),
 }
 
 impl Live {
-    /// Watches the ranges from this revision on. Members are waited for without end.
-    pub(super) fn new(connection: Connection, ranges: &[KeyRange], revision: i64) -> Self {
+    /// Watches the keys of the reader from this revision on.
+    pub(super) fn new(connection: Connection, reader: &Reader, revision: i64) -> Self {
         let reporter = connection.reporter().clone();
         let policy = RetryPolicy::Native {
-            give_up_after: None,
+            give_up_after: Some(PATIENCE),
         };
         let mut watcher = Watcher::new(connection, reporter, policy);
-        for range in ranges {
+        for range in &reader.ranges {
             watcher.add(WatchRequest {
                 range: range.clone(),
                 revision,
@@ -40,35 +51,58 @@ impl Live {
                 progress_notify: false,
             });
         }
-        Self(watcher)
+        Self {
+            watcher,
+            filter: reader.filter.clone(),
+        }
     }
 
     /// The next changes.
     pub(super) async fn next(&mut self) -> std::result::Result<Vec<Change>, Ended> {
-        let mut changes = changes(self.0.next().await)?;
+        let first = self.watcher.next().await;
+        let mut changes = self.changes(first)?;
         let end = Instant::now() + PAUSE;
-        while let Ok(message) = timeout_at(end, self.0.next()).await {
-            changes.extend(self::changes(message)?);
+        while let Ok(message) = timeout_at(end, self.watcher.next()).await {
+            changes.extend(self.changes(message)?);
         }
         Ok(changes)
     }
+
+    fn changes(&self, message: Result<Message>) -> std::result::Result<Vec<Change>, Ended> {
+        let message = message.map_err(|error| match error.kind() {
+            Kind::Unreachable => Ended::Lost(error.reason()),
+            _ => Ended::Refused(error.reason()),
+        });
+        let response = message?.response;
+        if response.canceled {
+            return Err(match response.compact_revision {
+                0 => Ended::Refused(response.cancel_reason),
+                _ => Ended::Outdated,
+            });
+        }
+        let changes = response.events.into_iter().filter_map(|event| {
+            let kv = event.kv?;
+            let is_shown = self
+                .filter
+                .as_ref()
+                .is_none_or(|it| it.matches(&kv.key, &kv.value));
+            Some(Change {
+                key: kv.key.to_vec(),
+                is_deletion: event.r#type == DELETE || !is_shown,
+                revision: kv.mod_revision,
+            })
+        });
+        Ok(changes.collect())
+    }
 }
 
-fn changes(message: Result<Message>) -> std::result::Result<Vec<Change>, Ended> {
-    let response = message.map_err(|_| Ended::Refused)?.response;
-    if response.canceled {
-        return Err(match response.compact_revision {
-            0 => Ended::Refused,
-            _ => Ended::Outdated,
-        });
+/// Waits until a majority of the members confirms a read of the range.
+pub(super) async fn wait_for_cluster(connection: &Connection, range: &KeyRange) {
+    loop {
+        sleep(RETRY_DELAY).await;
+        match watcher::now(&connection.with_command_timeout(), range).await {
+            Err(error) if error.kind() == Kind::Unreachable => connection.leave_endpoint(),
+            _ => return,
+        }
     }
-    let changes = response.events.into_iter().filter_map(|event| {
-        let kv = event.kv?;
-        Some(Change {
-            key: kv.key.to_vec(),
-            is_deletion: event.r#type == DELETE,
-            revision: kv.mod_revision,
-        })
-    });
-    Ok(changes.collect())
 }

@@ -2,30 +2,29 @@
 
 use std::time::Duration;
 
+use futures_util::{StreamExt, stream};
 use tokio::sync::mpsc;
 use tokio::task::{JoinHandle, spawn_blocking};
 use tokio::time::sleep;
 
 use super::changes::history;
-use super::content::Content;
-use super::live::{Ended, Live};
+use super::content::{Content, preview};
+use super::filter::Filter;
+use super::live::{Ended, Live, wait_for_cluster};
 use super::pane::Subject;
 use super::reader::Reader;
-use super::search::Search;
 use super::state::State;
-use super::tree::{Change, Found, Page};
-use crate::base::error::{Error, Result};
-use crate::client::Connection;
+use super::tree::{Change, Page};
+use crate::base::error::{Error, Kind, Result};
 use crate::client::request::KeyRange;
-use crate::commands::kv::del::output::DelOutput;
-use crate::commands::kv::edit::Edit;
-use crate::commands::kv::put::output::PutOutput;
+use crate::client::{self, Connection};
 use crate::commands::kv::shared::readable::permitted_ranges;
-use crate::keys::KeySource;
 
 const RETRY_DELAY: Duration = Duration::from_secs(1);
 /// The server counts the keys of a directory, which is not needed while the user passes by.
 const PREVIEW_DELAY: Duration = Duration::from_millis(80);
+/// The number of values that are read at the same time for their previews.
+const CONCURRENT_READS: usize = 8;
 
 /// The result of a request.
 pub(super) enum Message {
@@ -36,25 +35,28 @@ pub(super) enum Message {
     Unwatched(Ended),
     /// The number of keys in a directory that can be empty.
     Counted(Vec<u8>, i64),
-    Found(Result<Option<Found>>),
+    Found(Result<Option<Vec<u8>>>),
+    /// Keys and the starts of their values.
+    Previews(Vec<(Vec<u8>, String)>),
+    /// A lease and its remaining time, if that is known.
+    Lease(i64, Option<Duration>),
     /// The keys that the user may read, after the error of a request for others.
     Permitted(Error, Vec<KeyRange>),
-    /// An editor can be opened.
-    Opened(Result<Edit>),
-    /// None if another client has changed the value.
-    Edited(Edit, Result<Option<PutOutput>>),
-    Deleted(Result<DelOutput>),
 }
 
 pub(super) struct Loads {
-    reader: Reader,
+    pub(super) reader: Reader,
     sender: mpsc::UnboundedSender<Message>,
     messages: mpsc::UnboundedReceiver<Message>,
     page: Option<Task>,
+    /// Whether the last page or content has failed, so that the next request waits.
     has_failed: bool,
     content: Option<(Subject, Task)>,
+    previews: Option<Task>,
+    lease: Option<(i64, Task)>,
     check: Option<Task>,
     search: Option<Task>,
+    /// The watch, or the wait for the cluster after it was lost.
     live: Option<Task>,
 }
 
@@ -77,26 +79,16 @@ impl Loads {
             page: None,
             has_failed: false,
             content: None,
+            previews: None,
+            lease: None,
             check: None,
             search: None,
             live: None,
         }
     }
 
-    pub(super) fn reader(&self) -> &Reader {
-        &self.reader
-    }
-
     pub(super) fn is_loading(&self) -> bool {
         self.page.is_some() || self.content.is_some()
-    }
-
-    /// Whether changes arrive, or the watch waits for a server; `None` without a watch.
-    pub(super) fn is_live(&self) -> Option<bool> {
-        match &self.reader.source {
-            KeySource::Cluster(connection) if self.live.is_some() => Some(connection.is_open()),
-            _ => None,
-        }
     }
 
     fn start(&self, work: impl Future<Output = Message> + Send + 'static) -> Task {
@@ -122,6 +114,8 @@ impl Loads {
             }));
         }
         self.request_content(state);
+        self.request_previews(state);
+        self.request_lease(state.pane.content.lease);
         if self.check.is_none()
             && let Some(directory) = state.tree.take_doubtful()
         {
@@ -143,12 +137,16 @@ impl Loads {
         };
         let is_requested = self.content.as_ref().is_some_and(|(it, _)| *it == subject);
         let is_shown = state.pane.subject.as_ref() == Some(&subject) && !state.is_outdated;
-        if is_shown {
+        if is_shown || matches!(subject, Subject::Proposal(_)) {
             self.content = None;
         } else if !is_requested {
             state.is_outdated = false;
             let (reader, wanted) = (self.reader.clone(), subject.clone());
+            let delays = self.has_failed;
             let task = self.start(async move {
+                if delays {
+                    sleep(RETRY_DELAY).await;
+                }
                 let content = content(&reader, &wanted).await;
                 Message::Content(wanted, content)
             });
@@ -156,15 +154,71 @@ impl Loads {
         }
     }
 
-    /// Watches all keys from the revision after this one on.
-    pub(super) fn watch(&mut self, revision: i64) {
-        let KeySource::Cluster(connection) = &self.reader.source else {
-            return;
-        };
-        if self.reader.request.revision != 0 {
+    fn request_previews(&mut self, state: &mut State) {
+        if self.previews.is_some() {
             return;
         }
-        let mut live = Live::new(connection.clone(), &self.reader.ranges, revision + 1);
+        let (reader, keys) = (self.reader.clone(), state.take_missing_previews());
+        if keys.is_empty() {
+            return;
+        }
+        let reads = stream::iter(keys).map(move |key| {
+            let reader = reader.clone();
+            async move {
+                // The pane shows the error when the key is selected.
+                let kv = reader.value(&key).await.ok().flatten();
+                (key, kv.as_ref().map(preview).unwrap_or_default())
+            }
+        });
+        self.previews = Some(self.start(async move {
+            sleep(PREVIEW_DELAY).await;
+            Message::Previews(reads.buffered(CONCURRENT_READS).collect().await)
+        }));
+    }
+
+    /// Asks for the remaining time again and again, since the owner of a lease renews it.
+    fn request_lease(&mut self, id: i64) {
+        self.lease.take_if(|(requested, _)| *requested != id);
+        let cluster = self
+            .reader
+            .live_cluster()
+            .filter(|_| id != 0 && self.lease.is_none());
+        let Some(connection) = cluster.cloned() else {
+            return;
+        };
+        let sender = self.sender.clone();
+        let task = tokio::spawn(async move {
+            loop {
+                let lease =
+                    client::time_to_live(&connection.with_command_timeout(), id, false).await;
+                let seconds = lease.ok().and_then(|lease| u64::try_from(lease.ttl).ok());
+                let _ = sender.send(Message::Lease(id, seconds.map(Duration::from_secs)));
+                sleep(RETRY_DELAY).await;
+            }
+        });
+        self.lease = Some((id, Task(task)));
+    }
+
+    /// Waits until the cluster can be used again.
+    pub(super) fn reconnect(&mut self) {
+        let (Some(connection), Some(range)) =
+            (self.reader.live_cluster(), self.reader.ranges.first())
+        else {
+            return;
+        };
+        let (connection, range) = (connection.clone(), range.clone());
+        self.live = Some(self.start(async move {
+            wait_for_cluster(&connection, &range).await;
+            Message::Unwatched(Ended::Outdated)
+        }));
+    }
+
+    /// Watches all keys from the revision after this one on.
+    pub(super) fn watch(&mut self, revision: i64) {
+        let Some(connection) = self.reader.live_cluster() else {
+            return;
+        };
+        let mut live = Live::new(connection.clone(), &self.reader, revision + 1);
         let sender = self.sender.clone();
         self.live = Some(Task(tokio::spawn(async move {
             loop {
@@ -190,16 +244,12 @@ impl Loads {
         }));
     }
 
-    /// Reads only these keys from now on.
-    pub(super) fn limit(&mut self, ranges: Vec<KeyRange>) {
-        self.reader.ranges = ranges;
-    }
-
-    /// Searches the next row after this one.
-    pub(super) fn search(&mut self, search: Search, after: Found) {
+    /// Searches the match after this row, or the one before it.
+    pub(super) fn search(&mut self, filter: Filter, name: Vec<u8>, is_backward: bool) {
         let reader = self.reader.clone();
-        self.search =
-            Some(self.start(async move { Message::Found(search.next(&reader, &after).await) }));
+        self.search = Some(self.start(async move {
+            Message::Found(reader.next_match(&filter, &name, is_backward).await)
+        }));
     }
 
     pub(super) fn stop_search(&mut self) {
@@ -234,15 +284,18 @@ impl Loads {
                 self.has_failed = page.is_err();
                 self.page = None;
             }
-            Message::Content(..) => self.content = None,
+            Message::Content(_, content) => {
+                self.has_failed = content
+                    .as_ref()
+                    .is_err_and(|it| it.kind() == Kind::Unreachable);
+                self.content = None;
+            }
+            Message::Previews(_) => self.previews = None,
             Message::Counted(..) => self.check = None,
             Message::Found(_) => self.search = None,
             Message::Unwatched(_) => self.live = None,
             Message::Permitted(..) => self.page = None,
-            Message::Changes(_)
-            | Message::Opened(_)
-            | Message::Edited(..)
-            | Message::Deleted(_) => {}
+            Message::Changes(_) | Message::Lease(..) => {}
         }
     }
 }
@@ -261,7 +314,7 @@ async fn content(reader: &Reader, subject: &Subject) -> Result<Option<Content>> 
         Subject::History { key, shows_secrets } => {
             history(reader, key, *shows_secrets).await.map(Some)
         }
-        Subject::Edit(_) => Ok(Some(Content::default())),
+        Subject::Proposal(_) => Ok(Some(Content::default())),
         Subject::Directory(name) => {
             sleep(PREVIEW_DELAY).await;
             let found = reader.preview(name).await?;

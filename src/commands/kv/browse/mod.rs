@@ -3,25 +3,31 @@
 mod changes;
 mod content;
 mod draw;
+mod filter;
+mod input;
 mod live;
 mod loads;
 mod pane;
+mod plan;
+mod previews;
 mod prompt;
 mod reader;
+mod rows;
 mod run;
-mod search;
+mod split;
 mod state;
 mod tree;
-mod write;
 
 use clap::Args;
 
-use self::draw::Heading;
+use self::draw::{Heading, Status};
 use self::reader::Reader;
 use self::run::Browser;
+use self::tree::common_directory;
 use super::shared::levels::LevelsOptions;
 use crate::base::error::{Error, Result};
 use crate::base::{Outcome, printable};
+use crate::commands::shared::screen::cluster_name;
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;
@@ -62,29 +68,30 @@ pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Resu
         );
     }
     let (source, request) = args.levels.open(true, cx).await?;
+    let mut levels = args.levels.levels()?;
+    let first_directory = [&*levels.prefix, &levels.separator].concat();
+    // Rows have whole names, also if the prefix ends inside one.
+    let length = common_directory(&levels, &levels.prefix, &levels.prefix, 0);
+    levels.prefix.truncate(length);
     let reader = Reader {
         source,
-        levels: args.levels.levels()?,
+        levels,
         ranges: vec![request.range.clone()],
+        filter: None,
         request,
         timeout: cx.command_timeout(),
     };
-    let settings = cx.settings();
-    let source = match (args.source().file(), &settings.contexts.chosen) {
-        (Some(file), _) => file.display().to_string(),
-        (None, Some(context)) => format!("{context}: {}", cx.connection().endpoint_list()),
-        (None, None) => cx.connection().endpoint_list(),
-    };
     let heading = Heading {
-        source: printable(source.as_bytes()).into_owned(),
-        is_read_only: false,
-        is_live: None,
-        is_loading: true,
+        source: match args.source().file() {
+            Some(file) => printable(file.as_os_str().as_encoded_bytes()).into_owned(),
+            None => cluster_name(cx),
+        },
+        status: Status::Loading,
         has_colors: printer.is_colorful(),
     };
     // Messages would overwrite the screen.
     cx.reporter().set_silent(true);
-    let ended = Browser::new(heading, reader, cx).run().await;
+    let ended = Box::pin(Browser::new(heading, reader, first_directory, cx).run()).await;
     cx.reporter().set_silent(false);
     ended
 }

@@ -2,45 +2,101 @@
 
 use ratatui::crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
 
+use crate::base::printable;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Prompt {
     pub(super) purpose: Purpose,
-    pub(super) question: String,
-    pub(super) typed: String,
+    question: String,
+    /// The answer before and after the cursor. It can begin as the name of a key, which need not be UTF-8.
+    before: Vec<u8>,
+    after: Vec<u8>,
 }
 
 /// What the answer is for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Purpose {
-    Search,
-    /// Delete all keys of a directory, or a key that has not changed since this revision.
-    Delete {
+    Filter {
+        has_values: bool,
+    },
+    NewKey,
+    /// The value of this new key.
+    NewValue(Vec<u8>),
+    Rename {
         name: Vec<u8>,
         is_directory: bool,
+    },
+    Confirm(Confirmed),
+    /// Confirm the name of a protected context, before this is done.
+    Context(Confirmed),
+}
+
+/// A write that needs a confirmation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Confirmed {
+    /// Delete a key, or a directory with a number of keys, unless it has changed since the revision.
+    Delete {
+        name: Vec<u8>,
+        keys: Option<i64>,
         revision: i64,
     },
-    /// Write the edited value.
-    Write,
-    /// Confirm the name of a protected context, before this is done.
-    Context(Box<Purpose>),
+    /// The change that the pane shows.
+    Proposal,
 }
 
 impl Prompt {
-    pub(super) fn new(purpose: Purpose, question: impl Into<String>) -> Self {
+    pub(super) fn new(purpose: Purpose, question: impl Into<String>, answer: &[u8]) -> Self {
         Self {
             purpose,
             question: question.into(),
-            typed: String::new(),
+            before: answer.to_vec(),
+            after: Vec::new(),
         }
     }
 
+    pub(super) fn confirmation(write: Confirmed, question: &str) -> Self {
+        Self::new(Purpose::Confirm(write), format!("{question} [y/N] "), b"")
+    }
+
+    pub(super) fn filter(has_values: bool, text: &[u8]) -> Self {
+        let question = if has_values {
+            "Filter by key and value (Tab: only by key): "
+        } else {
+            "Filter by key (Tab: also by value): "
+        };
+        Self::new(Purpose::Filter { has_values }, question, text)
+    }
+
+    pub(super) fn answer(&self) -> Vec<u8> {
+        [&*self.before, &self.after].concat()
+    }
+
+    /// The text before and after the cursor.
+    pub(super) fn shown(&self) -> (String, String) {
+        let before = format!("{}{}", self.question, printable(&self.before));
+        (before, printable(&self.after).into_owned())
+    }
+
     pub(super) fn press(&mut self, key: KeyEvent) {
-        let has_control = key.modifiers.contains(KeyModifiers::CONTROL);
+        // AltGr arrives as Ctrl and Alt on Windows.
+        let has_control = key.modifiers == KeyModifiers::CONTROL;
+        let starts_character = |byte: &u8| byte & 0xc0 != 0x80;
+        let previous = self.before.iter().rposition(starts_character).unwrap_or(0);
+        let next = self.after.iter().skip(1).position(starts_character);
+        let next = next.map_or(self.after.len(), |place| place + 1);
         match key.code {
-            KeyCode::Char('u') if has_control => self.typed.clear(),
-            KeyCode::Char(c) if !has_control => self.typed.push(c),
-            KeyCode::Backspace => {
-                self.typed.pop();
+            KeyCode::Char('u') if has_control => self.before.clear(),
+            KeyCode::Char(c) if !has_control => self.before.extend(c.to_string().bytes()),
+            KeyCode::Backspace => self.before.truncate(previous),
+            KeyCode::Delete => drop(self.after.drain(..next)),
+            KeyCode::Left => drop(self.after.splice(..0, self.before.drain(previous..))),
+            KeyCode::Right => self.before.extend(self.after.drain(..next)),
+            KeyCode::Home => drop(self.after.splice(..0, self.before.drain(..))),
+            KeyCode::End => self.before.append(&mut self.after),
+            KeyCode::Tab => {
+                if let Purpose::Filter { has_values } = self.purpose {
+                    *self = Self::filter(!has_values, &self.answer());
+                }
             }
             _ => {}
         }

@@ -1,20 +1,22 @@
 //! Reads pages of a level and values, from a cluster or a file.
 
+use std::collections::VecDeque;
 use std::time::Duration;
 
 use etcd_client::proto::{PbKeyValue, PbRangeResponse};
 use futures_util::future::join_all;
 
-use super::tree::{Page, Wanted};
+use super::filter::Filter;
+use super::split::{split, split_at_prefixes};
+use super::tree::{Page, Tree, Wanted, end_of};
 use crate::base::error::Result;
+use crate::client::Connection;
 use crate::client::request::{GetRequest, KeyRange};
 use crate::keys::keyspace::Levels;
 use crate::keys::{KeySource, ReadMode, Scan, ScanOptions};
 
 /// The maximum number of steps to find the last keys: two for each byte of a key.
 const MAX_STEPS: usize = 200;
-/// How often the parts of a range are halved in one step.
-const HALVINGS: usize = 4;
 /// The number of keys that show the content of a directory.
 const PREVIEW: i64 = 100;
 
@@ -22,32 +24,123 @@ const PREVIEW: i64 = 100;
 pub(super) struct Reader {
     pub source: KeySource,
     pub levels: Levels,
-    /// All keys that can be read.
+    /// All keys that can be read, sorted.
     pub ranges: Vec<KeyRange>,
+    /// Selects the keys of pages.
+    pub filter: Option<Filter>,
     /// Its revision applies to each read.
     pub request: GetRequest,
     pub timeout: Duration,
 }
 
 impl Reader {
-    /// Reads a part of a gap with one request. Large directories are skipped by the next one.
-    pub(super) async fn page(&self, wanted: Wanted) -> Result<Page> {
-        let gap = &wanted.gap;
-        let range = if wanted.from_end {
-            self.last_keys(&gap.range, gap.page).await?
-        } else {
-            gap.range.clone()
+    /// The cluster, if its current keys are shown.
+    pub(super) fn live_cluster(&self) -> Option<&Connection> {
+        match &self.source {
+            KeySource::Cluster(connection) if self.request.revision == 0 => Some(connection),
+            _ => None,
+        }
+    }
+
+    /// A tree without loaded rows.
+    pub(super) fn tree(&self) -> Tree {
+        Tree::new(self.shown_levels(), self.request.range.clone())
+    }
+
+    /// Filtered keys are one list: a directory would hide matches, and deleting it would delete keys that are not shown.
+    fn shown_levels(&self) -> Levels {
+        let mut levels = self.levels.clone();
+        if self.filter.is_some() {
+            levels.separator.clear();
+        }
+        levels
+    }
+
+    /// Reads a part of a gap. Large directories are skipped by the next request.
+    pub(super) async fn page(&self, mut wanted: Wanted) -> Result<Page> {
+        let (range, limit) = (&wanted.gap.range, wanted.gap.page);
+        let response = match &self.filter {
+            Some(filter) => self.matches(filter, range, limit, wanted.from_end).await?,
+            None if wanted.from_end => {
+                let end = self.last_keys(range, limit).await?;
+                // No key is left out before the first one.
+                wanted.from_end = end != *range;
+                self.keys(end, limit).await?
+            }
+            None => self.keys(range.clone(), limit).await?,
         };
-        let response = self.keys(range, gap.page).await?;
         let keys = response.kvs.iter().map(|kv| kv.key.as_slice());
         let revision = response.header.map_or(0, |header| header.revision);
         Ok(Page::new(
             wanted,
-            &self.levels,
+            &self.shown_levels(),
             keys,
             response.more,
             revision,
         ))
+    }
+
+    /// The first or the last keys of a range that pass the filter, without values.
+    async fn matches(
+        &self,
+        filter: &Filter,
+        range: &KeyRange,
+        limit: i64,
+        from_end: bool,
+    ) -> Result<PbRangeResponse> {
+        let (mut response, mut found) = (PbRangeResponse::default(), VecDeque::new());
+        'ranges: for range in self.readable(range) {
+            let request = GetRequest {
+                range,
+                keys_only: !filter.has_values,
+                ..self.request.clone()
+            };
+            let options = ScanOptions::new(self.timeout);
+            let mut scan = Scan::start(self.source.clone(), request, options).await?;
+            response.header.get_or_insert(*scan.header());
+            while let Some(piece) = scan.next().await? {
+                for pair in piece.pairs() {
+                    let pair = pair?;
+                    if !filter.matches(pair.key, pair.value) {
+                        continue;
+                    }
+                    found.push_back(pair.key.to_vec());
+                    if from_end && found.len() as i64 > limit {
+                        found.pop_front();
+                    } else if !from_end && found.len() as i64 == limit {
+                        response.more = true;
+                        break 'ranges;
+                    }
+                }
+            }
+        }
+        let without_value = |key| PbKeyValue {
+            key,
+            ..PbKeyValue::default()
+        };
+        response.kvs = found.into_iter().map(without_value).collect();
+        Ok(response)
+    }
+
+    /// The match after this row, or the one before it. The search continues at the other end of the keys.
+    pub(super) async fn next_match(
+        &self,
+        filter: &Filter,
+        name: &[u8],
+        is_backward: bool,
+    ) -> Result<Option<Vec<u8>>> {
+        let (before, after) = (
+            KeyRange::between("\0", name),
+            KeyRange::from_key(end_of(name, false)),
+        );
+        let near = if is_backward { before } else { after };
+        for range in [near, KeyRange::prefix("")] {
+            let found = self.matches(filter, &range, 1, is_backward).await?;
+            if let Some(kv) = found.kvs.into_iter().next() {
+                return Ok(Some(kv.key));
+            }
+        }
+        Ok(None)
     }
 
     /// The end of a range with at most `limit` keys. A server that sorts in descending order would read the whole range, so
@@ -89,25 +182,36 @@ impl Reader {
 
     /// The first keys of a directory, and their number.
     pub(super) async fn preview(&self, directory: &[u8]) -> Result<PbRangeResponse> {
-        let all = KeyRange::prefix(directory);
+        self.keys(KeyRange::prefix(directory), PREVIEW).await
+    }
+
+    /// The parts of a range that can be read.
+    fn readable(&self, range: &KeyRange) -> Vec<KeyRange> {
+        self.ranges
+            .iter()
+            .filter_map(|it| it.common(range))
+            .collect()
+    }
+
+    async fn keys(&self, range: KeyRange, limit: i64) -> Result<PbRangeResponse> {
         let mut found = PbRangeResponse::default();
-        for range in self.ranges.iter().filter_map(|it| it.common(&all)) {
-            let part = self.keys(range, PREVIEW).await?;
+        for range in self.readable(&range) {
+            let request = GetRequest {
+                range,
+                limit,
+                keys_only: true,
+                ..self.request.clone()
+            };
+            let part = self.read(request).await?;
+            found.header = found.header.or(part.header);
             found.count += part.count;
             found.more |= part.more;
             found.kvs.extend(part.kvs);
         }
+        let limit = usize::try_from(limit).unwrap_or(usize::MAX);
+        found.more |= found.kvs.len() > limit;
+        found.kvs.truncate(limit);
         Ok(found)
-    }
-
-    async fn keys(&self, range: KeyRange, limit: i64) -> Result<PbRangeResponse> {
-        self.read(GetRequest {
-            range,
-            limit,
-            keys_only: true,
-            ..self.request.clone()
-        })
-        .await
     }
 
     pub(super) async fn value(&self, key: &[u8]) -> Result<Option<PbKeyValue>> {
@@ -122,106 +226,5 @@ impl Reader {
         let options = ScanOptions::new(self.timeout).with_mode(ReadMode::SingleCall);
         let mut scan = Scan::start(self.source.clone(), request, options).await?;
         scan.gather().await
-    }
-}
-
-/// Splits a range after the keys that share each prefix of this one.
-fn split_at_prefixes(range: &KeyRange, key: &[u8]) -> Vec<KeyRange> {
-    let mut parts = Vec::new();
-    let mut start = range.key().to_vec();
-    for length in (1..=key.len()).rev() {
-        let prefix = KeyRange::prefix(key.get(..length).unwrap_or_default());
-        let end = prefix.end().unwrap_or_default();
-        if end > start.as_slice() && range.contains(end) {
-            parts.push(KeyRange::between(&*start, end));
-            start = end.to_vec();
-        }
-    }
-    parts.push(KeyRange::between(start, range.end().unwrap_or_default()));
-    parts
-}
-
-/// Splits a range at texts that are about equally distant.
-fn split(range: &KeyRange) -> Vec<KeyRange> {
-    let mut ends = vec![
-        range.key().to_vec(),
-        range.end().unwrap_or_default().to_vec(),
-    ];
-    for _ in 0..HALVINGS {
-        let pairs = ends.iter().zip(ends.iter().skip(1));
-        let halves = pairs.flat_map(|(low, high)| {
-            let middle = middle(low, high);
-            let is_between = high == b"\0" || middle < *high;
-            let middle = is_between.then_some(middle);
-            middle.into_iter().chain([high.clone()])
-        });
-        ends = ends.iter().take(1).cloned().chain(halves).collect();
-    }
-    let pairs = ends.iter().zip(ends.iter().skip(1));
-    pairs
-        .map(|(low, high)| KeyRange::between(&**low, &**high))
-        .collect()
-}
-
-/// A short text between two others, read as fractions. An end of NUL is no bound.
-fn middle(low: &[u8], high: &[u8]) -> Vec<u8> {
-    let digit = |text: &[u8], place: usize| u16::from(text.get(place).copied().unwrap_or(0));
-    let is_unbounded = high == b"\0";
-    let mut middle = Vec::new();
-    // The remainder of the sum of all earlier digits, divided by two.
-    let mut sums = Vec::new();
-    for place in 0..=low.len().max(high.len()) {
-        let high = if is_unbounded { 0 } else { digit(high, place) };
-        sums.push(digit(low, place) + high);
-    }
-    let mut carry = 0;
-    for sum in sums.iter_mut().rev() {
-        *sum += carry;
-        carry = *sum >> 8;
-        *sum &= 0xff;
-    }
-    let mut rest = carry + u16::from(is_unbounded);
-    for sum in sums {
-        let value = (rest << 8) + sum;
-        middle.push(u8::try_from(value >> 1).unwrap_or(u8::MAX));
-        rest = value & 1;
-        // The rest of the digits is not needed.
-        if middle.as_slice() > low {
-            break;
-        }
-    }
-    middle
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn parts_follow_each_other() {
-        for (key, end) in [("a/", "a0"), ("\0", "\0"), ("a", "a\0")] {
-            let parts = split(&KeyRange::between(key, end));
-            assert_eq!(parts[0].key(), key.as_bytes());
-            assert_eq!(parts.last().unwrap().end(), Some(end.as_bytes()));
-            assert!(parts.is_sorted_by(|a, b| a.end() == Some(b.key()) && a.key() < b.key()));
-        }
-        let parts = split_at_prefixes(&KeyRange::prefix("a/"), b"a/k1\xff");
-        let keys = parts.iter().map(KeyRange::key);
-        assert_eq!(Vec::from_iter(keys), [&b"a/"[..], b"a/k2", b"a/l"]);
-    }
-
-    #[test]
-    fn middle_is_short_and_between_both() {
-        for (low, high, expected) in [
-            (&b"a"[..], &b"c"[..], &b"b"[..]),
-            (b"a", b"b", b"a\x80"),
-            (b"\0", b"\0", b"\x80"),
-            (b"\xff", b"\0", b"\xff\x80"),
-            (b"key-0001", b"key.", b"key-\x98"),
-        ] {
-            let found = middle(low, high);
-            assert_eq!(found, expected, "{low:?} {high:?}");
-            assert!(found.as_slice() > low);
-        }
     }
 }

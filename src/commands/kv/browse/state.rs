@@ -1,58 +1,74 @@
-//! What the user sees and has chosen. It changes without a terminal and without a cluster, so that tests can press keys.
+//! What the user sees and has chosen. It changes without a terminal and without a cluster.
 
-use ratatui::crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
-use ratatui::layout::Size;
+use ratatui::layout::{Constraint, Layout, Rect, Size};
+use ratatui::style::{Modifier, Style};
+use ratatui::text::{Line, Span};
 
 use super::content::Content;
+use super::filter::Filter;
 use super::pane::{Pane, Subject};
-use super::prompt::{Prompt, Purpose};
-use super::tree::{Change, Kind, Page, Tree, Wanted};
-use crate::base::{counted, printable};
-use crate::commands::kv::edit::QUESTION;
+use super::previews::Previews;
+use super::prompt::{Confirmed, Prompt, Purpose};
+use super::tree::{Change, Kind, Page, Row, Tree, Wanted};
+use crate::base::printable;
+use crate::commands::shared::wrap::{without_middle, wrap, wrap_words};
 
 /// A narrower terminal shows either the tree or the pane.
 const MIN_BOTH: u16 = 70;
-const READ_ONLY: &str = "read-only: a backup or an earlier revision";
-/// The lines above and below the tree and the pane.
-const BARS: u16 = 2;
+/// From this width on, each key has the start of its value beside it.
+const MIN_WIDE: u16 = 120;
+
+const TREE_KEYS: &str =
+    "q quit  ? help  / filter  e edit  a add  m rename  d delete  u undo  h history";
+const FILTER_KEYS: &str =
+    "Esc all keys  ? help  / filter  e edit  m rename  d delete  u undo  h history";
+const VALUE_KEYS: &str =
+    "Esc back  ? help  f full screen  e edit  h history  y copy key  Y copy value";
+const HISTORY_KEYS: &str =
+    "Esc back  ? help  j k select  Enter revert to it  Space scroll  f full screen";
 
 pub(super) struct State {
     pub(super) tree: Tree,
     pub(super) pane: Pane,
-    /// Whether keys move in the pane instead of the tree.
-    pub(super) is_in_pane: bool,
+    pub(super) previews: Previews,
+    pub(super) focus: Focus,
     pub(super) shows_help: bool,
     /// Whether the pane must be loaded again, since the key has changed.
     pub(super) is_outdated: bool,
     pub(super) prompt: Option<Prompt>,
-    /// The result of the last action, or an error.
+    /// The result of the last action. It stays until the next key.
     pub(super) notice: String,
-    shows_secrets: bool,
+    /// Why the view is incomplete. It stays as long as its cause.
+    pub(super) problem: Option<String>,
+    /// The filter of the shown keys.
+    pub(super) filter: Option<Filter>,
+    pub(super) shows_secrets: bool,
     /// The key whose history is shown instead of its value.
-    history: Option<Vec<u8>>,
+    pub(super) history: Option<Vec<u8>>,
     pub(super) is_read_only: bool,
+    pub(super) areas: Areas,
     /// The line of the selected row on the screen.
     line: usize,
     /// Steps that wait until a gap is loaded.
     steps: isize,
-    size: Size,
 }
 
-/// What the event loop has to do after a key.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Action {
-    Draw,
-    Quit,
-    /// Load everything again.
-    Reload,
-    /// The user has answered a prompt.
-    Answer(Purpose, String),
-    /// Stop the search.
-    Cancel,
-    FindNext,
-    /// Copy this text to the clipboard.
-    Copy(String),
-    Edit(Vec<u8>),
+/// The part in which keys move.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Focus {
+    Tree,
+    Pane,
+    /// The pane, without the tree beside it.
+    FullPane,
+}
+
+/// The parts of the screen.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Areas {
+    pub(super) top: Rect,
+    pub(super) tree: Rect,
+    pub(super) pane: Rect,
+    pub(super) bottom: Rect,
 }
 
 impl State {
@@ -60,50 +76,120 @@ impl State {
         Self {
             tree,
             pane: Pane::default(),
-            is_in_pane: false,
+            previews: Previews::default(),
+            focus: Focus::Tree,
             shows_help: false,
             is_outdated: false,
             prompt: None,
             notice: String::new(),
+            problem: None,
+            filter: None,
             shows_secrets: false,
             history: None,
             is_read_only,
+            areas: Areas::default(),
             line: 0,
             steps: 0,
-            size: Size::default(),
         }
     }
 
     /// Adapts to the size of the terminal.
     pub(super) fn fit(&mut self, size: Size) {
-        self.size = size;
+        let bottom = u16::try_from(self.bottom_lines(size).len()).unwrap_or(u16::MAX);
+        let rows = [
+            Constraint::Length(1),
+            Constraint::Fill(1),
+            Constraint::Length(bottom),
+        ];
+        let [top, middle, bottom] =
+            Layout::vertical(rows).areas(Rect::new(0, 0, size.width, size.height));
+        let tree_width = match self.focus {
+            _ if self.is_proposing() => 0,
+            Focus::FullPane => 0,
+            Focus::Pane if size.width < MIN_BOTH => 0,
+            Focus::Tree if size.width < MIN_BOTH => size.width,
+            _ if size.width >= MIN_WIDE || self.filter.is_some() => size.width / 2,
+            _ => size.width * 2 / 5,
+        };
+        // A line and a space stand between both.
+        let between = if (1..size.width).contains(&tree_width) {
+            2
+        } else {
+            0
+        };
+        let columns = Layout::horizontal([Constraint::Length(tree_width), Constraint::Fill(1)]);
+        let [tree, pane] = columns.spacing(between).areas(middle);
+        self.areas = Areas {
+            top,
+            tree,
+            pane,
+            bottom,
+        };
         self.line = self.line.min(self.height().saturating_sub(1));
-        // The frame takes one line, and in a wide terminal a column and a space.
-        let width = usize::from(size.width - self.tree_width());
-        let frame = if self.shows_both() { 2 } else { 0 };
-        let height = self.height().saturating_sub(2);
-        self.pane.fit(width.saturating_sub(frame).max(1), height);
+        // A hidden pane is later shown in the whole width.
+        let width = if pane.is_empty() {
+            size.width
+        } else {
+            pane.width
+        };
+        self.pane.fit(width.into(), self.height());
     }
 
-    pub(super) fn shows_both(&self) -> bool {
-        self.size.width >= MIN_BOTH
-    }
-
-    pub(super) fn tree_width(&self) -> u16 {
-        match (self.shows_both(), self.is_in_pane) {
-            (true, _) => self.size.width * 2 / 5,
-            (false, true) => 0,
-            (false, false) => self.size.width,
+    /// The full name of the selected row, and below it the question, the notice or the most useful keys.
+    pub(super) fn bottom_lines(&self, size: Size) -> Vec<Line<'static>> {
+        let width = usize::from(size.width);
+        let subject = self.subject();
+        let name = printable(subject.as_ref().map(Subject::name).unwrap_or_default());
+        let name = without_middle(&name, width * usize::from(size.height / 3).max(1));
+        let mut lines = wrap(&Span::styled(name, Modifier::BOLD).into(), width);
+        let notice = Some(&self.notice).filter(|it| !it.is_empty());
+        if let Some(prompt) = &self.prompt {
+            let (before, after) = prompt.shown();
+            let mut after = after.chars();
+            let cursor = Span::styled(after.next().unwrap_or(' ').to_string(), Modifier::REVERSED);
+            let line = Line::from(vec![before.into(), cursor, after.as_str().into()]);
+            lines.extend(wrap(&line, width));
+        } else if let Some(text) = notice.or(self.problem.as_ref()) {
+            lines.extend(
+                wrap_words(&printable(text.as_bytes()), width)
+                    .into_iter()
+                    .map(Line::from),
+            );
+        } else {
+            let keys = match self.focus {
+                Focus::Tree if self.filter.is_some() => FILTER_KEYS,
+                Focus::Tree => TREE_KEYS,
+                _ if self.is_in_history() => HISTORY_KEYS,
+                _ => VALUE_KEYS,
+            };
+            lines.push(Line::styled(keys, Style::new().add_modifier(Modifier::DIM)));
         }
+        lines
     }
 
-    fn height(&self) -> usize {
-        self.size.height.saturating_sub(BARS).into()
+    pub(super) fn height(&self) -> usize {
+        self.areas.tree.height.into()
     }
 
-    /// The first visible row of the tree.
+    pub(super) fn is_wide(&self) -> bool {
+        self.areas.top.width >= MIN_WIDE
+    }
+
+    /// The first visible row of the tree. The screen is not left empty while rows are hidden above it.
     pub(super) fn first_row(&self) -> usize {
-        self.tree.selected().saturating_sub(self.line)
+        let last_page = self.tree.rows().len().saturating_sub(self.height());
+        self.tree
+            .selected()
+            .saturating_sub(self.line)
+            .min(last_page)
+    }
+
+    pub(super) fn visible_rows(&self) -> impl Iterator<Item = &Row> + Clone {
+        self.tree
+            .rows()
+            .iter()
+            .skip(self.first_row())
+            .take(self.height())
     }
 
     /// The gap to load next: the nearest one on the screen, or a page above or below.
@@ -113,239 +199,89 @@ impl State {
             .wanted(first.saturating_sub(height)..first + 2 * height)
     }
 
+    /// The keys whose values must be loaded for their rows.
+    pub(super) fn take_missing_previews(&mut self) -> Vec<Vec<u8>> {
+        let count = if self.is_wide() { self.height() } else { 0 };
+        let rows = self.tree.rows().iter().skip(self.first_row()).take(count);
+        let keys = rows.filter(|row| row.kind == Kind::Key);
+        let keys = Vec::from_iter(keys.map(|row| row.name.as_slice()));
+        self.previews.take_missing(&keys)
+    }
+
     /// What the pane should show.
     pub(super) fn subject(&self) -> Option<Subject> {
-        if self.is_confirming_edit() {
+        if self.is_proposing() {
             return self.pane.subject.clone();
         }
         let row = self.tree.selected_row()?;
+        let (key, shows_secrets) = (row.name.clone(), self.shows_secrets);
         match row.kind {
-            Kind::Key if self.history.as_ref() == Some(&row.name) => Some(Subject::History {
-                key: row.name.clone(),
-                shows_secrets: self.shows_secrets,
-            }),
-            Kind::Key => Some(Subject::Value {
-                key: row.name.clone(),
-                shows_secrets: self.shows_secrets,
-            }),
-            Kind::Directory { .. } => Some(Subject::Directory(row.name.clone())),
+            Kind::Key if self.history.as_ref() == Some(&key) => {
+                Some(Subject::History { key, shows_secrets })
+            }
+            Kind::Key => Some(Subject::Value { key, shows_secrets }),
+            Kind::Directory { .. } => Some(Subject::Directory(key)),
             Kind::Gap(_) => None,
         }
     }
 
-    fn is_confirming_edit(&self) -> bool {
-        let purpose = self.prompt.as_ref().map(|prompt| &prompt.purpose);
-        match purpose {
-            Some(Purpose::Context(next)) => **next == Purpose::Write,
-            purpose => purpose == Some(&Purpose::Write),
-        }
+    pub(super) fn is_in_history(&self) -> bool {
+        self.focus != Focus::Tree && matches!(self.subject(), Some(Subject::History { .. }))
+    }
+
+    fn is_proposing(&self) -> bool {
+        matches!(
+            self.prompt.as_ref().map(|prompt| &prompt.purpose),
+            Some(Purpose::Confirm(Confirmed::Proposal) | Purpose::Context(Confirmed::Proposal))
+        )
+    }
+
+    /// Shows a change, and asks whether to write it.
+    pub(super) fn propose(&mut self, key: &[u8], change: Content, question: &str) {
+        self.pane
+            .show(Some(Subject::Proposal(key.to_vec())), change);
+        self.prompt = Some(Prompt::confirmation(Confirmed::Proposal, question));
     }
 
     pub(super) fn apply(&mut self, change: Change) {
         self.is_outdated |= self.pane.is_changed_by(&change.key);
+        self.previews.outdate(&change.key);
         self.tree.apply(change);
     }
 
-    pub(super) fn press(&mut self, key: KeyEvent) -> Action {
-        if let Some(prompt) = &mut self.prompt {
-            return match key.code {
-                KeyCode::Enter => {
-                    let answered = self.prompt.take();
-                    answered.map_or(Action::Draw, |it| Action::Answer(it.purpose, it.typed))
-                }
-                KeyCode::Esc => {
-                    let cancelled = self.prompt.take();
-                    cancelled.map_or(Action::Draw, |it| Action::Answer(it.purpose, String::new()))
-                }
-                // For the difference between two values.
-                KeyCode::Down | KeyCode::PageDown => self.scroll(1),
-                KeyCode::Up | KeyCode::PageUp => self.scroll(-1),
-                _ => {
-                    prompt.press(key);
-                    Action::Draw
-                }
-            };
-        }
-        self.notice.clear();
-        if self.shows_help {
-            self.shows_help = false;
-            return if key.code == KeyCode::Char('q') {
-                Action::Quit
-            } else {
-                Action::Draw
-            };
-        }
-        let page = isize::try_from(self.height()).unwrap_or(isize::MAX);
-        let has_control = key.modifiers.contains(KeyModifiers::CONTROL);
-        match key.code {
-            KeyCode::Char('d') if has_control => self.go(page / 2),
-            KeyCode::Char('u') if has_control => self.go(-page / 2),
-            KeyCode::Char('f') if has_control => self.go(page),
-            KeyCode::Char('b') if has_control => self.go(-page),
-            _ if has_control => {}
-            KeyCode::Char('q') => return Action::Quit,
-            KeyCode::Char('?') => self.shows_help = true,
-            KeyCode::Down | KeyCode::Char('j') => self.go(1),
-            KeyCode::Up | KeyCode::Char('k') => self.go(-1),
-            KeyCode::PageDown | KeyCode::Char(' ') => self.go(page),
-            KeyCode::PageUp => self.go(-page),
-            KeyCode::Home | KeyCode::Char('g') => self.go(isize::MIN),
-            KeyCode::End | KeyCode::Char('G') => self.go(isize::MAX),
-            KeyCode::Tab => self.is_in_pane = !self.is_in_pane,
-            KeyCode::Esc if self.is_in_pane => self.is_in_pane = false,
-            KeyCode::Esc => return Action::Cancel,
-            KeyCode::Left | KeyCode::Backspace if self.is_in_pane => self.is_in_pane = false,
-            KeyCode::Left | KeyCode::Backspace => {
-                let before = self.tree.selected();
-                self.tree.close();
-                self.follow(before);
-            }
-            KeyCode::Enter | KeyCode::Right | KeyCode::Char('l') => self.enter(key.code),
-            KeyCode::Char('h') => self.toggle_history(),
-            KeyCode::Char('e') => return self.edit(),
-            KeyCode::Char('d') => self.ask_to_delete(),
-            KeyCode::Char('x') => self.shows_secrets = !self.shows_secrets,
-            KeyCode::Char('r') => return Action::Reload,
-            KeyCode::Char('/') => self.prompt = Some(Prompt::new(Purpose::Search, "/")),
-            KeyCode::Char('n') => return Action::FindNext,
-            KeyCode::Char('y') => {
-                if let Some(row) = self.tree.selected_row() {
-                    return Action::Copy(String::from_utf8_lossy(&row.name).into_owned());
-                }
-            }
-            KeyCode::Char('Y') => match &self.pane.content.copied {
-                Some(text) => return Action::Copy(text.clone()),
-                None => "only text can be copied: `etcdtool get --raw` writes other values"
-                    .clone_into(&mut self.notice),
-            },
-            _ => {}
-        }
-        Action::Draw
-    }
-
-    fn toggle_history(&mut self) {
-        let selected = self.tree.selected_row();
-        let key = selected.filter(|row| row.kind == Kind::Key);
-        let key = key.map(|row| row.name.clone());
-        self.history = key.filter(|key| self.history.as_ref() != Some(key));
-    }
-
-    fn edit(&mut self) -> Action {
-        match self.tree.selected_row() {
-            _ if self.is_read_only => READ_ONLY.clone_into(&mut self.notice),
-            Some(row) if row.kind == Kind::Key => return Action::Edit(row.name.clone()),
-            _ => "select a key to edit its value".clone_into(&mut self.notice),
-        }
-        Action::Draw
-    }
-
-    /// Asks as `del` does, and for a single key, too: a key is pressed by accident sooner than a command is typed.
-    fn ask_to_delete(&mut self) {
-        let content = &self.pane.content;
-        let is_loaded = self.pane.subject == self.subject();
-        let Some(row) = self.tree.selected_row().filter(|_| is_loaded) else {
-            "still loading".clone_into(&mut self.notice);
-            return;
-        };
-        if self.is_read_only {
-            READ_ONLY.clone_into(&mut self.notice);
-            return;
-        }
-        let name = printable(&row.name);
-        let question = if row.is_directory() {
-            let keys = counted(content.keys, "key", "keys");
-            format!("Delete {keys} with the prefix '{name}'? [y/N] ")
+    /// Moves the selection down by this number of rows.
+    pub(super) fn step(&mut self, rows: isize) {
+        let waiting = std::mem::take(&mut self.steps);
+        let waiting = if waiting.signum() == rows.signum() {
+            waiting
         } else {
-            format!("Delete '{name}'? [y/N] ")
+            0
         };
-        let purpose = Purpose::Delete {
-            name: row.name.clone(),
-            is_directory: row.is_directory(),
-            revision: content.revision,
-        };
-        self.prompt = Some(Prompt::new(purpose, question));
-    }
-
-    /// Shows a new value, and asks whether to write it.
-    pub(super) fn propose(&mut self, key: &[u8], difference: Content) {
-        let subject = Subject::Edit(key.to_vec());
-        self.is_in_pane = true;
-        self.pane.show(Some(subject), difference);
-        self.prompt = Some(Prompt::new(Purpose::Write, format!("{QUESTION} [y/N] ")));
-    }
-
-    fn scroll(&mut self, lines: isize) -> Action {
-        self.pane.scroll(lines);
-        Action::Draw
-    }
-
-    /// Opens a directory, or goes to the value. Enter closes an open directory.
-    fn enter(&mut self, key: KeyCode) {
-        match self.tree.selected_row().map(|row| &row.kind) {
-            // A value that is visible as a whole has nothing to scroll.
-            Some(Kind::Key) => {
-                self.is_in_pane = !self.shows_both() || self.pane.position().is_some();
-            }
-            Some(Kind::Directory { is_open: true }) if key == KeyCode::Enter => self.tree.close(),
-            Some(Kind::Directory { is_open: true }) => self.go(1),
-            Some(Kind::Directory { .. }) => {
-                self.tree.open();
-            }
-            _ => {}
-        }
-    }
-
-    /// Moves down by this number of lines, in the pane or the tree.
-    fn go(&mut self, lines: isize) {
-        if self.is_in_pane {
-            return self.pane.scroll(lines);
-        }
-        let before = self.tree.selected();
-        self.steps = match lines {
-            isize::MIN => {
-                self.tree.select(0);
-                0
-            }
-            isize::MAX => {
-                self.tree.select_last();
-                0
-            }
-            _ => {
-                let waiting = if self.steps.signum() == lines.signum() {
-                    self.steps
-                } else {
-                    0
-                };
-                self.tree.step(lines + waiting)
-            }
-        };
-        self.follow(before);
+        self.steps = self.follow(|tree| tree.step(rows + waiting));
     }
 
     /// Adds loaded rows, and takes the steps that have waited for them.
     pub(super) fn fill(&mut self, page: Page) {
         self.tree.fill(page);
-        if self.steps != 0 {
-            let before = self.tree.selected();
-            self.steps = self.tree.step(self.steps);
-            self.follow(before);
+        let steps = self.steps;
+        if steps != 0 {
+            self.steps = self.follow(|tree| tree.step(steps));
         }
     }
 
-    /// Selects a key that was found.
+    /// Selects a key or a directory, and shows it in the middle of the screen.
     pub(super) fn reveal(&mut self, name: &[u8], is_directory: bool) {
-        self.tree.reveal(name, is_directory);
+        self.follow(|tree| tree.reveal(name, is_directory));
         self.line = self.height() / 2;
     }
 
-    /// Moves the selected line on the screen after another row was selected.
-    fn follow(&mut self, before: usize) {
-        let selected = self.tree.selected();
+    /// Selects another row, and scrolls only if that one is not on the screen.
+    pub(super) fn follow<T>(&mut self, select: impl FnOnce(&mut Tree) -> T) -> T {
+        let first = self.first_row();
+        let result = select(&mut self.tree);
         let last = self.height().saturating_sub(1);
-        self.line = if selected >= before {
-            (self.line + (selected - before)).min(last)
-        } else {
-            self.line.saturating_sub(before - selected)
-        };
+        self.line = self.tree.selected().saturating_sub(first).min(last);
+        self.steps = 0;
+        result
     }
 }

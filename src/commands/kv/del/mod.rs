@@ -172,7 +172,7 @@ pub(crate) async fn delete(connection: &Connection, request: &DeleteRequest) -> 
 
 /// Deletes a range. etcd stops waiting after some seconds, although it goes on with a large deletion: then a read shows that no
 /// key is left.
-pub(crate) async fn delete_range(
+async fn delete_range(
     connection: &Connection,
     request: &DeleteRequest,
     cx: &Context,
@@ -224,6 +224,30 @@ pub(crate) async fn delete_unchanged(
     };
     let unchanged = condition::equal(key, CompareTarget::ModRevision(revision));
     delete_if(connection, &request, &[unchanged], &FenceOptions::default()).await
+}
+
+/// Deletes the keys with a prefix, unless they have changed since this revision, at which there were `keys` of them.
+pub(crate) async fn delete_unchanged_prefix(
+    connection: &Connection,
+    prefix: &[u8],
+    (keys, revision): (i64, i64),
+    cx: &Context,
+) -> Result<DelOutput> {
+    let request = DeleteRequest {
+        range: KeyRange::prefix(prefix),
+        prev_kv: false,
+    };
+    if keys <= MAX_COMPARED {
+        let confirmed = Confirmed {
+            count: keys,
+            revision,
+        };
+        delete_confirmed(connection, &request, &confirmed, &FenceOptions::default()).await
+    } else if count(connection, &request.range).await?.count == keys {
+        delete_range(connection, &request, cx).await
+    } else {
+        Err(changed_since_question())
+    }
 }
 
 async fn delete_if(

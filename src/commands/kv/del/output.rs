@@ -15,7 +15,7 @@ use crate::settings::options::WriteOut;
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct DelOutput {
     /// Response header.
-    header: Header,
+    pub header: Header,
     /// Number of deleted keys.
     pub deleted: i64,
     /// The deleted keys and their values, with `--prev-kv`.

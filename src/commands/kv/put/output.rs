@@ -15,7 +15,7 @@ use crate::settings::options::WriteOut;
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct PutOutput {
     /// Response header.
-    header: Header,
+    pub header: Header,
     /// Whether the key was written; false if a condition was not met.
     pub written: bool,
     /// The previous key and value, with `--prev-kv`; null if the key did not exist.

@@ -20,6 +20,10 @@ impl Tree {
     pub(super) fn change(&mut self, change: &Change) {
         match (self.locate(&change.key), change.is_deletion) {
             (Place::Missing(place, row), false) => self.insert(place, [row]),
+            (Place::Beside(chain), false) => {
+                self.branch(chain, &change.key);
+                self.change(change);
+            }
             (Place::Row(place), true) => match self.rows.get(place) {
                 Some(row) if row.kind == Kind::Key => self.remove(place),
                 Some(directory) => {
@@ -28,7 +32,9 @@ impl Tree {
                 None => {}
             },
             // A later page has it.
-            (Place::Gap(_), _) | (Place::Missing(..), true) | (Place::Row(_), false) => {}
+            (Place::Gap(_), _)
+            | (Place::Missing(..) | Place::Beside(_), true)
+            | (Place::Row(_), false) => {}
         }
     }
 

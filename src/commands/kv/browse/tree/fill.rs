@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use super::chain::common_directory;
 use super::row::{end_of, range_before, range_from};
 use super::{Gap, Kind, Row, Tree, Wanted, gap};
 use crate::client::request::KeyRange;
@@ -20,7 +21,7 @@ const REMOVED: usize = 1_000;
 #[derive(Clone, Debug)]
 pub(in crate::commands::kv::browse) struct Page {
     pub wanted: Wanted,
-    pub found: Vec<Found>,
+    found: Vec<Found>,
     /// The parts of the gap before and after the found rows.
     pub before: Option<KeyRange>,
     pub after: Option<KeyRange>,
@@ -43,11 +44,31 @@ impl Page {
             let directory = levels.below(key, wanted.known);
             let name = directory.unwrap_or(key);
             let is_directory = directory.is_some();
-            let is_same = |last: &Found| last.is_directory && last.name == name;
-            if !found.last().is_some_and(is_same) {
-                let name = name.to_vec();
-                found.push(Found { name, is_directory });
+            match found.last_mut() {
+                Some(last) if last.is_directory && last.name == name => {
+                    let length = common_directory(levels, &last.chain, key, name.len());
+                    last.chain.truncate(length);
+                }
+                _ => {
+                    let mut chain = key.to_vec();
+                    if is_directory {
+                        chain.truncate(common_directory(levels, key, key, name.len()));
+                    }
+                    let name = name.to_vec();
+                    found.push(Found {
+                        name,
+                        chain,
+                        is_directory,
+                    });
+                }
             }
+        }
+        // A directory at the edge of the page can have more keys.
+        if let Some(first) = found.first_mut().filter(|_| wanted.from_end) {
+            first.chain.clone_from(&first.name);
+        }
+        if let Some(last) = found.last_mut().filter(|_| has_more) {
+            last.chain.clone_from(&last.name);
         }
         let Gap { range, page } = &wanted.gap;
         let first = found.first().filter(|_| wanted.from_end);
@@ -65,10 +86,13 @@ impl Page {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::commands::kv::browse) struct Found {
-    pub name: Vec<u8>,
-    pub is_directory: bool,
+/// A key or a directory on the level of the gap.
+#[derive(Clone, Debug)]
+struct Found {
+    name: Vec<u8>,
+    /// The name of its row.
+    chain: Vec<u8>,
+    is_directory: bool,
 }
 
 impl Tree {
@@ -93,7 +117,7 @@ impl Tree {
             rest
         };
         let found = found.into_iter().map(|found| Row {
-            name: found.name,
+            name: found.chain,
             known: wanted.known,
             depth,
             kind: if found.is_directory {
@@ -113,6 +137,13 @@ impl Tree {
                 self.selected += rows.len() - 1;
             }
             self.rows.splice(place..=place, rows);
+            if let Some(directory) = self.around(place) {
+                self.join(directory);
+            }
+        }
+        // There is nothing else to choose.
+        if self.rows.len() == 1 {
+            self.open_at(0);
         }
         for change in recent {
             if change.revision > page.revision {
@@ -141,6 +172,8 @@ impl Tree {
             let (Some(first), Some(last)) = (rows.first(), rows.last()) else {
                 return;
             };
+            // A gap has whole directories, not only the ends of their chains.
+            let [first, last] = [first, last].map(|it| self.row_of(&it.name, it.known, it.depth));
             let range = KeyRange::between(&*first.name, last.end());
             let mut removed = gap(range, first.known, first.depth);
             if let Kind::Gap(gap) = &mut removed.kind {

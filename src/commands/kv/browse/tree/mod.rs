@@ -3,6 +3,7 @@
 //! A gap is a row for keys that are not loaded. Loading replaces it by rows and smaller gaps. If there are too many rows, distant
 //! ones become gaps again, so that the memory is bounded for any number of keys.
 
+mod chain;
 mod changes;
 mod fill;
 mod row;
@@ -10,21 +11,20 @@ mod row;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use self::row::{DIRECTORY, KEY, range_before};
+use self::row::{DIRECTORY, KEY, range_before, range_from};
 use crate::client::request::KeyRange;
 use crate::keys::keyspace::Levels;
 
+pub(super) use self::chain::common_directory;
 pub(super) use self::changes::Change;
-pub(super) use self::fill::{Found, Page};
-pub(super) use self::row::{Gap, Kind, Row, end_of, range_from};
+pub(super) use self::fill::Page;
+pub(super) use self::row::{Gap, Kind, Row, end_of};
 
 /// The number of keys in the first page of a level.
 const FIRST_PAGE: i64 = 200;
 
 pub(super) struct Tree {
     levels: Levels,
-    /// All keys that can be read.
-    ranges: Vec<KeyRange>,
     rows: Vec<Row>,
     selected: usize,
     /// Whether the selection was moved towards the first row last.
@@ -50,18 +50,17 @@ enum Place {
     /// Its row, or a closed directory that contains it.
     Row(usize),
     Gap(usize),
+    /// A chain that has only the first directories of the key.
+    Beside(usize),
     /// There is no row yet. The position of the new one.
     Missing(usize, Row),
 }
 
 impl Tree {
-    /// A tree of the keys in these ranges, which all have the prefix of the levels.
-    pub(super) fn new(levels: Levels, ranges: &[KeyRange]) -> Self {
-        let known = levels.prefix.len();
-        let rows = ranges.iter().map(|range| gap(range.clone(), known, 0));
+    /// A tree of the keys in this range, which all have the prefix of the levels.
+    pub(super) fn new(levels: Levels, range: KeyRange) -> Self {
         Self {
-            rows: rows.collect(),
-            ranges: ranges.to_vec(),
+            rows: vec![gap(range, levels.prefix.len(), 0)],
             levels,
             selected: 0,
             is_upward: false,
@@ -129,11 +128,8 @@ impl Tree {
         if std::mem::replace(is_open, true) {
             return false;
         }
-        let (known, depth) = (row.name.len(), row.depth + 1);
-        let all = KeyRange::prefix(&*row.name);
-        let readable = self.ranges.iter().filter_map(|it| it.common(&all));
-        let content = Vec::from_iter(readable.map(|range| gap(range, known, depth)));
-        self.insert(place + 1, content);
+        let content = gap(KeyRange::prefix(&*row.name), row.name.len(), row.depth + 1);
+        self.insert(place + 1, [content]);
         true
     }
 
@@ -203,8 +199,18 @@ impl Tree {
                     }
                 }
                 Place::Gap(place) => self.split(place, name),
+                Place::Beside(chain) => self.branch(chain, name),
                 Place::Missing(place, row) => self.insert(place, [row]),
             }
+        }
+    }
+
+    /// Opens and selects the directory with this name, or the chain that begins with it.
+    pub(super) fn enter(&mut self, name: &[u8]) {
+        let is_it = |row: &Row| row.is_directory() && row.name.starts_with(name);
+        if let Some(place) = self.rows.iter().position(is_it) {
+            self.select(place);
+            self.open();
         }
     }
 
@@ -245,8 +251,12 @@ impl Tree {
             let found = self
                 .rows
                 .binary_search_by(|row| row.order().cmp(&new.order()));
+            let is_its_chain = |row: &Row| {
+                new.is_directory() && row.is_directory() && row.name.starts_with(&new.name)
+            };
             let place = match found {
                 Ok(place) => place,
+                Err(place) if self.rows.get(place).is_some_and(is_its_chain) => place,
                 Err(place) => {
                     // A gap can begin with the name of the new row.
                     let mut near = [place.checked_sub(1), Some(place)].into_iter().flatten();
@@ -261,6 +271,7 @@ impl Tree {
                 }
             };
             match self.rows.get(place) {
+                Some(row) if !key.starts_with(&row.name) => return Place::Beside(place),
                 Some(Row { name, kind, .. }) if *kind == (Kind::Directory { is_open: true }) => {
                     known = name.len();
                     depth += 1;
@@ -289,7 +300,8 @@ impl Tree {
             }
             match around {
                 Some(directory) if self.content(directory).is_empty() => place = directory,
-                _ => return,
+                Some(directory) => return self.join(directory),
+                None => return,
             }
         }
     }

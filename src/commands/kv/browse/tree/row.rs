@@ -4,7 +4,7 @@ use crate::client::request::KeyRange;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::commands::kv::browse) struct Row {
-    /// The key, or the directory including the separator; for a gap, the first possible key.
+    /// The key, or the last directory of a chain including the separator; for a gap, the first possible key.
     pub name: Vec<u8>,
     /// The length of the name of the directory around it.
     pub known: usize,
@@ -66,19 +66,13 @@ pub(in crate::commands::kv::browse) fn end_of(name: &[u8], is_directory: bool) -
 }
 
 /// The part of the range from this key on; none if it is empty.
-pub(in crate::commands::kv::browse) fn range_from(
-    range: &KeyRange,
-    start: &[u8],
-) -> Option<KeyRange> {
+pub(super) fn range_from(range: &KeyRange, start: &[u8]) -> Option<KeyRange> {
     // As an end, NUL stands for no bound.
     let is_inside = start != b"\0" && range.contains(start);
     is_inside.then(|| KeyRange::between(start, range.end().unwrap_or_default()))
 }
 
 /// The part of the range before this key; none if it is empty.
-pub(in crate::commands::kv::browse) fn range_before(
-    range: &KeyRange,
-    end: &[u8],
-) -> Option<KeyRange> {
+pub(super) fn range_before(range: &KeyRange, end: &[u8]) -> Option<KeyRange> {
     (range.key() < end).then(|| KeyRange::between(range.key(), end))
 }

@@ -16,7 +16,7 @@ fn levels() -> Levels {
 }
 
 fn tree() -> Tree {
-    Tree::new(levels(), &[KeyRange::prefix("")])
+    Tree::new(levels(), KeyRange::prefix(""))
 }
 
 /// Answers as a server: at most `limit` keys from the start or the end of the gap.
@@ -158,10 +158,38 @@ fn directory_without_keys_is_removed() {
     load(&mut tree, &keys("a/b/c d"), 9);
     tree.reveal(b"a/b/c", false);
     load(&mut tree, &keys("a/b/c d"), 9);
-    assert_eq!(names(&tree), ["a/", "a/b/", "a/b/c", "d"]);
+    assert_eq!(names(&tree), ["a/b/", "a/b/c", "d"]);
     tree.forget(b"a/b/c");
     assert_eq!(names(&tree), ["d"]);
     assert_eq!(tree.selected(), 0);
+}
+
+#[test]
+fn chains_follow_the_changes_of_keys() {
+    let keys = keys("a/b/c/1 a/b/c/2 d");
+    // With short pages, a chain is found when its first directory is opened.
+    for (limit, closed) in [(9, "a/b/c/"), (1, "a/")] {
+        let mut tree = tree();
+        load(&mut tree, &keys, limit);
+        assert_eq!(names(&tree), [closed, "d"]);
+        tree.open();
+        load(&mut tree, &keys, limit);
+        let joined = ["a/b/c/", "a/b/c/1", "a/b/c/2", "d"];
+        assert_eq!(names(&tree), joined);
+        let change = |is_deletion| Change {
+            key: "a/x".into(),
+            is_deletion,
+            revision: 2,
+        };
+        tree.apply(change(false));
+        assert_eq!(
+            names(&tree),
+            ["a/", "a/b/c/", "a/b/c/1", "a/b/c/2", "a/x", "d"]
+        );
+        assert_eq!(tree.selected(), 1);
+        tree.apply(change(true));
+        assert_eq!(names(&tree), joined);
+    }
 }
 
 #[test]
@@ -198,7 +226,7 @@ enum Step {
 }
 
 fn key() -> impl Strategy<Value = Vec<u8>> {
-    prop::collection::vec(prop::sample::select(b"ab/\xff".to_vec()), 1..6)
+    prop::collection::vec(prop::sample::select(b"ab/\xff".to_vec()), 1..8)
 }
 
 fn step() -> impl Strategy<Value = Step> {
@@ -249,11 +277,23 @@ proptest! {
         }
         load(&mut tree, &keys, 3);
         while let Some(name) = tree.take_doubtful() {
-            if !keys.iter().any(|key| key.starts_with(&name)) {
+            if !keys.iter().any(|key| key.starts_with(&name)) && tree.place(&name, true).is_some() {
                 tree.forget(&name);
             }
         }
-        let open: BTreeSet<_> = tree.rows().iter().filter(|row| row.kind == Kind::Directory { is_open: true }).map(|row| row.name.clone()).collect();
+        load(&mut tree, &keys, 3);
+        // Each directory of a chain, and whether it is open.
+        let mut directories = Vec::new();
+        for (place, row) in tree.rows().iter().enumerate() {
+            let around = tree.around(place).map(|it| &tree.rows()[it]);
+            prop_assert_eq!((row.known, row.depth), around.map_or((0, 0), |it| (it.name.len(), it.depth + 1)));
+            let mut known = row.known;
+            while let Some(name) = levels().below(&row.name, known) {
+                directories.push((name.to_vec(), name != row.name || row.kind == Kind::Directory { is_open: true }));
+                known = name.len();
+            }
+        }
+        let open: BTreeSet<_> = directories.iter().filter(|it| it.1).map(|it| it.0.clone()).collect();
         let mut wanted = BTreeSet::new();
         for key in &keys {
             let mut known = 0;
@@ -268,7 +308,9 @@ proptest! {
                 }
             }
         }
-        let got: Vec<_> = tree.rows().iter().map(|row| { let (name, rank) = row.order(); (name.to_vec(), rank) }).collect();
+        let shown = tree.rows().iter().filter(|row| row.kind == Kind::Key).map(|row| (row.name.clone(), 2));
+        let mut got = Vec::from_iter(shown.chain(directories.into_iter().map(|it| (it.0, 0))));
+        got.sort();
         prop_assert_eq!(got, Vec::from_iter(wanted));
     }
 }

@@ -1,0 +1,308 @@
+//! New keys, renames, reverts and undos. Each one reads the keys, is shown, and is written only if they are still the same.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use etcd_client::proto::PbKeyValue;
+
+use super::changes::{DiffText, diff_line};
+use super::content::{Content, lines};
+use crate::base::error::{Error, Kind, Result, ServerError};
+use crate::base::{counted, printable};
+use crate::client::request::{CompareTarget, GetRequest, KeyRange};
+use crate::client::{Batch, Connection, OPERATIONS, Write};
+use crate::commands::kv::shared::condition;
+use crate::keys::diff::KeyDifference;
+use crate::keys::earlier::replace_ended_leases;
+use crate::keys::kubernetes::is_object;
+
+/// What the user has asked for.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Intent {
+    Create {
+        key: Vec<u8>,
+        value: Vec<u8>,
+    },
+    Rename {
+        from: Vec<u8>,
+        to: Vec<u8>,
+        is_directory: bool,
+    },
+    /// Write this earlier value again.
+    Revert(PbKeyValue),
+    Undo(Written),
+}
+
+/// A write that can be undone. The history of the cluster has the keys before and after it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Written {
+    pub(super) ranges: Vec<KeyRange>,
+    pub(super) revision: i64,
+}
+
+impl Written {
+    /// For a deletion of more keys than one transaction can restore.
+    pub(super) fn undelete_hint(&self) -> String {
+        let revision = self.revision - 1;
+        format!("`etcdtool undelete --rev {revision} --prefix` with their prefix restores them")
+    }
+}
+
+pub(super) struct Plan {
+    /// From the current state of each key to the wanted one.
+    changes: Vec<KeyDifference>,
+    pub(super) question: String,
+    /// The notice after the write.
+    pub(super) done: &'static str,
+    pub(super) is_undo: bool,
+    /// The number of keys that come back without their lease.
+    lost_leases: usize,
+}
+
+type Keys = BTreeMap<Vec<u8>, PbKeyValue>;
+
+impl Plan {
+    pub(super) async fn new(intent: Intent, connection: &Connection) -> Result<Self> {
+        match intent {
+            Intent::Create { key, value } => {
+                require_absent(connection, &[KeyRange::single(&*key)]).await?;
+                let new = Some(PbKeyValue {
+                    key,
+                    value,
+                    ..PbKeyValue::default()
+                });
+                let changes = vec![KeyDifference { old: None, new }];
+                Ok(Self::of(changes, "Create this key?".to_owned(), "created"))
+            }
+            Intent::Rename {
+                from,
+                to,
+                is_directory,
+            } => rename(connection, &from, &to, is_directory).await,
+            Intent::Revert(earlier) => revert(connection, earlier).await,
+            Intent::Undo(written) => undo(connection, &written).await,
+        }
+    }
+
+    fn of(changes: Vec<KeyDifference>, question: String, done: &'static str) -> Self {
+        Self {
+            changes,
+            question,
+            done,
+            is_undo: false,
+            lost_leases: 0,
+        }
+    }
+
+    /// The first key that exists after the write.
+    pub(super) fn first_written(&self) -> Option<&[u8]> {
+        self.changes
+            .iter()
+            .find_map(|it| Some(it.new.as_ref()?.key.as_slice()))
+    }
+
+    pub(super) fn first_key(&self) -> &[u8] {
+        self.changes.first().map_or(&[], KeyDifference::key)
+    }
+
+    /// The keys that change, and the values of a single one.
+    pub(super) fn content(&self, shows_secrets: bool) -> Result<Content> {
+        let mut text = String::new();
+        for change in &self.changes {
+            let sign = match (&change.old, &change.new) {
+                (None, _) => '+',
+                (_, None) => '-',
+                _ => '~',
+            };
+            text += &format!("{sign} {}\n", printable(change.key()));
+        }
+        if let [change] = self.changes.as_slice() {
+            text += &DiffText::new().of(change.clone(), shows_secrets)?;
+        }
+        let mut summary = "the change".to_owned();
+        if self.lost_leases > 0 {
+            let keys = counted(self.lost_leases, "key", "keys");
+            summary += &format!("; {keys} had a lease that has ended, and will not expire");
+        }
+        let mut current = self.changes.iter().filter_map(|it| it.old.as_ref());
+        if current.any(|kv| is_object(&kv.value)) {
+            summary += "; it bypasses the API server of Kubernetes, which owns these objects";
+        }
+        Ok(Content::of_lines(summary, lines(&text, diff_line)))
+    }
+
+    /// Writes all changes in one transaction, or none.
+    pub(super) async fn write(&self, connection: &Connection) -> Result<Written> {
+        let mut batch = Batch::default();
+        for change in &self.changes {
+            let key = change.key();
+            // A missing key has the revision 0.
+            let seen = change.old.as_ref().map_or(0, |kv| kv.mod_revision);
+            let write = match &change.new {
+                Some(kv) => Write::Put {
+                    key,
+                    value: &kv.value,
+                    lease: kv.lease,
+                },
+                None => Write::Delete { key },
+            };
+            batch.add(
+                &[condition::equal(key, CompareTarget::ModRevision(seen))],
+                &[write],
+            );
+        }
+        let answer = connection.write(&batch).await?;
+        if !answer.succeeded {
+            return Err(refusal(
+                "another client has written a key after the question",
+            ));
+        }
+        Ok(Written {
+            ranges: self
+                .changes
+                .iter()
+                .map(|it| KeyRange::single(it.key()))
+                .collect(),
+            revision: answer.revision,
+        })
+    }
+}
+
+async fn rename(
+    connection: &Connection,
+    from: &[u8],
+    to: &[u8],
+    is_directory: bool,
+) -> Result<Plan> {
+    let range = if is_directory {
+        KeyRange::prefix(from)
+    } else {
+        KeyRange::single(from)
+    };
+    let keys = read(connection, &[range], 0).await?;
+    // Each key needs a put and a deletion.
+    if keys.len() > OPERATIONS / 2 {
+        return Err(too_many().hint("use `etcdtool rename`"));
+    }
+    if keys.is_empty() {
+        return Err(refusal(&format!("'{}' does not exist", printable(from))));
+    }
+    let question = format!("Rename {}?", counted(keys.len(), "key", "keys"));
+    let (mut changes, mut names) = (Vec::new(), Vec::new());
+    for old in keys.into_values() {
+        let key = [to, old.key.get(from.len()..).unwrap_or_default()].concat();
+        names.push(KeyRange::single(&*key));
+        let new = Some(PbKeyValue { key, ..old.clone() });
+        changes.push(KeyDifference {
+            old: Some(old),
+            new: None,
+        });
+        changes.push(KeyDifference { old: None, new });
+    }
+    require_absent(connection, &names).await?;
+    Ok(Plan::of(changes, question, "renamed"))
+}
+
+/// The key keeps its lease, as in an edit.
+async fn revert(connection: &Connection, earlier: PbKeyValue) -> Result<Plan> {
+    let mut keys = read(connection, &[KeyRange::single(&*earlier.key)], 0).await?;
+    let Some(current) = keys.remove(&earlier.key) else {
+        return Err(refusal("the key was deleted"));
+    };
+    if current.value == earlier.value {
+        return Err(refusal("the key has this value"));
+    }
+    let question = format!(
+        "Write the value of revision {} again?",
+        earlier.mod_revision
+    );
+    let new = Some(PbKeyValue {
+        lease: current.lease,
+        ..earlier
+    });
+    let changes = vec![KeyDifference {
+        old: Some(current),
+        new,
+    }];
+    Ok(Plan::of(changes, question, "reverted"))
+}
+
+async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
+    let (ranges, revision) = (&written.ranges, written.revision - 1);
+    let mut before = read(connection, ranges, revision).await.map_err(|error| {
+        if error.is(ServerError::Compacted) {
+            refusal("the earlier state was compacted")
+                .hint("`etcdtool revert` can take it from a backup")
+        } else {
+            error
+        }
+    })?;
+    if before.len() > OPERATIONS {
+        return Err(too_many().hint(written.undelete_hint()));
+    }
+    let after = read(connection, ranges, written.revision).await?;
+    let keys = BTreeSet::from_iter(before.keys().chain(after.keys()).cloned());
+    let singles = Vec::from_iter(keys.iter().map(|key| KeyRange::single(&**key)));
+    let mut now = read(connection, &singles, 0).await?;
+    let mut changes = Vec::new();
+    for key in keys {
+        let (mut old, new) = (before.remove(&key), now.remove(&key));
+        // Revisions cannot be compared: each undo writes a new one, and the next undo must accept it.
+        if new.as_ref().map(|kv| &kv.value) != after.get(&key).map(|kv| &kv.value) {
+            return Err(refusal(&format!(
+                "'{}' has changed since your write",
+                printable(&key)
+            )));
+        }
+        if let (Some(old), Some(new)) = (&mut old, &new) {
+            old.lease = new.lease;
+        }
+        changes.push(KeyDifference { old, new });
+    }
+    let lost_leases = replace_ended_leases(&mut changes, connection).await?;
+    for change in &mut changes {
+        std::mem::swap(&mut change.old, &mut change.new);
+    }
+    if changes.is_empty() {
+        return Err(refusal("your last write has changed no key"));
+    }
+    let plan = Plan::of(changes, "Undo your last change?".to_owned(), "undone");
+    Ok(Plan {
+        is_undo: true,
+        lost_leases,
+        ..plan
+    })
+}
+
+async fn require_absent(connection: &Connection, keys: &[KeyRange]) -> Result<()> {
+    match read(connection, keys, 0).await?.keys().next() {
+        Some(key) => Err(refusal(&format!("'{}' exists", printable(key)))),
+        None => Ok(()),
+    }
+}
+
+/// The keys at a revision; of each range at most one more than a transaction can have.
+async fn read(connection: &Connection, ranges: &[KeyRange], revision: i64) -> Result<Keys> {
+    let mut keys = Keys::new();
+    for range in ranges {
+        let request = GetRequest {
+            revision,
+            limit: OPERATIONS as i64 + 1,
+            ..GetRequest::of(range.clone())
+        };
+        let mut kv = connection.with_command_timeout().kv().await?;
+        let found = kv.get(range.key(), Some(request.options())).await?.0;
+        keys.extend(found.kvs.into_iter().map(|kv| (kv.key.clone(), kv)));
+    }
+    Ok(keys)
+}
+
+fn too_many() -> Error {
+    refusal("the keys are too many for one transaction")
+}
+
+fn refusal(reason: &str) -> Error {
+    Error::new(
+        Kind::ConditionNotMet,
+        format!("nothing was changed: {reason}"),
+    )
+}

@@ -1,0 +1,45 @@
+//! The starts of the values that a wide window shows beside their keys.
+
+use std::collections::HashMap;
+
+#[derive(Default)]
+pub(super) struct Previews(HashMap<Vec<u8>, Preview>);
+
+#[derive(Default)]
+struct Preview {
+    /// After a change it stays until the new one is loaded, so that the row does not flicker.
+    text: String,
+    /// Whether the value was requested since its last change.
+    is_requested: bool,
+}
+
+impl Previews {
+    pub(super) fn get(&self, key: &[u8]) -> &str {
+        self.0.get(key).map_or("", |preview| &preview.text)
+    }
+
+    /// Forgets all other keys, and returns those that must be loaded. Each one is returned once.
+    pub(super) fn take_missing(&mut self, visible: &[&[u8]]) -> Vec<Vec<u8>> {
+        self.0.retain(|key, _| visible.contains(&key.as_slice()));
+        let mut missing = Vec::new();
+        for key in visible {
+            let preview = self.0.entry(key.to_vec()).or_default();
+            if !std::mem::replace(&mut preview.is_requested, true) {
+                missing.push(key.to_vec());
+            }
+        }
+        missing
+    }
+
+    pub(super) fn set(&mut self, key: &[u8], text: String) {
+        if let Some(preview) = self.0.get_mut(key) {
+            preview.text = text;
+        }
+    }
+
+    pub(super) fn outdate(&mut self, key: &[u8]) {
+        if let Some(preview) = self.0.get_mut(key) {
+            preview.is_requested = false;
+        }
+    }
+}

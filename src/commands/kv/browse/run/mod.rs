@@ -1,0 +1,318 @@
+//! The event loop: keys and responses change the state, which is then drawn.
+
+mod write;
+
+use std::pin::Pin;
+use std::time::Duration;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use tokio::time::sleep;
+
+use self::write::{Proposal, Step};
+use super::content::Content;
+use super::draw::{Heading, Status, draw};
+use super::filter::Filter;
+use super::input::Action;
+use super::live::Ended;
+use super::loads::{Loads, Message};
+use super::plan::{Intent, Written};
+use super::previews::Previews;
+use super::reader::Reader;
+use super::state::{Focus, State};
+use crate::base::Outcome;
+use crate::base::error::{Error, Kind, Result};
+use crate::client;
+use crate::commands::kv::edit::Edit;
+use crate::commands::shared::screen::{Input, Screen};
+use crate::output::readable_size;
+use crate::settings::context::Context;
+
+/// Shows after this time that the server is gone.
+const CHECK_INTERVAL: Duration = Duration::from_secs(1);
+
+/// Terminals ignore longer sequences.
+const MAX_COPIED: usize = 74_000;
+
+type Write<'c> = Pin<Box<dyn Future<Output = Step> + 'c>>;
+
+pub(super) struct Browser<'c> {
+    cx: &'c Context,
+    heading: Heading,
+    state: State,
+    loads: Loads,
+    proposal: Option<Proposal>,
+    /// The write that runs, or the read before it.
+    write: Option<Write<'c>>,
+    /// The writes that can be undone, the newest one last.
+    written: Vec<Written>,
+    /// An editor to open.
+    opened: Option<Box<Edit>>,
+    /// The last filter, whose matches `n` and `N` find.
+    search: Option<Filter>,
+    /// The directory that the argument names. None after the first page.
+    first_directory: Option<Vec<u8>>,
+    /// The state of the watch; none before its start.
+    watch: Option<Status>,
+    /// Whether only the keys that the user may read are shown.
+    is_limited: bool,
+}
+
+impl<'c> Browser<'c> {
+    pub(super) fn new(
+        heading: Heading,
+        reader: Reader,
+        first_directory: Vec<u8>,
+        cx: &'c Context,
+    ) -> Self {
+        Self {
+            cx,
+            heading,
+            state: State::new(reader.tree(), reader.live_cluster().is_none()),
+            proposal: None,
+            write: None,
+            written: Vec::new(),
+            opened: None,
+            loads: Loads::new(reader),
+            search: None,
+            first_directory: Some(first_directory),
+            watch: None,
+            is_limited: false,
+        }
+    }
+
+    pub(super) async fn run(mut self) -> Result<Outcome> {
+        // The view asks for the name of a protected context by itself, so it must be found before the first write.
+        self.cx.endless_connection().protection().await;
+        let mut screen = Screen::open()?;
+        loop {
+            if let Some(edit) = self.opened.take()
+                && let Some(outcome) = self.open_editor(edit, &mut screen).await?
+            {
+                return Ok(outcome);
+            }
+            self.state.fit(screen.size()?);
+            self.loads.request(&mut self.state);
+            self.heading.status = self.status();
+            screen.use_mouse(self.state.focus != Focus::FullPane);
+            screen.draw(|frame| draw(frame, &self.state, &self.heading))?;
+            tokio::select! {
+                input = screen.next() => match input? {
+                    Input::Key(key) => match self.state.press(key) {
+                        Action::Quit => return Ok(Outcome::DONE),
+                        action => self.act(action, &mut screen)?,
+                    },
+                    Input::Mouse(mouse) => self.state.point(mouse),
+                    Input::Stop => screen.stop().await?,
+                    Input::Draw => {}
+                    Input::End(outcome) => return Ok(outcome),
+                },
+                () = sleep(CHECK_INTERVAL), if !self.state.is_read_only => {}
+                step = finished(&mut self.write) => {
+                    self.write = None;
+                    self.finish(step)?;
+                }
+                message = self.loads.next() => {
+                    self.receive(message)?;
+                    while let Some(message) = self.loads.ready() {
+                        self.receive(message)?;
+                    }
+                }
+            }
+        }
+    }
+
+    fn status(&self) -> Status {
+        match (self.loads.reader.live_cluster(), self.watch) {
+            (Some(cluster), Some(_)) if !cluster.is_open() => Status::Disconnected,
+            (Some(_), Some(status)) if status != Status::Live => status,
+            _ if self.loads.is_loading() => Status::Loading,
+            (Some(_), status) => status.unwrap_or(Status::Loading),
+            (None, _) => Status::ReadOnly,
+        }
+    }
+
+    fn act(&mut self, action: Action, screen: &mut Screen) -> Result<()> {
+        match action {
+            Action::Draw | Action::Quit => {}
+            Action::Reload => self.reload(),
+            Action::Unfilter => self.filter("", false),
+            Action::Answer(purpose, typed) => self.answer(purpose, typed),
+            Action::Edit(key) => self.start_edit(key),
+            Action::Add => self.ask_for_key(),
+            Action::Revert(earlier) => self.plan(Intent::Revert(earlier)),
+            Action::Undo => self.undo(),
+            Action::Find { is_backward } => self.find(is_backward),
+            Action::Copy(text) => {
+                let size = readable_size(text.len() as u64);
+                let encoded = STANDARD.encode(text);
+                self.state.notice = if encoded.len() > MAX_COPIED {
+                    format!("{size} are too much for the clipboard")
+                } else {
+                    screen.send(&format!("\x1b]52;c;{encoded}\x07"))?;
+                    format!("copied {size}")
+                };
+            }
+        }
+        Ok(())
+    }
+
+    /// Starts a write, unless one runs.
+    fn start(&mut self, write: impl Future<Output = Step> + 'c) {
+        if self.write.is_none() {
+            self.write = Some(Box::pin(write));
+        } else {
+            "not started: the last change still runs".clone_into(&mut self.state.notice);
+        }
+    }
+
+    /// Shows only the keys with this text; all keys if it is empty.
+    fn filter(&mut self, text: &str, has_values: bool) {
+        self.loads.stop_search();
+        if text.is_empty() {
+            if self.loads.reader.filter.take().is_some() {
+                self.reload();
+            }
+            return;
+        }
+        match Filter::new(text, has_values) {
+            Ok(filter) => {
+                self.search = Some(filter.clone());
+                self.loads.reader.filter = Some(filter);
+                self.state.go_to_tree();
+                self.restart();
+            }
+            Err(error) => self.report(&error),
+        }
+    }
+
+    fn find(&mut self, is_backward: bool) {
+        let (Some(filter), Some(row)) = (&self.search, self.state.tree.selected_row()) else {
+            return "/ sets the text to find".clone_into(&mut self.state.notice);
+        };
+        self.state.notice = format!("searching '{}' (Esc stops)", filter.text);
+        self.loads
+            .search(filter.clone(), row.name.clone(), is_backward);
+    }
+
+    /// The first request has failed. A user with few permissions sees the keys that they allow.
+    fn explain(&mut self, error: Error) -> Result<()> {
+        let settings = &self.cx.settings().connection;
+        match client::user_name(settings) {
+            Some(user) if error.kind() == Kind::Refused && !self.is_limited => {
+                let connection = self.cx.endless_connection();
+                self.loads.find_permitted(connection, user, error);
+                Ok(())
+            }
+            _ => Err(error),
+        }
+    }
+
+    /// Loads everything again; the selected row stays selected.
+    fn reload(&mut self) {
+        let selected = self.state.tree.selected_row();
+        let selected = selected.filter(|row| !row.is_gap());
+        let selected = selected.map(|row| (row.name.clone(), row.is_directory()));
+        self.restart();
+        if let Some((name, is_directory)) = selected {
+            self.state.reveal(&name, is_directory);
+        }
+    }
+
+    /// Forgets everything that was loaded.
+    fn restart(&mut self) {
+        self.loads.reset();
+        self.watch = None;
+        self.state.tree = self.loads.reader.tree();
+        self.state.filter.clone_from(&self.loads.reader.filter);
+        self.state.previews = Previews::default();
+        self.state.is_outdated = true;
+    }
+
+    fn receive(&mut self, message: Message) -> Result<()> {
+        match message {
+            Message::Page(Ok(page)) => {
+                if self.watch.is_none() {
+                    self.loads.watch(page.revision);
+                }
+                // A successful read does not bring back a watch that has ended.
+                if *self.watch.get_or_insert(Status::Live) == Status::Live {
+                    self.state.problem = None;
+                }
+                self.state.fill(page);
+                if let Some(name) = self.first_directory.take() {
+                    self.state.follow(|tree| tree.enter(&name));
+                }
+            }
+            Message::Page(Err(error)) if self.first_directory.is_some() => self.explain(error)?,
+            Message::Permitted(error, ranges) => {
+                if ranges.is_empty() {
+                    return Err(error);
+                }
+                self.is_limited = true;
+                self.loads.reader.ranges = ranges;
+                self.restart();
+                "only the keys that you may read".clone_into(&mut self.state.notice);
+            }
+            Message::Page(Err(error)) => self.state.problem = Some(error.reason()),
+            // The pane can show a question by now.
+            Message::Content(subject, _) if self.state.subject().as_ref() != Some(&subject) => {}
+            Message::Content(subject, content) => match content {
+                Ok(Some(content)) => self.state.pane.show(Some(subject), content),
+                Ok(None) => self.state.tree.forget(subject.name()),
+                Err(error) => {
+                    let content = Content::of_text("error".to_owned(), &error.reason());
+                    self.state.pane.show(Some(subject), content);
+                    self.state.is_outdated |= error.kind() == Kind::Unreachable;
+                }
+            },
+            Message::Previews(previews) => {
+                for (key, text) in previews {
+                    self.state.previews.set(&key, text);
+                }
+            }
+            Message::Lease(id, left) => {
+                if id == self.state.pane.content.lease {
+                    self.state.pane.time_to_live = left;
+                }
+            }
+            Message::Changes(changes) => {
+                for change in changes {
+                    self.state.apply(change);
+                }
+            }
+            Message::Unwatched(Ended::Outdated) => self.reload(),
+            Message::Unwatched(Ended::Lost(reason)) => {
+                self.watch = Some(Status::Disconnected);
+                self.state.problem = Some(reason);
+                self.loads.reconnect();
+            }
+            Message::Unwatched(Ended::Refused(reason)) => {
+                self.watch = Some(Status::Unwatched);
+                self.state.problem = Some(format!("the watch has ended, r reloads: {reason}"));
+            }
+            Message::Counted(directory, keys) => {
+                if keys == 0 {
+                    self.state.tree.forget(&directory);
+                }
+            }
+            Message::Found(found) => match found {
+                Ok(Some(key)) => {
+                    self.state.notice.clear();
+                    self.state.reveal(&key, false);
+                }
+                Ok(None) => "no match".clone_into(&mut self.state.notice),
+                Err(error) => self.state.notice = error.reason(),
+            },
+        }
+        Ok(())
+    }
+}
+
+/// Waits forever without a write.
+async fn finished(write: &mut Option<Write<'_>>) -> Step {
+    match write {
+        Some(write) => write.await,
+        None => std::future::pending().await,
+    }
+}

@@ -1,0 +1,250 @@
+//! Changes: questions, confirmations, the editor and the writes.
+
+use super::Browser;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::{Outcome, counted};
+use crate::client::request::KeyRange;
+use crate::client::{OPERATIONS, Protection};
+use crate::commands::kv::browse::changes::{DiffText, diff_line};
+use crate::commands::kv::browse::content::{Content, lines};
+use crate::commands::kv::browse::plan::{Intent, Plan, Written};
+use crate::commands::kv::browse::prompt::{Confirmed, Prompt, Purpose};
+use crate::commands::kv::del::output::DelOutput;
+use crate::commands::kv::del::{delete_unchanged, delete_unchanged_prefix};
+use crate::commands::kv::edit::{Edit, QUESTION, SAME};
+use crate::commands::kv::put::output::PutOutput;
+use crate::commands::shared::screen::Screen;
+
+/// A change that waits for the answer to its question.
+pub(super) enum Proposal {
+    /// An edit and its new text.
+    Edit(Box<Edit>, String),
+    Plan(Plan),
+}
+
+/// The result of a write, or of the read before it.
+pub(super) enum Step {
+    /// An editor can be opened.
+    Opened(Result<Box<Edit>>),
+    Planned(Result<Plan>),
+    /// None if another client has changed the value.
+    Edited(Box<Edit>, Result<Option<Box<PutOutput>>>),
+    Deleted(KeyRange, Result<DelOutput>),
+    Written(Plan, Result<Written>),
+}
+
+impl Browser<'_> {
+    /// Goes on after a prompt.
+    pub(super) fn answer(&mut self, purpose: Purpose, mut typed: Vec<u8>) {
+        let protected = self.cx.settings().connection.protected.as_ref();
+        let protection = protected.and_then(|protected| protected.found());
+        let text = String::from_utf8_lossy(&typed).into_owned();
+        match purpose {
+            Purpose::Filter { has_values } => self.filter(&text, has_values),
+            Purpose::NewKey | Purpose::Rename { .. } if typed.is_empty() => {}
+            Purpose::NewKey => {
+                self.state.prompt = Some(Prompt::new(Purpose::NewValue(typed), "Value: ", b""))
+            }
+            Purpose::NewValue(key) => self.plan(Intent::Create { key, value: typed }),
+            Purpose::Rename { name, is_directory } => {
+                let separator = &self.loads.reader.levels.separator;
+                if is_directory && !typed.ends_with(separator) {
+                    typed.extend(separator);
+                }
+                if typed != name {
+                    self.plan(Intent::Rename {
+                        from: name,
+                        to: typed,
+                        is_directory,
+                    });
+                }
+            }
+            Purpose::Confirm(_) if !matches!(text.trim().to_lowercase().as_str(), "y" | "yes") => {
+                let message = "not confirmed: nothing was changed";
+                self.refuse(Error::new(Kind::ConditionNotMet, message));
+            }
+            Purpose::Confirm(write) => match protection.and_then(Protection::wanted_name) {
+                Some(name) => {
+                    let question = format!("The context '{name}' is protected. Type its name: ");
+                    self.state.prompt = Some(Prompt::new(Purpose::Context(write), question, b""));
+                }
+                None => self.write(write),
+            },
+            Purpose::Context(write) => match protection.map_or(Ok(()), |it| it.accept(&text)) {
+                Ok(()) => self.write(write),
+                Err(error) => self.refuse(error),
+            },
+        }
+    }
+
+    /// Asks for the name of a new key, which begins with the selected directory.
+    pub(super) fn ask_for_key(&mut self) {
+        let directory = match self.state.tree.selected_row() {
+            Some(row) if row.is_directory() => &row.name,
+            Some(row) => row.name.get(..row.known).unwrap_or_default(),
+            None => &self.loads.reader.levels.prefix,
+        };
+        self.state.prompt = Some(Prompt::new(Purpose::NewKey, "New key: ", directory));
+    }
+
+    pub(super) fn undo(&mut self) {
+        match self.written.last() {
+            Some(written) => self.plan(Intent::Undo(written.clone())),
+            None => "nothing to undo: h shows the changes of other clients"
+                .clone_into(&mut self.state.notice),
+        }
+    }
+
+    pub(super) fn plan(&mut self, intent: Intent) {
+        let connection = self.cx.connection_after_question();
+        self.start(async move { Step::Planned(Plan::new(intent, &connection).await) });
+    }
+
+    pub(super) fn start_edit(&mut self, key: Vec<u8>) {
+        let connection = self.cx.connection_after_question();
+        self.start(async move { Step::Opened(Edit::open(&key, &connection).await.map(Box::new)) });
+    }
+
+    fn write(&mut self, write: Confirmed) {
+        let cx = self.cx;
+        let connection = cx.connection_after_question();
+        match (write, self.proposal.take()) {
+            (
+                Confirmed::Delete {
+                    name,
+                    keys,
+                    revision,
+                },
+                _,
+            ) => self.start(async move {
+                match keys {
+                    Some(keys) => {
+                        let deleted =
+                            delete_unchanged_prefix(&connection, &name, (keys, revision), cx).await;
+                        Step::Deleted(KeyRange::prefix(name), deleted)
+                    }
+                    None => {
+                        let deleted = delete_unchanged(&connection, &name, revision).await;
+                        Step::Deleted(KeyRange::single(name), deleted)
+                    }
+                }
+            }),
+            (Confirmed::Proposal, Some(Proposal::Edit(mut edit, value))) => {
+                self.start(async move {
+                    let written = edit.write(&value, &connection).await;
+                    Step::Edited(edit, written.map(|put| put.map(Box::new)))
+                })
+            }
+            (Confirmed::Proposal, Some(Proposal::Plan(plan))) => self.start(async move {
+                let written = plan.write(&connection).await;
+                Step::Written(plan, written)
+            }),
+            (Confirmed::Proposal, None) => {}
+        }
+    }
+
+    /// Shows the reason, and keeps an edited text.
+    fn refuse(&mut self, error: Error) {
+        let error = match self.proposal.take() {
+            Some(Proposal::Edit(edit, _)) => edit.keep_text(error),
+            _ => error,
+        };
+        self.report(&error);
+    }
+
+    pub(super) fn report(&mut self, error: &Error) {
+        let hint = error.hint_text().map(|hint| format!("; {hint}"));
+        self.state.notice = error.reason() + &hint.unwrap_or_default();
+    }
+
+    /// Runs the editor, and asks whether to write the new value. Returns an outcome if a signal ends the program.
+    pub(super) async fn open_editor(
+        &mut self,
+        mut edit: Box<Edit>,
+        screen: &mut Screen,
+    ) -> Result<Option<Outcome>> {
+        let changed = match screen.lend(edit.change()).await? {
+            Ok(changed) => changed,
+            Err(outcome) => return Ok(Some(outcome)),
+        };
+        match changed {
+            Ok(Some(value)) => {
+                let text = DiffText::new().text(&edit.difference(&value))?;
+                let summary = edit.mistake(&value);
+                let summary = summary.unwrap_or_else(|| "the change".to_owned());
+                let content = Content::of_lines(summary, lines(&text, diff_line));
+                self.state.propose(edit.key(), content, QUESTION);
+                self.proposal = Some(Proposal::Edit(edit, value));
+            }
+            Ok(None) => SAME.clone_into(&mut self.state.notice),
+            Err(error) => self.report(&edit.keep_text(error)),
+        }
+        Ok(None)
+    }
+
+    pub(super) fn finish(&mut self, step: Step) -> Result<()> {
+        self.state.is_outdated = true;
+        match step {
+            // The user has begun something else, and its answer must not confirm this change.
+            Step::Opened(Ok(_)) | Step::Planned(Ok(_)) if self.state.prompt.is_some() => {}
+            // After a conflict, the editor has both versions.
+            Step::Opened(Ok(edit)) | Step::Edited(edit, Ok(None)) => self.opened = Some(edit),
+            Step::Planned(Ok(plan)) => {
+                let content = plan.content(self.state.shows_secrets)?;
+                self.state
+                    .propose(plan.first_key(), content, &plan.question);
+                self.proposal = Some(Proposal::Plan(plan));
+            }
+            Step::Edited(edit, Ok(Some(put))) => {
+                let ranges = vec![KeyRange::single(edit.key())];
+                self.record(
+                    "written",
+                    Written {
+                        ranges,
+                        revision: put.header.revision,
+                    },
+                );
+            }
+            Step::Deleted(range, Ok(deleted)) => {
+                let done = format!("deleted {}", counted(deleted.deleted, "key", "keys"));
+                let written = Written {
+                    ranges: vec![range],
+                    revision: deleted.header.revision,
+                };
+                let hint = written.undelete_hint();
+                self.record(&done, written);
+                if deleted.deleted > OPERATIONS as i64 {
+                    self.state.notice = format!("{done}; {hint}");
+                }
+                self.state.go_to_tree();
+            }
+            Step::Written(plan, Ok(written)) => {
+                if plan.is_undo {
+                    self.written.pop();
+                    plan.done.clone_into(&mut self.state.notice);
+                } else {
+                    self.record(plan.done, written);
+                }
+                self.state.go_to_tree();
+                let ranges = &self.loads.reader.ranges;
+                if let Some(key) = plan
+                    .first_written()
+                    .filter(|key| ranges.iter().any(|it| it.contains(key)))
+                {
+                    self.state.reveal(key, false);
+                }
+            }
+            Step::Edited(edit, Err(error)) => self.report(&edit.keep_text(error)),
+            Step::Opened(Err(error))
+            | Step::Planned(Err(error))
+            | Step::Deleted(_, Err(error))
+            | Step::Written(_, Err(error)) => self.report(&error),
+        }
+        Ok(())
+    }
+
+    fn record(&mut self, done: &str, written: Written) {
+        self.state.notice = format!("{done}; u undoes it");
+        self.written.push(written);
+    }
+}

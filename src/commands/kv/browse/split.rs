@@ -1,0 +1,107 @@
+//! Splits ranges of keys into parts.
+
+use crate::client::request::KeyRange;
+
+/// How often the parts of a range are halved in one step.
+const HALVINGS: usize = 4;
+
+/// Splits a range after the keys that share each prefix of this one.
+pub(super) fn split_at_prefixes(range: &KeyRange, key: &[u8]) -> Vec<KeyRange> {
+    let mut parts = Vec::new();
+    let mut start = range.key().to_vec();
+    for length in (1..=key.len()).rev() {
+        let prefix = KeyRange::prefix(key.get(..length).unwrap_or_default());
+        let end = prefix.end().unwrap_or_default();
+        if end > start.as_slice() && range.contains(end) {
+            parts.push(KeyRange::between(&*start, end));
+            start = end.to_vec();
+        }
+    }
+    parts.push(KeyRange::between(start, range.end().unwrap_or_default()));
+    parts
+}
+
+/// Splits a range at texts that are about equally distant.
+pub(super) fn split(range: &KeyRange) -> Vec<KeyRange> {
+    let mut ends = vec![
+        range.key().to_vec(),
+        range.end().unwrap_or_default().to_vec(),
+    ];
+    for _ in 0..HALVINGS {
+        let pairs = ends.iter().zip(ends.iter().skip(1));
+        let halves = pairs.flat_map(|(low, high)| {
+            let middle = middle(low, high);
+            let is_between = high == b"\0" || middle < *high;
+            let middle = is_between.then_some(middle);
+            middle.into_iter().chain([high.clone()])
+        });
+        ends = ends.iter().take(1).cloned().chain(halves).collect();
+    }
+    let pairs = ends.iter().zip(ends.iter().skip(1));
+    pairs
+        .map(|(low, high)| KeyRange::between(&**low, &**high))
+        .collect()
+}
+
+/// A short text between two others, read as fractions. An end of NUL is no bound.
+fn middle(low: &[u8], high: &[u8]) -> Vec<u8> {
+    let digit = |text: &[u8], place: usize| u16::from(text.get(place).copied().unwrap_or(0));
+    let is_unbounded = high == b"\0";
+    let mut middle = Vec::new();
+    // The remainder of the sum of all earlier digits, divided by two.
+    let mut sums = Vec::new();
+    for place in 0..=low.len().max(high.len()) {
+        let high = if is_unbounded { 0 } else { digit(high, place) };
+        sums.push(digit(low, place) + high);
+    }
+    let mut carry = 0;
+    for sum in sums.iter_mut().rev() {
+        *sum += carry;
+        carry = *sum >> 8;
+        *sum &= 0xff;
+    }
+    let mut rest = carry + u16::from(is_unbounded);
+    for sum in sums {
+        let value = (rest << 8) + sum;
+        middle.push(u8::try_from(value >> 1).unwrap_or(u8::MAX));
+        rest = value & 1;
+        // The rest of the digits is not needed.
+        if middle.as_slice() > low {
+            break;
+        }
+    }
+    middle
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parts_follow_each_other() {
+        for (key, end) in [("a/", "a0"), ("\0", "\0"), ("a", "a\0")] {
+            let parts = split(&KeyRange::between(key, end));
+            assert_eq!(parts[0].key(), key.as_bytes());
+            assert_eq!(parts.last().unwrap().end(), Some(end.as_bytes()));
+            assert!(parts.is_sorted_by(|a, b| a.end() == Some(b.key()) && a.key() < b.key()));
+        }
+        let parts = split_at_prefixes(&KeyRange::prefix("a/"), b"a/k1\xff");
+        let keys = parts.iter().map(KeyRange::key);
+        assert_eq!(Vec::from_iter(keys), [&b"a/"[..], b"a/k2", b"a/l"]);
+    }
+
+    #[test]
+    fn middle_is_short_and_between_both() {
+        for (low, high, expected) in [
+            (&b"a"[..], &b"c"[..], &b"b"[..]),
+            (b"a", b"b", b"a\x80"),
+            (b"\0", b"\0", b"\x80"),
+            (b"\xff", b"\0", b"\xff\x80"),
+            (b"key-0001", b"key.", b"key-\x98"),
+        ] {
+            let found = middle(low, high);
+            assert_eq!(found, expected, "{low:?} {high:?}");
+            assert!(found.as_slice() > low);
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! New keys, renames, reverts and undos, also against the writes of other clients.
+
+use super::{LEFT, SERVERS, browse, start};
+use crate::support::{Cluster, Screen, put, run, stdout_of, tool, words};
+
+const CONFLICT: &str = "another client has written a key after the question";
+
+/// Presses keys that lead to a question, and agrees.
+fn confirm(screen: &mut Screen, keys: &str, question: &str, result: &str) {
+    screen.press(keys);
+    screen.wait_for(question);
+    screen.press("y\r");
+    screen.wait_for(result);
+}
+
+fn undo(screen: &mut Screen) {
+    confirm(screen, "u", "Undo your last change?", "undone");
+}
+
+/// All keys and values, separated by spaces.
+fn all(server: &Cluster, prefix: &str) -> String {
+    let lines = stdout_of(server, &format!("get {prefix} --prefix -w simple"));
+    Vec::from_iter(lines.lines()).join(" ")
+}
+
+#[test]
+fn changes_are_undone_in_reverse_order() {
+    SERVERS.each(|server| {
+        put(server, "undo/dir/a", "1");
+        put(server, "undo/z", "2");
+        let program = browse(server, "undo/").env("VISUAL", "sed -i s/3/4/");
+        let mut screen = Screen::start(program);
+        screen.wait_for("1 key");
+        confirm(&mut screen, "ab\r3\r", "Create this key?", "created");
+        confirm(&mut screen, "e", "Write this value?", "written");
+        confirm(
+            &mut screen,
+            &format!("m{LEFT}é\r"),
+            "Rename 1 key?",
+            "renamed",
+        );
+        assert_eq!(all(server, "undo/"), "undo/dir/a 1 undo/dir/éb 4 undo/z 2");
+        // The separator at the end of a directory is added.
+        confirm(&mut screen, "gm\x15undo/new\r", "Rename 2 keys?", "renamed");
+        assert_eq!(all(server, "undo/"), "undo/new/a 1 undo/new/éb 4 undo/z 2");
+        screen.wait_for_loss("dir/");
+        screen.press("g");
+        screen.wait_for("2 keys");
+        confirm(&mut screen, "d", "Delete 2 keys", "deleted 2 keys");
+        // It is not a part of any change.
+        put(server, "undo/new/other", "5");
+        for expected in [
+            "undo/new/a 1 undo/new/other 5 undo/new/éb 4 undo/z 2",
+            "undo/dir/a 1 undo/dir/éb 4 undo/new/other 5 undo/z 2",
+            "undo/dir/a 1 undo/dir/b 4 undo/new/other 5 undo/z 2",
+            "undo/dir/a 1 undo/dir/b 3 undo/new/other 5 undo/z 2",
+            "undo/dir/a 1 undo/new/other 5 undo/z 2",
+        ] {
+            undo(&mut screen);
+            assert_eq!(all(server, "undo/"), expected);
+        }
+        screen.press("u");
+        screen.wait_for("nothing to undo");
+        screen.press("q");
+        assert_eq!(screen.end(), 0);
+    });
+}
+
+#[test]
+fn writes_of_other_clients_are_never_overwritten() {
+    let server = SERVERS.newest();
+    put(server, "race/a", "1");
+    put(server, "race/taken", "2");
+    let mut screen = start(server, "race/");
+    screen.wait_for("version 1");
+    screen.press("ataken\rmine\r");
+    screen.wait_for("'race/taken' exists");
+    screen.press("g");
+    screen.wait_for("q quit");
+    screen.press("m\x15race/taken\r");
+    screen.wait_for("'race/taken' exists");
+    // The other client writes between the question and the answer.
+    let race = |screen: &mut Screen, keys: &str, key: &str| {
+        screen.press(keys);
+        screen.wait_for("? [y/N]");
+        put(server, key, "theirs");
+        screen.press("y\r");
+        screen.wait_for(CONFLICT);
+    };
+    race(&mut screen, "ab\rmine\r", "race/b");
+    race(&mut screen, "m1\r", "race/a1");
+    race(&mut screen, "m2\r", "race/a");
+    confirm(&mut screen, "ac\rmine\r", "Create this key?", "created");
+    race(&mut screen, "u", "race/c");
+    screen.press("u");
+    screen.wait_for("'race/c' has changed since your write");
+    screen.press("h");
+    screen.wait_for("2 changes");
+    race(&mut screen, "j\r", "race/c");
+    screen.press("q");
+    assert_eq!(screen.end(), 0);
+    let expected = "race/a theirs race/a1 theirs race/b theirs race/c theirs race/taken 2";
+    assert_eq!(all(server, "race/"), expected);
+}
+
+#[test]
+fn earlier_value_is_written_from_the_history_and_the_lease_stays() {
+    SERVERS.each(|server| {
+        put(server, "past/a", "one");
+        put(server, "past/a", "two");
+        run(server, "put past/a three --ttl 3000").expect(0);
+        let mut screen = start(server, "past/");
+        screen.wait_for("three");
+        screen.press("h");
+        screen.wait_for("3 changes");
+        confirm(&mut screen, "jj\r", "again? [y/N]", "reverted");
+        assert_eq!(all(server, "past/"), "past/a one");
+        screen.wait_for("expires in");
+        undo(&mut screen);
+        assert_eq!(all(server, "past/"), "past/a three");
+        screen.press("q");
+        assert_eq!(screen.end(), 0);
+    });
+}
+
+#[test]
+fn large_deletion_names_the_command_that_restores_it() {
+    let server = SERVERS.newest();
+    let lines: String = (0..200)
+        .map(|n| format!("{{\"key\":\"large/dir/{n}\",\"value\":\"\"}}\n"))
+        .collect();
+    let import = tool(server, words("import - --format jsonl --yes"));
+    import.stdin(&*lines).run().expect(0);
+    let mut screen = Screen::with_size(browse(server, "large/"), 24, 160);
+    screen.wait_for("200 keys");
+    screen.press("m2\r");
+    screen.wait_for("too many for one transaction");
+    confirm(&mut screen, "d", "Delete 200 keys", "deleted 200 keys");
+    let shown = screen.wait_for("restores them");
+    let command = shown
+        .split('`')
+        .nth(1)
+        .unwrap()
+        .trim_start_matches("etcdtool ");
+    run(server, &format!("{command} large/dir/ --yes")).expect(0);
+    assert_eq!(stdout_of(server, "count large/ --prefix"), "200\n");
+    screen.press("q");
+    assert_eq!(screen.end(), 0);
+}

@@ -1,0 +1,143 @@
+//! Finding a key: depth, chains, the filter and the mouse.
+
+use super::{SERVERS, browse, start};
+use crate::support::{Screen, put, stdout_of, tool};
+
+const ESC: &str = "\x1b";
+
+#[test]
+fn key_twelve_levels_deep_is_found_read_and_changed() {
+    let server = SERVERS.newest();
+    // A key beside each directory, so that no level is part of a chain.
+    let mut directory = "deep/".to_owned();
+    for level in 1..=12 {
+        put(server, &format!("{directory}other"), "x");
+        directory += &format!("level-{level:02}/");
+    }
+    let key = format!("{directory}timeout");
+    put(server, &key, "30s");
+    let program = browse(server, "deep/").env("VISUAL", "sed -i s/30/45/");
+    let mut screen = Screen::start(program);
+    for level in 1..=12 {
+        screen.wait_for(&format!("▸ level-{level:02}/"));
+        screen.press("lj");
+    }
+    let shown = screen.wait_for("30s");
+    // The key is longer than a line.
+    assert!(shown.replace('\n', "").contains(&key), "{shown}");
+    let column = |name| shown.lines().find_map(|line| line.find(name)).unwrap();
+    assert!(column("▾ level-11/") < column("▾ level-12/"), "{shown}");
+    screen.press("e");
+    screen.wait_for("Write this value? [y/N]");
+    screen.press("y\r");
+    screen.wait_for("written");
+    screen.press("q");
+    assert_eq!(screen.end(), 0);
+    assert_eq!(stdout_of(server, &format!("get {key} --raw")), "45s");
+}
+
+#[test]
+fn prefix_opens_its_directory_and_chains_are_one_row() {
+    let server = SERVERS.newest();
+    for key in [
+        "/chain/db-old/leader",
+        "/chain/db/a/b/c/1",
+        "/chain/db/leader",
+    ] {
+        put(server, key, "x");
+    }
+    let mut screen = start(server, "/chain/db --prefix");
+    let shown = screen.wait_for("▸ a/b/c/");
+    assert!(
+        shown.contains("▸ db-old/") && shown.contains("▾ db/"),
+        "{shown}"
+    );
+    put(server, "/chain/db/a/b/other", "x");
+    screen.wait_for_loss("▸ a/b/c/");
+    screen.wait_for("▸ a/b/");
+    screen.press("q");
+    assert_eq!(screen.end(), 0);
+}
+
+#[test]
+fn filter_shows_matching_keys_and_values() {
+    SERVERS.each(|server| {
+        for (key, value) in [
+            ("a/Job", "first"),
+            ("b/c/job", "second"),
+            ("plain", "my-JOB"),
+            ("rest", "x"),
+        ] {
+            put(server, &format!("filter/{key}"), value);
+        }
+        let mut screen = start(server, "filter/");
+        screen.wait_for("rest");
+        screen.press("/job\r");
+        let shown = screen.wait_for("  b/c/job");
+        assert!(
+            shown.contains("a/Job") && !shown.contains("plain"),
+            "{shown}"
+        );
+        screen.press("/Job\r");
+        screen.wait_for("key has 'Job'");
+        let shown = screen.wait_for("  a/Job");
+        assert!(!shown.contains("b/c/job"), "{shown}");
+        screen.press("/\tjob\r");
+        let shown = screen.wait_for("  plain");
+        assert!(!shown.contains("rest"), "{shown}");
+        // The list follows the values.
+        put(server, "filter/rest", "job");
+        screen.wait_for("  rest");
+        put(server, "filter/rest", "x");
+        screen.wait_for_loss("rest");
+        screen.press(ESC);
+        screen.wait_for("▸ b/c/");
+        for (key, value) in [
+            ("n", "second"),
+            ("n", "my-JOB"),
+            ("n", "first"),
+            ("N", "my-JOB"),
+            ("N", "second"),
+        ] {
+            screen.press(key);
+            screen.wait_for(value);
+        }
+        screen.press("/SECOND\r");
+        screen.wait_for("no match");
+        screen.press("/second\r");
+        screen.wait_for("key has 'second'");
+        screen.wait_for("no match");
+        screen.press("\t");
+        screen.wait_for("  b/c/job");
+        screen.press("q");
+        assert_eq!(screen.end(), 0);
+    });
+}
+
+#[test]
+fn mouse_selects_and_scrolls_but_not_in_a_full_screen_value() {
+    let server = SERVERS.newest();
+    let lines: String = (1..=60).map(|n| format!("line {n:02}\n")).collect();
+    tool(server, ["put", "mouse/a/long", &lines])
+        .run()
+        .expect(0);
+    put(server, "mouse/b", "short");
+    let mut screen = start(server, "mouse/");
+    screen.wait_for("▸ a/");
+    assert!(screen.has_mouse());
+    // A button, a column and a row; 65 is the wheel.
+    let event = |button: u8, column: u8, row: u8| format!("\x1b[<{button};{column};{row}M");
+    screen.press(&event(0, 3, 2));
+    screen.wait_for("│   long");
+    screen.press(&event(0, 6, 3));
+    screen.wait_for("line 01");
+    screen.press(&event(65, 60, 9));
+    screen.wait_for_loss("line 03");
+    screen.press("f");
+    screen.wait_for("\nline 04");
+    assert!(!screen.has_mouse());
+    screen.press("f");
+    screen.wait_for("▾ a/");
+    screen.press("q");
+    assert_eq!(screen.end(), 0);
+}

@@ -135,11 +135,10 @@ impl Loads {
             state.pane.show(None, Content::default());
             return;
         };
-        let is_requested = self.content.as_ref().is_some_and(|(it, _)| *it == subject);
+        // A request for the selected row goes on, since it can be the refresh of what is shown.
+        state.is_outdated |= self.content.take_if(|(it, _)| *it != subject).is_some();
         let is_shown = state.pane.subject.as_ref() == Some(&subject) && !state.is_outdated;
-        if is_shown || matches!(subject, Subject::Proposal(_)) {
-            self.content = None;
-        } else if !is_requested {
+        if !is_shown && self.content.is_none() && !matches!(subject, Subject::Proposal(_)) {
             state.is_outdated = false;
             let (reader, wanted) = (self.reader.clone(), subject.clone());
             let delays = self.has_failed;

@@ -1,5 +1,5 @@
 .NOTPARALLEL:
-.PHONY: help tools etcd build demo test test-all test-kubernetes test-kine packages test-packages test-windows lint bench generated clean
+.PHONY: help tools etcd minio build demo test test-all test-kubernetes test-kine packages test-packages test-windows lint bench generated clean
 
 # Most tests spend most of their time waiting for servers.
 TEST_THREADS ?= $(shell expr $$(nproc) \* 2)
@@ -14,16 +14,19 @@ tools: ## Install missing packages for the build
 etcd: ## Install etcd in target/etcd: all available versions, or ETCD_VERSIONS
 	scripts/get-etcd $(ETCD_VERSIONS)
 
+minio: ## Install MinIO in target/tools, if micromamba is there
+	scripts/get-minio
+
 build: tools ## Build the release binary
 	cargo build --release
 
 demo: ## Show etcdtool on a local cluster of three members
 	scripts/demo
 
-test: tools etcd ## Run the test suite; ETCD_VERSIONS="3.7 3.5" selects versions of etcd
+test: tools etcd minio ## Run the test suite; ETCD_VERSIONS="3.7 3.5" selects versions of etcd
 	$(RUN_TESTS)
 
-test-all: tools etcd ## Run all tests on all installed versions of etcd, and test the packages
+test-all: tools etcd minio ## Run all tests on all installed versions of etcd, and test the packages
 	ETCD_VERSIONS=all $(RUN_TESTS)
 	$(MAKE) test-packages
 
@@ -50,7 +53,7 @@ lint: tools ## Check format, lints and dependencies
 	cargo clippy --quiet --all-targets -- -D warnings
 	scripts/deny
 
-bench: tools etcd ## Run the benchmarks; BENCH=startup selects one
+bench: tools etcd minio ## Run the benchmarks; BENCH=startup selects one
 	# A copy, like an installed program: the kernel needs more page faults for a file that a linker has written.
 	install -D $$(scripts/compile $$(uname -m)-linux) target/bench/etcdtool
 	BENCH_PROGRAM=$$PWD/target/bench/etcdtool cargo bench -- $(BENCH)

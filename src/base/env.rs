@@ -65,7 +65,15 @@ pub const DEST_PASSWORD: Variable = Variable::new("dest-password", false);
 pub const OF_COMMANDS: [Variable; 4] = [WATCH_KEY, WATCH_RANGE_END, DEST_USER, DEST_PASSWORD];
 
 /// Variables that don't describe a cluster.
-const WITHOUT_CLUSTER: [&str; 6] = ["DEBUG", "WRITE_OUT", "HEX", "OUTPUT", "COLOR", "CONFIG"];
+const WITHOUT_CLUSTER: [&str; 7] = [
+    "DEBUG",
+    "WRITE_OUT",
+    "HEX",
+    "OUTPUT",
+    "COLOR",
+    "CONFIG",
+    "IDENTITY",
+];
 
 /// Set for a command that runs under a lock or a leadership: the key that holds it.
 pub const LOCK_KEY: &str = "ETCD_LOCK_KEY";
@@ -75,6 +83,9 @@ pub const LOCK_REV: &str = "ETCD_LOCK_REV";
 /// The first one that is set counts.
 const HTTPS_PROXY: [&str; 2] = ["HTTPS_PROXY", "https_proxy"];
 const NO_PROXY: [&str; 2] = ["NO_PROXY", "no_proxy"];
+
+/// Prefix of the variables for object stores, which `client/s3/settings.rs` lists.
+const AWS: &str = "AWS_";
 
 /// Any value turns colour off (no-color.org).
 const NO_COLOR: &str = "NO_COLOR";
@@ -230,6 +241,11 @@ impl Environment {
 
     pub fn no_proxy(&self) -> Option<Found> {
         self.first_of(NO_PROXY)
+    }
+
+    /// The variables for object stores; they contain secrets.
+    pub fn of_object_stores(&self) -> impl Iterator<Item = &(String, String)> {
+        self.others.iter().filter(|(name, _)| name.starts_with(AWS))
     }
 
     fn first_of(&self, names: [&str; 2]) -> Option<Found> {

@@ -209,7 +209,7 @@ impl Command {
             Self::Alarm(command) => Box::pin(command.run(cx, printer)),
             Self::Defrag(args) => Box::pin(defrag::run(args, cx, printer)),
             Self::Snapshot(command) => Box::pin(command.run(cx, printer)),
-            Self::Hashkv(args) => Box::pin(ready(args.run(cx.reporter(), printer))),
+            Self::Hashkv(args) => Box::pin(ready(args.run(&cx.storage(), printer))),
             Self::Migrate(args) => Box::pin(ready(args.run(printer))),
             Self::Check(command) => Box::pin(command.run(cx, printer)),
             Self::Bench(command) => Box::pin(command.run(cx, printer)),

@@ -7,7 +7,8 @@ use secrecy::SecretString;
 
 use super::token_cache::TokenCache;
 use super::{
-    Deadline, Discovery, Endpoint, EndpointMap, PasswordCommand, ProtectedContexts, Proxy, Tls,
+    Deadline, Discovery, Endpoint, EndpointMap, PasswordCommand, ProtectedContexts, Proxy,
+    StorageSettings, Tls,
 };
 use crate::base::Reporter;
 use crate::base::error::Result;
@@ -36,6 +37,8 @@ pub struct ConnectionSettings {
     pub token_cache: Option<TokenCache>,
     pub endpoint_map: EndpointMap,
     pub protected: Option<Arc<ProtectedContexts>>,
+    /// For backups that are read instead of the cluster.
+    pub storage: Arc<StorageSettings>,
     /// False for the drop-in. It makes no further calls to find out why a call waits or was refused, prints no warnings, has fixed
     /// deadlines, and accepts advertised addresses without TLS.
     pub is_native: bool,

@@ -25,6 +25,7 @@ use crate::base::error::{Error, Kind, Result, system_reason};
 use crate::base::exit::etcdctl;
 use crate::base::mode::Mode;
 use crate::base::{Outcome, Reporter};
+use crate::client::Storage;
 use crate::commands::local::version::version_of_original;
 use crate::commands::maintenance::hashkv;
 use crate::commands::maintenance::snapshot::status::status;
@@ -97,7 +98,7 @@ impl Line {
                     let file = args.only("status")?;
                     check_exists(file)?;
                     format.map_err(unsupported)?;
-                    let shown = status(file, &silent, &mut printer);
+                    let shown = status(file, &Storage::files_only(&silent), &mut printer);
                     shown.map_err(with_reason).map_err(without_bad_args)
                 }
                 Some(SnapshotCommand::Restore(args)) => args.run(log),
@@ -106,7 +107,8 @@ impl Line {
             Some(Command::Hashkv { file, rev }) => {
                 format.map_err(unsupported)?;
                 check_exists(file)?;
-                hashkv::hash(file, *rev, &silent, &mut printer).map_err(without_bad_args)
+                hashkv::hash(file, *rev, &Storage::files_only(&silent), &mut printer)
+                    .map_err(without_bad_args)
             }
             Some(Command::Defrag { data_dir, .. }) => {
                 wait_until_unused(&database_path(data_dir), self.timeout);

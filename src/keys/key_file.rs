@@ -15,10 +15,9 @@ use prost::Message;
 use super::snapshot_error::{cannot_read, damaged, in_use};
 use super::snapshot_file::{check_complete, database_path, inspect_with};
 use super::snapshot_source::{SnapshotSource, open_damaged};
-use crate::base::Reporter;
 use crate::base::error::{Error, Result, Stage, system_reason};
 use crate::client::request::{GetRequest, KeyRange};
-use crate::client::{Piece, RangeSummary};
+use crate::client::{Piece, RangeSummary, Storage};
 
 /// The size of a [`Piece`] in bytes.
 const PIECE: usize = 256 << 10;
@@ -59,9 +58,9 @@ pub struct Found {
 
 impl KeyFile {
     /// Nothing is read yet. `path` can be a member's data directory.
-    pub fn new(path: &Path, reporter: &Reporter) -> Self {
+    pub fn new(path: &Path, storage: &Storage) -> Self {
         Self {
-            source: SnapshotSource::new(&database_path(path), reporter),
+            source: SnapshotSource::new(&database_path(path), storage),
             is_always_verified: false,
             opened: Mutex::default(),
         }
@@ -78,9 +77,9 @@ impl KeyFile {
     }
 
     /// Finds all keys that a damaged file still has.
-    pub fn salvage(path: &Path, reporter: &Reporter) -> Result<(Self, Loss)> {
+    pub fn salvage(path: &Path, storage: &Storage) -> Result<(Self, Loss)> {
         let path = database_path(path);
-        let file = open_damaged(&path, reporter)?;
+        let file = open_damaged(&path, storage)?;
         if file.is_in_use() {
             return Err(in_use(&path));
         }
@@ -93,7 +92,7 @@ impl KeyFile {
         if index.is_empty() && loss.damaged > 0 {
             return Err(damaged(&path, "no key can be read").hint("use another backup"));
         }
-        let file = Self::indexed(&path, file, index, revision, reporter);
+        let file = Self::indexed(&path, file, index, revision, storage);
         Ok((file, loss))
     }
 
@@ -103,7 +102,7 @@ impl KeyFile {
         file: MappedFile,
         index: Index,
         revision: i64,
-        reporter: &Reporter,
+        storage: &Storage,
     ) -> Self {
         let opened = Opened {
             path: path.to_owned(),
@@ -115,7 +114,7 @@ impl KeyFile {
             index,
         };
         Self {
-            source: SnapshotSource::new(path, reporter),
+            source: SnapshotSource::new(path, storage),
             is_always_verified: false,
             opened: Mutex::new(Some(Arc::new(opened))),
         }

@@ -12,6 +12,7 @@ use super::snapshot_error::cannot_read;
 use super::snapshot_source::SnapshotSource;
 use crate::base::error::{Error, Result, Stage, system_reason};
 use crate::base::{Reporter, Unit};
+use crate::client::Storage;
 
 #[derive(Debug)]
 pub struct Contents {
@@ -65,11 +66,11 @@ pub fn database_path(path: &Path) -> PathBuf {
 /// the file faster than it can be read.
 pub fn inspect<T: Send>(
     path: &Path,
-    reporter: &Reporter,
+    storage: &Storage,
     is_verified: bool,
     read: impl Fn(&Backend<'_>) -> std::result::Result<T, etcd_files::Error>,
 ) -> Result<Inspected<T>> {
-    let source = SnapshotSource::new(path, reporter);
+    let source = SnapshotSource::new(path, storage);
     inspect_with(&source, is_verified, |_, backend| read(backend))
 }
 

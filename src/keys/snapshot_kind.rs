@@ -4,7 +4,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
 use super::records::EXPORT;
-use crate::base::files::Compression;
+use crate::base::files::{Compression, is_encrypted};
 use crate::base::printable;
 
 /// bbolt's number in the first page.
@@ -31,16 +31,6 @@ const CONTAINERS: &[(&[u8], &str, &str)] = &[
         b"7z\xbc\xaf\x27\x1c",
         "a 7z archive",
         "`7z x -so {file} | etcdtool snapshot check -`",
-    ),
-    (
-        b"age-encryption.org/",
-        "encrypted by age",
-        "`age -d -i KEYS {file} | etcdtool snapshot check -`",
-    ),
-    (
-        b"-----BEGIN AGE",
-        "encrypted by age",
-        "`age -d -i KEYS {file} | etcdtool snapshot check -`",
     ),
     (
         b"-----BEGIN PGP",
@@ -78,6 +68,10 @@ pub(super) fn container_of(start: &[u8]) -> Option<(String, &'static str)> {
     ) {
         let hint = "`base64 -d {file} | etcdtool snapshot check -`";
         return Some(("a snapshot in base64".to_owned(), hint));
+    }
+    if is_encrypted(start) {
+        let hint = "etcdtool decrypts it with the key file that --identity names";
+        return Some(("encrypted by age".to_owned(), hint));
     }
     let mut containers = CONTAINERS.iter();
     let (_, kind, hint) = containers.find(|(magic, ..)| start.starts_with(magic))?;

@@ -1,8 +1,8 @@
-//! Opens snapshots as people have them: also compressed, or from a pipe.
+//! Opens snapshots as people have them: also compressed or encrypted, from a pipe, or from an object store.
 
 use std::borrow::Cow;
 use std::fs::File;
-use std::io::{self, BufReader, IsTerminal, Read, Seek, Write};
+use std::io::{self, BufRead, BufReader, IsTerminal, Read, Seek, Write};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
@@ -11,41 +11,48 @@ use etcd_files::MappedFile;
 use super::snapshot_error::{cannot_read, damaged};
 use super::snapshot_kind::{can_be_database, container_of, is_database, kind_of};
 use crate::base::error::{Error, Kind, Result, Stage, system_reason};
-use crate::base::files::{Compression, is_unsupported, peek};
-use crate::base::{Reporter, Unit, shell_word};
+use crate::base::files::{
+    Compression, Identities, Undecryptable, is_encrypted, is_unsupported, peek,
+};
+use crate::base::{Unit, shell_word};
+use crate::client::{Storage, s3};
 
 /// The number of bytes by which other kinds of files are detected.
 const SAMPLE: usize = 512;
 const BUFFER: usize = 1 << 20;
 
-/// Whether the file is a database, perhaps a compressed one.
-pub fn is_snapshot(path: &Path) -> bool {
-    let start = || -> io::Result<Vec<u8>> {
+type Input<'r> = Box<dyn BufRead + Send + 'r>;
+
+/// Whether the file is a database, perhaps a compressed one. An object counts as one, and so does an encrypted file if there is
+/// a key.
+pub fn is_snapshot(path: &Path, storage: &Storage) -> bool {
+    let check = || -> io::Result<bool> {
         let (start, input) = peek(BufReader::new(File::open(path)?), SAMPLE)?;
-        match Compression::of(&start) {
+        Ok(match Compression::of(&start) {
             Some(compression) => {
-                let decoder = BufReader::new(compression.decoder(input, can_be_database)?);
-                Ok(peek(decoder, SAMPLE)?.0)
+                let decoder = compression.decoder(input, can_be_database)?;
+                is_database(&peek(BufReader::new(decoder), SAMPLE)?.0)
             }
-            None => Ok(start),
-        }
+            None if is_encrypted(&start) => storage.identity_file().is_some(),
+            None => is_database(&start),
+        })
     };
     // Reading a pipe would lose its start.
-    path.is_file() && start().is_ok_and(|start| is_database(&start))
+    s3::is_url(path) || path.is_file() && check().unwrap_or(false)
 }
 
 /// A file that is opened at the first use, and only once: a pipe has its content only once, and unpacking takes long.
 pub struct SnapshotSource {
     path: PathBuf,
-    reporter: Reporter,
+    storage: Storage,
     opened: OnceLock<Result<Arc<MappedFile>>>,
 }
 
 impl SnapshotSource {
-    pub fn new(path: &Path, reporter: &Reporter) -> Self {
+    pub fn new(path: &Path, storage: &Storage) -> Self {
         Self {
             path: path.to_owned(),
-            reporter: reporter.clone(),
+            storage: storage.clone(),
             opened: OnceLock::new(),
         }
     }
@@ -56,7 +63,7 @@ impl SnapshotSource {
 
     /// The content. The database of a running member is opened again each time, because it grows.
     pub fn file(&self) -> Result<Arc<MappedFile>> {
-        let open = || open(&self.path, &self.reporter).map(Arc::new);
+        let open = || open(&self.path, &self.storage).map(Arc::new);
         match self.opened.get_or_init(open) {
             Ok(file) if file.is_in_use() => open(),
             opened => opened.clone(),
@@ -65,19 +72,19 @@ impl SnapshotSource {
 }
 
 /// Opens a file that may be damaged, or in use by etcd. `-` is standard input.
-pub fn open(path: &Path, reporter: &Reporter) -> Result<MappedFile> {
-    match open_start(path, reporter)? {
+pub fn open(path: &Path, storage: &Storage) -> Result<MappedFile> {
+    match open_start(path, storage)? {
         (file, None) => Ok(file),
         (_, Some(error)) => Err(undecodable(path, &error)),
     }
 }
 
 /// Like [`open`], but accepts the first part of a compressed file that is incomplete.
-pub fn open_damaged(path: &Path, reporter: &Reporter) -> Result<MappedFile> {
-    let (file, error) = open_start(path, reporter)?;
+pub fn open_damaged(path: &Path, storage: &Storage) -> Result<MappedFile> {
+    let (file, error) = open_start(path, storage)?;
     if let Some(error) = error {
         let reason = undecompressed(&error);
-        reporter.status(&format!(
+        storage.reporter().status(&format!(
             "{}: {reason}; reading the part before that",
             path.display()
         ));
@@ -86,7 +93,7 @@ pub fn open_damaged(path: &Path, reporter: &Reporter) -> Result<MappedFile> {
 }
 
 /// Returns the error after which nothing more can be decompressed, if there is one.
-fn open_start(path: &Path, reporter: &Reporter) -> Result<(MappedFile, Option<io::Error>)> {
+fn open_start(path: &Path, storage: &Storage) -> Result<(MappedFile, Option<io::Error>)> {
     let unreadable = |error: io::Error| cannot_read(path, &error);
     if path == Path::new("-") {
         let stdin = io::stdin();
@@ -94,49 +101,57 @@ fn open_start(path: &Path, reporter: &Reporter) -> Result<(MappedFile, Option<io
             return Err(Error::usage("a snapshot can't be read from a terminal")
                 .hint("name a file, or redirect standard input"));
         }
-        return unpack(path, stdin, None, reporter);
+        return unpack(path, stdin, None, storage);
+    }
+    if let Some(object) = storage.bucket(path)? {
+        // As for a file. Exit code 4 would mean that the snapshot lacks a key.
+        let mut download = object.download().map_err(|error| match error.kind() {
+            Kind::NotFound => Error::usage(error.message()).because(&error),
+            _ => error,
+        })?;
+        let size = Some(download.size());
+        let unpacked = unpack(path, &mut download, size, storage);
+        return download.check().and(unpacked);
     }
     let mut file = File::open(path).map_err(unreadable)?;
     let metadata = file.metadata().map_err(unreadable)?;
     if !metadata.is_file() {
-        return unpack(path, file, None, reporter);
+        return unpack(path, file, None, storage);
     }
     let mut start = Vec::new();
     let read = (&file).take(SAMPLE as u64).read_to_end(&mut start);
     read.map_err(unreadable)?;
-    if Compression::of(&start).is_some() {
+    if Compression::of(&start).is_some() || is_encrypted(&start) {
         file.rewind().map_err(unreadable)?;
-        return unpack(path, file, Some(metadata.len()), reporter);
+        return unpack(path, file, Some(metadata.len()), storage);
     }
     check_kind(path, &start)?;
     Ok((MappedFile::of(file).map_err(unreadable)?, None))
 }
 
-/// Copies a stream to a temporary file, which has no name and so vanishes with the process. Decompresses it if necessary.
+/// Copies a stream to a temporary file, which has no name and so vanishes with the process. Decrypts and decompresses it if
+/// necessary.
 fn unpack(
     path: &Path,
     input: impl Read + Send,
     size: Option<u64>,
-    reporter: &Reporter,
+    storage: &Storage,
 ) -> Result<(MappedFile, Option<io::Error>)> {
     let broken = |error: io::Error| undecodable(path, &error);
-    let progress = reporter.progress("reading", size, Unit::Bytes);
+    let progress = storage.reporter().progress("reading", size, Unit::Bytes);
     let input = BufReader::with_capacity(BUFFER, progress.reading(input));
-    let (start, input) = peek(input, SAMPLE).map_err(|error| cannot_read(path, &error))?;
-    let (start, mut content): (_, Box<dyn Read>) = match Compression::of(&start) {
-        Some(compression) => {
-            let decoder = compression
-                .decoder(input, can_be_database)
-                .map_err(broken)?;
-            let (start, mut content) = peek(BufReader::new(decoder), SAMPLE).map_err(broken)?;
-            if start.is_empty() {
-                // Fails unless the compressed file was empty.
-                io::copy(&mut content.by_ref().take(1), &mut io::sink()).map_err(broken)?;
-            }
-            (start, Box::new(content))
-        }
-        None => (start, Box::new(input)),
-    };
+    let (mut start, mut content) = start_of(input).map_err(|error| cannot_read(path, &error))?;
+    if is_encrypted(&start)
+        && let Some(identities) = storage.identities()?
+    {
+        let decrypted = identities.decrypt(content).map_err(broken)?;
+        let decrypted = decrypted.ok_or_else(|| wrong_key(path, identities))?;
+        (start, content) = start_of(BufReader::new(decrypted)).map_err(broken)?;
+    }
+    if let Some(compression) = Compression::of(&start) {
+        let decoder = compression.decoder(content, can_be_database);
+        (start, content) = start_of(BufReader::new(decoder.map_err(broken)?)).map_err(broken)?;
+    }
     check_kind(path, &start)?;
     let unwritable = |error: io::Error| {
         let folder = std::env::temp_dir();
@@ -160,6 +175,23 @@ fn unpack(
     };
     let file = MappedFile::of(file).map_err(|error| cannot_read(path, &error))?;
     Ok((file, end))
+}
+
+/// The first bytes, and the whole input.
+fn start_of<'r>(input: impl BufRead + Send + 'r) -> io::Result<(Vec<u8>, Input<'r>)> {
+    let (start, mut input) = peek(input, SAMPLE)?;
+    if start.is_empty() {
+        // Fails unless the content is really empty.
+        input.fill_buf()?;
+    }
+    Ok((start, Box::new(input)))
+}
+
+fn wrong_key(path: &Path, identities: &Identities) -> Error {
+    let reason = format!("no key in {} fits", identities.file().display());
+    Error::usage(format!("cannot decrypt {}", name_of(path)))
+        .cause(Stage::Settings, None, reason)
+        .hint("--identity needs the private key for one of the public keys of --encrypt-to")
 }
 
 /// The error of a decoder. Only errors in the data are damage.
@@ -200,6 +232,7 @@ fn name_of(path: &Path) -> Cow<'_, str> {
 
 fn undecompressed(error: &io::Error) -> String {
     match error.kind() {
+        _ if Undecryptable::is_reason_of(error) => error.to_string(),
         io::ErrorKind::UnexpectedEof => "the compressed file is incomplete".to_owned(),
         _ => format!("it can't be decompressed: {}", system_reason(error)),
     }

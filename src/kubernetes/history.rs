@@ -1,15 +1,15 @@
 //! The versions of an object that etcd and backups still have.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
 use super::{ObjectRange, ObjectReader, StoredObject};
-use crate::base::error::{Error, Result, Stage, system_reason};
-use crate::base::{Reporter, Unit};
-use crate::client::{DELETE, Event, Pair};
+use crate::base::Unit;
+use crate::base::error::{Error, Result, Stage};
+use crate::client::{DELETE, Event, Pair, Storage};
+use crate::cluster::backups::Location;
 use crate::keys::snapshot_source::is_snapshot;
 use crate::keys::{self, KeySource};
 
@@ -122,20 +122,19 @@ pub async fn each_change(
 }
 
 /// The snapshots in a directory, also compressed ones. Warns of other files whose names are those of snapshots.
-pub fn backups(directory: &Path, reporter: &Reporter) -> Result<Vec<PathBuf>> {
-    let entries = fs::read_dir(directory).map_err(|error| {
-        let message = format!("cannot read {}", directory.display());
-        Error::usage(message).cause(Stage::Local, None, system_reason(&error))
-    })?;
+pub fn backups(directory: &Path, storage: &Storage) -> Result<Vec<PathBuf>> {
+    let (location, reporter) = (Location::new(directory, storage)?, storage.reporter());
     let mut files = Vec::new();
-    for entry in entries.flatten() {
-        let path = entry.path();
+    for name in location.files()?.into_keys() {
+        let (path, has_name_of_one) = (location.path_of(&name), name.contains(".db."));
         match path.extension().and_then(|it| it.to_str()) {
             // An unfinished snapshot, or a description of one.
             Some("part" | "json" | "sha256") => {}
             Some("db") => files.push(path),
-            _ if is_snapshot(&path) => files.push(path),
-            _ if entry.file_name().to_string_lossy().contains(".db.") => {
+            // Objects are not downloaded to find out what they are.
+            _ if location.is_bucket() && !has_name_of_one => {}
+            _ if is_snapshot(&path, storage) => files.push(path),
+            _ if has_name_of_one => {
                 reporter.warn(&format!(
                     "leaving out {}: it cannot be read as a snapshot",
                     path.display()

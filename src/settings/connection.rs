@@ -1,5 +1,7 @@
 //! Connection and output settings from merged values.
 
+use std::path::PathBuf;
+use std::sync::Arc;
 use std::time::Duration;
 
 use clap::ValueEnum;
@@ -13,8 +15,11 @@ use crate::base::env::Environment;
 use crate::base::error::{Error, Result};
 use crate::base::exit;
 use crate::base::golang::list;
+use crate::client::s3::S3Settings;
 use crate::client::token_cache::TokenCache;
-use crate::client::{ConnectionSettings, Discovery, Endpoint, Identity, Proxy, Tls, TlsSettings};
+use crate::client::{
+    ConnectionSettings, Discovery, Endpoint, Identity, Proxy, StorageSettings, Tls, TlsSettings,
+};
 
 /// Servers take more frequent pings for an attack and drop the connection.
 const MIN_KEEPALIVE_TIME: Duration = Duration::from_secs(10);
@@ -57,13 +62,18 @@ pub(super) fn connection(
     };
     let is_given = is_usable && values.rank("command-timeout") > Rank::Default;
     let endpoint_map = values.text("endpoint-map").map(values::endpoint_map);
+    let proxy = environment.https_proxy().map(|proxy| {
+        let except = environment.no_proxy();
+        Proxy::new(&proxy.value, except.as_ref().map_or("", |it| &it.value))
+    });
     Ok(ConnectionSettings {
         endpoints: endpoints(values, is_secure)?,
         discovery,
-        proxy: environment.https_proxy().map(|proxy| {
-            let except = environment.no_proxy();
-            Proxy::new(&proxy.value, except.as_ref().map_or("", |it| &it.value))
-        }),
+        storage: Arc::new(StorageSettings::new(
+            S3Settings::new(environment, proxy.clone()),
+            values.text("identity").map(PathBuf::from),
+        )),
+        proxy,
         dial_timeout: if dial_timeout.is_zero() {
             A_YEAR
         } else {

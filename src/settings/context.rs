@@ -12,7 +12,7 @@ use crate::base::env::Environment;
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files;
 use crate::base::prompt;
-use crate::client::{self, Connection, Connector, Deadline};
+use crate::client::{self, Connection, Connector, Deadline, Storage};
 use crate::client::{ConnectionSettings, Identity, Password};
 use crate::settings::Settings;
 use crate::settings::options::GuardOptions;
@@ -69,6 +69,10 @@ impl Context {
 
     pub fn reporter(&self) -> &Reporter {
         &self.reporter
+    }
+
+    pub fn storage(&self) -> Storage {
+        Storage::new(&self.settings.connection.storage, &self.reporter)
     }
 
     /// Whether a person can answer prompts.

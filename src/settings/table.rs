@@ -136,6 +136,9 @@ const SECTIONS: &[(&str, &[Setting])] = &[
         setting("token-cache", Switch, "false", OURS, "Reuse the token of a log-in for up to an hour\nThe tokens are in files that are encrypted with the password."),
         setting("protected", Switch, "false", FILE, "Prompt for the name of the context before each write"),
     ]),
+    (BACKUPS, &[
+        setting("identity", Path, "", OURS_NO_FILE, "Key file of age, for reading encrypted backups"),
+    ]),
     ("Timeouts and limits", &[
         setting("dial-timeout", Duration, "2s", ALL, "Timeout for connecting"),
         setting("command-timeout", Duration, "5s", ALL, "Time limit; unless it is set, only time without progress counts"),
@@ -158,6 +161,8 @@ const SECTIONS: &[(&str, &[Setting])] = &[
 /// The heading of the output options.
 pub const OUTPUT: &str = "Output";
 
+const BACKUPS: &str = "Backups";
+
 /// Short flags.
 const SHORT: &[(&str, char)] = &[("discovery-srv", 'd'), ("output", 'o'), ("write-out", 'w')];
 
@@ -166,9 +171,10 @@ pub fn settings() -> impl Iterator<Item = &'static Setting> {
     SECTIONS.iter().flat_map(|(_, settings)| settings.iter())
 }
 
-/// Whether the setting only changes the output.
-pub fn is_output(name: &str) -> bool {
-    let mut sections = SECTIONS.iter().filter(|(heading, _)| *heading == OUTPUT);
+/// Whether the setting also applies to commands without a cluster.
+pub fn is_local(name: &str) -> bool {
+    let sections = SECTIONS.iter();
+    let mut sections = sections.filter(|(heading, _)| [OUTPUT, BACKUPS].contains(heading));
     sections.any(|(_, settings)| settings.iter().any(|setting| setting.name == name))
 }
 

@@ -1,7 +1,9 @@
-//! Files that appear only once they are complete, compressed files, and text in any encoding.
+//! Files that appear only once they are complete, compressed and encrypted files, and text in any encoding.
 
 mod compression;
 mod draft;
+mod encoding;
+mod encryption;
 mod gzip;
 mod links;
 mod locked;
@@ -14,6 +16,8 @@ mod zip;
 
 pub use compression::{Compression, is_unsupported};
 pub use draft::{Draft, exists, sync_folder_of};
+pub use encoding::{Encoder, Encoding, Form};
+pub use encryption::{Identities, Recipients, Undecryptable, is_encrypted};
 pub use links::behind_links;
 pub use locked::{Locked, NotLocked};
 pub use peek::{Peeked, peek, peek_until};

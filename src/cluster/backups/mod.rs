@@ -1,41 +1,41 @@
-//! Backups in a directory: for each a snapshot and a JSON file, whose name has the time and the cluster.
+//! Backups in a directory or a bucket: for each a snapshot and a JSON file, whose name has the time and the cluster.
 
+mod location;
 mod name;
 mod record;
 mod retention;
 
 use std::collections::BTreeSet;
-use std::fs::{self, File};
-use std::io::{self, ErrorKind, Read, Seek, SeekFrom};
+use std::fs;
 use std::path::Path;
+use std::thread;
 use std::time::Duration;
 
 use etcd_files::{Backend, MappedFile};
 
-use crate::base::error::{Error, Result, Stage, system_reason};
-use crate::base::files::Draft;
-use crate::base::to_hex;
+use self::location::Found;
+use crate::base::error::{Error, Result};
+use crate::base::files::Form;
 
+pub use location::{Files, Location};
 pub use name::BackupName;
 pub use record::BackupRecord;
 pub use retention::{Kept, RetentionPolicy};
 
-/// The extension of a snapshot.
-pub const SNAPSHOT: &str = "db";
-/// The extension of a JSON file.
-pub const RECORD: &str = "json";
+/// The number of backups that are read at the same time: in a bucket, each needs two requests.
+const READERS: usize = 8;
 
 /// An unfinished file that has not changed for this long was left by a process that was killed.
 const ABANDONED: Duration = Duration::from_secs(24 * 3600);
 
-/// A backup in a directory.
 #[derive(Clone, Debug)]
 pub struct Backup {
     pub name: BackupName,
     /// Whether the snapshot was passed to a command, so that only its JSON file is here.
     pub is_piped: bool,
+    pub form: Form,
     pub revision: Option<i64>,
-    /// Size of the snapshot in bytes.
+    /// Size of the snapshot's file in bytes.
     pub size: Option<u64>,
     pub etcd_version: Option<String>,
     /// Number of the cluster's history.
@@ -44,161 +44,185 @@ pub struct Backup {
     pub problem: Option<String>,
 }
 
-/// Lists the backups in a directory, the oldest first. Files with other names are ignored.
-pub fn list(directory: &Path) -> Result<Vec<Backup>> {
-    let names = BTreeSet::from_iter(file_names(directory)?.iter().filter_map(|it| name_of(it)));
-    Ok(names
-        .into_iter()
-        .map(|name| Backup::read(directory, name))
-        .collect())
-}
-
-/// The newest good backup of a cluster.
-pub fn newest(directory: &Path, cluster: u64) -> Result<Option<Backup>> {
-    let mut backups = list(directory)?.into_iter().rev();
-    Ok(backups.find(|it| it.name.cluster == cluster && it.problem.is_none()))
-}
-
-/// Writes into the JSON file whether the snapshot is damaged, so that it does not count as a good backup.
-pub fn record_damage(directory: &Path, name: BackupName, damage: Option<&str>) -> Result<()> {
-    let path = name.path(directory, RECORD);
-    let Ok(Some(mut record)) = BackupRecord::read(&path) else {
-        return Ok(());
-    };
-    if record.damage.as_deref() == damage {
-        return Ok(());
-    }
-    record.damage = damage.map(ToOwned::to_owned);
-    let mut file = Draft::beside(&path)?;
-    file.write(&record.to_json().map_err(anyhow::Error::from)?)?;
-    file.finish()
-}
-
-/// Removes the files of a backup.
-pub fn remove(directory: &Path, name: BackupName) -> Result<()> {
-    for path in [SNAPSHOT, RECORD].map(|extension| name.path(directory, extension)) {
-        match fs::remove_file(&path) {
-            Err(error) if error.kind() != ErrorKind::NotFound => {
-                let message = format!("removing {} failed", path.display());
-                return Err(Error::failed(message).cause(
-                    Stage::Local,
-                    None,
-                    system_reason(&error),
-                ));
+impl Location {
+    /// Lists the backups, the oldest first. Files with other names are ignored.
+    pub fn backups(&self) -> Result<Vec<Backup>> {
+        let files = self.files()?;
+        let names = self.names(&files);
+        let read = |names: &[BackupName]| -> Result<Vec<_>> {
+            let names = names.iter();
+            names
+                .map(|name| Backup::read(self, *name, &files))
+                .collect()
+        };
+        thread::scope(|scope| {
+            let parts = names.chunks(names.len().div_ceil(READERS).max(1));
+            let readers = Vec::from_iter(parts.map(|part| scope.spawn(move || read(part))));
+            let mut backups = Vec::new();
+            for reader in readers {
+                let failed = |_| Error::failed("reading the backups failed");
+                backups.extend(reader.join().map_err(failed)??);
             }
-            _ => {}
+            Ok(backups)
+        })
+    }
+
+    /// The newest good backup of a cluster.
+    pub fn newest(&self, cluster: u64) -> Result<Option<Backup>> {
+        let files = self.files()?;
+        let names = self.names(&files).into_iter().rev();
+        for name in names.filter(|name| name.cluster == cluster) {
+            let backup = Backup::read(self, name, &files)?;
+            if backup.problem.is_none() {
+                return Ok(Some(backup));
+            }
+        }
+        Ok(None)
+    }
+
+    /// The backup of this snapshot, if it has a JSON file.
+    pub fn backup_of(&self, snapshot: &str) -> Result<Option<Backup>> {
+        let Some(name) = BackupName::of_file(snapshot) else {
+            return Ok(None);
+        };
+        let files = self.files()?;
+        if !files.contains_key(&name.record()) {
+            return Ok(None);
+        }
+        let backup = Backup::read(self, name, &files)?;
+        Ok((!backup.is_piped && backup.file() == snapshot).then_some(backup))
+    }
+
+    /// Whether a file has the name of this backup.
+    pub fn has(&self, name: BackupName) -> Result<bool> {
+        let mut files = self.files()?.into_keys();
+        Ok(files.any(|file| BackupName::of_file(&file) == Some(name)))
+    }
+
+    /// Writes the JSON file, with which the backup counts as a good one.
+    pub fn write_record(&self, name: BackupName, record: &BackupRecord) -> Result<()> {
+        self.write(&name.record(), record.to_json()?)
+    }
+
+    /// Writes into the JSON file whether the snapshot is damaged, so that it does not count as a good backup.
+    pub fn record_damage(&self, name: BackupName, damage: Option<&str>) -> Result<()> {
+        match self.read_record(name)? {
+            Ok(mut record) if record.damage.as_deref() != damage => {
+                record.damage = damage.map(ToOwned::to_owned);
+                self.write_record(name, &record)
+            }
+            _ => Ok(()),
         }
     }
-    Ok(())
-}
 
-/// Removes the unfinished files of backups whose process was killed long ago, and returns their names.
-pub fn remove_abandoned(directory: &Path) -> Result<Vec<String>> {
-    let mut names = file_names(directory)?;
-    names.retain(|name| {
-        let target = name
-            .strip_suffix(".part")
-            .and_then(|name| name.rsplit_once('.'));
-        let path = directory.join(name);
-        let modified = path.metadata().and_then(|metadata| metadata.modified());
-        let age = modified.ok().and_then(|modified| modified.elapsed().ok());
-        target.is_some_and(|(target, _)| name_of(target).is_some())
-            && age.is_some_and(|age| age > ABANDONED)
-            && fs::remove_file(path).is_ok()
-    });
-    Ok(names)
-}
+    /// Removes the files of a backup.
+    pub fn remove(&self, backup: &Backup) -> Result<()> {
+        self.remove_file(&backup.file())?;
+        self.remove_file(&backup.name.record())
+    }
 
-fn file_names(directory: &Path) -> Result<Vec<String>> {
-    let entries = fs::read_dir(directory).and_then(Iterator::collect::<io::Result<Vec<_>>>);
-    let entries = entries.map_err(|error| {
-        let message = format!("cannot read the directory {}", directory.display());
-        Error::usage(message).cause(Stage::Local, None, system_reason(&error))
-    })?;
-    let names = entries
-        .into_iter()
-        .filter_map(|entry| entry.file_name().into_string().ok());
-    Ok(names.collect())
-}
+    /// Removes the unfinished files of backups whose process was killed long ago, and returns their names.
+    pub fn remove_abandoned(&self) -> Result<Vec<String>> {
+        let Self::Directory(directory) = self else {
+            return Ok(Vec::new());
+        };
+        let mut names = Vec::from_iter(self.files()?.into_keys());
+        names.retain(|name| {
+            let target = name
+                .strip_suffix(".part")
+                .and_then(|name| name.rsplit_once('.'));
+            let path = directory.join(name);
+            let modified = path.metadata().and_then(|metadata| metadata.modified());
+            let age = modified.ok().and_then(|modified| modified.elapsed().ok());
+            target.is_some_and(|(target, _)| BackupName::of_file(target).is_some())
+                && age.is_some_and(|age| age > ABANDONED)
+                && fs::remove_file(path).is_ok()
+        });
+        Ok(names)
+    }
 
-fn name_of(file: &str) -> Option<BackupName> {
-    let (name, extension) = file.rsplit_once('.')?;
-    [SNAPSHOT, RECORD]
-        .contains(&extension)
-        .then(|| name.parse().ok())?
+    /// The names of the backups, the oldest first.
+    fn names(&self, files: &Files) -> Vec<BackupName> {
+        // In a directory, a compressed or encrypted file without a JSON file can be one of --pipe or of another program.
+        let is_ours = |file: &&String| {
+            self.is_bucket() || [".db", ".json"].iter().any(|end| file.ends_with(end))
+        };
+        let names = files.keys().filter(is_ours);
+        let names = BTreeSet::from_iter(names.filter_map(|file| BackupName::of_file(file)));
+        names.into_iter().collect()
+    }
+
+    /// The JSON file, or its problem.
+    fn read_record(&self, name: BackupName) -> Result<std::result::Result<BackupRecord, String>> {
+        let record = match self.read(&name.record())? {
+            Found::Missing => return Ok(Err("the JSON file is missing".to_owned())),
+            Found::Unreadable(reason) => Err(reason),
+            Found::Content(bytes) => BackupRecord::parse(&bytes),
+        };
+        Ok(record.map_err(|reason| format!("the JSON file cannot be used: {reason}")))
+    }
 }
 
 impl Backup {
-    fn read(directory: &Path, name: BackupName) -> Self {
-        let file = |extension| name.path(directory, extension);
-        let end = read_end(&file(SNAPSHOT));
-        let (record, problem) = match (BackupRecord::read(&file(RECORD)), &end) {
-            (Err(reason), _) => (
-                None,
-                Some(format!("the JSON file cannot be used: {reason}")),
-            ),
-            (Ok(None), _) => (None, Some("the JSON file is missing".to_owned())),
-            (Ok(Some(record)), Ok(_)) if record.piped => (Some(record), None),
-            (Ok(Some(record)), Ok(None)) => {
-                (Some(record), Some("the snapshot is missing".to_owned()))
-            }
-            (Ok(Some(record)), Ok(Some((size, sha256)))) => {
-                let is_same = *size == record.size && *sha256 == record.sha256;
-                let differs = "the snapshot differs from its JSON file".to_owned();
-                let problem = if is_same {
-                    record.damage.clone()
-                } else {
-                    Some(differs)
-                };
-                (Some(record), problem)
-            }
-            (Ok(Some(record)), Err(error)) => {
-                let reason = system_reason(error);
-                (
-                    Some(record),
-                    Some(format!("the snapshot cannot be read: {reason}")),
-                )
-            }
+    /// The name of its snapshot.
+    pub fn file(&self) -> String {
+        self.name.snapshot(self.form)
+    }
+
+    fn read(location: &Location, name: BackupName, files: &Files) -> Result<Self> {
+        let record = match location.read_record(name)? {
+            Ok(record) => record,
+            Err(problem) => return Self::without_record(location, name, files, problem),
+        };
+        let problem = match location.read_end(&name.snapshot(record.form()), files)? {
+            Found::Unreadable(reason) => Some(format!("the snapshot cannot be read: {reason}")),
+            _ if record.piped => None,
+            Found::Missing => Some("the snapshot is missing".to_owned()),
+            Found::Content(file) if record.describes(&file) => record.damage.clone(),
+            Found::Content(_) => Some("the snapshot differs from its JSON file".to_owned()),
         };
         // It would hide for a long time that there is no newer one.
         let is_in_future = name.is_in_future();
-        let problem = problem.or(is_in_future.then(|| "its time is in the future".to_owned()));
-        if let Some(record) = record {
-            return Self {
-                name,
-                is_piped: record.piped,
-                revision: Some(record.revision),
-                size: Some(record.size),
-                etcd_version: Some(record.etcd_version),
-                history: record.history,
-                problem,
-            };
-        }
-        let (revision, etcd_version) = read_snapshot(&file(SNAPSHOT)).unwrap_or_default();
-        Self {
+        Ok(Self {
+            name,
+            is_piped: record.piped,
+            form: record.form(),
+            revision: Some(record.revision),
+            size: Some(record.file_size()),
+            etcd_version: Some(record.etcd_version),
+            history: record.history,
+            problem: problem.or(is_in_future.then(|| "its time is in the future".to_owned())),
+        })
+    }
+
+    fn without_record(
+        location: &Location,
+        name: BackupName,
+        files: &Files,
+        problem: String,
+    ) -> Result<Self> {
+        let exists = |form: &Form| files.contains_key(&name.snapshot(*form));
+        let form = Form::ALL.into_iter().find(exists).unwrap_or_default();
+        let file = name.snapshot(form);
+        let content = match location {
+            Location::Directory(directory) => read_snapshot(&directory.join(&file)),
+            Location::Bucket(_) => None,
+        };
+        let (revision, etcd_version) = content.unwrap_or_default();
+        let size = match location.read_end(&file, files)? {
+            Found::Content(file) => Some(file.size),
+            Found::Missing | Found::Unreadable(_) => None,
+        };
+        Ok(Self {
             name,
             is_piped: false,
+            form,
             revision,
-            size: end.ok().flatten().map(|(size, _)| size),
+            size,
             etcd_version,
             history: 0,
-            problem,
-        }
-    }
-}
-
-/// The size of a snapshot, and the checksum at its end. Returns none if the file does not exist.
-fn read_end(path: &Path) -> io::Result<Option<(u64, String)>> {
-    let mut file = match File::open(path) {
-        Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
-        file => file?,
-    };
-    let size = file.metadata()?.len();
-    let mut checksum = [0; 32];
-    file.seek(SeekFrom::Start(size.saturating_sub(32)))?;
-    match file.read_exact(&mut checksum) {
-        Err(error) if error.kind() == ErrorKind::UnexpectedEof => Ok(Some((size, String::new()))),
-        read => read.map(|()| Some((size, to_hex(&checksum)))),
+            problem: Some(problem),
+        })
     }
 }
 

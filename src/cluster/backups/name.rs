@@ -1,12 +1,12 @@
 //! The name of a backup has its time and its cluster, so both are known without reading a file.
 
 use std::fmt;
-use std::path::{Path, PathBuf};
 use std::str::FromStr;
 use std::time::Duration;
 
 use jiff::Timestamp;
 
+use crate::base::files::Form;
 use crate::base::time;
 
 /// A name such as `etcd-20260801T120000Z-cdf818194e3a8c32`, without an extension. Names sort by time, and are valid in every
@@ -39,9 +39,21 @@ impl BackupName {
         age.try_into().unwrap_or_default()
     }
 
-    /// The path of one of its files.
-    pub fn path(self, directory: &Path, extension: &str) -> PathBuf {
-        directory.join(format!("{self}.{extension}"))
+    /// The name of its snapshot, if that has this form.
+    pub fn snapshot(self, form: Form) -> String {
+        format!("{self}.db{}", form.suffix())
+    }
+
+    /// The name of its JSON file.
+    pub fn record(self) -> String {
+        format!("{self}.json")
+    }
+
+    /// The backup whose snapshot or JSON file has this name.
+    pub fn of_file(file: &str) -> Option<Self> {
+        let name: Self = file.split_once('.')?.0.parse().ok()?;
+        let is_snapshot = Form::ALL.iter().any(|form| name.snapshot(*form) == file);
+        (is_snapshot || name.record() == file).then_some(name)
     }
 
     /// The time in the format of RFC 3339.

@@ -1,28 +1,23 @@
 //! The JSON file beside a snapshot.
 
-use std::fs::File;
-use std::io::{self, ErrorKind};
-use std::path::Path;
-
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::BackupName;
-use crate::base::error::system_reason;
-use crate::base::files::{SMALL, read_at_most};
+use crate::base::files::Form;
 use crate::base::to_hex;
-use crate::cluster::snapshot::Fetched;
+use crate::cluster::snapshot::{Fetched, Stored};
 
 const FORMAT: &str = "etcdtool-backup";
 /// Increased when an older version would misread a file.
-const FORMAT_VERSION: u32 = 1;
+const FORMAT_VERSION: u32 = 2;
 
 /// The JSON file of a backup.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 pub struct BackupRecord {
     /// `etcdtool-backup`.
     format: String,
-    /// Version of this format: 1.
+    /// Version of this format: 2 with `stored`, and 1 otherwise.
     format_version: u32,
     /// Cluster ID in hex.
     pub cluster_id: String,
@@ -32,22 +27,38 @@ pub struct BackupRecord {
     pub endpoint: String,
     /// Version of its etcd.
     pub etcd_version: String,
-    /// Revision of the snapshot. With `piped` it can be higher.
+    /// Revision of the snapshot. Without `keys` it can be higher.
     pub revision: i64,
-    /// Number of keys; null with `piped`.
+    /// Number of keys; null if the snapshot was piped, uploaded, compressed or encrypted.
     pub keys: Option<u64>,
-    /// Size of the snapshot in bytes.
+    /// Size of the snapshot in bytes, before compression and encryption.
     pub size: u64,
     /// SHA-256 in hex at the end of the snapshot, of the bytes before it.
     pub sha256: String,
     /// Whether `--pipe` passed the snapshot to a command, so that it is not in this directory.
     pub piped: bool,
+    /// The file of a compressed or encrypted snapshot; absent for others.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    stored: Option<StoredFile>,
     /// Number of the cluster's history: it grows by one whenever the revision goes back, as after a restore.
     #[serde(default)]
     pub history: u32,
     /// The damage that `backup check` has found; absent without any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub damage: Option<String>,
+}
+
+/// A compressed or encrypted snapshot.
+#[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
+struct StoredFile {
+    /// Whether it is compressed by zstd.
+    compressed: bool,
+    /// Whether it is encrypted by age.
+    encrypted: bool,
+    /// Size in bytes.
+    size: u64,
+    /// The last 32 bytes in hex.
+    end: String,
 }
 
 /// The first fields of every version of the format.
@@ -58,58 +69,80 @@ struct Head {
 }
 
 impl BackupRecord {
-    /// The record of a snapshot that is in the directory if its keys have been counted.
+    /// The record of a plain snapshot.
     pub fn new(
         name: BackupName,
         endpoint: &str,
         etcd_version: &str,
         revision: i64,
-        keys: Option<u64>,
         fetched: &Fetched,
     ) -> Self {
         Self {
             format: FORMAT.to_owned(),
-            format_version: FORMAT_VERSION,
+            format_version: 1,
             cluster_id: format!("{:x}", name.cluster),
             time: name.timestamp(),
             endpoint: endpoint.to_owned(),
             etcd_version: etcd_version.to_owned(),
             revision,
-            keys,
+            keys: None,
             size: fetched.size,
             sha256: to_hex(&fetched.sha256),
-            piped: keys.is_none(),
+            piped: false,
+            stored: None,
             history: 0,
             damage: None,
         }
     }
 
-    /// Returns none if the file does not exist, and the reason if it cannot be used.
-    pub(super) fn read(path: &Path) -> Result<Option<Self>, String> {
-        match File::open(path).and_then(|file| read_at_most(SMALL, file)) {
-            Ok(bytes) => Self::parse(&bytes).map(Some),
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
-            Err(error) => Err(system_reason(&error)),
+    #[must_use]
+    pub fn stored_as(mut self, form: Form, stored: &Stored) -> Self {
+        if form != Form::PLAIN {
+            self.format_version = FORMAT_VERSION;
+            self.stored = Some(StoredFile {
+                compressed: form.is_compressed,
+                encrypted: form.is_encrypted,
+                size: stored.size,
+                end: to_hex(&stored.end),
+            });
         }
+        self
     }
 
-    fn parse(bytes: &[u8]) -> Result<Self, String> {
+    pub fn form(&self) -> Form {
+        let stored = self.stored.as_ref();
+        stored.map_or(Form::PLAIN, |it| Form::new(it.compressed, it.encrypted))
+    }
+
+    /// The size of the snapshot's file.
+    pub fn file_size(&self) -> u64 {
+        self.stored.as_ref().map_or(self.size, |it| it.size)
+    }
+
+    /// Whether a file with this size and end is the snapshot.
+    pub(super) fn describes(&self, file: &Stored) -> bool {
+        let end = self.stored.as_ref().map_or(&self.sha256, |it| &it.end);
+        file.size == self.file_size() && to_hex(&file.end) == *end
+    }
+
+    /// Returns the reason if the file cannot be used.
+    pub(super) fn parse(bytes: &[u8]) -> Result<Self, String> {
         let damaged = |error: serde_json::Error| format!("damaged: {error}");
         let head: Head = serde_json::from_slice(bytes).map_err(damaged)?;
         if head.format != FORMAT {
             return Err(format!("its format is not {FORMAT}"));
         }
-        if head.format_version != FORMAT_VERSION {
+        if !(1..=FORMAT_VERSION).contains(&head.format_version) {
             let version = head.format_version;
             return Err(format!(
-                "it has version {version} of the format, and this etcdtool reads version {FORMAT_VERSION}"
+                "it has version {version} of the format, and this etcdtool reads up to version {FORMAT_VERSION}"
             ));
         }
         serde_json::from_slice(bytes).map_err(damaged)
     }
 
     /// The content of the file.
-    pub fn to_json(&self) -> io::Result<Vec<u8>> {
+    pub(super) fn to_json(&self) -> anyhow::Result<Vec<u8>> {
         let mut text = serde_json::to_vec_pretty(self)?;
         text.push(b'\n');
         Ok(text)

@@ -115,11 +115,13 @@ impl RetentionPolicy {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::files::Form;
 
     fn backup(time: &str, cluster: &str) -> Backup {
         Backup {
             name: format!("etcd-{time}00Z-{cluster}").parse().unwrap(),
             is_piped: false,
+            form: Form::PLAIN,
             revision: None,
             size: None,
             etcd_version: None,

@@ -14,11 +14,13 @@ use super::observation::{
 };
 use super::timing::Timing;
 use crate::base::error::{Error, Kind, Result, ServerError};
-use crate::client::{self, Connection, Connector, Endpoint};
+use crate::client::{self, Connection, Connector, Endpoint, Storage};
+
+use crate::cluster::backups::Location;
 use crate::cluster::comparison::{self, Hashes, Verdict};
 use crate::cluster::metrics::Sample;
 use crate::cluster::naming::{self, Names};
-use crate::cluster::{MemberStatus, Survey, backups};
+use crate::cluster::{MemberStatus, Survey};
 
 /// What to measure.
 #[derive(Clone, Debug, Default)]
@@ -46,7 +48,8 @@ pub async fn collect(scope: &Scope, connector: &Connector) -> Result<Observation
     };
     let mut backups = None;
     if let (Some(directory), Some(header)) = (&scope.backups, &survey.header) {
-        let newest = backups::newest(directory, header.cluster_id)?;
+        let storage = Storage::new(&connector.settings().storage, connector.reporter());
+        let newest = Location::new(directory, &storage)?.newest(header.cluster_id)?;
         backups = Some(Backups {
             directory: directory.display().to_string(),
             newest: newest.map(|backup| backup.name.time.as_second()),

@@ -1,6 +1,7 @@
 //! Snapshots of a member's database, with the checksum verified.
 
 mod checksum;
+mod encoded;
 mod writer;
 
 use bytes::Bytes;
@@ -8,6 +9,7 @@ use etcd_client::proto::PbStatusResponse;
 use tonic::Streaming;
 
 use self::checksum::{Checksum, Damage};
+pub use self::encoded::{Destination, Stored, encode};
 use self::writer::Writer;
 use crate::base::error::{Error, Result, Stage};
 use crate::base::files::Draft;

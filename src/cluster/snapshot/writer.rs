@@ -12,7 +12,7 @@ use crate::base::error::{Error, Result, Stage};
 use crate::base::files::Draft;
 
 /// Bytes that are passed to the thread at once: etcd's pieces are small, and switching threads for each is slow.
-const BATCH: usize = 512 << 10;
+pub(super) const BATCH: usize = 512 << 10;
 /// Batches that wait to be written.
 const WAITING: usize = 2;
 /// The file is synced after this many bytes, in the background, so that little is left to do at the end.

@@ -8,8 +8,9 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::snapshot::file::FileArg;
+use crate::base::Outcome;
 use crate::base::error::Result;
-use crate::base::{Outcome, Reporter};
+use crate::client::Storage;
 use crate::keys::snapshot_error::damaged;
 use crate::keys::snapshot_file::{FileHash, database_path, inspect};
 use crate::output::etcdctl::{self, fields};
@@ -44,8 +45,8 @@ pub struct HashkvArgs {
 }
 
 impl HashkvArgs {
-    pub fn run(&self, reporter: &Reporter, printer: &mut Printer) -> Result<Outcome> {
-        hash(&self.file.file, self.rev, reporter, printer)
+    pub fn run(&self, storage: &Storage, printer: &mut Printer) -> Result<Outcome> {
+        hash(&self.file.file, self.rev, storage, printer)
     }
 }
 
@@ -53,12 +54,12 @@ impl HashkvArgs {
 pub fn hash(
     file: &Path,
     revision: i64,
-    reporter: &Reporter,
+    storage: &Storage,
     printer: &mut Printer,
 ) -> Result<Outcome> {
     printer.check::<HashkvOutput>()?;
     let file = database_path(file);
-    let inspected = inspect(&file, reporter, false, |backend| {
+    let inspected = inspect(&file, storage, false, |backend| {
         FileHash::read(backend, revision)
     })?;
     let found = inspected.content;

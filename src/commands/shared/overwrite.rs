@@ -4,10 +4,12 @@ use std::path::Path;
 
 use clap::Args;
 
-use crate::base::error::{Error, Result};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::files::{Draft, Target, exists, is_stream};
+use crate::client::s3::{Bucket, Upload};
 use crate::keys::describe_file;
 use crate::keys::snapshot_file::database_path;
+use crate::output::readable_size;
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;
 
@@ -42,12 +44,33 @@ impl OverwriteOptions {
             let content = describe_file(file);
             replaced.extend(content.map(|content| format!("{}: {content}", file.display())));
         }
+        self.confirm_replacing(&replaced, cx)
+    }
+
+    /// The same for an object.
+    pub fn confirm_object(self, object: &Bucket, cx: &Context) -> Result<()> {
+        let size = match object.size() {
+            // The user may be allowed only to write.
+            Err(error) if error.kind() == Kind::Refused && !self.no_overwrite => None,
+            size => size?,
+        };
+        match size {
+            None => Ok(()),
+            Some(_) if self.no_overwrite => Err(exists(Path::new(&object.url()))),
+            Some(size) => {
+                let replaced = format!("{}: {}", object.url(), readable_size(size));
+                self.confirm_replacing(&[replaced], cx)
+            }
+        }
+    }
+
+    fn confirm_replacing(self, replaced: &[String], cx: &Context) -> Result<()> {
         let guard = GuardOptions {
             yes: self.yes,
             dry_run: false,
         };
         let reporter = cx.reporter();
-        match &*replaced {
+        match replaced {
             [] => Ok(()),
             files if cx.must_ask(guard) => {
                 files
@@ -74,6 +97,11 @@ impl OverwriteOptions {
             Target::File(draft) => Target::File(self.protect(draft)),
             stream @ Target::Stream(_) => stream,
         })
+    }
+
+    /// Starts an object that appears once it is complete.
+    pub async fn upload(self, object: &Bucket) -> Result<Upload> {
+        Upload::start(object, !self.no_overwrite).await
     }
 
     /// The draft of a file that fails to replace another one if the user forbids that.

@@ -10,8 +10,8 @@ use bytes::Bytes;
 
 use super::History;
 use super::file::key_value;
-use crate::base::Reporter;
 use crate::base::error::Result;
+use crate::client::Storage;
 use crate::client::request::KeyRange;
 use crate::client::{DELETE, Event, KeyValue, PUT};
 use crate::keys::snapshot_error::damaged;
@@ -62,8 +62,8 @@ impl SavedHistory {
 
     /// Adds the changes in a snapshot. Add the newest snapshot first. Returns false, and adds nothing, if the later changes do
     /// not continue those of the snapshot: the cluster was restored to an earlier state.
-    pub fn add_snapshot(&mut self, path: &Path, reporter: &Reporter) -> Result<bool> {
-        let snapshot = Source::read(path, &self.range, reporter)?;
+    pub fn add_snapshot(&mut self, path: &Path, storage: &Storage) -> Result<bool> {
+        let snapshot = Source::read(path, &self.range, storage)?;
         if !self.oldest.continues(&snapshot) {
             return Ok(false);
         }
@@ -99,8 +99,8 @@ fn by_revision(
 }
 
 impl Source {
-    fn read(path: &Path, range: &KeyRange, reporter: &Reporter) -> Result<Self> {
-        let inspected = inspect(path, reporter, false, |backend| {
+    fn read(path: &Path, range: &KeyRange, storage: &Storage) -> Result<Self> {
+        let inspected = inspect(path, storage, false, |backend| {
             let mut changes = Vec::new();
             for record in backend.records() {
                 let record = record?;

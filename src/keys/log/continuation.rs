@@ -112,7 +112,7 @@ impl MemberLog {
         let Some(database) = &self.database else {
             return Ok(Some("--wal names no data directory".to_owned()));
         };
-        let compared = inspect(database, &self.reporter, false, |member| {
+        let compared = inspect(database, &self.storage(), false, |member| {
             let result = Backend::parse(result)?;
             let (first, last) = (member.compact_revision()?, member.revision()?);
             let incomplete = (!(first..=last).contains(&result.revision()?)).then(|| {

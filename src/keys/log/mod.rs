@@ -14,6 +14,7 @@ pub use self::state::{LoggedKeys, LoggedValue};
 pub use self::writes::{Change, Doubt, LoggedWrite};
 use super::snapshot_file::{database_path, inspect};
 use crate::base::Reporter;
+use crate::client::Storage;
 use crate::base::error::{Error, Kind, Result, Stage, system_reason};
 
 /// A running etcd can append to a file or remove it while it is read. Damage is found at each attempt.
@@ -50,7 +51,7 @@ impl MemberLog {
         };
         // etcd records that an entry is committed only with the next one, so the database can be the only evidence.
         let applied = database.as_ref().and_then(|database| {
-            let read = inspect(database, reporter, false, |it| Ok(it.applied_index()?));
+            let read = inspect(database, &Storage::files_only(reporter), false, |it| Ok(it.applied_index()?));
             read.ok()?.content.ok()
         });
         let applied = applied.unwrap_or(0);
@@ -72,6 +73,11 @@ impl MemberLog {
             damage,
             reporter: reporter.clone(),
         })
+    }
+
+    /// The files of a member are neither encrypted nor in a bucket.
+    fn storage(&self) -> Storage {
+        Storage::files_only(&self.reporter)
     }
 
     pub fn content(&self) -> &LogContent {

@@ -95,7 +95,7 @@ impl MemberLog {
                 .cause(Stage::Local, None, error.to_string())
                 .hint("TMPDIR needs room for the values of the log")
         })?;
-        let file = KeyFile::indexed(&self.path, file, index, 1, &self.reporter);
+        let file = KeyFile::indexed(&self.path, file, index, 1, &self.storage());
         Ok(KeySource::File(Arc::new(file)))
     }
 }

@@ -22,7 +22,7 @@ impl KeySource {
     /// The file if there is one, else the cluster.
     pub fn new(file: Option<&Path>, cluster: Connection) -> Self {
         match file {
-            Some(file) => Self::File(Arc::new(KeyFile::new(file, cluster.reporter()))),
+            Some(file) => Self::File(Arc::new(KeyFile::new(file, &cluster.storage()))),
             None => Self::Cluster(cluster),
         }
     }
@@ -31,7 +31,7 @@ impl KeySource {
     pub fn verified(file: Option<&Path>, cluster: Connection) -> Self {
         match file {
             Some(file) => {
-                let file = KeyFile::new(file, cluster.reporter()).verified();
+                let file = KeyFile::new(file, &cluster.storage()).verified();
                 Self::File(Arc::new(file))
             }
             None => Self::Cluster(cluster),

@@ -65,7 +65,7 @@ impl GivenSettings {
     /// The name of a setting that only matters for a connection.
     pub fn of_connection(&self) -> Option<&'static str> {
         let mut names = self.0.keys();
-        names.find(|name| !table::is_output(name)).copied()
+        names.find(|name| !table::is_local(name)).copied()
     }
 
     /// The given flags that select the cluster, for another command. Variables and the config file apply without being

@@ -1,7 +1,13 @@
 //! `backup`: checked snapshots in a directory, with retention and monitoring.
 
+mod bucket;
+mod credentials;
 mod documented;
+mod encrypted;
+mod faults;
+mod http_mock;
 mod pipe;
+mod restore;
 
 use std::path::Path;
 use std::sync::atomic::Ordering;
@@ -190,7 +196,7 @@ fn problems_are_listed_and_do_not_count_as_backups() {
     let path = |hour: u32, extension: &str| folder.path(&format!("{}.{extension}", name(hour)));
     let record = std::fs::read_to_string(path(1, "json")).unwrap();
     std::fs::write(path(1, "json"), &record[..100]).unwrap();
-    let newer = record.replace("\"format_version\": 1", "\"format_version\": 2");
+    let newer = record.replace("\"format_version\": 1", "\"format_version\": 3");
     std::fs::write(path(2, "json"), newer).unwrap();
     std::fs::remove_file(path(3, "json")).unwrap();
     std::fs::remove_file(path(4, "db")).unwrap();
@@ -201,7 +207,7 @@ fn problems_are_listed_and_do_not_count_as_backups() {
         (1, "the JSON file cannot be used: damaged: EOF"),
         (
             2,
-            "it has version 2 of the format, and this etcdtool reads version 1",
+            "it has version 3 of the format, and this etcdtool reads up to version 2",
         ),
         (3, "the JSON file is missing"),
         (4, "the snapshot is missing"),

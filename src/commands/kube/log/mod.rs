@@ -127,7 +127,7 @@ impl KubeLogArgs {
         let key = &object.range.key;
         let mut versions = History::new();
         if let Some(directory) = &self.backups {
-            for file in history::backups(directory, cx.reporter())? {
+            for file in history::backups(directory, &cx.storage())? {
                 let source = KeySource::new(Some(&file), cx.endless_connection());
                 if let Some(object) = self.open(source, cx).await?.get(key).await? {
                     history::add(&mut versions, object)?;

@@ -152,7 +152,9 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
         cx.reporter()
             .status("note: neither source has keys with this prefix");
     }
-    let text_files = args.sources().map(|it| it.text_file(&args.files).is_some());
+    let text_files = args
+        .sources()
+        .map(|it| it.text_file(&args.files, cx).is_some());
     let only_in_store = match text_files {
         [true, false] => stats.added,
         [false, true] => stats.removed,

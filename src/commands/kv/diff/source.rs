@@ -7,6 +7,7 @@ use std::sync::Arc;
 use crate::base::error::{Error, Result};
 use crate::base::files;
 use crate::client::ConnectionSettings;
+use crate::client::s3;
 use crate::commands::kv::mirror::connect_with;
 use crate::commands::kv::shared::file_options::FileOptions;
 use crate::keys::diff::{DiffSide, DiffSource};
@@ -33,7 +34,8 @@ pub(crate) enum Source {
 impl Source {
     pub(crate) fn parse(word: OsString) -> std::result::Result<Self, String> {
         let path = Path::new(&word);
-        let is_path = path.is_absolute() || word.as_encoded_bytes().starts_with(b".");
+        let is_path =
+            path.is_absolute() || word.as_encoded_bytes().starts_with(b".") || s3::is_url(path);
         let Some(text) = word.to_str().filter(|_| !is_path) else {
             return Ok(Self::File(word.into()));
         };
@@ -73,12 +75,13 @@ impl Source {
 
     /// The file, if it is in a format of `import`. A stream can be read only once, so it is a snapshot unless a flag
     /// describes its text.
-    pub(super) fn text_file(&self, options: &FileOptions) -> Option<&Path> {
+    pub(super) fn text_file(&self, options: &FileOptions, cx: &Context) -> Option<&Path> {
         let Self::File(path) = self else {
             return None;
         };
         let is_text = if options.given().is_some() {
-            options.format != Some(RecordFormat::Snapshot) && !is_snapshot(&database_path(path))
+            options.format != Some(RecordFormat::Snapshot)
+                && !is_snapshot(&database_path(path), &cx.storage())
         } else {
             is_text_file(path)
         };
@@ -92,7 +95,7 @@ impl Source {
         options: &FileOptions,
         cx: &Context,
     ) -> Result<DiffSide> {
-        let Some(path) = self.text_file(options) else {
+        let Some(path) = self.text_file(options, cx) else {
             return self.open(prefix, cx).await.map(DiffSide::Stored);
         };
         let (input, name) = if self.is_stdin() {
@@ -111,12 +114,12 @@ impl Source {
             Self::Context(name) => connect(of_context(name, cx)?, cx).await?,
             Self::Endpoints(list) => connect(of_endpoints(list, cx)?, cx).await?,
             Self::File(path) => {
-                if !self.is_stdin() && !path.exists() {
+                if !self.is_stdin() && !s3::is_url(path) && !path.exists() {
                     let message = format!("there is no file {}", path.display());
                     let hint = "a context is written @NAME, and an endpoint HOST:PORT";
                     return Err(Error::usage(message).hint(hint));
                 }
-                KeySource::File(Arc::new(KeyFile::new(path, cx.reporter())))
+                KeySource::File(Arc::new(KeyFile::new(path, &cx.storage())))
             }
         };
         let revision = match self {

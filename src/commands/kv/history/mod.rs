@@ -148,7 +148,7 @@ async fn with_backups(
     let mut history = History::start(cx.endless_connection(), range.clone(), 0, false).await?;
     let mut saved = SavedHistory::of_cluster(&mut history).await?;
     known.keep_this_history(cx, |time| match &time.snapshot {
-        Some(snapshot) => saved.add_snapshot(snapshot, cx.reporter()),
+        Some(snapshot) => saved.add_snapshot(snapshot, &cx.storage()),
         None => Ok(time.revision <= saved.oldest_revision()),
     })?;
     let first = match args.at {

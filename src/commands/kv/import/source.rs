@@ -45,7 +45,7 @@ impl Source {
             options: args.reading.read_options(path),
             is_one_of_several,
             stamp: stamp(path),
-            snapshot: is_snapshot(&database_path(path)).then(|| {
+            snapshot: is_snapshot(&database_path(path), &cx.storage()).then(|| {
                 let keys = KeySource::new(Some(path), cx.endless_connection());
                 (keys, KeyRange::prefix(bytes_of(&args.prefix)))
             }),

@@ -9,7 +9,7 @@ use clap::Args;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{counted, time};
 use crate::client::{self, Connection};
-use crate::cluster::backups::{self, BackupName, SNAPSHOT};
+use crate::cluster::backups::{BackupName, Location};
 use crate::keys::KeySource;
 use crate::settings::context::Context;
 
@@ -78,11 +78,12 @@ pub(crate) struct KnownTimes(Vec<KnownTime>);
 impl KnownTimes {
     /// Asks the cluster for its ID if the directory has backups of several ones.
     pub(crate) async fn read(directory: &Path, cx: &Context) -> Result<Self> {
-        let backups = backups::list(directory)?.into_iter();
+        let location = Location::new(directory, &cx.storage())?;
+        let backups = location.backups()?.into_iter();
         let mut times: Vec<_> = backups
             .filter(|backup| backup.problem.is_none())
             .filter_map(|backup| {
-                let snapshot = backup.name.path(directory, SNAPSHOT);
+                let snapshot = location.path_of(&backup.file());
                 Some(KnownTime {
                     name: backup.name,
                     revision: backup.revision?,

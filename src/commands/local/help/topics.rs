@@ -31,6 +31,7 @@ const PAGES: &[(&str, &str)] = pages! {
     "members"
     "mirror"
     "moving"
+    "object-stores"
     "output"
     "ping"
     "recovery"

@@ -1,14 +1,17 @@
 //! `backup check`: reads backups completely.
 
 use std::collections::HashSet;
+use std::path::Path;
 
 use clap::Args;
 
 use super::SelectionArgs;
 use super::output::BackupListOutput;
 use crate::base::error::{Error, Kind, Result};
+use crate::base::files::Form;
 use crate::base::{Outcome, shell_word};
-use crate::cluster::backups::{Backup, SNAPSHOT, record_damage};
+use crate::client::s3;
+use crate::cluster::backups::{Backup, Location};
 use crate::commands::maintenance::snapshot::check::{BootOptions, check_file};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -18,10 +21,11 @@ Examples:
   etcdtool backup check /var/backups/etcd
   etcdtool backup check /var/backups/etcd --all
   etcdtool backup check /var/backups/etcd --boot
+  etcdtool backup check s3://backups/etcd --identity key.txt
 
 Checks each snapshot as 'snapshot check' does. With --boot, etcd runs on a restored copy in a
 temporary directory until all keys have been read from it. Exit code 6 if there is a problem, or
-no snapshot.";
+no snapshot. LOCATION can also be one snapshot.";
 
 /// Check the newest backup of each cluster for damage
 #[derive(Args, Clone, Debug)]
@@ -38,7 +42,21 @@ pub struct CheckArgs {
 
 pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<BackupListOutput>()?;
-    let mut backups = args.selection.backups()?;
+    let path = &args.selection.directory;
+    let (location, mut backups) = match split_snapshot(path) {
+        None => args.selection.backups(cx)?,
+        Some((directory, file)) => {
+            let location = Location::new(directory, &cx.storage())?;
+            let Some(backup) = location.backup_of(file)? else {
+                // Without a JSON file, it is an ordinary snapshot.
+                return match check_file(path, None, &args.boot, cx).await? {
+                    Ok(checked) => Outcome::of_verdict(printer.print(&checked), checked.failure()),
+                    Err(interrupted) => Ok(interrupted),
+                };
+            };
+            (location, vec![backup])
+        }
+    };
     backups.retain(|it| !it.is_piped);
     if !args.all {
         // Up to the newest good one, since others can have a wrong time.
@@ -54,7 +72,7 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
         backups.reverse();
     }
     for backup in &mut backups {
-        if let Err(interrupted) = check(backup, args, cx).await? {
+        if let Err(interrupted) = check(backup, &location, args, cx).await? {
             return Ok(interrupted);
         }
     }
@@ -71,16 +89,26 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
     Outcome::of_verdict(printer.print(&BackupListOutput::from(backups)), failure)
 }
 
+/// The directory and the name, if the path is that of one snapshot.
+fn split_snapshot(path: &Path) -> Option<(&Path, &str)> {
+    let name = path.file_name()?.to_str()?;
+    let directory = path.parent().filter(|it| *it != Path::new(""));
+    let has_form = |form: &Form| name.ends_with(&format!(".db{}", form.suffix()));
+    let is_object = directory.is_some_and(s3::is_url) && Form::ALL.iter().any(has_form);
+    (is_object || path.is_file()).then_some((directory.unwrap_or(Path::new(".")), name))
+}
+
 /// Adds the first damage to the backup. After a signal, returns its exit code.
 async fn check(
     backup: &mut Backup,
+    location: &Location,
     args: &CheckArgs,
     cx: &Context,
 ) -> Result<std::result::Result<(), Outcome>> {
-    let file = backup.name.path(&args.selection.directory, SNAPSHOT);
-    if !file.exists() {
+    if backup.problem.is_some() && !location.files()?.contains_key(&backup.file()) {
         return Ok(Ok(()));
     }
+    let file = location.path_of(&backup.file());
     let verdict = match check_file(&file, None, &args.boot, cx).await {
         Ok(Ok(checked)) if checked.failure().is_none() => Ok(checked.verdict()),
         Ok(Ok(checked)) => Err(checked.verdict()),
@@ -91,7 +119,7 @@ async fn check(
     let damage = verdict.as_ref().err().map(String::as_str);
     // With --boot, the cause can be the installed etcd.
     if (damage.is_none() || !args.boot.is_given())
-        && let Err(error) = record_damage(&args.selection.directory, backup.name, damage)
+        && let Err(error) = location.record_damage(backup.name, damage)
     {
         let message = format!("the result is not recorded, so retention ignores it: {error}");
         cx.reporter().status(&message);

@@ -1,24 +1,25 @@
-//! `backup create`: a snapshot that appears in the directory once it is complete and checked.
+//! `backup create`: a snapshot that appears in the directory or the bucket once it is complete and checked.
 
-use std::fs::{self, File};
-use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use clap::Args;
 use etcd_files::{Backend, MappedFile};
 
+use super::in_thread;
 use super::output::BackupCreateOutput;
 use super::pipe::{Source, pipe};
-use super::prune::{KeepOptions, removable, remove};
-use crate::base::error::{Error, Kind, Result, Stage, system_reason};
-use crate::base::files::Draft;
+use super::prune::{KeepOptions, removable};
+use super::reserved_name::ReservedName;
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::files::{Draft, Encoding, Form, Target};
 use crate::base::process::Signals;
 use crate::base::{Outcome, shell_word};
 use crate::client::Connection;
-use crate::cluster::backups::{self, BackupName, BackupRecord, RECORD, SNAPSHOT};
-use crate::cluster::snapshot;
-use crate::commands::maintenance::snapshot::save::{choose, within_timeout};
+use crate::cluster::backups::{BackupName, BackupRecord, Location, RetentionPolicy};
+use crate::cluster::snapshot::{self, Destination};
+use crate::commands::maintenance::snapshot::save::{
+    EncodingOptions, choose, encode, within_timeout,
+};
 use crate::keys::snapshot_file::{damage_of, summarize};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -27,34 +28,36 @@ const EXAMPLES: &str = "\
 Examples:
   etcdtool backup create /var/backups/etcd
   etcdtool backup create /var/backups/etcd --keep-daily 7 --keep-weekly 4
-  etcdtool backup create --pipe \\
-    'age -R keys | aws s3 cp - s3://backups/$ETCD_BACKUP_NAME.db.age'
+  etcdtool backup create s3://backups/etcd --keep-daily 7 --compress \\
+    --encrypt-to \"$(age-keygen -y key.txt)\"
+  etcdtool backup create --pipe 'restic backup --stdin'
 
-The snapshot comes from a healthy member, preferably a follower. It appears in DIR once it is
+The snapshot comes from a healthy member, preferably a follower. It appears in LOCATION once it is
 complete and checked, with a JSON file. Then the --keep options remove old backups of the same
-cluster, without a question: 'backup prune --dry-run' shows their effect.
+cluster, without a question: 'backup prune --dry-run' shows their effect. Of an uploaded,
+compressed or encrypted snapshot, only the checksum is checked: 'backup check' reads its pages.
 
-With --pipe, DIR gets only the JSON file, and can be omitted. If the snapshot is not complete, the
-command and its children are killed, so that an upload is not completed.";
+With --pipe, LOCATION gets only the JSON file, and can be omitted. If the snapshot is not complete,
+the command and its children are killed, so that an upload is not completed.";
 
 /// Save a checked snapshot under a name with its time and cluster
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct CreateArgs {
-    /// Directory for the backup
-    #[arg(value_name = "DIR", required_unless_present = "pipe")]
+    /// Directory for the backup, or s3://BUCKET/PATH
+    #[arg(value_name = "LOCATION", required_unless_present = "pipe")]
     directory: Option<PathBuf>,
     /// Run COMMAND in a shell, with the snapshot as its standard input
-    #[arg(long, value_name = "COMMAND", conflicts_with = "KeepOptions")]
+    #[arg(long, value_name = "COMMAND", conflicts_with_all = ["KeepOptions", "EncodingOptions"])]
     pipe: Option<String>,
+    #[command(flatten)]
+    encoding: EncodingOptions,
     #[command(flatten)]
     keep: KeepOptions,
 }
 
-/// The extension of a file that reserves a name. `remove_abandoned` removes it after a crash.
-const LOCK: &str = "json.lock.part";
-/// Names differ by at least a second.
-const PAUSE: Duration = Duration::from_millis(100);
+/// How often a backup is made again because another machine has uploaded one with its name.
+const MAX_CONFLICTS: usize = 10;
 
 pub(super) async fn run(args: &CreateArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<BackupCreateOutput>()?;
@@ -68,7 +71,7 @@ pub(super) async fn run(args: &CreateArgs, cx: &Context, printer: &mut Printer) 
     let mut signals = Signals::for_command()?;
     // On a signal, `create` is dropped, which removes unfinished files and ends the command.
     let created = tokio::select! {
-        created = create(args, cx) => created?,
+        created = Box::pin(create(args, cx)) => created?,
         signal = signals.next() => return Ok(Outcome::exit_code(signal.exit_code())),
     };
     printer.print(&created)?;
@@ -76,27 +79,64 @@ pub(super) async fn run(args: &CreateArgs, cx: &Context, printer: &mut Printer) 
 }
 
 async fn create(args: &CreateArgs, cx: &Context) -> Result<BackupCreateOutput> {
-    let directory = args.directory.as_deref();
-    if let Some(directory) = directory {
-        let abandoned = backups::remove_abandoned(directory);
-        let abandoned = abandoned.map_err(|error| {
-            if directory.exists() {
-                error
-            } else {
-                let directory = directory.to_string_lossy();
-                let directory = shell_word(&directory);
-                error.hint(if cfg!(windows) {
-                    format!("`mkdir {directory}` creates it")
-                } else {
-                    format!("`mkdir -m 700 {directory}` creates it, readable only by its owner")
-                })
+    let encoding = match args.pipe {
+        Some(_) => Encoding::default(),
+        None => args.encoding.encoding(cx.environment())?,
+    };
+    let location = args.directory.as_deref().map(|path| open(path, cx));
+    let location = location.transpose()?;
+    let mut conflicts = 0;
+    let (name, record) = loop {
+        match Box::pin(back_up(args, location.as_ref(), &encoding, cx)).await {
+            Err(error) if error.kind() == Kind::ConditionNotMet && conflicts < MAX_CONFLICTS => {
+                conflicts += 1;
             }
-        });
-        for name in abandoned? {
-            cx.reporter()
-                .status(&format!("removed {name}, which a killed process had left"));
+            made => break made?,
         }
+    };
+    let removed = match (&location, args.keep.policy()) {
+        (Some(location), policy) if !policy.is_empty() => {
+            let removed = in_thread(location, move |it| remove_old(it, name, &policy)).await;
+            removed.map_err(|error| error.about("the backup is complete"))?
+        }
+        _ => Vec::new(),
+    };
+    Ok(BackupCreateOutput::new(
+        name,
+        location.as_ref(),
+        record,
+        &removed,
+    ))
+}
+
+fn open(path: &Path, cx: &Context) -> Result<Location> {
+    let location = Location::new(path, &cx.storage())?;
+    let abandoned = location.remove_abandoned().map_err(|error| {
+        if path.exists() {
+            return error;
+        }
+        let directory = path.to_string_lossy();
+        let directory = shell_word(&directory);
+        error.hint(if cfg!(windows) {
+            format!("`mkdir {directory}` creates it")
+        } else {
+            format!("`mkdir -m 700 {directory}` creates it, readable only by its owner")
+        })
+    });
+    for name in abandoned? {
+        let message = format!("removed {name}, which a killed process had left");
+        cx.reporter().status(&message);
     }
+    Ok(location)
+}
+
+/// Stores the snapshot, and then its JSON file.
+async fn back_up(
+    args: &CreateArgs,
+    location: Option<&Location>,
+    encoding: &Encoding,
+    cx: &Context,
+) -> Result<(BackupName, BackupRecord)> {
     let (endpoint, status) = choose(cx).await?;
     if status.leader == 0 {
         return Err(Error::new(Kind::Unreachable, "no healthy member was found")
@@ -109,100 +149,86 @@ async fn create(args: &CreateArgs, cx: &Context) -> Result<BackupCreateOutput> {
     }
     let source = Source { endpoint, status };
     let cluster = source.status.header.unwrap_or_default().cluster_id;
-    let reserved = ReservedName::new(directory, cluster).await?;
+    let reserved = ReservedName::new(location, cluster).await?;
     let name = reserved.name;
-    let (snapshot, mut record) = match (&args.pipe, directory) {
-        (Some(command), _) => (None, pipe(command, name, &source, cx).await?),
-        (None, Some(directory)) => {
-            let (draft, record) = save(&name.path(directory, SNAPSHOT), name, &source, cx).await?;
-            (Some(draft), record)
-        }
+    // Before the snapshot: a backup that another machine makes meanwhile can have a higher revision.
+    let previous = match location {
+        Some(location) => in_thread(location, move |it| it.newest(cluster)).await?,
+        None => None,
+    };
+    let mut record = match (&args.pipe, location) {
+        (Some(command), _) => pipe(command, name, &source, cx).await?,
+        (None, Some(location)) => store(location, name, &source, encoding, cx).await?,
         (None, None) => return Err(Error::usage("the directory is missing")),
     };
-    if let Some(directory) = directory {
-        let previous = backups::newest(directory, cluster)?;
-        record.history = previous.as_ref().map_or(0, |it| it.history);
-        if let Some(previous) = previous.filter(|it| it.revision > Some(record.revision)) {
+    if let Some(previous) = previous {
+        record.history = previous.history;
+        if previous.revision > Some(record.revision) {
             record.history += 1;
             cx.reporter().warn_always(&format!(
                 "the revision is {}, lower than in {}: was the cluster restored or started empty, or has another one the same ID? Earlier backups are kept as those of another cluster",
                 record.revision, previous.name
             ));
         }
-        let mut json = Draft::beside(&name.path(directory, RECORD))?;
-        json.write(&record.to_json().map_err(anyhow::Error::from)?)?;
-        snapshot.map_or(Ok(()), Draft::finish)?;
-        json.finish()?;
-    }
-    let removed = match (directory, args.keep.policy()) {
-        (Some(directory), policy) if !policy.is_empty() => {
-            let mut backups = backups::list(directory)?;
-            backups.retain(|it| it.name.cluster == cluster);
-            let mut old = removable(&policy.apply(backups));
-            // It is not the newest if the clock was set back.
-            old.retain(|it| *it != name);
-            remove(directory, &old).map_err(|error| error.about("the backup is complete"))?;
-            old
+        if previous.form.is_encrypted && !record.form().is_encrypted && !record.piped {
+            let warning = format!("this backup is not encrypted, unlike {}", previous.name);
+            cx.reporter().warn_always(&warning);
         }
-        _ => Vec::new(),
-    };
-    Ok(BackupCreateOutput::new(name, directory, record, &removed))
+    }
+    if let Some(location) = location {
+        let record = record.clone();
+        in_thread(location, move |it| it.write_record(name, &record)).await?;
+    }
+    Ok((name, record))
 }
 
-/// A name that no other process uses for a backup in the directory until this is dropped.
-struct ReservedName {
+async fn store(
+    location: &Location,
     name: BackupName,
-    lock: Option<PathBuf>,
+    source: &Source,
+    encoding: &Encoding,
+    cx: &Context,
+) -> Result<BackupRecord> {
+    let form = encoding.form();
+    let mut destination = location.create(&name.snapshot(form)).await?;
+    let record = match (&mut destination, form) {
+        (Destination::Local(Target::File(draft)), Form::PLAIN) => {
+            save(draft, name, source, cx).await?
+        }
+        (destination, _) => {
+            let write = async |bytes: &[u8]| destination.write(bytes).await;
+            let (fetched, stored) = encode(&source.endpoint, encoding, cx, write).await?;
+            source.record(name, &fetched).stored_as(form, &stored)
+        }
+    };
+    destination.finish().await?;
+    Ok(record)
 }
 
-impl ReservedName {
-    async fn new(directory: Option<&Path>, cluster: u64) -> Result<Self> {
-        loop {
-            let name = BackupName::now(cluster);
-            let Some(directory) = directory else {
-                return Ok(Self { name, lock: None });
-            };
-            let lock = name.path(directory, LOCK);
-            match File::create_new(&lock) {
-                Ok(_) => {
-                    let lock = Some(lock);
-                    let reserved = Self { name, lock };
-                    let exists = |extension| name.path(directory, extension).exists();
-                    if ![SNAPSHOT, RECORD].into_iter().any(exists) {
-                        return Ok(reserved);
-                    }
-                }
-                Err(error) if error.kind() == ErrorKind::AlreadyExists => {}
-                Err(error) => {
-                    let message = format!("cannot write to the directory {}", directory.display());
-                    let reason = system_reason(&error);
-                    return Err(Error::usage(message).cause(Stage::Local, None, reason));
-                }
-            }
-            tokio::time::sleep(PAUSE).await;
-        }
-    }
-}
-
-impl Drop for ReservedName {
-    fn drop(&mut self) {
-        if let Some(lock) = &self.lock {
-            // `backup create` removes it a day later.
-            let _ = fs::remove_file(lock);
-        }
-    }
+/// Applies the policy to the cluster of the `new` backup.
+fn remove_old(
+    location: &Location,
+    new: BackupName,
+    policy: &RetentionPolicy,
+) -> Result<Vec<BackupName>> {
+    let mut backups = location.backups()?;
+    backups.retain(|it| it.name.cluster == new.cluster);
+    let mut old = removable(&policy.apply(backups));
+    // It is not the newest if the clock was set back.
+    old.retain(|it| it.name != new);
+    let removed = old.iter().map(|it| location.remove(it).map(|()| it.name));
+    removed.collect()
 }
 
 /// Saves and checks a snapshot. The caller finishes the file.
 async fn save(
-    path: &Path,
+    draft: &Draft,
     name: BackupName,
     source: &Source,
     cx: &Context,
-) -> Result<(Draft, BackupRecord)> {
-    let draft = Draft::beside(path)?;
+) -> Result<BackupRecord> {
     let save =
-        async |connection: Connection| snapshot::save(&connection, cx.reporter(), &draft).await;
+        async |connection: Connection| snapshot::save(&connection, cx.reporter(), draft).await;
     let fetched = within_timeout(&source.endpoint, cx, save).await?;
     let (unfinished, reporter) = (draft.handle()?, cx.reporter().clone());
     // The checksum has been verified.
@@ -225,13 +251,7 @@ async fn save(
         .cause(Stage::Local, None, damage.to_string())
         .hint("back up another member with --endpoints")
     })?;
-    let record = BackupRecord::new(
-        name,
-        endpoint,
-        &source.status.version,
-        revision,
-        Some(summary.latest.len()),
-        &fetched,
-    );
-    Ok((draft, record))
+    let mut record = source.record(name, &fetched);
+    (record.revision, record.keys) = (revision, Some(summary.latest.len()));
+    Ok(record)
 }

@@ -1,4 +1,4 @@
-//! `backup`: checked snapshots in a directory, with retention and monitoring.
+//! `backup`: checked snapshots in a directory or a bucket, with retention and monitoring.
 
 mod check;
 mod create;
@@ -6,6 +6,8 @@ mod list;
 pub mod output;
 mod pipe;
 mod prune;
+mod reserved_name;
+mod restore;
 mod status;
 
 use std::path::PathBuf;
@@ -14,26 +16,28 @@ use clap::{Args, Subcommand};
 
 use crate::base::Outcome;
 use crate::base::error::Result;
-use crate::cluster::backups::{self, Backup};
+use crate::cluster::backups::{Backup, Location};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::member_id;
 
-/// Save, list, check and remove scheduled backups
+/// Save, list, check, restore and prune scheduled backups
 #[derive(Clone, Debug, Subcommand)]
 pub enum BackupCommand {
     Create(create::CreateArgs),
     List(list::ListArgs),
+    #[command(alias = "verify")]
     Check(check::CheckArgs),
     Status(status::StatusArgs),
     Prune(prune::PruneArgs),
+    Restore(Box<restore::RestoreArgs>),
 }
 
-/// A directory, and which of its backups to use.
+/// A directory or a bucket, and which of its backups to use.
 #[derive(Args, Clone, Debug)]
 pub struct SelectionArgs {
-    /// Directory with the backups
-    #[arg(value_name = "DIR")]
+    /// Directory with the backups, or s3://BUCKET/PATH
+    #[arg(value_name = "LOCATION")]
     directory: PathBuf,
     /// Use only backups of this cluster (ID in hex)
     #[arg(long = "cluster-id", alias = "cluster", value_name = "ID", value_parser = cluster_id)]
@@ -45,15 +49,26 @@ fn cluster_id(text: &str) -> std::result::Result<u64, String> {
 }
 
 impl SelectionArgs {
-    /// The selected backups, the oldest first.
-    fn backups(&self) -> Result<Vec<Backup>> {
-        let mut backups = backups::list(&self.directory)?;
+    /// The location with its selected backups, the oldest first.
+    fn backups(&self, cx: &Context) -> Result<(Location, Vec<Backup>)> {
+        let location = Location::new(&self.directory, &cx.storage())?;
+        let mut backups = location.backups()?;
         backups.retain(|it| {
             self.cluster
                 .is_none_or(|cluster| it.name.cluster == cluster)
         });
-        Ok(backups)
+        Ok((location, backups))
     }
+}
+
+/// Works on a location in another thread, so that a signal can end the wait for an object store.
+async fn in_thread<T: Send + 'static>(
+    location: &Location,
+    work: impl FnOnce(&Location) -> Result<T> + Send + 'static,
+) -> Result<T> {
+    let location = location.clone();
+    let done = tokio::task::spawn_blocking(move || work(&location)).await;
+    done.map_err(anyhow::Error::from)?
 }
 
 impl BackupCommand {
@@ -65,10 +80,11 @@ impl BackupCommand {
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
         match self {
             Self::Create(args) => create::run(args, cx, printer).await,
-            Self::List(args) => list::run(args, printer),
+            Self::List(args) => list::run(args, cx, printer),
             Self::Check(args) => check::run(args, cx, printer).await,
-            Self::Status(args) => status::run(args, printer),
+            Self::Status(args) => status::run(args, cx, printer),
             Self::Prune(args) => prune::run(args, cx, printer),
+            Self::Restore(args) => restore::run(args, cx, printer).await,
         }
     }
 }

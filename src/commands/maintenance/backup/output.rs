@@ -1,13 +1,12 @@
 //! The output of `backup`.
 
 use std::io::{self, Write};
-use std::path::Path;
 use std::time::Duration;
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::cluster::backups::{Backup, BackupName, BackupRecord, Kept, SNAPSHOT};
+use crate::cluster::backups::{Backup, BackupName, BackupRecord, Kept, Location};
 use crate::output::{
     Auto, Cell, FilePath, Id, Lines, Output, Table, Text, go_duration, readable_size, table,
 };
@@ -30,12 +29,16 @@ struct ListedBackup {
     time: String,
     /// Revision of the snapshot; null if it cannot be read.
     revision: Option<i64>,
-    /// Size of the snapshot in bytes; null if it is missing.
+    /// Size of the snapshot's file in bytes; null if it is missing.
     size: Option<u64>,
     /// Version of etcd; only the minor version if the JSON file is missing.
     etcd_version: Option<String>,
     /// Whether `--pipe` passed the snapshot to a command, so that it is not in the directory.
     piped: bool,
+    /// Whether `--compress` has compressed the snapshot.
+    compressed: bool,
+    /// Whether `--encrypt-to` has encrypted the snapshot.
+    encrypted: bool,
     /// Why the backup does not count as a good one; null if it does.
     problem: Option<String>,
 }
@@ -58,6 +61,8 @@ impl From<Backup> for ListedBackup {
             size: backup.size,
             etcd_version: backup.etcd_version,
             piped: backup.is_piped,
+            compressed: backup.form.is_compressed,
+            encrypted: backup.form.is_encrypted,
             problem: backup.problem,
         }
     }
@@ -72,12 +77,16 @@ impl ListedBackup {
         self.size.map_or_else(String::new, readable_size)
     }
 
-    fn notes(&self) -> &str {
+    fn notes(&self) -> String {
         if self.piped {
-            "piped to a command"
-        } else {
-            self.problem.as_deref().unwrap_or_default()
+            return "piped to a command".to_owned();
         }
+        let notes = [
+            self.compressed.then_some("compressed"),
+            self.encrypted.then_some("encrypted"),
+            self.problem.as_deref(),
+        ];
+        Vec::from_iter(notes.into_iter().flatten()).join(", ")
     }
 }
 
@@ -117,7 +126,7 @@ impl Output for BackupListOutput {
 pub struct BackupCreateOutput {
     /// Name of the files, without an extension.
     name: String,
-    /// Path of the snapshot; null with `--pipe`.
+    /// Path or URL of the snapshot; null with `--pipe`.
     file: Option<FilePath>,
     /// The content of the JSON file.
     backup: BackupRecord,
@@ -128,14 +137,14 @@ pub struct BackupCreateOutput {
 impl BackupCreateOutput {
     pub fn new(
         name: BackupName,
-        directory: Option<&Path>,
+        location: Option<&Location>,
         record: BackupRecord,
         removed: &[BackupName],
     ) -> Self {
-        let directory = directory.filter(|_| !record.piped);
+        let location = location.filter(|_| !record.piped);
         Self {
             name: name.to_string(),
-            file: directory.map(|directory| FilePath(name.path(directory, SNAPSHOT))),
+            file: location.map(|it| FilePath(it.path_of(&name.snapshot(record.form())))),
             backup: record,
             removed: removed.iter().map(ToString::to_string).collect(),
         }
@@ -152,7 +161,7 @@ impl Output for BackupCreateOutput {
             Some(file) => format!("saved {file}"),
             None => format!("piped {}", self.name),
         };
-        let (revision, size) = (self.backup.revision, readable_size(self.backup.size));
+        let (revision, size) = (self.backup.revision, readable_size(self.backup.file_size()));
         writeln!(out, "{saved}: revision {revision}, {size}")?;
         let mut removed = self.removed.iter();
         removed.try_for_each(|name| writeln!(out, "removed {name}"))
@@ -162,7 +171,7 @@ impl Output for BackupCreateOutput {
         let table = table!(
             "NAME" => &self.name,
             "REVISION" => self.backup.revision,
-            "SIZE" => readable_size(self.backup.size),
+            "SIZE" => readable_size(self.backup.file_size()),
             "ETCD" => &self.backup.etcd_version,
             "REMOVED" => self.removed.join("\n"),
         );
@@ -177,7 +186,7 @@ pub struct BackupStatusOutput {
     pub ok: bool,
     /// Maximum age in seconds.
     max_age_seconds: u64,
-    /// The clusters that have backups, and that of `--cluster`.
+    /// The clusters that have backups, and that of `--cluster-id`.
     clusters: Vec<NewestBackup>,
 }
 

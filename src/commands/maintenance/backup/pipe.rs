@@ -1,4 +1,4 @@
-//! `backup create --pipe`: passes the snapshot to a command, for encryption and object stores.
+//! `backup create --pipe`: passes the snapshot to a command, for other kinds of encryption and storage.
 
 use std::ffi::OsStr;
 use std::process::Stdio;
@@ -11,6 +11,7 @@ use crate::base::error::{Error, Result, Stage, system_reason};
 use crate::base::process;
 use crate::client::Endpoint;
 use crate::cluster::backups::{BackupName, BackupRecord};
+use crate::cluster::snapshot::Fetched;
 use crate::commands::maintenance::snapshot::save::copy;
 use crate::settings::context::Context;
 
@@ -18,6 +19,15 @@ use crate::settings::context::Context;
 pub(super) struct Source {
     pub(super) endpoint: Endpoint,
     pub(super) status: PbStatusResponse,
+}
+
+impl Source {
+    /// The record of a snapshot whose content was not read. It has at least the revision of the status.
+    pub(super) fn record(&self, name: BackupName, fetched: &Fetched) -> BackupRecord {
+        let (endpoint, status) = (self.endpoint.as_str(), &self.status);
+        let revision = status.header.unwrap_or_default().revision;
+        BackupRecord::new(name, endpoint, &status.version, revision, fetched)
+    }
 }
 
 /// Runs `$1`, so that a pipeline fails if any part of it fails. Where `sh` does not support that, `bash` runs it. The output
@@ -40,14 +50,9 @@ pub(super) async fn pipe(
     let write = async |piece: &[u8]| receiver.write(piece).await;
     let fetched = copy(&source.endpoint, cx, write).await?;
     receiver.finish().await?;
-    Ok(BackupRecord::new(
-        name,
-        source.endpoint.as_str(),
-        &source.status.version,
-        revision,
-        None,
-        &fetched,
-    ))
+    let mut record = source.record(name, &fetched);
+    record.piped = true;
+    Ok(record)
 }
 
 /// A running command. Dropping it kills the command and its children before their input ends: they would otherwise complete

@@ -1,6 +1,5 @@
 //! `backup prune`, and the options for retention that `backup create` has as well.
 
-use std::path::Path;
 use std::time::Duration;
 
 use clap::Args;
@@ -9,7 +8,7 @@ use super::SelectionArgs;
 use super::output::BackupPruneOutput;
 use crate::base::error::{Error, Result};
 use crate::base::{Outcome, counted};
-use crate::cluster::backups::{self, BackupName, Kept, RetentionPolicy};
+use crate::cluster::backups::{Backup, Kept, RetentionPolicy};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, positive};
@@ -85,29 +84,24 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
             Error::usage(message).hint("for example --keep-daily 7; --keep-last 1 keeps one")
         );
     }
-    let backups = policy.apply(args.selection.backups()?);
+    let (location, backups) = args.selection.backups(cx)?;
+    let backups = policy.apply(backups);
     let old = removable(&backups);
     if !args.guard.dry_run && !old.is_empty() {
         if cx.must_ask(args.guard) {
-            for name in &old {
+            for Backup { name, .. } in &old {
                 cx.reporter().line(&format!("  {name}"));
             }
             let count = counted(old.len(), "backup", "backups");
             cx.agree(&format!("Remove {count} of {}?", backups.len()))?;
         }
-        remove(&args.selection.directory, &old)?;
+        old.iter().try_for_each(|it| location.remove(it))?;
     }
     printer.print(&BackupPruneOutput::new(args.guard.dry_run, backups))?;
     Ok(Outcome::DONE)
 }
 
-pub(super) fn removable(backups: &[Kept]) -> Vec<BackupName> {
+pub(super) fn removable(backups: &[Kept]) -> Vec<Backup> {
     let old = backups.iter().filter(|it| it.reasons.is_empty());
-    old.map(|it| it.backup.name).collect()
-}
-
-pub(super) fn remove(directory: &Path, names: &[BackupName]) -> Result<()> {
-    names
-        .iter()
-        .try_for_each(|name| backups::remove(directory, *name))
+    old.map(|it| it.backup.clone()).collect()
 }

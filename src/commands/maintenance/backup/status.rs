@@ -10,6 +10,7 @@ use super::output::{BackupStatusOutput, NewestBackup};
 use crate::base::Outcome;
 use crate::base::error::{Kind, Result};
 use crate::output::Printer;
+use crate::settings::context::Context;
 use crate::settings::options::positive;
 
 const EXAMPLES: &str = "\
@@ -32,9 +33,9 @@ pub struct StatusArgs {
     max_age: Duration,
 }
 
-pub(super) fn run(args: &StatusArgs, printer: &mut Printer) -> Result<Outcome> {
+pub(super) fn run(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<BackupStatusOutput>()?;
-    let mut backups = args.selection.backups()?;
+    let (_, mut backups) = args.selection.backups(cx)?;
     // The newest first.
     backups.reverse();
     let clusters = backups.iter().map(|backup| backup.name.cluster);

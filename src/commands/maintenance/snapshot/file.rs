@@ -6,13 +6,14 @@ use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
 use etcd_files::Backend;
 
+use crate::base::Outcome;
 use crate::base::error::{Kind, Result};
-use crate::base::{Outcome, Reporter};
+use crate::client::Storage;
 use crate::keys::snapshot_file::{Inspected, database_path, inspect};
 
 #[derive(Args, Clone, Debug)]
 pub struct FileArg {
-    /// File to read
+    /// File to read, or s3://BUCKET/PATH
     #[arg(value_name = "FILE", value_parser = OsStringValueParser::new().map(PathBuf::from))]
     pub file: PathBuf,
 }
@@ -24,10 +25,10 @@ pub(crate) fn outcome(shown: Result<()>, is_sound: bool) -> Result<Outcome> {
 /// Reads the file, which is in a known place below a data directory.
 pub(super) fn read<T: Send>(
     file: &Path,
-    reporter: &Reporter,
+    storage: &Storage,
     read: impl Fn(&Backend<'_>) -> std::result::Result<T, etcd_files::Error>,
 ) -> Result<(PathBuf, Inspected<T>)> {
     let file = database_path(file);
-    let inspected = inspect(&file, reporter, true, read)?;
+    let inspected = inspect(&file, storage, true, read)?;
     Ok((file, inspected))
 }

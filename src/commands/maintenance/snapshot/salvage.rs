@@ -62,7 +62,7 @@ pub(super) async fn run(
     args.overwrite
         .confirm([&args.keys], Some(&args.damaged), cx)?;
     printer.check::<SnapshotSalvageOutput>()?;
-    let (file, mut loss) = KeyFile::salvage(&args.damaged, cx.reporter())?;
+    let (file, mut loss) = KeyFile::salvage(&args.damaged, &cx.storage())?;
     let log = LogCheck::warn_of_loss(&database_path(&args.damaged), cx.reporter());
     // An entry can have any number of changes.
     if log.as_ref().is_some_and(|log| !log.is_complete()) {

@@ -10,8 +10,8 @@ use clap::{Args, Subcommand};
 
 use self::output::{Database, Sizes, SpaceOutput};
 use self::reclaim::ReclaimArgs;
+use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Reporter};
 use crate::cluster::alarms::Alarm;
 use crate::cluster::quota::Quotas;
 use crate::cluster::{MemberStatus, Survey, naming};
@@ -67,7 +67,7 @@ pub async fn run(args: &SpaceArgs, cx: &Context, printer: &mut Printer) -> Resul
     }
     printer.check::<SpaceOutput>()?;
     if let Some(file) = &args.from {
-        printer.print(&of_file(file, cx.reporter())?)?;
+        printer.print(&of_file(file, cx)?)?;
         return Ok(Outcome::DONE);
     }
     let addresses = args.metrics.endpoints()?;
@@ -119,10 +119,10 @@ fn database(member: &MemberStatus, alarms: &[Alarm], quotas: &Quotas) -> Databas
     }
 }
 
-fn of_file(file: &Path, reporter: &Reporter) -> Result<SpaceOutput> {
+fn of_file(file: &Path, cx: &Context) -> Result<SpaceOutput> {
     let path = database_path(file);
-    let inspected = inspect(&path, reporter, true, |backend| {
-        let summary = summarize(backend, reporter)?;
+    let inspected = inspect(&path, &cx.storage(), true, |backend| {
+        let summary = summarize(backend, cx.reporter())?;
         let keys = KeySpace::of_file(backend, &summary)?;
         Ok((backend.database().size(), summary.size_in_use, keys))
     })?;

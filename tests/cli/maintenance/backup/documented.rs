@@ -1,13 +1,19 @@
-//! The commands, units and manifests in docs/scheduled-backups.md work.
+//! The commands, units and manifests in the pages about backups work.
 
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
+use std::process::Stdio;
 
 use super::SERVERS;
+use super::bucket::listed;
+use super::encrypted::{Key, has_age};
 use crate::maintenance::snapshot::Folder;
-use crate::support::{Finished, Program};
+use crate::support::{
+    Cluster, Finished, Minio, Program, free_url, newest, offline_line, put, spawn, tool, wait_for,
+};
 
 const PAGE: &str = include_str!("../../../../docs/scheduled-backups.md");
+const STORY: &str = include_str!("../../../../docs/recovery-bucket.md");
 const DIRECTORY: &str = "/var/backups/etcd";
 
 /// The blocks of a language, with another directory for the backups.
@@ -20,15 +26,13 @@ fn blocks(language: &str, folder: &Folder) -> Vec<String> {
     blocks.collect()
 }
 
-/// Runs a script with our program and stand-ins for `age` and `aws`, which store their input in the folder.
+/// Runs a script with our program and a stand-in for `gcloud`, which stores its input in the folder.
 fn shell(script: &str, folder: &Folder) -> Finished {
     let programs = folder.path("programs");
     std::fs::create_dir_all(&programs).unwrap();
-    for (name, command) in [("age", "cat"), ("aws", "cat > \"$STORED\"")] {
-        let path = programs.join(name);
-        std::fs::write(&path, format!("#!/bin/sh\n{command}\n")).unwrap();
-        std::fs::set_permissions(&path, PermissionsExt::from_mode(0o755)).unwrap();
-    }
+    let stand_in = programs.join("gcloud");
+    std::fs::write(&stand_in, "#!/bin/sh\ncat > \"$STORED\"\n").unwrap();
+    std::fs::set_permissions(&stand_in, PermissionsExt::from_mode(0o755)).unwrap();
     let ours = Path::new(env!("CARGO_BIN_EXE_etcdtool")).parent().unwrap();
     let path = std::env::var("PATH").unwrap();
     let path = format!("{}:{}:{path}", programs.display(), ours.display());
@@ -52,7 +56,7 @@ fn documented_commands_work() {
 }
 
 #[test]
-fn documented_unit_and_cron_job_create_backups() {
+fn documented_unit_creates_a_backup() {
     let folder = Folder::new();
     std::fs::create_dir(folder.path("backups")).unwrap();
     let units = blocks("ini", &folder).join("\n");
@@ -60,16 +64,87 @@ fn documented_unit_and_cron_job_create_backups() {
         .lines()
         .find_map(|line| line.strip_prefix("ExecStart=/usr/bin/"));
     shell(command.unwrap(), &folder).expect(0);
+    let backups = std::fs::read_dir(folder.path("backups")).unwrap();
+    assert_eq!(backups.count(), 2);
+}
+
+#[test]
+fn documented_cron_job_uploads_an_encrypted_backup() {
+    let Some(minio) = Minio::shared() else {
+        return;
+    };
+    let (folder, key) = (Folder::new(), Key::new());
     let manifests = blocks("yaml", &folder).concat();
     assert!(
         !manifests.contains("mountPath: /etc/kubernetes/pki/etcd\n"),
         "the folder also has the key of the authority"
     );
-    let arguments = manifests
+    let (_, arguments) = manifests.split_once("args:\n").unwrap();
+    let arguments = arguments
         .lines()
-        .find_map(|line| line.trim().strip_prefix("args: ["));
-    let arguments = arguments.unwrap().trim_end_matches(']').replace(',', "");
-    shell(&format!("etcdtool {arguments}"), &folder).expect(0);
-    let backups = std::fs::read_dir(folder.path("backups")).unwrap();
-    assert_eq!(backups.count(), 4);
+        .map_while(|line| line.trim().strip_prefix("- "));
+    let arguments = arguments.map(|it| {
+        it.replace("PUBLIC_KEY", &key.public)
+            .replace("/etcd", "/job")
+    });
+    // The image has neither programs nor a directory for temporary files.
+    let job = minio.serve(tool(SERVERS.newest(), arguments));
+    let job = job
+        .env("PATH", "/nonexistent")
+        .env("TMPDIR", "/nonexistent");
+    job.run().expect(0);
+    let backup = &listed(minio, "job")[0];
+    assert!(
+        backup["encrypted"] == true && backup["problem"].is_null(),
+        "{backup}"
+    );
+}
+
+#[test]
+fn lost_machines_are_restored_with_one_command_and_one_key_file() {
+    let Some(minio) = Minio::shared().filter(|_| has_age()) else {
+        return;
+    };
+    let folder = Folder::new();
+    let ours = Path::new(env!("CARGO_BIN_EXE_etcdtool")).parent().unwrap();
+    let path = format!("{}:{}", ours.display(), std::env::var("PATH").unwrap());
+    let (_, story) = STORY.split_once("## The machines are gone").unwrap();
+    let story = story.split("\n## ").next().unwrap();
+    let mut steps = story.split("```sh\n").skip(1).map(|rest| {
+        let script = rest.split("```").next().unwrap();
+        let script = script.replace("s3://backups/etcd", "s3://backups/story");
+        let program = Program::new("sh", ["-euc", &script.replace("/var/lib/etcd", "data")]);
+        minio
+            .serve(program)
+            .env("PATH", &path)
+            .in_folder(&folder.path(""))
+    });
+    let lost = Cluster::start(&newest(), 1, &[]);
+    put(&lost, "story", "survives");
+    steps.next().unwrap().at(&lost).run().expect(0);
+    drop(lost);
+    assert_eq!(folder.names(), ["key.txt"]);
+
+    steps.next().unwrap().run().expect(0);
+    assert!(steps.next().is_none());
+    let url = free_url();
+    let mut etcd = spawn(|command| {
+        command
+            .arg(newest().program("etcd"))
+            .args(["--data-dir", "data", "--listen-peer-urls", &free_url()])
+            .args([
+                "--listen-client-urls",
+                &url,
+                "--advertise-client-urls",
+                &url,
+            ])
+            .current_dir(folder.path(""))
+            .stdin(Stdio::null());
+    });
+    let get = || offline_line(&format!("get story --endpoints {url}")).run();
+    wait_for("the restored key", || {
+        get().stdout_text().contains("survives")
+    });
+    etcd.kill().unwrap();
+    etcd.wait().unwrap();
 }

@@ -108,7 +108,7 @@ pub(in crate::commands) async fn check_file(
     cx: &Context,
 ) -> Result<std::result::Result<SnapshotCheckOutput, Outcome>> {
     let reporter = cx.reporter();
-    let (file, mut inspected) = read(path, reporter, |backend| summarize(backend, reporter))?;
+    let (file, mut inspected) = read(path, &cx.storage(), |backend| summarize(backend, reporter))?;
     if options.boot && inspected.file.is_in_use() {
         return Err(in_use(&file));
     }

@@ -19,7 +19,8 @@ use super::file::read;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::files::{Target, is_stdout};
 use crate::base::process::Signals;
-use crate::base::{Outcome, Reporter};
+use crate::base::Outcome;
+use crate::client::Storage;
 use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::keys::log::MemberLog;
 use crate::keys::log::continuation::Position;
@@ -86,7 +87,7 @@ pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) 
     args.overwrite
         .confirm([&args.new], Some(&args.backup), cx)?;
     let reporter = cx.reporter();
-    let (backup, position) = open_backup(&args.backup, reporter)?;
+    let (backup, position) = open_backup(&args.backup, &cx.storage())?;
     check_end(args, &position)?;
     let version = check_version(&args.etcd, position.version).await?;
     if let Some(original) = position.version.filter(|it| *it != version) {
@@ -112,8 +113,9 @@ pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) 
     Ok(Outcome::DONE)
 }
 
-fn open_backup(path: &Path, reporter: &Reporter) -> Result<(Arc<MappedFile>, Position)> {
-    let (path, inspected) = read(path, reporter, |backend| {
+fn open_backup(path: &Path, storage: &Storage) -> Result<(Arc<MappedFile>, Position)> {
+    let reporter = storage.reporter();
+    let (path, inspected) = read(path, storage, |backend| {
         summarize(backend, reporter)?;
         Ok(Position::of(backend)?)
     })?;

@@ -11,6 +11,7 @@ use super::bump::{Bump, Source};
 use super::output::RestoredMember;
 use crate::base::Reporter;
 use crate::base::error::{Error, Result};
+use crate::client::{Storage, s3};
 use crate::keys::snapshot_error::{damaged, in_use};
 use crate::keys::snapshot_file::{Inspected, inspect_with, is_kubernetes, summarize_with};
 use crate::keys::snapshot_source::SnapshotSource;
@@ -38,12 +39,13 @@ impl Backup {
         path: &Path,
         directory: Option<&Path>,
         skip_hash_check: bool,
-        reporter: &Reporter,
+        storage: &Storage,
     ) -> Result<(Self, Arc<MappedFile>)> {
+        let reporter = storage.reporter();
         let check =
             |file: &_, backend: &Backend<'_>| Self::check(file, backend, directory, reporter);
         let Inspected { file, content, .. } =
-            inspect_with(&SnapshotSource::new(path, reporter), false, check)?;
+            inspect_with(&SnapshotSource::new(path, storage), false, check)?;
         if file.is_in_use() {
             return Err(in_use(path));
         }
@@ -95,6 +97,7 @@ impl Backup {
 
 /// What the user has to know before the members are started.
 pub(super) fn notes(
+    file: &Path,
     backup: &Backup,
     bump: Bump,
     cluster: &NewCluster,
@@ -128,7 +131,7 @@ pub(super) fn notes(
             ));
         }
     }
-    if restored.len() > 1 && restored.iter().any(|it| it.restore.is_some()) {
+    if restored.len() > 1 && restored.iter().any(|it| it.restore.is_some()) && !s3::is_url(file) {
         notes.push("copy this file to each machine".to_owned());
     }
     if restored.len() > 1 && !is_rising {

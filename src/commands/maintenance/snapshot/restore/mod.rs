@@ -56,6 +56,13 @@ but use `etcdtool member replace`.";
 pub struct RestoreArgs {
     #[command(flatten)]
     file: FileArg,
+    #[command(flatten)]
+    options: RestoreOptions,
+}
+
+/// The new cluster, and where its data is written.
+#[derive(Args, Clone, Debug)]
+pub struct RestoreOptions {
     /// Data directory to create [default: NAME.etcd]
     #[arg(long, value_name = "DIR", conflicts_with = "into")]
     data_dir: Option<PathBuf>,
@@ -99,6 +106,15 @@ pub(super) async fn run(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
+    restore(&args.file.file, &args.options, cx, printer).await
+}
+
+pub(in crate::commands) async fn restore(
+    file: &Path,
+    args: &RestoreOptions,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
     printer.check::<SnapshotRestoreOutput>()?;
     let members = args.members()?;
     let is_plan = args.members.is_some() && args.into.is_none();
@@ -107,10 +123,10 @@ pub(super) async fn run(
     } else {
         Some(args.check_directories()?)
     };
-    let reporter = cx.reporter();
-    let file = database_path(&args.file.file);
+    let (reporter, storage) = (cx.reporter(), cx.storage());
+    let file = database_path(file);
     let (mut backup, snapshot) =
-        Backup::read(&file, directory.as_deref(), args.skip_hash_check, reporter)?;
+        Backup::read(&file, directory.as_deref(), args.skip_hash_check, &storage)?;
     LogCheck::warn_of_loss(&file, reporter);
     let bump = match args.bump_revision {
         Some(revisions) => Bump::of(revisions),
@@ -142,7 +158,15 @@ pub(super) async fn run(
         }
         let old = &backup.members;
         restored.push(RestoredMember {
-            restore: is_plan.then(|| args.restore_command(&file, &cluster, &token, member, bump)),
+            restore: is_plan.then(|| {
+                args.restore_command(
+                    (&file, storage.identity_file()),
+                    &cluster,
+                    &token,
+                    member,
+                    bump,
+                )
+            }),
             start: new_members::start_command(
                 member,
                 cluster.members(),
@@ -157,7 +181,7 @@ pub(super) async fn run(
     }
     restored.sort_by(|a, b| a.member.name.cmp(&b.member.name));
     let restored = SnapshotRestoreOutput {
-        notes: notes(&backup, bump, &cluster, &restored),
+        notes: notes(&file, &backup, bump, &cluster, &restored),
         revision,
         keys: backup.summary.latest.len(),
         cluster_id: cluster.id(),
@@ -184,7 +208,7 @@ pub(super) async fn run(
     Ok(Outcome::DONE)
 }
 
-impl RestoreArgs {
+impl RestoreOptions {
     /// The text on which the ID of the new cluster depends. `hash` is that of the backup.
     fn token(&self, hash: u32, bump: Bump, reporter: &Reporter) -> String {
         // The same on each machine, and another one than that of the old cluster.
@@ -272,7 +296,7 @@ impl RestoreArgs {
     /// The command that restores the member on its own machine.
     fn restore_command(
         &self,
-        file: &Path,
+        (file, identity): (&Path, Option<&Path>),
         cluster: &NewCluster,
         token: &str,
         member: &Member,
@@ -289,6 +313,7 @@ impl RestoreArgs {
         let urls = urls.collect::<Vec<_>>().join(",");
         let path = |path: &Path| path.display().to_string();
         let flags = [
+            ("identity", identity.map(path)),
             ("name", Some(member.name.clone())),
             ("data-dir", self.data_dir.as_deref().map(path)),
             ("wal-dir", self.wal_dir.as_deref().map(path)),

@@ -1,5 +1,6 @@
 //! `snapshot save`: fetches the database of a member.
 
+mod encoding;
 pub mod output;
 
 use std::path::{Path, PathBuf};
@@ -9,14 +10,16 @@ use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
 use etcd_client::proto::PbStatusResponse;
 
+pub use self::encoding::EncodingOptions;
 use self::output::SnapshotSaveOutput;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result, Stage};
-use crate::base::files::{Target, is_stdout};
+use crate::base::files::{Encoding, Form, Target, is_stdout};
 use crate::base::golang::humanize;
 use crate::base::process::Signals;
+use crate::client::s3::Bucket;
 use crate::client::{self, Connection, Deadline, Endpoint};
-use crate::cluster::snapshot::{self, Fetched};
+use crate::cluster::snapshot::{self, Destination, Fetched, Stored};
 use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::output::Printer;
 use crate::settings::Format;
@@ -28,6 +31,8 @@ Examples:
   etcdtool snapshot save backup.db
   etcdtool snapshot save backup.db --endpoints a:2379,b:2379   # a healthy one
   etcdtool snapshot save - | zstd > backup.db.zst
+  etcdtool snapshot save s3://backups/etcd.db.zst.age --compress \\
+    --encrypt-to \"$(age-keygen -y key.txt)\"
 
 The checksum that etcd sends is verified. FILE appears only once it is complete, and only its
 owner may read it. On a terminal, it asks before it replaces a file. With -, the data is already written when the checksum arrives: exit code 1 if
@@ -39,11 +44,13 @@ it is damaged. There is no time limit except --command-timeout.";
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct SaveArgs {
-    /// File to write; - for standard output
+    /// File to write, or s3://BUCKET/PATH; - for standard output
     #[arg(value_name = "FILE", value_parser = OsStringValueParser::new().map(PathBuf::from))]
     pub(crate) file: PathBuf,
     #[command(flatten)]
     overwrite: OverwriteOptions,
+    #[command(flatten)]
+    encoding: EncodingOptions,
 }
 
 pub(crate) async fn run_save(
@@ -51,38 +58,70 @@ pub(crate) async fn run_save(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    if args.file != Path::new("-") {
+    let encoding = args.encoding.encoding(cx.environment())?;
+    let object = cx.storage().bucket(&args.file)?;
+    if let Some(object) = &object {
+        check_object_name(&args.file.to_string_lossy(), &encoding)?;
+        args.overwrite.confirm_object(object, cx)?;
+    } else if args.file != Path::new("-") {
         args.overwrite.confirm([&args.file], None, cx)?;
     }
     let mut signals = Signals::for_command()?;
     // On a signal, `save` is dropped and removes the unfinished file.
     let saved = tokio::select! {
-        saved = save(args, cx, printer) => saved,
+        saved = Box::pin(save(args, object.as_ref(), &encoding, cx, printer)) => saved,
         signal = signals.next() => return Ok(Outcome::exit_code(signal.exit_code())),
     };
     saved?;
     Ok(Outcome::DONE)
 }
 
-async fn save(args: &SaveArgs, cx: &Context, printer: &mut Printer) -> Result<()> {
+fn check_object_name(url: &str, encoding: &Encoding) -> Result<()> {
+    if url.ends_with('/') {
+        return Err(Error::usage(format!("{url} is not the name of an object"))
+            .hint("add a name; `etcdtool backup create` chooses one"));
+    }
+    if url.ends_with(".age") && !encoding.form().is_encrypted {
+        let message = "the name ends with .age, but the snapshot would not be encrypted";
+        return Err(Error::usage(message).hint("add --encrypt-to, or use another name"));
+    }
+    Ok(())
+}
+
+async fn save(
+    args: &SaveArgs,
+    object: Option<&Bucket>,
+    encoding: &Encoding,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<()> {
     let file = &*args.file;
     if file == Path::new("-") || is_stdout(file) {
-        return write_to_stdout(cx, printer).await;
+        return write_to_stdout(encoding, cx, printer).await;
     }
     printer.check::<SnapshotSaveOutput>()?;
-    let mut target = args.overwrite.open(file).await?;
+    let mut destination = match object {
+        Some(object) => Destination::Object(Box::new(args.overwrite.upload(object).await?)),
+        None => Destination::Local(args.overwrite.open(file).await?),
+    };
     let start = Instant::now();
     let (endpoint, status) = choose(cx).await?;
-    let fetched = match &mut target {
-        Target::File(draft) => {
+    let fetched = match (&mut destination, encoding.form()) {
+        (Destination::Local(Target::File(draft)), Form::PLAIN) => {
             let save = async |connection: Connection| {
                 snapshot::save(&connection, cx.reporter(), draft).await
             };
             within_timeout(&endpoint, cx, save).await?
         }
-        Target::Stream(stream) => copy(&endpoint, cx, async |bytes| stream.write(bytes)).await?,
+        (Destination::Local(Target::Stream(stream)), Form::PLAIN) => {
+            copy(&endpoint, cx, async |bytes| stream.write(bytes)).await?
+        }
+        (destination, _) => {
+            let write = async |bytes: &[u8]| destination.write(bytes).await;
+            encode(&endpoint, encoding, cx, write).await?.0
+        }
     };
-    target.finish()?;
+    destination.finish().await?;
     report(&endpoint, &status, &fetched, cx);
     let source = Some((endpoint, status));
     printer.print(&SnapshotSaveOutput::new(
@@ -93,7 +132,7 @@ async fn save(args: &SaveArgs, cx: &Context, printer: &mut Printer) -> Result<()
     ))
 }
 
-async fn write_to_stdout(cx: &Context, printer: &mut Printer) -> Result<()> {
+async fn write_to_stdout(encoding: &Encoding, cx: &Context, printer: &mut Printer) -> Result<()> {
     let plain = [OutputChoice::Auto, OutputChoice::Plain].map(Format::Ours);
     if !plain.contains(&printer.requested_format()) {
         return Err(Error::usage(
@@ -105,7 +144,11 @@ async fn write_to_stdout(cx: &Context, printer: &mut Printer) -> Result<()> {
             .hint("name a file, or redirect standard output"));
     }
     let (endpoint, status) = choose(cx).await?;
-    let fetched = copy(&endpoint, cx, async |bytes| printer.piece(bytes)).await?;
+    let write = async |bytes: &[u8]| printer.piece(bytes);
+    let fetched = match encoding.form() {
+        Form::PLAIN => copy(&endpoint, cx, write).await?,
+        _ => encode(&endpoint, encoding, cx, write).await?.0,
+    };
     report(&endpoint, &status, &fetched, cx);
     Ok(())
 }
@@ -121,12 +164,31 @@ pub(in crate::commands) async fn copy(
     within_timeout(endpoint, cx, copy).await
 }
 
+/// Passes a snapshot to `write` in large pieces, compressed and encrypted if that is wanted.
+pub(in crate::commands) async fn encode(
+    endpoint: &Endpoint,
+    encoding: &Encoding,
+    cx: &Context,
+    write: impl AsyncFnMut(&[u8]) -> Result<()>,
+) -> Result<(Fetched, Stored)> {
+    let encode = async |connection: Connection| {
+        Box::pin(snapshot::encode(
+            &connection,
+            cx.reporter(),
+            encoding,
+            write,
+        ))
+        .await
+    };
+    within_timeout(endpoint, cx, encode).await
+}
+
 /// Limits the time only if --command-timeout was given.
-pub(in crate::commands) async fn within_timeout(
+pub(in crate::commands) async fn within_timeout<T>(
     endpoint: &Endpoint,
     cx: &Context,
-    work: impl AsyncFnOnce(Connection) -> Result<Fetched>,
-) -> Result<Fetched> {
+    work: impl AsyncFnOnce(Connection) -> Result<T>,
+) -> Result<T> {
     let timeout = cx.settings().connection.long_timeout;
     let deadline = timeout.map_or(Deadline::never(), Deadline::after);
     let connection = cx.connector().endless_connection_to(endpoint.clone());

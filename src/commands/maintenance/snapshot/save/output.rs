@@ -27,7 +27,7 @@ pub struct SnapshotSaveOutput {
     member_id: Option<Id>,
     /// Revision of the source before the snapshot, which has at least this revision.
     revision: Option<i64>,
-    /// Size of the file in bytes: the backend and its checksum of 32 bytes.
+    /// Size of the snapshot in bytes, before compression and encryption: the backend and its checksum of 32 bytes.
     size: u64,
     /// SHA-256 of the backend in hex, as at the end of the file.
     sha256: String,

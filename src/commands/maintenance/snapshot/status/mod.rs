@@ -8,8 +8,9 @@ use clap::Args;
 
 use self::output::SnapshotStatusOutput;
 use super::file::{FileArg, outcome, read};
+use crate::base::Outcome;
 use crate::base::error::Result;
-use crate::base::{Outcome, Reporter};
+use crate::client::Storage;
 use crate::keys::snapshot_error::damaged;
 use crate::keys::snapshot_file::Contents;
 use crate::output::Printer;
@@ -25,6 +26,7 @@ use crate::settings::context::Context;
 Examples:
   etcdtool snapshot status backup.db
   etcdtool snapshot status /var/lib/etcd
+  etcdtool snapshot status s3://backups/etcd.db.age --identity key.txt
   etcdtool snapshot status backup.db -o json | jq .revision
 
 Exit code 6 if the file is damaged.")]
@@ -35,18 +37,20 @@ pub struct StatusArgs {
 
 impl StatusArgs {
     pub(super) fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-        status(&self.file.file, cx.reporter(), printer)
+        status(&self.file.file, &cx.storage(), printer)
     }
 }
 
-pub fn status(file: &Path, reporter: &Reporter, printer: &mut Printer) -> Result<Outcome> {
+pub fn status(file: &Path, storage: &Storage, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<SnapshotStatusOutput>()?;
     let read_contents = match printer.format() {
         Format::Ours(_) => Contents::read,
         // The formats of etcdutl have no prefixes.
         Format::Etcdctl(_) => Contents::without_prefixes,
     };
-    let (file, inspected) = read(file, reporter, |backend| read_contents(backend, reporter))?;
+    let (file, inspected) = read(file, storage, |backend| {
+        read_contents(backend, storage.reporter())
+    })?;
     let is_sound = inspected.is_sound();
     let contents = inspected.content;
     let contents = contents.map_err(|damage| damaged(&file, &damage.to_string()))?;

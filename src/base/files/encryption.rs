@@ -1,0 +1,163 @@
+//! Encryption in the format of age.
+
+use std::fmt;
+use std::io::{self, BufRead, BufReader, ErrorKind, Read};
+use std::path::{Path, PathBuf};
+
+use age::armor::ArmoredReader;
+use age::{DecryptError, Decryptor, Encryptor, IdentityFile, pq, x25519};
+
+use super::{decode, read_small};
+use crate::base::error::{Error, Result, Stage};
+
+/// How encrypted files begin: binary ones, and those of `age --armor`.
+const STARTS: [&[u8]; 2] = [b"age-encryption.org/", b"-----BEGIN AGE"];
+
+/// Whether a file with these first bytes is encrypted by age.
+pub fn is_encrypted(start: &[u8]) -> bool {
+    STARTS.iter().any(|it| start.starts_with(it))
+}
+
+/// The public keys for which a file is encrypted.
+#[derive(Default)]
+pub struct Recipients(Vec<Box<dyn age::Recipient>>);
+
+impl Recipients {
+    /// The errors do not repeat the text, which may be a private key.
+    pub fn parse(texts: &[String]) -> Result<Self> {
+        let recipients = texts.iter().map(|text| recipient(text.trim()));
+        let recipients = Self(recipients.collect::<Result<_>>()?);
+        // Some keys cannot be combined.
+        recipients.encryptor()?;
+        Ok(recipients)
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Starts a file. None without recipients.
+    pub(super) fn encryptor(&self) -> Result<Option<Encryptor>> {
+        if self.is_empty() {
+            return Ok(None);
+        }
+        let encryptor = Encryptor::with_recipients(self.0.iter().map(AsRef::as_ref));
+        encryptor.map(Some).map_err(|_| {
+            Error::usage("--encrypt-to: post-quantum keys cannot be combined with others")
+        })
+    }
+}
+
+// age recommends post-quantum keys, but `age-keygen` makes those of X25519.
+#[allow(deprecated)]
+fn recipient(text: &str) -> Result<Box<dyn age::Recipient>> {
+    if let Ok(key) = text.parse::<pq::Recipient>() {
+        return Ok(Box::new(key));
+    }
+    let reason = match text.parse::<x25519::Recipient>() {
+        Ok(key) if !is_low_order(text) => return Ok(Box::new(key)),
+        Ok(_) => "no private key belongs to it",
+        Err(_) if text.is_empty() => "it is empty",
+        Err(_) if text.contains("AGE-SECRET-KEY") => "it is a private key",
+        Err(_) if text.starts_with("age1") => "it is mistyped, incomplete, or needs a plugin",
+        Err(_) => "it does not begin with age1",
+    };
+    Err(Error::usage("--encrypt-to needs a public key of age")
+        .cause(Stage::Settings, None, reason)
+        .hint("`age-keygen -y key.txt` prints the public key of a key file"))
+}
+
+/// Whether every shared secret with the key is zero, as with a placeholder of zeros. age panics on such a key.
+fn is_low_order(key: &str) -> bool {
+    let point = bech32::decode(key).ok();
+    let point = point.and_then(|(_, bytes)| bytes.try_into().ok());
+    point.is_none_or(|point| x25519_dalek::x25519([1; 32], point) == [0; 32])
+}
+
+/// The private keys in a file.
+pub struct Identities {
+    file: PathBuf,
+    keys: Vec<Box<dyn age::Identity + Send + Sync>>,
+}
+
+impl Identities {
+    pub fn read(file: &Path) -> Result<Self> {
+        let unusable = |reason: &str| {
+            Error::usage(format!("cannot use the key file {}", file.display()))
+                .cause(Stage::Settings, None, reason)
+                .hint("--identity needs a file that `age-keygen` has written")
+        };
+        let bytes = read_small(file)?;
+        if is_encrypted(&bytes) {
+            return Err(unusable("it is encrypted itself")
+                .hint("decrypt it into a pipe: --identity <(age -d key.age)"));
+        }
+        let text = decode(&bytes).map_err(|_| unusable("it is not text"))?;
+        let keys = IdentityFile::from_buffer(text.as_bytes());
+        let keys = keys.map_err(|error| unusable(&error.to_string()))?;
+        let keys = keys.into_identities();
+        let keys = keys.map_err(|error| unusable(&error.to_string()))?;
+        if keys.is_empty() {
+            return Err(unusable("it has no private key"));
+        }
+        let file = file.to_owned();
+        Ok(Self { file, keys })
+    }
+
+    pub fn file(&self) -> &Path {
+        &self.file
+    }
+
+    /// Decrypts the input from its beginning. None if it is encrypted for other keys.
+    pub fn decrypt<R: BufRead>(&self, input: R) -> io::Result<Option<impl Read + use<R>>> {
+        let keys = self.keys.iter().map(|key| &**key as &dyn age::Identity);
+        let file = Decryptor::new_buffered(ArmoredReader::new(input));
+        match file.and_then(|file| file.decrypt(keys)) {
+            Ok(content) => Ok(Some(Decrypted(content))),
+            // A later version of the format is no damage.
+            Err(DecryptError::NoMatchingKeys | DecryptError::UnknownFormat) => Ok(None),
+            Err(DecryptError::Io(error)) => Err(Undecryptable::unless_system(error)),
+            Err(_) => Err(io::Error::new(ErrorKind::InvalidData, Undecryptable)),
+        }
+    }
+}
+
+/// Without the keys.
+impl fmt::Debug for Identities {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("Identities").field(&self.file).finish()
+    }
+}
+
+struct Decrypted<R>(age::stream::StreamReader<ArmoredReader<BufReader<R>>>);
+
+impl<R: Read> Read for Decrypted<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        self.0.read(buffer).map_err(Undecryptable::unless_system)
+    }
+}
+
+/// The reason in the error of a damaged file, by which it is recognized behind a decompressor.
+#[derive(Debug)]
+pub struct Undecryptable;
+
+impl Undecryptable {
+    pub fn is_reason_of(error: &io::Error) -> bool {
+        error.get_ref().is_some_and(|reason| reason.is::<Self>())
+    }
+
+    fn unless_system(error: io::Error) -> io::Error {
+        match error.raw_os_error() {
+            Some(_) => error,
+            None => io::Error::new(ErrorKind::InvalidData, Self),
+        }
+    }
+}
+
+impl fmt::Display for Undecryptable {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("the encrypted file is incomplete, or was changed")
+    }
+}
+
+impl std::error::Error for Undecryptable {}

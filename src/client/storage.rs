@@ -1,0 +1,82 @@
+//! Access to backups that need more than a path: those in object stores, and encrypted ones.
+
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
+
+use super::s3::{self, Bucket, S3Settings};
+use crate::base::Reporter;
+use crate::base::error::Result;
+use crate::base::files::Identities;
+use crate::base::prompt::exposure;
+
+#[derive(Debug, Default)]
+pub struct StorageSettings {
+    /// None if `s3://` begins the name of a file, as for etcdutl.
+    s3: Option<S3Settings>,
+    identity_file: Option<PathBuf>,
+    /// The file is read once, since it may be a pipe.
+    identities: OnceLock<Result<Identities>>,
+}
+
+impl StorageSettings {
+    pub fn new(s3: S3Settings, identity_file: Option<PathBuf>) -> Self {
+        Self {
+            s3: Some(s3),
+            identity_file,
+            identities: OnceLock::new(),
+        }
+    }
+}
+
+/// Everything that is needed to open a backup. Cheap to clone.
+#[derive(Clone)]
+pub struct Storage {
+    settings: Arc<StorageSettings>,
+    reporter: Reporter,
+}
+
+impl Storage {
+    pub fn new(settings: &Arc<StorageSettings>, reporter: &Reporter) -> Self {
+        Self {
+            settings: Arc::clone(settings),
+            reporter: reporter.clone(),
+        }
+    }
+
+    /// Without object stores and keys.
+    pub fn files_only(reporter: &Reporter) -> Self {
+        Self {
+            settings: Arc::default(),
+            reporter: reporter.clone(),
+        }
+    }
+
+    pub fn reporter(&self) -> &Reporter {
+        &self.reporter
+    }
+
+    /// The place in an object store that the path names; none for a file. Nothing is sent yet.
+    pub fn bucket(&self, path: &Path) -> Result<Option<Bucket>> {
+        let settings = self.settings.s3.as_ref().filter(|_| s3::is_url(path));
+        let bucket = settings.map(|settings| Bucket::new(&path.to_string_lossy(), settings));
+        bucket.transpose()
+    }
+
+    pub fn identity_file(&self) -> Option<&Path> {
+        self.settings.identity_file.as_deref()
+    }
+
+    /// The private keys of `--identity`.
+    pub fn identities(&self) -> Result<Option<&Identities>> {
+        let Some(file) = self.identity_file() else {
+            return Ok(None);
+        };
+        let read = self.settings.identities.get_or_init(|| {
+            if let Some(warning) = exposure(file) {
+                self.reporter.warn(&warning);
+            }
+            Identities::read(file)
+        });
+        read.as_ref().map(Some).map_err(Clone::clone)
+    }
+}

@@ -1,0 +1,167 @@
+//! The files in a directory, or the objects below a prefix of a bucket.
+
+use std::collections::BTreeMap;
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Read, Seek, SeekFrom};
+use std::path::{Path, PathBuf};
+
+use crate::base::error::{Error, Kind, Result, Stage, system_reason};
+use crate::base::files::{Draft, SMALL, Target, read_at_most};
+use crate::client::Storage;
+use crate::client::s3::{Bucket, Upload};
+use crate::cluster::snapshot::{Destination, Stored};
+
+/// The names of files, with their sizes if the listing has them.
+pub type Files = BTreeMap<String, Option<u64>>;
+
+/// The place of backups.
+#[derive(Clone, Debug)]
+pub enum Location {
+    Directory(PathBuf),
+    Bucket(Box<Bucket>),
+}
+
+impl Location {
+    pub fn new(path: &Path, storage: &Storage) -> Result<Self> {
+        if let Some(bucket) = storage.bucket(path)? {
+            return Ok(Self::Bucket(Box::new(bucket)));
+        }
+        if let Some((scheme, _)) = path.to_string_lossy().split_once("://")
+            && !path.exists()
+        {
+            let error = Error::usage(format!("{scheme}:// is not supported"));
+            return Err(error.hint("name a directory, or s3://BUCKET/PATH"));
+        }
+        Ok(Self::Directory(path.to_owned()))
+    }
+
+    pub fn is_bucket(&self) -> bool {
+        matches!(self, Self::Bucket(_))
+    }
+
+    /// The path or the URL of a file.
+    pub fn path_of(&self, file: &str) -> PathBuf {
+        match self {
+            Self::Directory(directory) => directory.join(file),
+            Self::Bucket(bucket) => bucket.join(file).url().into(),
+        }
+    }
+
+    pub fn files(&self) -> Result<Files> {
+        let directory = match self {
+            Self::Directory(directory) => directory,
+            Self::Bucket(bucket) => {
+                let objects = bucket.list()?.into_iter();
+                return Ok(objects.map(|(name, size)| (name, Some(size))).collect());
+            }
+        };
+        let entries = fs::read_dir(directory).and_then(Iterator::collect::<io::Result<Vec<_>>>);
+        let entries = entries.map_err(|error| {
+            let message = format!("cannot read the directory {}", directory.display());
+            Error::usage(message).cause(Stage::Local, None, system_reason(&error))
+        })?;
+        let names = entries.into_iter().map(|it| it.file_name().into_string());
+        Ok(names.flatten().map(|name| (name, None)).collect())
+    }
+
+    /// The content of a small file.
+    pub(super) fn read(&self, file: &str) -> Result<Found<Vec<u8>>> {
+        match self {
+            Self::Directory(directory) => {
+                let file = File::open(directory.join(file));
+                Ok(of_file(file.and_then(|file| read_at_most(SMALL, file))))
+            }
+            Self::Bucket(bucket) => of_object(bucket.join(file).download().and_then(|mut it| {
+                let read = read_at_most(SMALL, &mut it);
+                it.check().map(|()| of_file(read))
+            })),
+        }
+    }
+
+    /// The size and the last bytes of a file.
+    pub(super) fn read_end(&self, file: &str, files: &Files) -> Result<Found<Stored>> {
+        let start = |size: u64| size.saturating_sub(Stored::END as u64);
+        match (self, files.get(file)) {
+            (Self::Directory(directory), _) => {
+                let file = File::open(directory.join(file));
+                Ok(of_file(file.and_then(|mut file| {
+                    let (size, mut end) = (file.metadata()?.len(), Vec::new());
+                    file.seek(SeekFrom::Start(start(size)))?;
+                    file.take(Stored::END as u64).read_to_end(&mut end)?;
+                    Ok(Stored { size, end })
+                })))
+            }
+            // An empty range is an error.
+            (Self::Bucket(_), Some(Some(0))) => Ok(Found::Content(Stored::default())),
+            (Self::Bucket(bucket), Some(&Some(size))) => {
+                let end = bucket.join(file).read_range(start(size)..size);
+                of_object(end.map(|end| Found::Content(Stored { size, end })))
+            }
+            (Self::Bucket(_), _) => Ok(Found::Missing),
+        }
+    }
+
+    /// Writes a small file, which appears at once and complete.
+    pub(super) fn write(&self, file: &str, bytes: Vec<u8>) -> Result<()> {
+        match self {
+            Self::Directory(directory) => {
+                let mut draft = Draft::beside(&directory.join(file))?;
+                draft.write(&bytes)?;
+                draft.finish()
+            }
+            Self::Bucket(bucket) => bucket.join(file).write(bytes),
+        }
+    }
+
+    /// Starts a large file. An object does not replace another one.
+    pub async fn create(&self, file: &str) -> Result<Destination> {
+        Ok(match self {
+            Self::Directory(directory) => {
+                Destination::Local(Target::File(Draft::beside(&directory.join(file))?))
+            }
+            Self::Bucket(bucket) => {
+                Destination::Object(Box::new(Upload::start(&bucket.join(file), false).await?))
+            }
+        })
+    }
+
+    /// A missing file is no error.
+    pub(super) fn remove_file(&self, file: &str) -> Result<()> {
+        let path = match self {
+            Self::Directory(directory) => directory.join(file),
+            Self::Bucket(bucket) => return bucket.join(file).remove(),
+        };
+        match fs::remove_file(&path) {
+            Err(error) if error.kind() != ErrorKind::NotFound => {
+                let failed = Error::failed(format!("removing {} failed", path.display()));
+                Err(failed.cause(Stage::Local, None, system_reason(&error)))
+            }
+            _ => Ok(()),
+        }
+    }
+}
+
+/// What a read shows about a file. The failure of a store shows nothing about it, and is an error instead.
+pub(super) enum Found<T> {
+    Content(T),
+    Missing,
+    /// With the reason.
+    Unreadable(String),
+}
+
+fn of_file<T>(read: io::Result<T>) -> Found<T> {
+    match read {
+        Ok(content) => Found::Content(content),
+        Err(error) if error.kind() == ErrorKind::NotFound => Found::Missing,
+        Err(error) => Found::Unreadable(system_reason(&error)),
+    }
+}
+
+fn of_object<T>(read: Result<Found<T>>) -> Result<Found<T>> {
+    match read {
+        Err(error) if error.kind() == Kind::NotFound => Ok(Found::Missing),
+        // For example, an object in an archive.
+        Err(error) if error.kind() == Kind::Refused => Ok(Found::Unreadable(error.reason())),
+        read => read,
+    }
+}

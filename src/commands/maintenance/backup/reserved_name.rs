@@ -1,0 +1,66 @@
+//! Keeps backups that start in the same second apart.
+
+use std::fs::{self, File};
+use std::io::ErrorKind;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use super::in_thread;
+use crate::base::error::{Error, Result, Stage, system_reason};
+use crate::cluster::backups::{BackupName, Location};
+
+/// Names differ by at least a second.
+const PAUSE: Duration = Duration::from_millis(100);
+
+/// A name that no backup has. In a directory, no other process uses it until this is dropped. A bucket has no such lock, which
+/// would need the permission to delete: there the second upload with a name is refused.
+pub(super) struct ReservedName {
+    pub(super) name: BackupName,
+    lock: Option<PathBuf>,
+}
+
+impl ReservedName {
+    pub(super) async fn new(location: Option<&Location>, cluster: u64) -> Result<Self> {
+        loop {
+            let name = BackupName::now(cluster);
+            let Some(location) = location else {
+                return Ok(Self { name, lock: None });
+            };
+            if let Some(reserved) = Self::lock(location, name)?
+                && !in_thread(location, move |it| it.has(name)).await?
+            {
+                return Ok(reserved);
+            }
+            tokio::time::sleep(PAUSE).await;
+        }
+    }
+
+    /// None if another process has the name.
+    fn lock(location: &Location, name: BackupName) -> Result<Option<Self>> {
+        let Location::Directory(directory) = location else {
+            return Ok(Some(Self { name, lock: None }));
+        };
+        // `remove_abandoned` removes it after a crash.
+        let lock = directory.join(format!("{}.lock.part", name.record()));
+        match File::create_new(&lock) {
+            Ok(_) => {
+                let lock = Some(lock);
+                Ok(Some(Self { name, lock }))
+            }
+            Err(error) if error.kind() == ErrorKind::AlreadyExists => Ok(None),
+            Err(error) => {
+                let message = format!("cannot write to the directory {}", directory.display());
+                Err(Error::usage(message).cause(Stage::Local, None, system_reason(&error)))
+            }
+        }
+    }
+}
+
+impl Drop for ReservedName {
+    fn drop(&mut self) {
+        if let Some(lock) = &self.lock {
+            // `backup create` removes it a day later.
+            let _ = fs::remove_file(lock);
+        }
+    }
+}

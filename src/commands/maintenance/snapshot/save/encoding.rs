@@ -1,0 +1,45 @@
+//! `--compress` and `--encrypt-to`, which `backup create` has as well.
+
+use clap::Args;
+
+use crate::base::env::Environment;
+use crate::base::error::{Error, Result};
+use crate::base::files::{Encoding, Recipients};
+use crate::base::nearest;
+
+/// Names that a variable for `--encrypt-to` could have.
+const VARIABLES: [&str; 4] = ["ENCRYPT_TO", "ENCRYPT", "RECIPIENT", "AGE_RECIPIENTS"];
+
+#[derive(Args, Clone, Debug)]
+pub struct EncodingOptions {
+    /// Compress the snapshot with zstd
+    #[arg(long)]
+    compress: bool,
+    /// Encrypt the snapshot for this public key of age; can be repeated
+    #[arg(long, value_name = "RECIPIENT")]
+    encrypt_to: Vec<String>,
+}
+
+impl EncodingOptions {
+    /// There is no variable for encryption, because a misspelt one would silently turn it off. One that looks like it is
+    /// refused.
+    pub fn encoding(&self, environment: &Environment) -> Result<Encoding> {
+        let is_similar = |name: &&str| {
+            let bare = name.split_once('_').map_or(*name, |(_, bare)| bare);
+            nearest(&bare.to_uppercase(), VARIABLES).is_some()
+        };
+        let mut names = environment.with_prefix().map(|(name, _)| name);
+        if let Some(name) = names
+            .find(is_similar)
+            .filter(|_| self.encrypt_to.is_empty())
+        {
+            let message =
+                format!("the variable {name} has no effect: the snapshot would not be encrypted");
+            return Err(Error::usage(message).hint("add --encrypt-to, or remove the variable"));
+        }
+        Ok(Encoding {
+            is_compressed: self.compress,
+            recipients: Recipients::parse(&self.encrypt_to)?,
+        })
+    }
+}

@@ -1,0 +1,132 @@
+//! The `AWS_*` variables. Each test names its own mock as the store, the token service and the metadata service.
+
+use super::http_mock::{HttpMock, Reply};
+use crate::maintenance::snapshot::Folder;
+use crate::support::{Program, offline_line, stderr_of};
+
+const KEYS: &str = r#"{"AccessKeyId": "FROM-MOCK", "SecretAccessKey": "s", "Token": "session", "Expiration": "2099-01-01T00:00:00Z"}"#;
+const ASSUMED: &str = "<AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>\
+    <AccessKeyId>FROM-MOCK</AccessKeyId><SecretAccessKey>s</SecretAccessKey><SessionToken>session</SessionToken>\
+    <Expiration>2099-01-01T00:00:00Z</Expiration>\
+    </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>";
+const SIGNED: [&str; 3] = [
+    "GET /backups",
+    "Credential=FROM-MOCK/",
+    "x-amz-security-token: session",
+];
+
+fn cloud() -> HttpMock {
+    HttpMock::start(|head| {
+        let path = head.split(' ').nth(1).unwrap_or_default();
+        let body = match path {
+            "/latest/api/token" => "token",
+            "/latest/meta-data/iam/security-credentials/" => "role",
+            "/latest/meta-data/iam/security-credentials/role" | "/container" => KEYS,
+            _ if path.contains("AssumeRoleWithWebIdentity") => ASSUMED,
+            _ => "<ListBucketResult></ListBucketResult>",
+        };
+        Reply::With(200, body.to_owned())
+    })
+}
+
+fn list(mock: &HttpMock) -> Program {
+    offline_line("backup list s3://backups/etcd")
+        .env("AWS_ENDPOINT_URL", &mock.url)
+        .env("AWS_EC2_METADATA_SERVICE_ENDPOINT", &mock.url)
+}
+
+fn with_keys(program: Program) -> Program {
+    program
+        .env("AWS_ACCESS_KEY_ID", "FROM-MOCK\n")
+        .env("AWS_SECRET_ACCESS_KEY", "secret")
+        .env("AWS_SESSION_TOKEN", "session")
+}
+
+#[test]
+fn metadata_service_is_asked_only_if_it_is_turned_on() {
+    let mock = cloud();
+    for disabled in ["", "true"] {
+        let refused = stderr_of(list(&mock).env("AWS_EC2_METADATA_DISABLED", disabled), 2);
+        assert!(refused.contains("there are no credentials"), "{refused}");
+    }
+    let incomplete = stderr_of(list(&mock).env("AWS_WEB_IDENTITY_TOKEN_FILE", "file"), 2);
+    assert!(incomplete.contains("AWS_ROLE_ARN is not"), "{incomplete}");
+    assert!(!mock.has_seen(&[]));
+    stderr_of(list(&mock).env("AWS_EC2_METADATA_DISABLED", "false"), 0);
+    assert!(mock.has_seen(&SIGNED));
+}
+
+#[test]
+fn keys_come_from_variables_a_web_identity_or_a_container() {
+    let folder = Folder::new();
+    let token = folder.path("token");
+    std::fs::write(&token, "of-the-pod").unwrap();
+    let mock = cloud();
+    stderr_of(with_keys(list(&mock)).env("AWS_REGION", "eu-1"), 0);
+    assert!(mock.has_seen(&SIGNED) && mock.has_seen(&["/eu-1/s3/"]));
+
+    let mock = cloud();
+    let program = list(&mock).env("AWS_WEB_IDENTITY_TOKEN_FILE", &token);
+    stderr_of(program.env("AWS_ROLE_ARN", "backup"), 0);
+    assert!(mock.has_seen(&SIGNED) && mock.has_seen(&["WebIdentityToken=of-the-pod"]));
+
+    let mock = cloud();
+    let program = list(&mock)
+        .env(
+            "AWS_CONTAINER_CREDENTIALS_FULL_URI",
+            format!("{}/container", mock.url),
+        )
+        .env("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE", &token);
+    stderr_of(program, 0);
+    assert!(mock.has_seen(&SIGNED) && mock.has_seen(&["authorization: of-the-pod"]));
+}
+
+#[test]
+fn invalid_settings_are_refused_before_anything_is_sent() {
+    let mock = cloud();
+    for (name, value) in [
+        ("AWS_ENDPOINT_URL", "127.0.0.1:1"),
+        ("AWS_ENDPOINT_URL", "http://127.0.0.1:99999"),
+        ("AWS_ENDPOINT_URL", "http://user:secret@127.0.0.1:1"),
+        ("AWS_REGION", "eu west"),
+        ("AWS_SESSION_TOKEN", "secret\nsecret"),
+        ("AWS_S3_FORCE_PATH_STYLE", "path"),
+        ("AWS_MAX_ATTEMPTS", "0"),
+        ("AWS_READ_TIMEOUT", "soon"),
+    ] {
+        let refused = stderr_of(with_keys(list(&mock)).env(name, value), 2);
+        assert!(
+            refused.contains(name) && !refused.contains("secret"),
+            "{refused}"
+        );
+    }
+    for location in [
+        "s3://",
+        "s3://key:secret@host/b",
+        "s3://b/a//c",
+        "s3://b/../c",
+        "gs://b",
+    ] {
+        let program = with_keys(offline_line(&format!("backup list {location}")));
+        let refused = stderr_of(program.env("AWS_ENDPOINT_URL", &mock.url), 2);
+        assert!(
+            refused.contains("s3://BUCKET/PATH") && !refused.contains("secret"),
+            "{refused}"
+        );
+    }
+    assert!(!mock.has_seen(&[]));
+}
+
+#[test]
+fn silent_or_refusing_store_ends_the_command() {
+    let silent = HttpMock::start(|_| Reply::Silence);
+    let program = with_keys(list(&silent)).env("AWS_MAX_ATTEMPTS", "1");
+    let late = stderr_of(program.env("AWS_READ_TIMEOUT", "1s"), 3);
+    assert!(late.contains("no response within 1s"), "{late}");
+    let refusing = HttpMock::start(|_| Reply::error(403, "SignatureDoesNotMatch"));
+    let refused = stderr_of(with_keys(list(&refusing)), 7);
+    assert!(
+        refused.contains("SignatureDoesNotMatch: No") && !refused.contains("secret"),
+        "{refused}"
+    );
+}

@@ -1,0 +1,221 @@
+//! `--encrypt-to`, `--compress` and `--identity` with files.
+
+use std::path::PathBuf;
+use std::process::Command;
+
+use age::secrecy::ExposeSecret;
+
+use super::{SERVERS, create, listed, run};
+use crate::maintenance::snapshot::Folder;
+use crate::schema::check;
+use crate::support::{Program, offline_line, put, skipped, stderr_of, tool, words};
+
+/// A key pair of age.
+pub(super) struct Key {
+    pub(super) public: String,
+    pub(super) file: PathBuf,
+    _folder: Folder,
+}
+
+impl Key {
+    // This is the kind of key that `age-keygen` makes.
+    #[allow(deprecated)]
+    pub(super) fn new() -> Self {
+        let (key, folder) = (age::x25519::Identity::generate(), Folder::new());
+        let file = folder.path("key.txt");
+        std::fs::write(&file, key.to_string().expose_secret()).unwrap();
+        Self {
+            public: key.to_public().to_string(),
+            file,
+            _folder: folder,
+        }
+    }
+
+    pub(super) fn encrypt(&self) -> String {
+        format!("--encrypt-to {}", self.public)
+    }
+
+    pub(super) fn identity(&self) -> String {
+        format!("--identity {}", self.file.display())
+    }
+}
+
+/// Reports the test as skipped without the program age.
+pub(super) fn has_age() -> bool {
+    let has_age = Command::new("age").arg("--version").output().is_ok();
+    if !has_age {
+        skipped("age is not installed");
+    }
+    has_age
+}
+
+#[test]
+fn encrypted_backup_is_listed_checked_read_and_pruned() {
+    let (server, folder) = (SERVERS.newest(), Folder::new());
+    let (key, second, other) = (Key::new(), Key::new(), Key::new());
+    put(server, "encrypted", "confidential");
+    let flags = format!("{} {} --compress -o json", key.encrypt(), second.encrypt());
+    let created = create(server, &folder, &flags).run().expect(0).json();
+    check("backup-create", &created);
+    let file = created["file"].as_str().unwrap();
+    assert!(file.ends_with(".db.zst.age") && folder.names().len() == 2);
+    let backup = &listed(&folder)[0];
+    assert!(
+        backup["encrypted"] == true && backup["problem"].is_null(),
+        "{backup}"
+    );
+    let list = run("list", &folder, "").expect(0);
+    assert!(
+        list.stdout_text().contains("compressed, encrypted"),
+        "{list}"
+    );
+
+    // Without the key, the backup is neither good nor damaged.
+    assert!(
+        run("check", &folder, "")
+            .expect(1)
+            .stderr_text()
+            .contains("--identity")
+    );
+    assert!(
+        run("check", &folder, &other.identity())
+            .expect(2)
+            .stderr_text()
+            .contains("no key in")
+    );
+    run("status", &folder, "").expect(0);
+    run("verify", &folder, &key.identity()).expect(0);
+    let temporary = Folder::new();
+    let get = offline_line(&format!("get encrypted --from {file}"));
+    let get = get
+        .env("ETCDTOOL_IDENTITY", &second.file)
+        .env("TMPDIR", temporary.path(""));
+    assert!(get.run().expect(0).stdout_text().contains("confidential"));
+    assert!(temporary.names().is_empty());
+
+    let plain = create(server, &folder, "--keep-last 1").run().expect(0);
+    assert!(
+        plain.stderr_text().contains("this backup is not encrypted"),
+        "{plain}"
+    );
+    assert_eq!(folder.names().len(), 2);
+    assert_eq!(listed(&folder)[0]["encrypted"], false);
+}
+
+#[test]
+fn post_quantum_key_is_read_from_a_pipe() {
+    let (folder, key) = (Folder::new(), age::pq::Identity::generate());
+    let encrypt = format!("--encrypt-to {}", key.to_public());
+    stderr_of(create(SERVERS.newest(), &folder, &encrypt), 0);
+    let check = super::program("check", &folder, "--identity /dev/stdin");
+    stderr_of(check.stdin(key.to_string().expose_secret()), 0);
+}
+
+#[test]
+fn changed_or_incomplete_encrypted_file_is_damaged() {
+    let (server, folder, key) = (SERVERS.newest(), Folder::new(), Key::new());
+    let flags = format!("{} -o json", key.encrypt());
+    let created = create(server, &folder, &flags).run().expect(0).json();
+    let file = created["file"].as_str().unwrap();
+    let mut bytes = std::fs::read(file).unwrap();
+    for length in [30, 150, bytes.len() - 1] {
+        let check = offline_line(&format!("snapshot check - {}", key.identity()));
+        let damaged = stderr_of(check.stdin(&bytes[..length]), 6);
+        assert!(
+            damaged.contains("the encrypted file is incomplete"),
+            "{damaged}"
+        );
+    }
+    bytes[1000] ^= 1;
+    std::fs::write(file, bytes).unwrap();
+    run("status", &folder, "").expect(0);
+    stderr_of(
+        offline_line(&format!("backup check {file} {}", key.identity())),
+        6,
+    );
+    run("status", &folder, "").expect(6);
+}
+
+#[test]
+fn mistakes_in_the_settings_write_no_plain_text() {
+    let (server, folder, key) = (SERVERS.newest(), Folder::new(), Key::new());
+    let private = std::fs::read_to_string(&key.file).unwrap();
+    let zeros = bech32::encode::<bech32::Bech32>(bech32::Hrp::parse("age").unwrap(), &[0; 32]);
+    for recipient in [
+        "''",
+        &key.public[..40],
+        &private,
+        "key.txt",
+        &zeros.unwrap(),
+    ] {
+        let refused = stderr_of(
+            create(server, &folder, &format!("--encrypt-to {recipient}")),
+            2,
+        );
+        assert!(
+            refused.contains("needs a public key") && !refused.contains(&private),
+            "{refused}"
+        );
+    }
+    create(server, &folder, &format!("--encrypt {}", key.public))
+        .run()
+        .expect_unknown(2);
+    stderr_of(
+        create(server, &folder, &format!("--pipe cat {}", key.encrypt())),
+        2,
+    );
+    for name in [
+        "ETCDTOOL_ENCRYPT_TO",
+        "ETCDTOOL_ENCYRPT_TO",
+        "ETCDCTL_RECIPIENT",
+    ] {
+        let refused = stderr_of(create(server, &folder, "").env(name, &key.public), 2);
+        assert!(refused.contains("would not be encrypted"), "{refused}");
+    }
+    assert!(folder.names().is_empty());
+}
+
+#[test]
+fn program_age_opens_our_files_and_the_reverse() {
+    if !has_age() {
+        return;
+    }
+    let (server, key) = (SERVERS.newest(), Key::new());
+    let age = |flags: &str, input: &[u8]| {
+        let program = Program::new("age", words(flags)).stdin(input);
+        program.run().expect(0).stdout
+    };
+    let save = format!("snapshot save - {}", key.encrypt());
+    let ours = tool(server, words(&save)).run().expect(0).stdout;
+    let plain = age(&format!("--decrypt {}", key.identity()), &ours);
+    stderr_of(offline_line("snapshot check -").stdin(&*plain), 0);
+    // As an editor on Windows saves it.
+    let text = std::fs::read_to_string(&key.file).unwrap();
+    std::fs::write(&key.file, format!("\u{feff}# comment\r\n{text}\r\n")).unwrap();
+    for armor in ["", "--armor"] {
+        let theirs = age(&format!("{armor} --recipient {}", key.public), &plain);
+        let check = offline_line(&format!("snapshot check - {}", key.identity()));
+        stderr_of(check.stdin(theirs), 0);
+    }
+}
+
+#[test]
+fn files_of_earlier_releases_and_other_programs_are_treated_as_before() {
+    let (server, folder) = (SERVERS.newest(), Folder::new());
+    let record = r#"{"format": "etcdtool-backup", "format_version": 1, "cluster_id": "a", "time": "2020-01-01T00:00:00Z",
+        "endpoint": "e", "etcd_version": "3.5.0", "revision": 5, "keys": null, "size": 9, "sha256": "00", "piped": true}"#;
+    for name in ["etcd-20200101T000000Z-a", "etcd-20200102T000000Z-a"] {
+        std::fs::write(folder.path(&format!("{name}.json")), record).unwrap();
+        std::fs::write(folder.path(&format!("{name}.db.age")), "from --pipe").unwrap();
+    }
+    run("prune", &folder, "--keep-last 1").expect(0);
+    assert_eq!(folder.names().len(), 3);
+    let backups = listed(&folder);
+    assert!(
+        backups.len() == 1 && backups[0]["problem"].is_null(),
+        "{backups:?}"
+    );
+    // Earlier releases still read the JSON file of a plain backup.
+    let created = create(server, &folder, "-o json").run().expect(0).json();
+    assert_eq!(created["backup"]["format_version"], 1);
+}

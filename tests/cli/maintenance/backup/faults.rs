@@ -1,0 +1,150 @@
+//! Whatever fails on the way to the bucket, no incomplete backup counts as good, and no good one is gone.
+
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use rustix::process::Signal;
+
+use super::SERVERS;
+use super::bucket::{copy, listed, program};
+use super::http_mock::{HttpMock, Reply};
+use crate::maintenance::snapshot::interrupted::damaging_endpoint;
+use crate::support::{Cluster, Minio, Running, newest, stderr_of, wait_for, write_keys};
+
+/// A store that has another reply for some requests.
+fn faulty(
+    minio: &Minio,
+    fault: impl Fn(&str) -> Option<Reply> + Send + Sync + 'static,
+) -> HttpMock {
+    let url = minio.url.clone();
+    HttpMock::start(move |head| fault(head).unwrap_or_else(|| Reply::From(url.clone(), u64::MAX)))
+}
+
+fn is_second_part(head: &str) -> bool {
+    head.contains("partNumber=2")
+}
+
+const ABORT: [&str; 2] = ["DELETE ", "uploadId="];
+
+#[test]
+fn failed_uploads_leave_the_good_backup() {
+    let Some(minio) = Minio::shared() else {
+        return;
+    };
+    // Its snapshot has two parts.
+    let server = Cluster::start(&newest(), 1, &[]);
+    write_keys(&server, (1..10).map(|it| vec![it]), &[b'x'; 1_000_000]);
+    let at = |store: &HttpMock, line: &str| {
+        let program = program(minio, &server, line).env("AWS_MAX_ATTEMPTS", "2");
+        program.env("AWS_ENDPOINT_URL", &store.url)
+    };
+    let create = "backup create s3://backups/faults --keep-last 1";
+
+    // Uploads and downloads continue after one broken connection, and without conditional writes.
+    let (is_first_part, is_first_download) = (AtomicBool::new(true), AtomicBool::new(true));
+    let url = minio.url.clone();
+    let flaky = faulty(minio, move |head| {
+        let is_download =
+            head.starts_with("GET") && head.contains(".db ") && !head.contains("range:");
+        if is_download && is_first_download.swap(false, Ordering::SeqCst) {
+            Some(Reply::From(url.clone(), 1_000_000))
+        } else if is_second_part(head) && is_first_part.swap(false, Ordering::SeqCst) {
+            Some(Reply::Disconnect)
+        } else {
+            head.contains("if-none-match")
+                .then(|| Reply::error(501, "NotImplemented"))
+        }
+    });
+    stderr_of(at(&flaky, create), 0);
+    stderr_of(at(&flaky, "backup check s3://backups/faults"), 0);
+    assert!(flaky.has_seen(&["partNumber=2"]) && flaky.has_seen(&["range: bytes=99"]));
+    let (names, backups) = (minio.names("faults"), listed(minio, "faults"));
+    let assert_unchanged = || assert_eq!(minio.names("faults"), names);
+
+    let broken = faulty(minio, |head| {
+        is_second_part(head).then_some(Reply::Disconnect)
+    });
+    stderr_of(at(&broken, create), 3);
+    assert!(broken.has_seen(&ABORT));
+    assert_unchanged();
+
+    let full = faulty(minio, |head| {
+        is_second_part(head).then(|| Reply::error(507, "XMinioStorageFull"))
+    });
+    assert!(stderr_of(at(&full, create), 1).contains("XMinioStorageFull"));
+    assert_unchanged();
+
+    let changing = damaging_endpoint(&server);
+    let damaged = program(minio, &server, &format!("{create} --endpoints {changing}"));
+    assert!(stderr_of(damaged, 1).contains("the snapshot is damaged"));
+    assert_unchanged();
+
+    for (signal, code) in [(Signal::TERM, 143), (Signal::KILL, 137)] {
+        let stalled = faulty(minio, |head| is_second_part(head).then_some(Reply::Silence));
+        let running = Running::start(at(&stalled, create));
+        wait_for("the second part", || stalled.has_seen(&["partNumber=2"]));
+        assert_eq!(running.signal(signal).0, code);
+        assert_eq!(stalled.has_seen(&ABORT), signal == Signal::TERM);
+        assert_unchanged();
+    }
+
+    // A failed download is no damage.
+    let url = minio.url.clone();
+    let cutting = HttpMock::start(move |_| Reply::From(url.clone(), 100_000));
+    stderr_of(at(&cutting, "backup check s3://backups/faults"), 3);
+    assert_eq!(listed(minio, "faults"), backups);
+}
+
+#[test]
+fn failures_after_the_upload_are_reported() {
+    let Some(minio) = Minio::shared() else {
+        return;
+    };
+    let server = SERVERS.newest();
+    let first = program(minio, server, "backup create s3://backups/original -o json");
+    copy(minio, &first.run().expect(0).json(), "late", 1);
+    let at = |store: &HttpMock, command: &str| {
+        let program = program(
+            minio,
+            server,
+            &format!("backup {command} s3://backups/late"),
+        );
+        program
+            .env("AWS_ENDPOINT_URL", &store.url)
+            .env("AWS_MAX_ATTEMPTS", "1")
+    };
+    let problems = || {
+        Vec::from_iter(
+            listed(minio, "late")
+                .iter()
+                .map(|it| it["problem"].as_str().map(str::to_owned)),
+        )
+    };
+
+    let undeletable = faulty(minio, |head| {
+        head.starts_with("DELETE")
+            .then(|| Reply::error(403, "AccessDenied"))
+    });
+    let refused = stderr_of(at(&undeletable, "create --keep-last 1"), 7);
+    assert!(
+        refused.contains("the backup is complete: cannot remove"),
+        "{refused}"
+    );
+    stderr_of(at(&undeletable, "prune --keep-last 1"), 7);
+    assert_eq!(problems(), [None, None]);
+
+    // An unreadable JSON file must not lead to an older backup.
+    let unreadable = faulty(minio, |head| {
+        head.contains(".json ").then_some(Reply::Disconnect)
+    });
+    stderr_of(at(&unreadable, "restore --members a=http://a:1"), 3);
+
+    let is_record = |head: &str| head.starts_with("PUT") && head.contains(".json ");
+    let without_record = faulty(minio, move |head| {
+        is_record(head).then_some(Reply::Disconnect)
+    });
+    stderr_of(at(&without_record, "create --keep-last 1"), 3);
+    assert_eq!(
+        problems(),
+        [None, None, Some("the JSON file is missing".to_owned())]
+    );
+}

@@ -9,6 +9,7 @@
     clippy::unwrap_used
 )]
 
+mod bucket;
 mod diff;
 mod failing;
 mod formats;
@@ -44,7 +45,8 @@ mod faults {
 #[path = "../tests/cli/support/mod.rs"]
 mod support;
 
-const BENCHMARKS: [(&str, fn()); 13] = [
+const BENCHMARKS: [(&str, fn()); 14] = [
+    ("bucket", bucket::main),
     ("diff", diff::main),
     ("failing", failing::main),
     ("formats", formats::main),

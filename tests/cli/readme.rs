@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use crate::support::{Cluster, Program, Terminal, every_version, folder, newest};
+use crate::support::{Cluster, Members, Program, Terminal, every_version, folder, newest, words};
 
 /// A command in a page and its output there.
 struct Step {
@@ -15,6 +15,18 @@ fn readme_examples_print_the_documented_output() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let examples = run_examples(&cluster, include_str!("../../README.md"));
     assert!(examples > 5, "the README has too few examples");
+}
+
+#[test]
+fn readme_shows_the_verdict_on_a_cluster_with_a_dead_member() {
+    let mut members = Members::start(&newest(), 3, &[]);
+    let run = |members: &Members, line: &str| members.tool(words(line)).run();
+    run(&members, "health --sample 0 --wait 1m").expect(0);
+    run(&members, "move-leader m1").expect(0);
+    members.stop(2);
+    let shown = run(&members, "health --sample 0").expect(6);
+    let block = format!("$ etcdtool health\n{}```", shown.stdout_text());
+    assert!(include_str!("../../README.md").contains(&block), "{shown}");
 }
 
 /// On a new cluster, so that the revisions are those on the page.

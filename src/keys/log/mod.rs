@@ -14,8 +14,8 @@ pub use self::state::{LoggedKeys, LoggedValue};
 pub use self::writes::{Change, Doubt, LoggedWrite};
 use super::snapshot_file::{database_path, inspect};
 use crate::base::Reporter;
-use crate::client::Storage;
 use crate::base::error::{Error, Kind, Result, Stage, system_reason};
+use crate::client::Storage;
 
 /// A running etcd can append to a file or remove it while it is read. Damage is found at each attempt.
 const ATTEMPTS: usize = 3;
@@ -51,7 +51,9 @@ impl MemberLog {
         };
         // etcd records that an entry is committed only with the next one, so the database can be the only evidence.
         let applied = database.as_ref().and_then(|database| {
-            let read = inspect(database, &Storage::files_only(reporter), false, |it| Ok(it.applied_index()?));
+            let read = inspect(database, &Storage::files_only(reporter), false, |it| {
+                Ok(it.applied_index()?)
+            });
             read.ok()?.content.ok()
         });
         let applied = applied.unwrap_or(0);

@@ -130,7 +130,10 @@ fn wal_is_a_switch_or_takes_the_directory_in_every_command() {
     assert_eq!(all.len(), 4);
     for (path, command) in all {
         let start = completed(&path, &command, 0);
-        assert_eq!(meaning(&format!("{start} --wal data")), meaning(&format!("{start} --from data --wal")));
+        assert_eq!(
+            meaning(&format!("{start} --wal data")),
+            meaning(&format!("{start} --from data --wal"))
+        );
     }
 }
 

@@ -24,7 +24,8 @@ pub(super) async fn check(
             .is_some_and(|it| it == "jsonl" || it == "zst")
     };
     let is_directory = file.as_os_str().as_encoded_bytes().ends_with(b"/");
-    let is_certain = is_export(prefix) && !is_export(file) || is_directory && prefix.extension().is_some();
+    let is_certain =
+        is_export(prefix) && !is_export(file) || is_directory && prefix.extension().is_some();
     let is_possible = prefix.extension().is_some() && file.extension().is_none();
     let (prefix, file) = (prefix.to_string_lossy(), file.to_string_lossy());
     if prefix.ends_with('/') || !is_certain && !is_possible {

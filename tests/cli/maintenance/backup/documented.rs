@@ -13,7 +13,7 @@ use crate::support::{
 };
 
 const PAGE: &str = include_str!("../../../../docs/scheduled-backups.md");
-const STORY: &str = include_str!("../../../../docs/recovery-bucket.md");
+const STORY: &str = include_str!("../../../../docs/recovery.md");
 const DIRECTORY: &str = "/var/backups/etcd";
 
 /// The blocks of a language, with another directory for the backups.

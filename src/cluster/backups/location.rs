@@ -5,8 +5,11 @@ use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};
 
+use ring::digest::{self, SHA256};
+
 use crate::base::error::{Error, Kind, Result, Stage, system_reason};
 use crate::base::files::{Draft, SMALL, Target, read_at_most};
+use crate::base::to_hex;
 use crate::client::Storage;
 use crate::client::s3::{Bucket, Upload};
 use crate::cluster::snapshot::{Destination, Stored};
@@ -88,17 +91,45 @@ impl Location {
                     let (size, mut end) = (file.metadata()?.len(), Vec::new());
                     file.seek(SeekFrom::Start(start(size)))?;
                     file.take(Stored::END as u64).read_to_end(&mut end)?;
-                    Ok(Stored { size, end })
+                    Ok(Stored {
+                        size,
+                        end,
+                        ..Stored::default()
+                    })
                 })))
             }
             // An empty range is an error.
             (Self::Bucket(_), Some(Some(0))) => Ok(Found::Content(Stored::default())),
             (Self::Bucket(bucket), Some(&Some(size))) => {
                 let end = bucket.join(file).read_range(start(size)..size);
-                of_object(end.map(|end| Found::Content(Stored { size, end })))
+                of_object(end.map(|end| {
+                    Found::Content(Stored {
+                        size,
+                        end,
+                        ..Stored::default()
+                    })
+                }))
             }
             (Self::Bucket(_), _) => Ok(Found::Missing),
         }
+    }
+
+    /// The SHA-256 of the first bytes of a file, in hex.
+    pub(super) fn sha256(&self, file: &str, length: u64) -> Result<String> {
+        let hashed = match self {
+            Self::Directory(directory) => {
+                File::open(directory.join(file)).and_then(|it| sha256(it.take(length)))
+            }
+            Self::Bucket(bucket) => {
+                let mut download = bucket.join(file).download()?;
+                let hashed = sha256((&mut download).take(length));
+                download.check().map(|()| hashed)?
+            }
+        };
+        hashed.map_err(|error| {
+            let message = format!("cannot read {}", self.path_of(file).display());
+            Error::failed(message).cause(Stage::Local, None, system_reason(&error))
+        })
     }
 
     /// Writes a small file, which appears at once and complete.
@@ -147,6 +178,16 @@ pub(super) enum Found<T> {
     Missing,
     /// With the reason.
     Unreadable(String),
+}
+
+fn sha256(mut input: impl Read) -> io::Result<String> {
+    let (mut hash, mut buffer) = (digest::Context::new(&SHA256), vec![0; 1 << 20]);
+    loop {
+        match input.read(&mut buffer)? {
+            0 => return Ok(to_hex(hash.finish().as_ref())),
+            length => hash.update(buffer.get(..length).unwrap_or_default()),
+        }
+    }
 }
 
 fn of_file<T>(read: io::Result<T>) -> Found<T> {

@@ -16,6 +16,7 @@ use etcd_files::{Backend, MappedFile};
 use self::location::Found;
 use crate::base::error::{Error, Result};
 use crate::base::files::Form;
+use crate::cluster::snapshot::Stored;
 
 pub use location::{Files, Location};
 pub use name::BackupName;
@@ -113,6 +114,26 @@ impl Location {
             }
             _ => Ok(()),
         }
+    }
+
+    /// Reads the whole snapshot of a good backup, and compares it with the checksum in its JSON file.
+    pub fn is_intact(&self, backup: &Backup) -> Result<bool> {
+        let record = self.read_record(backup.name)?.map_err(Error::failed)?;
+        let length = record.file_size().saturating_sub(Stored::END as u64);
+        Ok(self.sha256(&backup.file(), length)? == record.file_sha256())
+    }
+
+    /// The compressed and encrypted snapshots that count as no backup, because they have no JSON file.
+    pub fn ignored(&self) -> Result<Vec<String>> {
+        if self.is_bucket() {
+            return Ok(Vec::new());
+        }
+        let files = self.files()?;
+        let names = self.names(&files);
+        let is_ignored = |file: &String| {
+            BackupName::of_file(file).is_some_and(|name| names.binary_search(&name).is_err())
+        };
+        Ok(files.into_keys().filter(is_ignored).collect())
     }
 
     /// Removes the files of a backup.

@@ -59,6 +59,8 @@ struct StoredFile {
     size: u64,
     /// The last 32 bytes in hex.
     end: String,
+    /// SHA-256 in hex of the bytes before them, which shows damage without a private key.
+    sha256: String,
 }
 
 /// The first fields of every version of the format.
@@ -104,6 +106,7 @@ impl BackupRecord {
                 encrypted: form.is_encrypted,
                 size: stored.size,
                 end: to_hex(&stored.end),
+                sha256: to_hex(&stored.sha256),
             });
         }
         self
@@ -117,6 +120,11 @@ impl BackupRecord {
     /// The size of the snapshot's file.
     pub fn file_size(&self) -> u64 {
         self.stored.as_ref().map_or(self.size, |it| it.size)
+    }
+
+    /// The SHA-256 of the snapshot's file without its last 32 bytes, in hex.
+    pub(super) fn file_sha256(&self) -> &str {
+        self.stored.as_ref().map_or(&self.sha256, |it| &it.sha256)
     }
 
     /// Whether a file with this size and end is the snapshot.

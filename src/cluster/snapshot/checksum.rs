@@ -45,6 +45,11 @@ impl Checksum {
         self.size
     }
 
+    /// The sha256 of all but the last 32 bytes.
+    pub(super) fn digest(self) -> Vec<u8> {
+        self.sha256.finish().as_ref().to_vec()
+    }
+
     /// Returns the checksum if it is that of the bytes before it.
     pub(super) fn verify(self) -> Result<[u8; LENGTH], Damage> {
         let is_complete = self.size > SECTOR && self.size % SECTOR == LENGTH as u64;

@@ -7,7 +7,7 @@ use super::writer::BATCH;
 use super::{Fetched, Stream};
 use crate::base::Reporter;
 use crate::base::error::Result;
-use crate::base::files::{Encoder, Encoding, Target};
+use crate::base::files::{Encoder, Encoding, Form, Target};
 use crate::client::Connection;
 use crate::client::s3::Upload;
 
@@ -38,6 +38,8 @@ impl Destination {
 pub struct Stored {
     pub size: u64,
     pub end: Vec<u8>,
+    /// Of the bytes before `end`. Only the writer of a compressed or encrypted file knows it.
+    pub sha256: Vec<u8>,
 }
 
 impl Stored {
@@ -59,7 +61,8 @@ pub async fn encode(
     mut write: impl AsyncFnMut(&[u8]) -> Result<()>,
 ) -> Result<(Fetched, Stored)> {
     let mut stream = Stream::open(connection, reporter).await?;
-    let mut state = Box::new((Checksum::default(), Encoder::new(encoding)?));
+    let of_file = (encoding.form() != Form::PLAIN).then(Checksum::default);
+    let mut state = Box::new((Checksum::default(), Encoder::new(encoding)?, of_file));
     let mut stored = Stored::default();
     let mut batch = next_batch(&mut stream).await?;
     while !batch.is_empty() {
@@ -67,7 +70,11 @@ pub async fn encode(
         let job = tokio::task::spawn_blocking(move || {
             let bytes = batch.concat();
             state.0.add(&bytes);
-            (state.1.add(bytes), state)
+            let encoded = state.1.add(bytes);
+            if let (Ok(bytes), Some(of_file)) = (&encoded, &mut state.2) {
+                of_file.add(bytes);
+            }
+            (encoded, state)
         });
         batch = next_batch(&mut stream).await?;
         let bytes;
@@ -76,10 +83,14 @@ pub async fn encode(
         stored.add(&bytes);
         write(&bytes).await?;
     }
-    let (checksum, encoder) = *state;
+    let (checksum, encoder, of_file) = *state;
     let fetched = stream.finish(checksum)?;
     let end = encoder.finish().map_err(anyhow::Error::from)?;
     stored.add(&end);
+    if let Some(mut of_file) = of_file {
+        of_file.add(&end);
+        stored.sha256 = of_file.digest();
+    }
     write(&end).await?;
     Ok((fetched, stored))
 }

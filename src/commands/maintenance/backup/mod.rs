@@ -14,8 +14,8 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 
-use crate::base::Outcome;
 use crate::base::error::Result;
+use crate::base::{Outcome, counted};
 use crate::cluster::backups::{Backup, Location};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -53,6 +53,12 @@ impl SelectionArgs {
     fn backups(&self, cx: &Context) -> Result<(Location, Vec<Backup>)> {
         let location = Location::new(&self.directory, &cx.storage())?;
         let mut backups = location.backups()?;
+        if let ignored @ [.., newest] = location.ignored()?.as_slice() {
+            let count = counted(ignored.len(), "snapshot", "snapshots");
+            cx.reporter().status(&format!(
+                "note: ignoring {count} without a JSON file, such as {newest}; `etcdtool snapshot restore` can read them"
+            ));
+        }
         backups.retain(|it| {
             self.cluster
                 .is_none_or(|cluster| it.name.cluster == cluster)

@@ -1,5 +1,6 @@
 //! `backup prune`, and the options for retention that `backup create` has as well.
 
+use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
 
 use clap::Args;
@@ -8,7 +9,7 @@ use super::SelectionArgs;
 use super::output::BackupPruneOutput;
 use crate::base::error::{Error, Result};
 use crate::base::{Outcome, counted};
-use crate::cluster::backups::{Backup, Kept, RetentionPolicy};
+use crate::cluster::backups::{Backup, BackupName, Kept, Location, RetentionPolicy};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, positive};
@@ -21,7 +22,8 @@ Examples:
 
 A backup is kept if one of the options applies to it, as in restic. Periods are in UTC, and those
 without a backup do not count. Each cluster has its own backups. The newest good backup is always
-kept, and so are backups with a problem, which 'backup list' shows.";
+kept, and so are backups with a problem, which 'backup list' shows. A backup is removed only after
+the checksum of a newer one has been verified, which reads all of that one.";
 
 /// Remove old backups
 #[derive(Args, Clone, Debug)]
@@ -85,7 +87,7 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
         );
     }
     let (location, backups) = args.selection.backups(cx)?;
-    let backups = policy.apply(backups);
+    let backups = verified_plan(args, &policy, &location, backups, cx)?;
     let old = removable(&backups);
     if !args.guard.dry_run && !old.is_empty() {
         if cx.must_ask(args.guard) {
@@ -99,6 +101,51 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
     printer.print(&BackupPruneOutput::new(args.guard.dry_run, backups))?;
     Ok(Outcome::DONE)
+}
+
+/// Applies the policy until each backup that it removes has a newer one that is intact: that may have decayed since it was made.
+fn verified_plan(
+    args: &PruneArgs,
+    policy: &RetentionPolicy,
+    location: &Location,
+    mut backups: Vec<Backup>,
+    cx: &Context,
+) -> Result<Vec<Kept>> {
+    let mut intact = BTreeSet::new();
+    loop {
+        let plan = policy.apply(backups.clone());
+        let unverified = successors(&plan).find(|name| !intact.contains(name));
+        let Some(backup) = backups.iter_mut().find(|it| Some(it.name) == unverified) else {
+            return Ok(plan);
+        };
+        if location.is_intact(backup)? {
+            intact.insert(backup.name);
+            continue;
+        }
+        let damage = "the checksum is wrong";
+        let warning = format!("{} does not count as a good backup: {damage}", backup.name);
+        cx.reporter().warn_always(&warning);
+        if !args.guard.dry_run {
+            location.record_damage(backup.name, Some(damage))?;
+        }
+        backup.problem = Some(damage.to_owned());
+    }
+}
+
+/// For each snapshot that the plan removes, the next good one of its cluster that it keeps.
+fn successors(plan: &[Kept]) -> impl Iterator<Item = BackupName> {
+    let mut next = HashMap::new();
+    let good = plan
+        .iter()
+        .rev()
+        .filter(|it| it.backup.problem.is_none() && !it.backup.is_piped);
+    good.filter_map(move |Kept { backup, reasons }| {
+        if reasons.is_empty() {
+            return next.get(&backup.name.cluster).copied();
+        }
+        next.insert(backup.name.cluster, backup.name);
+        None
+    })
 }
 
 pub(super) fn removable(backups: &[Kept]) -> Vec<Backup> {

@@ -102,6 +102,41 @@ fn encrypted_backup_is_listed_checked_read_and_pruned() {
     assert_eq!(listed(&folder)[0]["encrypted"], false);
 }
 
+/// Also without a private key.
+#[test]
+fn prune_keeps_the_last_intact_backup_if_a_newer_one_has_decayed() {
+    let server = SERVERS.newest();
+    for flags in [String::new(), Key::new().encrypt() + " --compress"] {
+        let folder = Folder::new();
+        let files = [(); 3].map(|()| {
+            let created = create(server, &folder, &format!("{flags} -o json")).run();
+            PathBuf::from(created.expect(0).json()["file"].as_str().unwrap())
+        });
+        let mut bytes = std::fs::read(&files[2]).unwrap();
+        let middle = bytes.len() / 2;
+        bytes[middle] ^= 1;
+        std::fs::write(&files[2], bytes).unwrap();
+
+        let pruned = run("prune", &folder, "--keep-last 1").expect(0);
+        assert!(
+            pruned.stderr_text().contains("checksum is wrong"),
+            "{pruned}"
+        );
+        assert_eq!(files.each_ref().map(|it| it.exists()), [false, true, true]);
+        assert_eq!(listed(&folder)[1]["problem"], "the checksum is wrong");
+    }
+}
+
+#[test]
+fn encrypted_snapshot_without_its_json_file_is_mentioned() {
+    let folder = Folder::new();
+    stderr_of(create(SERVERS.newest(), &folder, &Key::new().encrypt()), 0);
+    let json = folder.names().into_iter().find(|it| it.ends_with(".json"));
+    std::fs::remove_file(folder.path(&json.unwrap())).unwrap();
+    let list = run("list", &folder, "").expect(0);
+    assert!(list.stderr_text().contains("ignoring 1 snapshot"), "{list}");
+}
+
 #[test]
 fn post_quantum_key_is_read_from_a_pipe() {
     let (folder, key) = (Folder::new(), age::pq::Identity::generate());

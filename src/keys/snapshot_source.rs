@@ -81,7 +81,11 @@ pub fn open(path: &Path, storage: &Storage) -> Result<MappedFile> {
 
 /// Like [`open`], but accepts the first part of a compressed file that is incomplete.
 pub fn open_damaged(path: &Path, storage: &Storage) -> Result<MappedFile> {
-    let (file, error) = open_start(path, storage)?;
+    let (file, error) = open_start(path, storage).map_err(|error| match error.kind() {
+        // The usual hint leads here.
+        Kind::Unhealthy => error.hint("use another backup"),
+        _ => error,
+    })?;
     if let Some(error) = error {
         let reason = undecompressed(&error);
         storage.reporter().status(&format!(
@@ -187,11 +191,15 @@ fn start_of<'r>(input: impl BufRead + Send + 'r) -> io::Result<(Vec<u8>, Input<'
     Ok((start, Box::new(input)))
 }
 
+fn cannot_decrypt(path: &Path) -> Error {
+    Error::failed(format!("cannot decrypt {} without a key", name_of(path)))
+}
+
 fn wrong_key(path: &Path, identities: &Identities) -> Error {
     let reason = format!("no key in {} fits", identities.file().display());
     Error::usage(format!("cannot decrypt {}", name_of(path)))
         .cause(Stage::Settings, None, reason)
-        .hint("--identity needs the private key for one of the public keys of --encrypt-to")
+        .hint("--identity needs a private key for one of the public keys of --encrypt-to; its one file can have several keys")
 }
 
 /// The error of a decoder. Only errors in the data are damage.
@@ -241,6 +249,7 @@ fn undecompressed(error: &io::Error) -> String {
 /// Fails if the first bytes show that the content is something else than a database.
 fn check_kind(path: &Path, start: &[u8]) -> Result<()> {
     let (error, (kind, hint)) = match (container_of(start), kind_of(start)) {
+        (Some(container), _) if is_encrypted(start) => (cannot_decrypt(path), container),
         (Some(container), _) => (unsupported(path), container),
         (None, Some(kind)) => (no_snapshot(path), kind),
         (None, None) => return Ok(()),

@@ -21,7 +21,8 @@ Examples:
   etcdtool migrate --data-dir /var/lib/etcd --target-version 3.6
 
 It is needed if a cluster was stopped after `etcdtool downgrade enable`, before its members had
-prepared their data themselves. An upgrade needs no migration: etcd does it when it starts.";
+prepared their data themselves. An upgrade needs no migration: etcd does it when it starts.
+`etcdtool help moving` shows how to move to another cluster.";
 
 /// Prepare the data of a stopped member for another version of etcd
 #[derive(Args, Clone, Debug)]

@@ -1,6 +1,6 @@
 //! The keys at an entry of a log, as far as the log has their values.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use etcd_files::{Backend, Index, temporary_database};
@@ -56,6 +56,23 @@ impl MemberLog {
             Ok(())
         })?;
         Ok(keys)
+    }
+
+    /// The keys whose last write up to the entry is in a branch that is assumed not to have run, although it may have.
+    pub fn skipped_at(&self, range: &KeyRange, index: u64) -> Result<BTreeSet<Vec<u8>>> {
+        let mut skipped = BTreeSet::new();
+        self.each_write(range, index, |write| {
+            if write.is_likely() {
+                skipped.remove(write.key);
+                for key in write.deleted_keys() {
+                    skipped.remove(key);
+                }
+            } else if write.doubt == Some(Doubt::Otherwise) {
+                skipped.insert(write.key.to_vec());
+            }
+            Ok(())
+        })?;
+        Ok(skipped)
     }
 
     /// The last deletion in a range up to index `until`. Its revisions are indexes.

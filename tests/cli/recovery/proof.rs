@@ -71,7 +71,7 @@ impl Workload {
             11 => self
                 .leases
                 .push(client.lease_grant(self.random.i64(1..4), None).await?.id()),
-            12 => drop(client.lease_revoke(lease).await?),
+            12 => client.lease_revoke(lease).await.map(|_| ())?,
             _ => {
                 // A replay with other revisions would take the other branch.
                 let current = self.root().get(&*key, None).await?;

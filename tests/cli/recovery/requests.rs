@@ -73,7 +73,10 @@ fn requests_that_may_have_failed_are_marked() {
         assert_ends(
             restored,
             0,
-            &["refused the value of 1 key: app/a (if its condition held)"],
+            &[
+                "refused the value of 1 key: app/a (if its condition held)",
+                "may have written 1 key: app/else",
+            ],
         );
         assert_eq!(
             logged.run("get app/ --prefix").stdout,

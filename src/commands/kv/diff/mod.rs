@@ -172,6 +172,11 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
         cx.reporter()
             .status("note: the file was compared with all keys; --prefix selects some of them");
     }
+    if text_files == [true, false] && stats.different() > 0 && cx.reporter().is_terminal() {
+        cx.reporter().status(
+            "note: - is the state in the file, + the other one; `etcdtool import` with --dry-run shows what an import would change",
+        );
+    }
     let failure = (stats.different() > 0).then_some(Kind::ConditionNotMet);
     Outcome::of_verdict(shown, failure)
 }

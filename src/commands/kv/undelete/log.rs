@@ -63,7 +63,17 @@ pub(super) async fn missing_keys(
         let doubt = doubts.get(it.key())?.describe();
         Some(format!("{} ({doubt})", printable(it.key())))
     });
-    warn_of(doubtful.collect(), "etcd may have refused the value of", cx);
+    let doubtful = Vec::from_iter(doubtful);
+    let skipped = log.skipped_at(&range, index)?;
+    let skipped = Vec::from_iter(skipped.iter().map(|key| printable(key).into_owned()));
+    let is_certain = doubtful.is_empty() && skipped.is_empty();
+    warn_of(doubtful, "etcd may have refused the value of", cx);
+    warn_of(skipped, "skipping an else branch that may have written", cx);
+    if !is_certain {
+        reporter.status(
+            "`etcdtool history` with --wal shows all values; with a backup, `etcdtool snapshot replay` finds the true ones",
+        );
+    }
     Ok(differences)
 }
 

@@ -15,6 +15,9 @@ use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, bytes_of, ttl_seconds};
 
+/// Names that were probably meant as a subcommand.
+const LIKE_SUBCOMMANDS: [&str; 4] = ["list", "ls", "status", "show"];
+
 const EXAMPLES: &str = "\
 Examples:
   etcdtool lock backup -- pg_dump -f backup.sql shop   # exits with its code
@@ -77,6 +80,11 @@ pub async fn run(args: &LockArgs, cx: &Context, printer: &mut Printer) -> Result
     }
     if args.release {
         return printer.run(detached::release(&name, cx)).await;
+    }
+    if let Some(word) = LIKE_SUBCOMMANDS.iter().find(|it| it.as_bytes() == name) {
+        cx.reporter().status(&format!(
+            "note: this takes a lock with the name {word}; --status after a name shows who holds that lock"
+        ));
     }
     let claim = Claim {
         cx,

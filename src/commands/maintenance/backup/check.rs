@@ -25,7 +25,7 @@ Examples:
 
 Checks each snapshot as 'snapshot check' does. With --boot, etcd runs on a restored copy in a
 temporary directory until all keys have been read from it. Exit code 6 if there is a problem, or
-no snapshot. LOCATION can also be one snapshot.";
+no snapshot. LOCATION can also be one snapshot. Encrypted ones need --identity FILE.";
 
 /// Check the newest backup of each cluster for damage
 #[derive(Args, Clone, Debug)]

@@ -23,7 +23,8 @@ Examples:
     --members m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380
 
 The options and the output are those of 'snapshot restore'. Exit code 4 if there
-is no good backup, and 6 if the chosen one turns out to be damaged.";
+is no good backup, and 6 if the chosen one turns out to be damaged. An
+encrypted backup needs --identity FILE.";
 
 /// Make the data directories of a new cluster from the newest good backup
 #[derive(Args, Clone, Debug)]

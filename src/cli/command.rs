@@ -30,6 +30,7 @@ use crate::commands::maintenance::alarm::AlarmCommand;
 use crate::commands::maintenance::backup::BackupCommand;
 use crate::commands::maintenance::bench::BenchCommand;
 use crate::commands::maintenance::check::CheckCommand;
+use crate::commands::maintenance::diagnose::{self, DiagnoseArgs};
 use crate::commands::maintenance::snapshot::SnapshotCommand;
 use crate::commands::maintenance::{defrag, endpoint, hashkv, health, migrate, ping, space, top};
 use crate::commands::watch::{self, wait};
@@ -94,6 +95,7 @@ pub enum Command {
     Top(top::TopArgs),
     Space(space::SpaceArgs),
     Health(health::HealthArgs),
+    Diagnose(DiagnoseArgs),
     #[command(subcommand)]
     Upgrade(UpgradeCommand),
     #[command(subcommand)]
@@ -150,6 +152,7 @@ impl Command {
         let source = match self {
             Self::Health(args) => return args.reads_file(),
             Self::History(args) => return args.reads_file(),
+            Self::Diagnose(args) => return args.reads_file(),
             Self::Get(args) => args.source(),
             Self::Export(args) => args.source(),
             Self::Count(args) => args.source(),
@@ -217,6 +220,7 @@ impl Command {
             Self::Top(args) => Box::pin(top::run(args, cx, printer)),
             Self::Space(args) => Box::pin(space::run(args, cx, printer)),
             Self::Health(args) => Box::pin(health::run(args, cx, printer)),
+            Self::Diagnose(args) => Box::pin(diagnose::run(args, cx, printer)),
             Self::Upgrade(command) => Box::pin(command.run(cx, printer)),
             Self::Kube(command) => Box::pin(command.run(cx, printer)),
             Self::Lock(args) => Box::pin(lock::run(args, cx, printer)),

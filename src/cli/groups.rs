@@ -24,6 +24,7 @@ use crate::commands::maintenance::alarm::AlarmCommand;
 use crate::commands::maintenance::backup::BackupCommand;
 use crate::commands::maintenance::bench::BenchCommand;
 use crate::commands::maintenance::check::CheckCommand;
+use crate::commands::maintenance::diagnose::DiagnoseArgs;
 use crate::commands::maintenance::snapshot::SnapshotCommand;
 use crate::commands::maintenance::{defrag, endpoint, hashkv, health, migrate, ping, space, top};
 use crate::commands::watch::{self, wait};
@@ -88,6 +89,7 @@ pub(super) const GROUPS: &[(&str, &[Entry])] = &[
     ]),
     ("Maintenance", &[
         ("health", Ours, health::HealthArgs::augment_args),
+        ("diagnose", Ours, DiagnoseArgs::augment_args),
         ("top", Ours, top::TopArgs::augment_args),
         ("ping", Ours, ping::PingArgs::augment_args),
         ("endpoint", Both, endpoint::EndpointArgs::augment_args),

@@ -4,6 +4,7 @@
 pub mod activity;
 pub mod alarms;
 pub mod backups;
+pub mod causes;
 pub mod comparison;
 pub mod defragmentation;
 pub mod downgrade;

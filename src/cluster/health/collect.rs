@@ -177,6 +177,7 @@ impl Target<'_> {
             name: listed.name.clone(),
             is_learner: listed.is_learner,
             client_urls: listed.client_ur_ls.clone(),
+            peer_urls: listed.peer_ur_ls.clone(),
             status: status.map_err(Problem::from),
             alarms: alarms.map(|alarm| alarm.name).collect(),
             read_seconds,

@@ -25,6 +25,7 @@ pub(super) async fn collect(compares_data: bool, connector: &Connector) -> Obser
         name: "kine".to_owned(),
         is_learner: false,
         client_urls: Vec::new(),
+        peer_urls: Vec::new(),
         status: Err(Problem::failed(MISSING)),
         alarms: Vec::new(),
         read_seconds: read.await.map_err(|error: Error| Problem::from(&error)),

@@ -58,6 +58,8 @@ pub struct Member {
     pub name: String,
     pub is_learner: bool,
     pub client_urls: Vec<String>,
+    #[serde(default)]
+    pub peer_urls: Vec<String>,
     #[serde(with = "ReadingForm")]
     pub status: Reading<Status>,
     /// Alarms of this member: `NOSPACE`, `CORRUPT`.

@@ -5,6 +5,7 @@ pub mod backup;
 pub mod bench;
 pub mod check;
 pub mod defrag;
+pub mod diagnose;
 pub mod endpoint;
 pub mod hashkv;
 pub mod health;

@@ -59,6 +59,7 @@ use crate::commands::maintenance::check::datascale::CheckDatascaleDocument;
 use crate::commands::maintenance::check::perf::CheckPerfDocument;
 use crate::commands::maintenance::defrag::data_dir::DefragFileOutput;
 use crate::commands::maintenance::defrag::output::DefragOutput;
+use crate::commands::maintenance::diagnose::output::DiagnoseOutput;
 use crate::commands::maintenance::endpoint::hashkv::output::{
     EndpointHashkvDocument, HashkvCompareDocument,
 };
@@ -163,6 +164,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("backup-status", of::<BackupStatusOutput>()),
         ("top", of::<TopOutput>()),
         ("health", of::<HealthOutput>()),
+        ("diagnose", of::<DiagnoseOutput>()),
         ("kube-get", of::<KubeGetOutput>()),
         ("kube-diff", of::<KubeDiffOutput>()),
         ("kube-log", of::<KubeLogOutput>()),

@@ -1,0 +1,110 @@
+//! The causes of a slow or broken cluster, each with its evidence and its remedy.
+
+mod live;
+
+use super::health::{Member, Observation};
+
+/// The ID of a member that does not respond. Its log or its files can show why.
+pub const MEMBER_DOWN: &str = "member-down";
+/// The ID of a cluster without a majority.
+pub const NO_QUORUM: &str = "no-quorum";
+
+/// A reason why the cluster is slow, or why a member does not work.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cause {
+    /// Stable, and listed in docs/diagnose.md.
+    pub id: &'static str,
+    /// Name of the member, or its ID; `None` for the whole cluster, or if it is unknown.
+    pub member: Option<String>,
+    /// The cause as a sentence.
+    pub summary: String,
+    /// The measurements or log lines that show it.
+    pub evidence: Vec<String>,
+    /// What helps at once.
+    pub now: Vec<Step>,
+    /// What helps for good.
+    pub then: Vec<Step>,
+}
+
+/// A step of a remedy.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Step {
+    /// A command of this program, without the program name and the flags that select the cluster.
+    Tool(String),
+    /// Any other command, quoted for the shell.
+    Shell(String),
+    /// An instruction for a person.
+    Advice(String),
+}
+
+impl Step {
+    pub fn advice(text: impl Into<String>) -> Self {
+        Self::Advice(text.into())
+    }
+}
+
+impl Cause {
+    pub fn new(id: &'static str, member: Option<&str>, summary: impl Into<String>) -> Self {
+        Self {
+            id,
+            member: member.map(str::to_owned),
+            summary: summary.into(),
+            evidence: Vec::new(),
+            now: Vec::new(),
+            then: Vec::new(),
+        }
+    }
+
+    #[must_use]
+    pub fn evidence(mut self, line: impl Into<String>) -> Self {
+        self.evidence.push(line.into());
+        self
+    }
+
+    #[must_use]
+    pub fn now(mut self, step: Step) -> Self {
+        self.now.push(step);
+        self
+    }
+
+    #[must_use]
+    pub fn then(mut self, step: Step) -> Self {
+        self.then.push(step);
+        self
+    }
+}
+
+/// Something that could not be checked.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Gap {
+    /// What was not checked, and why.
+    pub subject: String,
+    /// The source or flag that would decide it, as an instruction.
+    pub needs: String,
+    /// Whether "nothing found" would be unfounded without it.
+    pub is_essential: bool,
+}
+
+/// The result of all sources.
+#[derive(Clone, Debug, Default)]
+pub struct Diagnosis {
+    /// The most likely first.
+    pub causes: Vec<Cause>,
+    pub gaps: Vec<Gap>,
+}
+
+impl Diagnosis {
+    /// What the measurements of a cluster show. `seen.members` is an error if it was not reached.
+    pub fn of(seen: &Observation) -> Self {
+        live::diagnose(seen)
+    }
+}
+
+/// Whether the voters other than `id`, in hex, were seen to be a working majority. Only then may a remedy discard its data.
+pub fn others_have_quorum(members: &[Member], id: &str) -> bool {
+    let voters = members.iter().filter(|it| !it.is_learner);
+    let serving = voters
+        .clone()
+        .filter(|it| it.id != id && it.read_seconds.is_ok());
+    serving.count() > voters.count() / 2
+}

@@ -1,0 +1,68 @@
+//! `diagnose`: the causes of a slow cluster, or of a member that does not start.
+
+pub mod output;
+
+use std::path::PathBuf;
+use std::time::Duration;
+
+use clap::Args;
+
+use self::output::DiagnoseOutput;
+use crate::base::Outcome;
+use crate::base::error::Result;
+use crate::cluster::causes::Diagnosis;
+use crate::cluster::health::{self, Observation, Scope};
+use crate::output::{Output, Printer};
+use crate::settings::context::Context;
+use crate::settings::options::{MetricsOptions, not_negative};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool diagnose
+  etcdtool diagnose --sample 30s       # for a problem that comes and goes
+  etcdtool diagnose --from bundle.json # saved by 'health --save'
+  etcdtool diagnose -o json
+
+Prints the causes, the most likely first, each with its evidence and a remedy. It changes nothing.
+Exit code 0 if nothing was found, 6 for a cause or if too little could be checked.";
+
+/// Find out why the cluster is slow, or why a member does not start
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct DiagnoseArgs {
+    /// Measure the cluster for DURATION
+    #[arg(long, value_name = "DURATION", default_value = "3s", value_parser = not_negative)]
+    sample: Duration,
+    #[command(flatten)]
+    metrics: MetricsOptions,
+    /// Use the measurements in FILE, saved by 'health --save', instead of a cluster
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["sample", "metrics_url"])]
+    from: Option<PathBuf>,
+}
+
+impl DiagnoseArgs {
+    /// Whether it needs no cluster.
+    pub fn reads_file(&self) -> bool {
+        self.from.is_some()
+    }
+}
+
+pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<DiagnoseOutput>()?;
+    let seen = observe(args, cx).await?;
+    let diagnosis = Diagnosis::of(&seen);
+    let output = DiagnoseOutput::new(diagnosis, &cx.settings().cluster_flags());
+    Outcome::of_verdict(printer.print(&output), output.failure())
+}
+
+async fn observe(args: &DiagnoseArgs, cx: &Context) -> Result<Observation> {
+    if let Some(file) = &args.from {
+        return health::load(file);
+    }
+    let scope = Scope {
+        sample: args.sample,
+        metrics: args.metrics.endpoints()?,
+        ..Scope::default()
+    };
+    health::collect(&scope, cx.connector()).await
+}

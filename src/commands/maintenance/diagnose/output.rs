@@ -1,0 +1,181 @@
+//! The output of `diagnose`.
+
+use std::io::{self, Write};
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::error::Kind;
+use crate::base::printable;
+use crate::cluster::causes::{Cause, Diagnosis, Step};
+use crate::output::{Output, Table, Text, Tone, table};
+
+/// The output of `diagnose`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct DiagnoseOutput {
+    /// Whether a cause was found.
+    result: Conclusion,
+    /// The causes, the most likely first.
+    causes: Vec<FoundCause>,
+    /// What could not be checked.
+    not_checked: Vec<NotChecked>,
+}
+
+/// Whether a cause was found.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+enum Conclusion {
+    /// There is at least one cause.
+    Found,
+    /// The checks have run, and show no cause.
+    NothingFound,
+    /// No cause was found, but too little could be checked, or a symptom is unexplained.
+    Unknown,
+}
+
+/// A cause with its evidence and its remedy.
+#[derive(Debug, Serialize, JsonSchema)]
+struct FoundCause {
+    /// Stable ID, such as `disk-slow`.
+    cause: &'static str,
+    /// Name of the member, or its ID; null for the whole cluster, or if it is unknown.
+    member: Option<String>,
+    /// The cause as a sentence.
+    summary: String,
+    /// The measurements or log lines that show it.
+    evidence: Vec<String>,
+    /// What helps.
+    remedy: Remedy,
+}
+
+/// The steps that help, in their order.
+#[derive(Debug, Serialize, JsonSchema)]
+struct Remedy {
+    /// What helps at once.
+    now: Vec<RemedyStep>,
+    /// What helps for good.
+    then: Vec<RemedyStep>,
+}
+
+/// A step of a remedy.
+#[derive(Debug, Serialize, JsonSchema)]
+struct RemedyStep {
+    /// A command, or an instruction for a person.
+    text: String,
+    /// Whether `text` is a command for the shell.
+    is_command: bool,
+}
+
+/// Something that could not be checked.
+#[derive(Debug, Serialize, JsonSchema)]
+struct NotChecked {
+    /// What was not checked, and why.
+    subject: String,
+    /// The source or flag that would decide it.
+    needs: String,
+}
+
+impl DiagnoseOutput {
+    /// `flags` select the cluster, for the commands in the output.
+    pub fn new(diagnosis: Diagnosis, flags: &str) -> Self {
+        let Diagnosis { causes, gaps } = diagnosis;
+        let result = match () {
+            () if !causes.is_empty() => Conclusion::Found,
+            () if gaps.iter().any(|gap| gap.is_essential) => Conclusion::Unknown,
+            () => Conclusion::NothingFound,
+        };
+        let causes = causes.into_iter().map(|it| FoundCause::new(it, flags));
+        let gaps = gaps.into_iter().map(|gap| NotChecked {
+            subject: gap.subject,
+            needs: gap.needs,
+        });
+        Self {
+            result,
+            causes: causes.collect(),
+            not_checked: gaps.collect(),
+        }
+    }
+}
+
+impl FoundCause {
+    fn new(cause: Cause, flags: &str) -> Self {
+        let step = |step| {
+            let (text, is_command) = match step {
+                Step::Tool(command) => (format!("etcdtool {flags}{command}"), true),
+                Step::Shell(command) => (command, true),
+                Step::Advice(text) => (text, false),
+            };
+            RemedyStep { text, is_command }
+        };
+        Self {
+            cause: cause.id,
+            member: cause.member,
+            summary: cause.summary,
+            evidence: cause.evidence,
+            remedy: Remedy {
+                now: cause.now.into_iter().map(step).collect(),
+                then: cause.then.into_iter().map(step).collect(),
+            },
+        }
+    }
+
+    fn write(&self, out: &mut Text<'_>) -> io::Result<()> {
+        out.in_tone(Tone::Bad, |out| write!(out, "cause:"))?;
+        line(out, "", &self.summary)?;
+        self.evidence.iter().try_for_each(|it| line(out, " ", it))?;
+        for (label, steps) in [("now: ", &self.remedy.now), ("then:", &self.remedy.then)] {
+            for (index, step) in steps.iter().enumerate() {
+                line(out, if index == 0 { label } else { "     " }, &step.text)?;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// The text can have parts of logs, keys and names, so it is escaped.
+fn line(out: &mut Text<'_>, label: &str, text: &str) -> io::Result<()> {
+    writeln!(out, "{label} {}", printable(text.as_bytes()))
+}
+
+impl Output for DiagnoseOutput {
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        match self.result {
+            Conclusion::Found => {}
+            Conclusion::NothingFound => {
+                out.in_tone(Tone::Good, |out| write!(out, "nothing found"))?;
+                writeln!(out)?;
+            }
+            Conclusion::Unknown => writeln!(out, "unknown: these sources do not show the cause")?,
+        }
+        for (index, cause) in self.causes.iter().enumerate() {
+            if index > 0 {
+                writeln!(out)?;
+            }
+            cause.write(out)?;
+        }
+        if !self.causes.is_empty() && !self.not_checked.is_empty() {
+            writeln!(out)?;
+        }
+        self.not_checked.iter().try_for_each(|gap| {
+            line(out, "not checked:", &gap.subject)?;
+            line(out, " ", &gap.needs)
+        })
+    }
+
+    fn table(&self) -> Table {
+        table!(&self.causes, |cause| {
+            "CAUSE" => cause.cause,
+            "MEMBER" => cause.member.as_deref().unwrap_or_default(),
+            "SUMMARY" => &cause.summary,
+            "NOW" => cause.remedy.now.first().map_or("", |step| step.text.as_str()),
+        })
+    }
+
+    fn failure(&self) -> Option<Kind> {
+        (self.result != Conclusion::NothingFound).then_some(Kind::Unhealthy)
+    }
+}

@@ -1,5 +1,5 @@
 .NOTPARALLEL:
-.PHONY: help tools etcd minio build demo test test-all test-kubernetes test-kine packages test-packages test-windows lint bench generated clean
+.PHONY: help tools etcd minio build demo test test-all test-kubernetes test-kine test-incidents packages test-packages test-windows lint bench generated clean
 
 # Most tests spend most of their time waiting for servers.
 TEST_THREADS ?= $(shell expr $$(nproc) \* 2)
@@ -38,6 +38,10 @@ test-kubernetes: tools etcd ## Restore and repair the objects of a real API serv
 test-kine: tools etcd ## Run the tests that need kine, which is built with Go
 	scripts/get-kine
 	cargo test --test cli kine:: -- --ignored
+
+test-incidents: tools etcd ## Make incidents on real members, and diagnose them
+	scripts/install-tools test-incidents
+	cargo test --test cli maintenance::diagnose:: -- --ignored --test-threads=2
 
 packages: ## Build packages for all platforms in target/packages
 	scripts/packages

@@ -14,10 +14,10 @@ const FAILURES: [&str; 7] = [
     "DataLoss",
     "DeadlineExceeded",
 ];
-const WAL_FSYNC: &str = "etcd_disk_wal_fsync_duration_seconds";
+pub(super) const WAL_FSYNC: &str = "etcd_disk_wal_fsync_duration_seconds";
 /// A single slow sync must not decide the mean.
 const MIN_SYNCS: f64 = 5.0;
-const REQUESTS: &str = "grpc_server_handled_total";
+pub(super) const REQUESTS: &str = "grpc_server_handled_total";
 
 /// A value is `None` if the member lacks the metric, has restarted, or if there was no event. Percentiles are in seconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]

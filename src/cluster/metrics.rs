@@ -136,6 +136,13 @@ impl Sample {
         None
     }
 
+    /// The number of events in the buckets of a histogram that lie above `limit`.
+    pub fn count_above(&self, name: &str, limit: f64) -> f64 {
+        let buckets = self.buckets(&format!("{name}_bucket"));
+        let count = |bucket: Option<&(f64, f64)>| bucket.map_or(0.0, |it| it.1);
+        count(buckets.last()) - count(buckets.iter().rfind(|it| it.0 <= limit))
+    }
+
     /// The upper limit of each bucket, and the number of events up to it, over all series.
     fn buckets(&self, name: &str) -> Vec<(f64, f64)> {
         let mut buckets: Vec<(f64, f64)> = Vec::new();
@@ -210,6 +217,8 @@ memory_max 1
         assert_eq!(after.quantile_since(&before, "fsync", 0.5), Some(0.001));
         assert_eq!(after.quantile_since(&before, "fsync", 0.75), Some(0.0015));
         assert_eq!(after.quantile_since(&after, "fsync", 0.99), None);
+        assert_eq!(after.count_above("fsync", 0.0), 110.0);
+        assert_eq!(after.count_above("fsync", 0.001), 50.0);
         assert_eq!(after.quantile_since(&before, "missing", 0.99), None);
     }
 

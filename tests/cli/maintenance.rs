@@ -5,6 +5,7 @@ mod backup;
 mod bench;
 mod check;
 mod defrag;
+mod diagnose;
 mod endpoint;
 mod health;
 pub(crate) mod ping;

@@ -147,7 +147,7 @@ fn read(member: &Member) -> Option<(f64, Finding)> {
         }
     };
     let finding = Finding::of(member, level, "reads", message);
-    Some((seconds, finding.command("ping --cluster")))
+    Some((seconds, finding.command("diagnose")))
 }
 
 fn problem_of(member: &Member) -> Option<Finding> {
@@ -156,9 +156,7 @@ fn problem_of(member: &Member) -> Option<Finding> {
         _ if member.name.is_empty() && !member.is_up() => {
             Some(finding("has not started yet").command("member list"))
         }
-        Ok(status) if status.leader.is_none() => {
-            Some(finding("has no leader").command("endpoint status --cluster"))
-        }
+        Ok(status) if status.leader.is_none() => Some(finding("has no leader").command("diagnose")),
         Ok(_) => None,
         Err(problem) if member.is_untried() => {
             Some(finding(&format!("was not asked: {}", problem.reason)).command("ping --cluster"))

@@ -8,7 +8,7 @@ use super::observation::{Member, Observation};
 
 const CLOCK: &str = "clock";
 /// In seconds. Members log a warning from the same difference on.
-const MAX_DIFFERENCE: f64 = 1.0;
+pub(in crate::cluster) const MAX_CLOCK_DIFFERENCE: f64 = 1.0;
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
@@ -37,7 +37,7 @@ fn compare(clocks: &[(&Member, [f64; 2])]) -> Option<Finding> {
         clocks.min_by(|one, other| one.1.total_cmp(&other.1))
     };
     let ((ahead, least), (behind, most)) = (highest(0)?, lowest(1)?);
-    if least - most > MAX_DIFFERENCE {
+    if least - most > MAX_CLOCK_DIFFERENCE {
         let (ahead, behind) = (ahead.shown_name(), behind.shown_name());
         let message = format!(
             "the clock of {ahead} is at least {:.0} s ahead of the clock of {behind}",

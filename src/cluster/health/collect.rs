@@ -12,13 +12,13 @@ use super::metrics::Metrics;
 use super::observation::{
     Backups, CertificateEnd, Data, Member, Observation, Problem, ProblemKind, Reading, Status,
 };
-use super::timing::Timing;
+use super::scrape::Scrape;
+use super::timing::{Latency, Probes, Timing};
 use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::client::{self, Connection, Connector, Endpoint, Storage};
 
 use crate::cluster::backups::Location;
 use crate::cluster::comparison::{self, Hashes, Verdict};
-use crate::cluster::metrics::Sample;
 use crate::cluster::naming::{self, Names};
 use crate::cluster::{MemberStatus, Survey};
 
@@ -33,6 +33,9 @@ pub struct Scope {
     pub data: bool,
     /// A directory with backups.
     pub backups: Option<PathBuf>,
+    /// Whether to add what only the search for causes needs: writes that change no key, and the metrics of members that are
+    /// connected and silent.
+    pub causes: bool,
 }
 
 /// Measures all members at the same time. Only wrong settings are an error.
@@ -56,15 +59,21 @@ pub async fn collect(scope: &Scope, connector: &Connector) -> Result<Observation
         });
     }
     let targets: Vec<_> = survey.visible().iter().map(Target).collect();
+    let scrape = Scrape {
+        addresses: &scope.metrics,
+        pause: scope.sample,
+        includes_silent: scope.causes,
+    };
     let (measured, metrics) = tokio::join!(
-        join_all(targets.iter().map(|it| it.measure(scope.sample, connector))),
-        metrics_of_each(&targets, scope, connector),
+        join_all(targets.iter().map(|it| it.measure(scope, connector))),
+        scrape.of_each(survey.visible(), connector),
     );
     let members = targets.iter().zip(&measured).zip(metrics);
     let members = members.map(|((target, it), metrics)| Member {
         certificate_end: it.certificate_end,
         delay_seconds: it.timing.delay,
         confirmation_seconds: it.timing.confirmation,
+        latency: it.timing.latency,
         ..target.member(&survey, it.read_seconds.clone(), metrics)
     });
     let mut seen = Observation::of(&survey, members.collect(), scope.sample);
@@ -118,7 +127,7 @@ impl Target<'_> {
         read.await.map_err(|error: Error| Problem::from(&error))
     }
 
-    async fn measure(&self, sample: Duration, connector: &Connector) -> Measured {
+    async fn measure(&self, scope: &Scope, connector: &Connector) -> Measured {
         let mut measured = Measured {
             read_seconds: self.reached().map(|_| 0.0),
             timing: Timing::default(),
@@ -131,14 +140,21 @@ impl Target<'_> {
         };
         let connection =
             connector.connection_to_within(endpoint.clone(), connector.fresh_deadline());
-        let serves_reads = !self.0.member.is_learner && self.0.is_healthy();
+        let leads = self
+            .0
+            .status()
+            .is_some_and(|it| it.leader == self.0.member.id);
+        let probes = Probes {
+            reads: !self.0.member.is_learner && self.0.is_healthy(),
+            writes: scope.causes && leads,
+        };
         (
             measured.read_seconds,
             measured.timing,
             measured.certificates,
         ) = tokio::join!(
             self.time_of_read(&connection),
-            Timing::measure(&connection, sample, serves_reads),
+            Timing::measure(&connection, scope.sample, probes),
             expiry::of_peer(&self.0.member, connector),
         );
         if let Some((server, own)) = connection.certificates().await {
@@ -185,6 +201,7 @@ impl Target<'_> {
             certificate_end: None,
             delay_seconds: None,
             confirmation_seconds: None,
+            latency: Latency::default(),
             presence: self.0.presence,
         }
     }
@@ -239,68 +256,4 @@ async fn data(survey: &Survey, connector: &Connector) -> Data {
         (Verdict::NotComparable, _) | (_, None) => Data::Unknown(verdict.words().to_owned()),
         (_, Some(missing)) => Data::Unknown(format!("{}: {missing}", Verdict::NoAnswer.words())),
     }
-}
-
-/// The metrics of each member, from its own endpoint or from one of `--metrics-url`.
-async fn metrics_of_each(
-    targets: &[Target<'_>],
-    scope: &Scope,
-    connector: &Connector,
-) -> Vec<Reading<Metrics>> {
-    let reached = targets.iter().filter_map(|target| target.reached().ok());
-    let addresses: Vec<_> = if scope.metrics.is_empty() {
-        reached.collect()
-    } else {
-        scope.metrics.iter().collect()
-    };
-    let read = join_all(
-        addresses
-            .iter()
-            .map(|it| metrics(it, scope.sample, connector)),
-    )
-    .await;
-    let read: Vec<_> = addresses.into_iter().zip(read).collect();
-    let of_member = |target: &Target<'_>| {
-        let endpoint = target.reached()?;
-        let id = target.0.member.id;
-        for (address, read) in &read {
-            match read {
-                Ok((server, metrics)) if *server == id => return Ok(*metrics),
-                Err(error) if *address == endpoint => return Err(Problem::from(error)),
-                _ => {}
-            }
-        }
-        let errors = read.iter().filter_map(|(_, read)| read.as_ref().err());
-        let errors = errors
-            .map(|error| format!("; {}", error.reason()))
-            .collect::<String>();
-        Err(Problem::failed(format!(
-            "no --metrics-url has them{errors}"
-        )))
-    };
-    targets.iter().map(of_member).collect()
-}
-
-/// The metrics at one address, and the ID of the member that they are from.
-async fn metrics(
-    address: &Endpoint,
-    pause: Duration,
-    connector: &Connector,
-) -> Result<(u64, Metrics)> {
-    let sample = async || {
-        let connection =
-            connector.connection_to_within(address.clone(), connector.fresh_deadline());
-        Sample::take(&connection).await
-    };
-    let mut first = None;
-    if !pause.is_zero() {
-        first = Some(sample().await?);
-        tokio::time::sleep(pause).await;
-    }
-    let last = sample().await?;
-    let id = last.member();
-    let id = id.ok_or_else(|| Error::failed("these are not the metrics of an etcd member"))?;
-    // Behind a balancer, the samples can be those of two members.
-    let first = first.filter(|first| first.member() == Some(id));
-    Ok((id, Metrics::new(first.as_ref(), &last)))
 }

@@ -131,7 +131,7 @@ pub(super) fn notable(findings: impl Iterator<Item = (f64, Finding)>) -> Vec<Fin
 }
 
 /// A duration with three digits, such as `2.15ms` or `3h20m0s`.
-pub(super) fn readable(seconds: f64) -> String {
+pub(in crate::cluster) fn readable(seconds: f64) -> String {
     let time = rounded(Duration::try_from_secs_f64(seconds).unwrap_or_default());
     duration::format(i64::try_from(time.as_nanos()).unwrap_or(i64::MAX))
 }

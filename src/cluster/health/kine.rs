@@ -4,6 +4,7 @@ use std::time::{Duration, Instant};
 
 use super::findings::{DATA, Finding, Level, readable};
 use super::observation::{Data, Member, Observation, Problem};
+use super::timing::Latency;
 use crate::base::error::Error;
 use crate::client::{self, Connector};
 use crate::cluster::Presence;
@@ -33,6 +34,7 @@ pub(super) async fn collect(compares_data: bool, connector: &Connector) -> Obser
         certificate_end: None,
         delay_seconds: None,
         confirmation_seconds: None,
+        latency: Latency::default(),
         presence: Presence::Down,
     };
     Observation {

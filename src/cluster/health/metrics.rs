@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::work::Work;
 use crate::cluster::activity::Activity;
 use crate::cluster::metrics::Sample;
 
@@ -10,7 +11,7 @@ const IN_USE: &str = "etcd_mvcc_db_total_size_in_use_in_bytes";
 
 /// Values of the last sample, and changes since the first one. A value is `None` if the member lacks the metric, and a change
 /// also if there was one sample.
-#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Metrics {
     /// Unix time at which the process started.
     pub started: Option<f64>,
@@ -25,6 +26,8 @@ pub struct Metrics {
     /// Clock of the member minus that of this machine, in seconds: the lowest and the highest possible value.
     pub clock_difference: Option<[f64; 2]>,
     pub activity: Activity,
+    #[serde(default)]
+    pub work: Option<Work>,
 }
 
 impl Metrics {
@@ -40,6 +43,7 @@ impl Metrics {
             growth: growth.filter(|growth| growth.is_finite()),
             clock_difference: last.clock_difference(),
             activity: Activity::new(last, first),
+            work: first.and_then(|first| Work::new(first, last)),
         }
     }
 }

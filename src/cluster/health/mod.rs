@@ -16,21 +16,28 @@ mod metrics;
 mod observation;
 mod performance;
 mod replication;
+mod scrape;
 mod slowness;
 mod space;
 mod timing;
 mod versions;
+mod work;
 
 pub(in crate::cluster) use backups::BACKUPS;
 pub use bundle::{load, save};
+pub(in crate::cluster) use clock::MAX_CLOCK_DIFFERENCE;
 pub use collect::{Scope, Target, collect};
 pub use findings::{Finding, Level, QUORUM, Verdict, is_working, verdict};
+pub(in crate::cluster) use findings::readable;
 pub use metrics::Metrics;
 pub use observation::{
     Member, Observation, Problem, ProblemKind, Reading, Status, StrayAlarm, has_quorum,
 };
 pub use performance::failure_level;
 pub use replication::leader;
+pub(in crate::cluster) use slowness::{Compared, is_slow_by_itself};
+pub use timing::Latency;
+pub use work::Work;
 
 /// The findings of all checks, the worst first.
 pub fn judge(seen: &Observation) -> Vec<Finding> {

@@ -5,6 +5,8 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::metrics::Metrics;
+use super::timing::Latency;
+use super::work::Work;
 use crate::base::error::{Error, Kind, Stage};
 use crate::base::time;
 use crate::client::Endpoint;
@@ -77,6 +79,8 @@ pub struct Member {
     /// Shortest time that the member needs to have a read confirmed by other members.
     #[serde(default)]
     pub confirmation_seconds: Option<f64>,
+    #[serde(default)]
+    pub latency: Latency,
     /// What another member shows about it, if it does not respond.
     #[serde(default)]
     pub presence: Presence,
@@ -157,6 +161,11 @@ impl Member {
         };
         // A negative quota is none.
         (quota > 0.0).then_some(quota)
+    }
+
+    /// `None` without two samples of its metrics.
+    pub fn work(&self) -> Option<&Work> {
+        self.metrics.as_ref().ok()?.work.as_ref()
     }
 
     /// Whether the settings forbid to contact it, so that nothing is known about it.

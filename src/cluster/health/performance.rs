@@ -55,7 +55,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         Some(Finding::of(member, Level::Unknown, METRICS, message))
     });
     let mut findings: Vec<_> = unread.collect();
-    let measured = members.iter();
+    let measured = members.iter().filter(|it| it.is_up());
     let measured =
         measured.filter_map(|member| Some((member, &member.metrics.as_ref().ok()?.activity)));
     for percentile in &PERCENTILES {
@@ -80,7 +80,7 @@ impl Percentile {
         let (time, purpose) = (readable(value), self.purpose);
         let message = format!("needs {time} {purpose} (99th percentile)");
         let level = self.threshold.severity(value).into();
-        Finding::of(member, level, self.check, message).command("top")
+        Finding::of(member, level, self.check, message).command("diagnose")
     }
 }
 
@@ -89,7 +89,7 @@ fn proposals((member, activity): (&Member, &Activity)) -> Option<(f64, Finding)>
     let message = format!("has {failed:.1} failed proposals per second");
     let level = FAILED_PROPOSALS.severity(failed).into();
     let finding = Finding::of(member, level, REQUESTS, message);
-    Some((failed, finding.command("top")))
+    Some((failed, finding.command("diagnose")))
 }
 
 fn requests(member: &Member, activity: &Activity, seconds: f64) -> Option<(f64, Finding)> {
@@ -98,7 +98,7 @@ fn requests(member: &Member, activity: &Activity, seconds: f64) -> Option<(f64, 
     let message = format!("has failed {failed:.0} of {all:.0} requests");
     let level = failure_level(member, activity, seconds);
     let finding = Finding::of(member, level, REQUESTS, message);
-    Some((failed / all.max(1.0), finding.command("top")))
+    Some((failed / all.max(1.0), finding.command("diagnose")))
 }
 
 /// The level of the failed requests in this time. A learner refuses requests by design, and clients then ask another member.

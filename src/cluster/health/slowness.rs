@@ -1,4 +1,5 @@
 //! Members that slow requests down. Each finding names a cause that was measured by itself: the CPU, the disk or the network.
+//! The rules of `diagnose` use the same comparisons.
 //!
 //! Every write waits for the leader, so that a slow leader is a warning. A follower slows only its own clients.
 
@@ -33,22 +34,56 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
 }
 
 /// A member among all.
-struct Compared<'a> {
-    member: &'a Member,
-    members: &'a [Member],
-    leader: Option<&'a Member>,
+#[derive(Clone, Copy)]
+pub(in crate::cluster) struct Compared<'a> {
+    pub(in crate::cluster) member: &'a Member,
+    pub(in crate::cluster) members: &'a [Member],
+    pub(in crate::cluster) leader: Option<&'a Member>,
 }
 
 impl Compared<'_> {
-    fn cpu(&self) -> Option<Finding> {
+    /// The delay of its responses and the highest one of the others, if it lacks CPU.
+    pub(in crate::cluster) fn cpu_shortage(&self) -> Option<[f64; 2]> {
         let (delay, slowest) = (CPU(self.member)?, self.slowest_other(CPU)?);
-        let [own, others] = [delay, slowest].map(readable);
-        if DELAY.severity(delay) == Severity::Normal || delay <= slowest * MIN_RATIO {
+        let is_short = DELAY.severity(delay) != Severity::Normal && delay > slowest * MIN_RATIO;
+        is_short.then_some([delay, slowest])
+    }
+
+    /// The mean duration of its syncs if they are slow, and whether they stand out from those of the others.
+    pub(in crate::cluster) fn slow_syncs(&self) -> Option<(f64, bool)> {
+        let sync = DISK(self.member).filter(|it| *it >= WAL_FSYNC_MEAN.warning)?;
+        let stands_out = self
+            .slowest_sync_of_others()
+            .is_some_and(|it| sync > it * MIN_RATIO);
+        Some((sync, stands_out))
+    }
+
+    pub(in crate::cluster) fn slowest_sync_of_others(&self) -> Option<f64> {
+        self.slowest_other(DISK)
+    }
+
+    /// The duration of a round trip and its other end. The leader confirms a read with one round trip to a majority, and a
+    /// follower asks the leader. The members' own measurement is taken only every 30 seconds.
+    pub(in crate::cluster) fn round_trip(&self) -> Option<(f64, &'static str)> {
+        let own = self.member.confirmation_seconds?;
+        Some(if self.leads() {
+            (own, "a majority of the members")
+        } else {
+            (own - self.leader?.confirmation_seconds?, "the leader")
+        })
+    }
+
+    pub(in crate::cluster) fn leads(&self) -> bool {
+        self.leader.is_some_and(|it| it.id == self.member.id)
+    }
+
+    fn cpu(&self) -> Option<Finding> {
+        let Some([own, others]) = self.cpu_shortage().map(|it| it.map(readable)) else {
+            let delay = self.slowest_other(CPU).and(CPU(self.member));
+            let own = readable(delay.filter(|_| self.leads())?);
             let message = format!("leads, and typically delays its responses by {own}");
-            return self
-                .leads()
-                .then(|| Finding::of(self.member, Level::Ok, "cpu", message));
-        }
+            return Some(Finding::of(self.member, Level::Ok, "cpu", message));
+        };
         let message = format!(
             "typically delays its responses by {own}, the others by {others} at most: it lacks CPU"
         );
@@ -56,45 +91,37 @@ impl Compared<'_> {
     }
 
     fn disk(&self) -> Option<Finding> {
-        let sync = DISK(self.member).filter(|it| *it >= WAL_FSYNC_MEAN.warning)?;
+        let (sync, stands_out) = self.slow_syncs()?;
         let message = format!(
             "needs {} on average to sync its log to the disk",
             readable(sync)
         );
-        Some(match self.slowest_other(DISK) {
-            Some(slowest) if sync > slowest * MIN_RATIO => {
+        Some(match self.slowest_sync_of_others().filter(|_| stands_out) {
+            Some(slowest) => {
                 let message = format!("{message}, the others {} at most", readable(slowest));
                 self.outlier("disk", &message, DISK)
             }
-            _ => Finding::of(self.member, Level::Note, "disk", message).command("top"),
+            None => Finding::of(self.member, Level::Note, "disk", message).command("diagnose"),
         })
     }
 
-    /// The leader confirms a read with one round trip to a majority, and a follower asks the leader. The members' own measurement
-    /// is taken only every 30 seconds.
     fn network(&self) -> Option<Finding> {
         if self.members.iter().any(is_slow_by_itself) {
             return None;
         }
-        let own = self.member.confirmation_seconds?;
-        let (time, level, partner) = if self.leads() {
-            (own, Level::Warn, "a majority of the members")
+        let (own, (time, partner)) = (self.member.confirmation_seconds?, self.round_trip()?);
+        let level = if self.leads() {
+            Level::Warn
         } else {
-            let time = own - self.leader?.confirmation_seconds?;
             // A read can also wait for the round trip of an earlier one.
-            let level = Level::from(PEER_ROUND_TRIP.severity(own / 2.0 - (own - time)));
-            (time, level.max(Level::Note), "the leader")
+            Level::from(PEER_ROUND_TRIP.severity(own / 2.0 - (own - time))).max(Level::Note)
         };
         let message = format!(
             "needs about {} for a round trip to {partner}",
             readable(time)
         );
         let finding = Finding::of(self.member, level, "network", message);
-        (time >= PEER_ROUND_TRIP.warning).then(|| finding.command("ping --cluster"))
-    }
-
-    fn leads(&self) -> bool {
-        self.leader.is_some_and(|it| it.id == self.member.id)
+        (time >= PEER_ROUND_TRIP.warning).then(|| finding.command("diagnose"))
     }
 
     fn others(&self, measure: Measure) -> impl Iterator<Item = (&Member, f64)> {
@@ -117,13 +144,13 @@ impl Compared<'_> {
                 let finding = Finding::of(self.member, Level::Warn, check, message);
                 finding.command(format!("move-leader {}", fastest.shown_name()))
             }
-            None => Finding::of(self.member, Level::Note, check, message).command("top"),
+            None => Finding::of(self.member, Level::Note, check, message).command("diagnose"),
         }
     }
 }
 
 /// Whether reads can wait for something else than the network.
-fn is_slow_by_itself(member: &Member) -> bool {
+pub(in crate::cluster) fn is_slow_by_itself(member: &Member) -> bool {
     let status = member.status.as_ref();
     let backlog = status.map_or(0, |it| it.raft_index.saturating_sub(it.raft_applied_index));
     backlog > MAX_BACKLOG

@@ -2,13 +2,27 @@
 
 use std::time::{Duration, Instant};
 
-use crate::base::error::Result;
+use serde::{Deserialize, Serialize};
+
+use crate::base::error::{Kind, Result};
 use crate::client::{self, Connection};
 
 /// A CPU limit has a period of 100 ms. Fixed pauses would lock on to it, so that all requests are equally slow.
 const MAX_PAUSE_MS: u64 = 100;
+/// Each write is an entry in the logs of all members.
+const MAX_WRITE_PAUSE_MS: u64 = 200;
 /// The number of responses from which on their median has a meaning.
 const MIN_RESPONSES: usize = 4;
+/// In seconds: TCP sends a lost packet again after this time at the earliest.
+const RETRANSMISSION: f64 = 0.2;
+
+/// The requests that are timed beside those that need only the member's CPU.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Probes {
+    pub(super) reads: bool,
+    /// `alarm list` passes through raft and all disks, and changes no key.
+    pub(super) writes: bool,
+}
 
 /// In seconds; `None` if the sample is too short, or if a request fails.
 #[derive(Clone, Copy, Debug, Default)]
@@ -17,52 +31,84 @@ pub(super) struct Timing {
     pub(super) delay: Option<f64>,
     /// How much longer than that request a linearizable read takes at best.
     pub(super) confirmation: Option<f64>,
+    pub(super) latency: Latency,
+}
+
+/// The durations of the requests to a member, in seconds.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Latency {
+    /// The longest request that needs only its CPU.
+    pub slowest_check: Option<f64>,
+    /// The mean of the linearizable reads.
+    pub read: Option<f64>,
+    pub reads: usize,
+    /// Number of reads that took 200 ms more than the fastest one.
+    pub late_reads: usize,
+    /// Whether a read got no response.
+    pub has_stalled: bool,
+    /// The median of the writes. Only the leader has it.
+    pub write: Option<f64>,
 }
 
 impl Timing {
-    pub(super) async fn measure(connection: &Connection, sample: Duration, reads: bool) -> Self {
-        let end = Instant::now() + sample;
+    pub(super) async fn measure(connection: &Connection, sample: Duration, probes: Probes) -> Self {
+        let start = Instant::now();
+        let end = |is_wanted| if is_wanted { start + sample } else { start };
         let bounded = || connection.with_fixed_timeout(connection.command_timeout());
         if sample.is_zero() || bounded().connect().await.is_err() {
             return Self::default();
         }
-        let (checks, reads) = tokio::join!(
-            times(end, async || client::check_process(&bounded()).await),
-            async {
-                let read = async || client::read_from_majority(&bounded()).await;
-                if reads {
-                    times(end, read).await
-                } else {
-                    Vec::new()
-                }
-            }
+        let check = async || client::check_process(&bounded()).await;
+        let read = async || client::read_from_majority(&bounded()).await;
+        let write = async || client::list_alarms(&bounded()).await.map(drop);
+        let (checks, reads, writes) = tokio::join!(
+            times(end(true), MAX_PAUSE_MS, check),
+            times(end(probes.reads), MAX_PAUSE_MS, read),
+            times(end(probes.writes), MAX_WRITE_PAUSE_MS, write),
         );
-        let Some(shortest) = checks.first().filter(|_| checks.len() >= MIN_RESPONSES) else {
-            return Self::default();
+        let has_stalled = reads.as_ref().is_err_and(|it| it.kind() != Kind::Refused);
+        let [checks, reads, writes] = [checks, reads, writes].map(Result::unwrap_or_default);
+        let late = reads.first().map_or(0.0, |it| it + RETRANSMISSION);
+        let latency = Latency {
+            slowest_check: checks.last().copied(),
+            read: (!reads.is_empty()).then(|| reads.iter().sum::<f64>() / reads.len() as f64),
+            reads: reads.len(),
+            late_reads: reads.iter().filter(|it| **it >= late).count(),
+            has_stalled,
+            write: median(&writes),
         };
+        let shortest = checks.first().filter(|_| checks.len() >= MIN_RESPONSES);
         // A single slow response changes neither the median nor the minimum of two.
+        let read = reads.first().filter(|_| reads.len() > 1);
         Self {
-            delay: checks.get(checks.len() / 2).map(|median| median - shortest),
-            confirmation: match reads[..] {
-                [read, _, ..] => Some((read - shortest).max(0.0)),
-                _ => None,
-            },
+            delay: median(&checks)
+                .zip(shortest)
+                .map(|(median, it)| median - it),
+            confirmation: read.zip(shortest).map(|(read, it)| (read - it).max(0.0)),
+            latency,
         }
     }
 }
 
-/// The sorted durations of a request that is repeated until the end; none after a failure.
-async fn times(end: Instant, request: impl AsyncFn() -> Result<()>) -> Vec<f64> {
+fn median(sorted: &[f64]) -> Option<f64> {
+    sorted.get(sorted.len() / 2).copied()
+}
+
+/// The sorted durations of a request that is repeated until the end.
+async fn times(
+    end: Instant,
+    max_pause_ms: u64,
+    request: impl AsyncFn() -> Result<()>,
+) -> Result<Vec<f64>> {
     let mut times = Vec::new();
     while Instant::now() < end {
         let start = Instant::now();
-        if request().await.is_err() {
-            return Vec::new();
-        }
+        request().await?;
         times.push(start.elapsed().as_secs_f64());
-        let pause = Duration::from_millis(fastrand::u64(..MAX_PAUSE_MS));
+        let pause = Duration::from_millis(fastrand::u64(..max_pause_ms));
         tokio::time::sleep_until(end.min(Instant::now() + pause).into()).await;
     }
     times.sort_by(f64::total_cmp);
-    times
+    Ok(times)
 }

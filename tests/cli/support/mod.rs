@@ -22,6 +22,7 @@ mod proxy;
 mod screen;
 mod shorthand;
 mod site;
+mod slow_disk;
 mod slow_proxy;
 mod spawn;
 mod terminal;
@@ -57,6 +58,7 @@ pub(crate) use shorthand::{
     stdout_of, txn_from_file, txn_from_stdin,
 };
 pub(crate) use site::{Layout, Site};
+pub(crate) use slow_disk::SlowDisk;
 pub(crate) use slow_proxy::SlowProxy;
 pub(crate) use spawn::spawn;
 pub(crate) use terminal::Terminal;

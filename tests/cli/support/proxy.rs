@@ -2,8 +2,8 @@
 
 use std::io::{Read, Write};
 use std::net::{Shutdown, SocketAddr, TcpListener, TcpStream};
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::{Arc, OnceLock};
 use std::thread;
 use std::time::Duration;
 
@@ -98,6 +98,26 @@ impl Proxy {
                 let wait = wait.clone();
                 Box::new(move |_| {
                     wait(port);
+                    Action::Forward
+                })
+            };
+            (filter(), filter())
+        })
+    }
+
+    /// For a peer port: calls `wait` with the peer URL of the member that has opened the connection, before data passes in
+    /// either direction.
+    pub(crate) fn of_peer(endpoint: &str, wait: impl Fn(&str) + Clone + Send + 'static) -> Self {
+        Self::start(endpoint, move |_| {
+            let url = Arc::new(OnceLock::<String>::new());
+            let filter = || -> Filter {
+                let (wait, url) = (wait.clone(), Arc::clone(&url));
+                Box::new(move |piece| {
+                    wait(url.get_or_init(|| {
+                        let head = String::from_utf8_lossy(piece).to_lowercase();
+                        let url = head.lines().find_map(|it| it.strip_prefix("x-peerurls: "));
+                        url.unwrap_or_default().to_owned()
+                    }));
                     Action::Forward
                 })
             };

@@ -54,7 +54,7 @@ difference, 5 if there is one.";
 
 /// Compare the keys of clusters, files, revisions or members
 #[derive(Args, Clone, Debug)]
-#[command(after_help = EXAMPLES)]
+#[command(after_help = EXAMPLES, alias = "di")]
 pub struct DiffArgs {
     /// Old keys: FILE, @CONTEXT, HOST:PORT or rev=REVISION
     #[arg(required_unless_present_any = ["new_prefix", "at"], value_parser = source())]

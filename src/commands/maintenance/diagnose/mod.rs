@@ -1,6 +1,7 @@
 //! `diagnose`: the causes of a slow cluster, or of a member that does not start.
 
 pub mod output;
+mod prefix;
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -50,7 +51,10 @@ impl DiagnoseArgs {
 pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<DiagnoseOutput>()?;
     let seen = observe(args, cx).await?;
-    let diagnosis = Diagnosis::of(&seen);
+    let mut diagnosis = Diagnosis::of(&seen);
+    if !args.reads_file() {
+        Box::pin(prefix::add(&mut diagnosis, cx)).await;
+    }
     let output = DiagnoseOutput::new(diagnosis, &cx.settings().cluster_flags());
     Outcome::of_verdict(printer.print(&output), output.failure())
 }
@@ -62,6 +66,7 @@ async fn observe(args: &DiagnoseArgs, cx: &Context) -> Result<Observation> {
     let scope = Scope {
         sample: args.sample,
         metrics: args.metrics.endpoints()?,
+        causes: true,
         ..Scope::default()
     };
     health::collect(&scope, cx.connector()).await

@@ -35,7 +35,8 @@ Examples:
 
 The first line is the verdict: healthy, degraded, unhealthy or unknown. A line follows for each
 finding. Exit code 0 if the cluster is healthy, 6 if not. A value that cannot be measured is
-unknown. So is the verdict if that is the quorum, a whole member, or the comparison of --deep.";
+unknown. So is the verdict if that is the quorum, a whole member, or the comparison of --deep.
+`etcdtool diagnose` finds the cause of a slow cluster.";
 
 /// The pause between two measurements with --wait.
 const PAUSE: Duration = Duration::from_millis(500);
@@ -152,6 +153,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
         metrics: args.metrics.endpoints()?,
         data: args.deep,
         backups: args.backups.clone(),
+        causes: args.save.is_some(),
     };
     // Before anything is sent, so that a wrong path is noticed at once.
     if args.save.as_deref() == Some(Path::new("-")) {

@@ -9,7 +9,7 @@ pub mod output;
 mod prefixes;
 mod screen;
 mod state;
-mod writes;
+pub(super) mod writes;
 
 use std::time::Duration;
 

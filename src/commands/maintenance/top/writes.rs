@@ -3,6 +3,7 @@
 //! A watch cannot leave out values, so the member sends everything that is written.
 
 use std::convert::Infallible;
+use std::time::Duration;
 
 use tokio::time::Instant;
 
@@ -53,7 +54,10 @@ impl<'c> WriteCounter<'c> {
 
     /// Starts the watch, unless it runs at a healthy member.
     pub(super) fn start(&mut self, survey: &Survey) {
-        let endpoints = healthy(survey);
+        self.start_at(healthy(survey));
+    }
+
+    fn start_at(&mut self, endpoints: Vec<Endpoint>) {
         let is_healthy = |at: String| endpoints.iter().any(|endpoint| endpoint.as_str() == at);
         let watcher = self.watcher.as_ref();
         // Without an endpoint it is connecting.
@@ -145,6 +149,18 @@ impl<'c> WriteCounter<'c> {
         self.prefixes = PrefixCounts::default();
         writes
     }
+}
+
+/// Counts the writes for this time, at any of the given endpoints.
+pub(in crate::commands::maintenance) async fn sample(
+    cx: &Context,
+    time: Duration,
+    levels: usize,
+) -> Writes {
+    let mut counter = WriteCounter::new(cx);
+    counter.start_at(cx.connector().settings().endpoints.clone());
+    Deadline::after(time).limit(counter.count(levels)).await;
+    counter.take()
 }
 
 /// The endpoints of the healthy voters. The leader is the last one, since it has the most work.

@@ -1,6 +1,5 @@
 //! Slow links and slow disks: the finding names the cause that was measured.
 
-use std::process::{Command, Stdio};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::sleep;
@@ -8,7 +7,7 @@ use std::time::Duration;
 
 use super::findings;
 use crate::support::{
-    Finished, Members, Proxy, both, installed, newest, offline_line, skipped, spawn, wait_for,
+    Finished, Members, Proxy, SlowDisk, both, installed, newest, offline_line, skipped, wait_for,
     words,
 };
 
@@ -71,49 +70,6 @@ fn member_without_a_leader_does_not_count_the_requests_of_the_check() {
         is_cut
     });
     is_cut.store(false, Ordering::SeqCst);
-}
-
-/// Delays each sync of a process while it exists.
-struct SlowDisk(std::process::Child);
-
-impl SlowDisk {
-    /// `None` if this machine cannot trace processes.
-    fn of(pid: i32, delay: &str) -> Option<Self> {
-        Command::new("strace").arg("-V").output().ok()?;
-        let mut strace = Self(spawn(|command| {
-            command
-                .args([
-                    "strace",
-                    "-f",
-                    "-qq",
-                    "-o",
-                    "/dev/null",
-                    "-e",
-                    "trace=fdatasync",
-                    "-e",
-                ])
-                .arg(format!("inject=fdatasync:delay_enter={delay}"))
-                .args(["-p", &pid.to_string()])
-                .stderr(Stdio::null());
-        }));
-        loop {
-            let status = std::fs::read_to_string(format!("/proc/{pid}/status")).ok()?;
-            if !status.contains("TracerPid:\t0") {
-                return Some(strace);
-            }
-            if strace.0.try_wait().unwrap().is_some() {
-                return None;
-            }
-            sleep(Duration::from_millis(20));
-        }
-    }
-}
-
-impl Drop for SlowDisk {
-    fn drop(&mut self) {
-        let _ = self.0.kill();
-        let _ = self.0.wait();
-    }
 }
 
 /// Three members that sync their disks, as etcd 3.4 always does. m1 leads.

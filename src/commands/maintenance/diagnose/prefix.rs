@@ -1,0 +1,43 @@
+//! Names the keys behind a load of writes, which the metrics lack.
+
+use std::time::Duration;
+
+use crate::base::shell_bytes;
+use crate::cluster::causes::{Diagnosis, Gap};
+use crate::commands::maintenance::top::writes::sample;
+use crate::settings::context::Context;
+
+/// The causes that come from writes to certain keys.
+const OF_WRITES: [&str; 3] = ["write-flood", "many-watchers", "lease-flood"];
+const SAMPLE: Duration = Duration::from_millis(1500);
+/// As in `/registry/pods/`.
+const LEVELS: usize = 2;
+
+/// Watches all keys for a moment, and only if a cause needs it: the watch is a load itself.
+pub(super) async fn add(diagnosis: &mut Diagnosis, cx: &Context) {
+    let mut causes = diagnosis.causes.iter_mut();
+    let Some(cause) = causes.find(|it| OF_WRITES.contains(&it.id)) else {
+        return;
+    };
+    let writes = sample(cx, SAMPLE, LEVELS).await;
+    if let Some(most) = writes.prefixes.first() {
+        let percent = most.writes_per_second / writes.writes_per_second * 100.0;
+        let keys = match most.prefix.as_slice() {
+            [] => "keys without a /".to_owned(),
+            prefix => format!("the prefix {}", shell_bytes(prefix)),
+        };
+        cause
+            .evidence
+            .push(format!("{percent:.0}% of the writes go to {keys}"));
+    } else {
+        let reason = writes
+            .problem
+            .as_deref()
+            .unwrap_or("a watch has received no event");
+        diagnosis.gaps.push(Gap {
+            subject: format!("the keys that are written: {reason}"),
+            needs: "run `etcdtool top` as a user that may read all keys".to_owned(),
+            is_essential: false,
+        });
+    }
+}

@@ -1,0 +1,3 @@
+//! `diagnose`: each incident is made on real members. `make test-incidents` runs the tests that take long.
+
+mod slow;

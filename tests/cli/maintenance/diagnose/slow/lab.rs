@@ -1,0 +1,217 @@
+//! A cluster with faults that a test switches on and off.
+
+use std::cell::RefCell;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, RwLock};
+use std::thread::{self, sleep};
+use std::time::Duration;
+
+use rustix::process::{Pid, Signal, kill_process};
+
+use crate::schema::check;
+use crate::support::{Finished, Members, Program, Proxy, SlowDisk, Version, wait_for, words};
+
+/// Makes the members sync their disks, which those of other tests do not. etcd 3.4 always does.
+pub(super) fn syncs(version: &Version) -> &'static [&'static str] {
+    if version.at_least(&[3, 5]) {
+        &["--unsafe-no-fsync=false"]
+    } else {
+        &[]
+    }
+}
+
+/// Each cause as `ID MEMBER`.
+pub(super) fn causes(diagnosed: &Finished) -> Vec<String> {
+    let document = diagnosed.json();
+    check("diagnose", &document);
+    let causes = document["causes"].as_array().unwrap().iter();
+    let named = causes.map(|it| {
+        [&it["cause"], &it["member"]]
+            .map(|it| it.as_str().unwrap_or(""))
+            .join(" ")
+    });
+    named.collect()
+}
+
+/// Repeats a diagnosis until its first cause is this one and has the text. An incident needs time to build up, and on a busy
+/// machine members lack CPU now and then.
+pub(super) fn first_cause(
+    diagnose: impl Fn() -> Finished,
+    id: &str,
+    member: &str,
+    text: &str,
+) -> Finished {
+    let (wanted, last) = (format!("{id} {member}"), RefCell::new(None));
+    wait_for(&wanted, || {
+        let diagnosed = diagnose();
+        let (found, first) = (
+            causes(&diagnosed),
+            diagnosed.json()["causes"][0].to_string(),
+        );
+        let is_right = found.first() == Some(&wanted) && first.contains(text);
+        eprintln!("{wanted}: {is_right}: {found:?} {}", diagnosed.json());
+        last.replace(Some(diagnosed));
+        is_right
+    });
+    last.take().unwrap().expect(6)
+}
+
+/// What happens to a piece of data between two members.
+#[derive(Clone, Copy)]
+pub(super) enum Link {
+    Good,
+    Cut,
+    Delayed(Duration),
+}
+
+/// The state of the connections that the member at the first place has opened to that at the second one.
+type Network = fn(usize, usize) -> Link;
+
+/// Members that reach each other through proxies. m1 leads, and the key `k` has the value `v`.
+pub(super) struct Lab {
+    pub(super) members: Members,
+    network: Arc<RwLock<Network>>,
+}
+
+impl Lab {
+    pub(super) fn start(version: &Version, size: usize, flags: &[&str]) -> Self {
+        let mut members = Members::planned(size);
+        let network: Arc<RwLock<Network>> = Arc::new(RwLock::new(|_, _| Link::Good));
+        let urls = Arc::new(RwLock::new(Vec::<String>::new()));
+        let listening = members.peer_urls.clone();
+        for (to, url) in members.peer_urls.iter_mut().enumerate() {
+            let (network, urls) = (Arc::clone(&network), Arc::clone(&urls));
+            let wait = move |opener: &str| {
+                let from = urls.read().unwrap().iter().position(|it| it == opener);
+                loop {
+                    let network = *network.read().unwrap();
+                    match from.map_or(Link::Good, |from| network(from, to)) {
+                        Link::Good => break,
+                        Link::Cut => sleep(Duration::from_millis(50)),
+                        Link::Delayed(time) => break sleep(time),
+                    }
+                }
+            };
+            *url = Proxy::of_peer(url, wait).url();
+        }
+        urls.write().unwrap().clone_from(&members.peer_urls);
+        for (place, url) in listening.iter().enumerate() {
+            // The leader stays the same on a busy machine.
+            let own = [
+                "--listen-peer-urls",
+                url,
+                "--pre-vote",
+                "--election-timeout=2500",
+            ];
+            members.start_one(place, version, &[&own, flags].concat());
+        }
+        let lab = Self { members, network };
+        for line in ["endpoint health", "move-leader m1", "put k v"] {
+            lab.succeed(line);
+        }
+        lab
+    }
+
+    pub(super) fn set_network(&self, network: Network) {
+        *self.network.write().unwrap() = network;
+    }
+
+    pub(super) fn tool(&self, line: &str) -> Program {
+        self.members.tool(words(line))
+    }
+
+    /// Our program, pointed at one member.
+    pub(super) fn tool_at(&self, place: usize, line: &str) -> Program {
+        self.tool(line)
+            .env("ETCDTOOL_ENDPOINTS", &self.members.client_urls[place])
+    }
+
+    /// Repeats a command until it succeeds.
+    pub(super) fn succeed(&self, line: &str) {
+        wait_for(line, || self.tool(line).run().code == 0);
+    }
+
+    pub(super) fn first_cause(&self, id: &str, member: &str, text: &str) -> Finished {
+        first_cause(|| self.tool("diagnose -o json").run(), id, member, text)
+    }
+
+    /// Runs the command of the first cause, and ends the fault. Then all members must work and have the same data.
+    pub(super) fn remedy<T>(&self, diagnosed: &Finished, fault: T) {
+        let step = &diagnosed.json()["causes"][0]["remedy"]["now"][0];
+        assert_eq!(step["is_command"], true, "{diagnosed}");
+        self.succeed(
+            step["text"]
+                .as_str()
+                .unwrap()
+                .strip_prefix("etcdtool ")
+                .unwrap(),
+        );
+        wait_for("m1 to follow", || {
+            let health = self.tool("health --sample 0 -o table").run();
+            let text = health.stdout_text();
+            text.contains(" leads in term ") && !text.contains("m1 leads")
+        });
+        drop(fault);
+        self.set_network(|_, _| Link::Good);
+        self.succeed("endpoint health");
+        self.succeed("health --sample 0 --deep --fail-on critical");
+        assert_eq!(
+            self.tool("get k --print-value-only").run().stdout_text(),
+            "v\n"
+        );
+    }
+
+    pub(super) fn slow_disk(&self, place: usize, delay: &str) -> SlowDisk {
+        let disk = SlowDisk::of(self.members.pid(place), delay);
+        disk.expect("strace is missing or not allowed")
+    }
+
+    /// Stops a member for 90 of 100 ms, as a CPU limit does.
+    pub(super) fn limit_cpu(&self, place: usize) -> Repeated {
+        let pid = Pid::from_raw(self.members.pid(place)).unwrap();
+        Repeated::start(1, move || {
+            for (signal, time) in [(Signal::STOP, 90), (Signal::CONT, 10)] {
+                let _ = kill_process(pid, signal);
+                sleep(Duration::from_millis(time));
+            }
+        })
+    }
+}
+
+impl Drop for Lab {
+    /// Ends the threads that wait at a cut link.
+    fn drop(&mut self) {
+        self.set_network(|_, _| Link::Good);
+    }
+}
+
+/// Threads that repeat a step until this is dropped.
+pub(super) struct Repeated {
+    is_over: Arc<AtomicBool>,
+    threads: Vec<thread::JoinHandle<()>>,
+}
+
+impl Repeated {
+    pub(super) fn start(threads: usize, step: impl Fn() + Clone + Send + 'static) -> Self {
+        let is_over = Arc::new(AtomicBool::new(false));
+        let threads = (0..threads).map(|_| {
+            let (is_over, step) = (Arc::clone(&is_over), step.clone());
+            thread::spawn(move || {
+                while !is_over.load(Ordering::SeqCst) {
+                    step();
+                }
+            })
+        });
+        let threads = threads.collect();
+        Self { is_over, threads }
+    }
+}
+
+impl Drop for Repeated {
+    fn drop(&mut self) {
+        self.is_over.store(true, Ordering::SeqCst);
+        self.threads
+            .drain(..)
+            .for_each(|thread| drop(thread.join()));
+    }
+}

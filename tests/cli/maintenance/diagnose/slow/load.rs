@@ -1,0 +1,148 @@
+//! Clients that overload a cluster, and a compaction.
+
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use etcdtool::base::Reporter;
+use etcdtool::client::{Connection, Deadline, grant_lease};
+use futures_util::future::join_all;
+use rustix::process::Signal;
+
+use super::lab::{Lab, Repeated, causes, first_cause, syncs};
+use crate::support::{Running, block_on, connection_to, newest, offline_line, versions};
+
+/// A load needs the whole machine to reach its rate.
+fn alone() -> MutexGuard<'static, ()> {
+    static MACHINE: Mutex<()> = Mutex::new(());
+    MACHINE.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+fn connect(url: &str) -> Connection {
+    let reporter = Reporter::new(Box::new(std::io::sink()), "test", true, 0);
+    connection_to(&[url], Deadline::never(), reporter)
+}
+
+fn bench(lab: &Lab, place: usize, line: &str) -> Running {
+    let line = format!("bench {line} --duration 10m --yes --command-timeout 1m");
+    Running::start(lab.tool_at(place, &line))
+}
+
+#[test]
+#[ignore = "make test-incidents"]
+fn flood_of_writes_is_named_with_its_prefix() {
+    let _alone = alone();
+    for version in versions() {
+        let lab = Lab::start(&version, 3, syncs(&version));
+        let _load = bench(&lab, 1, "put --clients 1000 --prefix /jobs/queue/");
+        lab.first_cause("write-flood", "m2", "the prefix /jobs/queue/");
+    }
+}
+
+#[test]
+#[ignore = "make test-incidents"]
+fn writes_that_wait_for_a_slow_disk_are_no_flood() {
+    let _alone = alone();
+    let lab = Lab::start(&newest(), 3, syncs(&newest()));
+    let _disk = lab.slow_disk(0, "120ms");
+    let _load = bench(&lab, 1, "put --clients 300 --rate 700");
+    let found = lab.first_cause("disk-slow", "m1", "");
+    assert!(
+        !causes(&found)
+            .iter()
+            .any(|it| it.starts_with("write-flood")),
+        "{found}"
+    );
+}
+
+#[test]
+#[ignore = "make test-incidents"]
+fn many_watchers_are_named_with_their_prefix() {
+    let _alone = alone();
+    let lab = Lab::start(&newest(), 3, &[]);
+    let _load = bench(
+        &lab,
+        1,
+        "watch --watchers 2000 --streams 4 --rate 10 --value-size 8 --prefix /config/all/",
+    );
+    lab.first_cause("many-watchers", "m2", "the prefix /config/all/");
+}
+
+#[test]
+#[ignore = "make test-incidents"]
+fn large_ranges_are_named() {
+    let _alone = alone();
+    let lab = Lab::start(&newest(), 3, &[]);
+    for key in 0..20 {
+        let put = lab.tool(&format!("put large/{key} --command-timeout 1m"));
+        put.stdin(vec![b'v'; 1_000_000]).run().expect(0);
+    }
+    let url = &lab.members.client_urls[1];
+    let line = format!("get large/ --prefix --print-value-only --endpoints {url}");
+    let _load = Repeated::start(2, move || {
+        let mut get = offline_line(&line).command();
+        get.stdout(std::process::Stdio::null()).status().unwrap();
+    });
+    let found = lab.first_cause("large-ranges", "m2", "read in pages");
+    assert!(found.stdout_text().contains("add the log of m2"), "{found}");
+}
+
+#[test]
+#[ignore = "make test-incidents"]
+fn storm_of_logins_is_named() {
+    let _alone = alone();
+    let lab = Lab::start(&newest(), 3, &[]);
+    lab.tool("user add root:secret").run().expect(0);
+    lab.tool("auth enable").run().expect(0);
+    let line = format!(
+        "get k --user root:secret --endpoints {}",
+        lab.members.client_urls[1]
+    );
+    let _load = Repeated::start(8, move || drop(offline_line(&line).run()));
+    let diagnose = || lab.tool("diagnose -o json --user root:secret").run();
+    first_cause(diagnose, "login-storm", "m2", "log-ins per second");
+}
+
+#[test]
+#[ignore = "make test-incidents"]
+fn flood_of_leases_is_named() {
+    let _alone = alone();
+    let lab = Lab::start(&newest(), 3, &[]);
+    let url = lab.members.client_urls[0].clone();
+    let _load = Repeated::start(1, move || {
+        block_on(async {
+            let connection = connect(&url);
+            join_all((0..100).map(|_| grant_lease(&connection, 3, 0))).await;
+        });
+        std::thread::sleep(std::time::Duration::from_millis(200));
+    });
+    lab.first_cause("lease-flood", "m1", "leases expire per second");
+}
+
+#[test]
+#[ignore = "make test-incidents"]
+fn watcher_that_does_not_read_is_named() {
+    let _alone = alone();
+    let lab = Lab::start(&newest(), 3, &[]);
+    let mut watch = Running::start(lab.tool_at(1, "watch --prefix --rev 1 k"));
+    watch.line();
+    watch.send(Signal::STOP);
+    // More than the buffers between the member and the client hold.
+    lab.succeed("bench put --prefix k/ --total 2000 --value-size 20000 --yes");
+    lab.first_cause("slow-watcher", "m2", "1 watcher is behind");
+}
+
+#[test]
+#[ignore = "make test-incidents"]
+fn long_compaction_is_named() {
+    let _alone = alone();
+    let flags = [
+        "--compaction-batch-limit=1",
+        "--compaction-sleep-interval=1us",
+        "--unsafe-no-fsync=false",
+    ];
+    let lab = Lab::start(&newest(), 1, &flags);
+    let load = "bench txn --txn-ops 100 --total 2000 --keys 10000 --value-size 1 --yes --command-timeout 1m";
+    lab.succeed(load);
+    let revision = lab.tool("put k v -o json").run().json()["header"]["revision"].to_string();
+    lab.tool(&format!("compaction {revision}")).run().expect(0);
+    lab.first_cause("compaction", "m1", "has locked its database");
+}

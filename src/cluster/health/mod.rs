@@ -35,7 +35,7 @@ pub use observation::{
 };
 pub use performance::failure_level;
 pub use replication::leader;
-pub(in crate::cluster) use slowness::{Compared, is_slow_by_itself};
+pub(in crate::cluster) use slowness::{Compared, has_backlog};
 pub use timing::Latency;
 pub use work::Work;
 

@@ -149,11 +149,15 @@ impl Compared<'_> {
     }
 }
 
-/// Whether reads can wait for something else than the network.
-pub(in crate::cluster) fn is_slow_by_itself(member: &Member) -> bool {
+/// Whether reads wait for log entries that the member has not applied.
+pub(in crate::cluster) fn has_backlog(member: &Member) -> bool {
     let status = member.status.as_ref();
-    let backlog = status.map_or(0, |it| it.raft_index.saturating_sub(it.raft_applied_index));
-    backlog > MAX_BACKLOG
+    status.is_ok_and(|it| it.raft_index.saturating_sub(it.raft_applied_index) > MAX_BACKLOG)
+}
+
+/// Whether reads can wait for something else than the network.
+fn is_slow_by_itself(member: &Member) -> bool {
+    has_backlog(member)
         || member.status.is_ok() && member.metrics.is_err()
         || CPU(member).is_some_and(|it| it >= DELAY.warning)
         || DISK(member).is_some_and(|it| it >= WAL_FSYNC_MEAN.warning)

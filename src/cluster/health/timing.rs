@@ -45,6 +45,8 @@ pub struct Latency {
     pub reads: usize,
     /// Number of reads that took 200 ms more than the fastest one.
     pub late_reads: usize,
+    /// The median of how much more they took.
+    pub late_by: Option<f64>,
     /// Whether a read got no response.
     pub has_stalled: bool,
     /// The median of the writes. Only the leader has it.
@@ -69,12 +71,15 @@ impl Timing {
         );
         let has_stalled = reads.as_ref().is_err_and(|it| it.kind() != Kind::Refused);
         let [checks, reads, writes] = [checks, reads, writes].map(Result::unwrap_or_default);
-        let late = reads.first().map_or(0.0, |it| it + RETRANSMISSION);
+        let fastest = reads.first().copied().unwrap_or_default();
+        let late = reads.iter().map(|it| it - fastest);
+        let late: Vec<_> = late.filter(|it| *it >= RETRANSMISSION).collect();
         let latency = Latency {
             slowest_check: checks.last().copied(),
             read: (!reads.is_empty()).then(|| reads.iter().sum::<f64>() / reads.len() as f64),
             reads: reads.len(),
-            late_reads: reads.iter().filter(|it| **it >= late).count(),
+            late_reads: late.len(),
+            late_by: median(&late),
             has_stalled,
             write: median(&writes),
         };

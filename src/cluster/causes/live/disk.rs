@@ -5,8 +5,8 @@ use crate::base::counted;
 use crate::cluster::causes::{Cause, Step};
 use crate::cluster::health::{Member, readable};
 
-/// A lack of CPU delays syncs, too. They must take this many times as long as that delay.
-const MIN_CPU_RATIO: f64 = 4.0;
+/// A lack of CPU delays syncs, too, but less than responses. Syncs must take this many times as long as that delay.
+const MIN_CPU_RATIO: f64 = 1.5;
 /// In seconds: load does not explain syncs that are so slow at one member alone, or at all members.
 const VERY_SLOW: [f64; 2] = [0.05, 0.1];
 /// The metrics have no times. With at least one stall in this many seconds of uptime, stalls are recent or regular.

@@ -2,12 +2,12 @@
 
 use super::subject::{Subject, is_stalled, move_leader, receives, sends};
 use crate::cluster::causes::{Cause, Step};
-use crate::cluster::health::{Member, is_slow_by_itself, readable};
+use crate::cluster::health::{Member, has_backlog, readable};
 
 /// In seconds: etcd's default heartbeat interval.
 const GOOD_ROUND_TRIP: f64 = 0.1;
-/// In seconds: a pause of a process or a disk from which on it can explain late reads.
-const PAUSE: f64 = 0.1;
+/// The network is blamed only for this many times what the CPU or the disk of a member explains.
+const MIN_RATIO: f64 = 2.0;
 const MIN_LATE_READS: usize = 3;
 
 const REPAIR: &str = "repair the network between the members";
@@ -70,11 +70,11 @@ fn involved<'a>(it: &'a Subject<'_>) -> impl Iterator<Item = &'a Member> {
 
 pub(super) fn delay(it: &Subject<'_>) -> Option<Cause> {
     let (time, partner) = it.round_trip().filter(|it| it.0 >= GOOD_ROUND_TRIP)?;
-    if involved(it).any(is_slow_by_itself) || it.members.len() == 1 {
+    if it.members.len() == 1 || involved(it).any(|it| time < typical_pause(it) * MIN_RATIO) {
         return None;
     }
     let evidence = format!(
-        "a round trip to {partner} takes about {}, while disks and CPUs are fast; good is below 100ms",
+        "a round trip to {partner} takes about {}, which disks and CPUs do not explain; good is below 100ms",
         readable(time)
     );
     let cause = it.with_effect(
@@ -93,13 +93,15 @@ pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
     let affected = followers.filter(|_| is_common).chain([it.member]);
     let late_reads: usize = affected.clone().map(late).sum();
     let is_blamed = is_common || !it.leads() && it.leader.is_some_and(|it| late(it) == 0);
-    if !is_blamed || late_reads < MIN_LATE_READS || involved(it).any(has_paused) {
+    let late_by = affected.clone().filter_map(|it| it.latency.late_by).reduce(f64::min)?;
+    let is_explained = involved(it).any(|it| late_by < longest_pause(it) * MIN_RATIO);
+    if !is_blamed || late_reads < MIN_LATE_READS || is_explained {
         return None;
     }
     let reads: usize = affected.map(|it| it.latency.reads).sum();
     let through = if is_common { "all members" } else { it.name() };
     let cause = it.cause("the network link of", "loses or delays packets").evidence(format!(
-        "{late_reads} of {reads} reads through {through} were at least 200ms late, while disks and CPUs were fast"
+        "{late_reads} of {reads} reads through {through} were about {} late, which disks and CPUs do not explain", readable(late_by)
     ));
     Some(
         it.with_bypass(it.with_effect(cause))
@@ -107,17 +109,25 @@ pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
     )
 }
 
-/// Whether the member itself was slow at any time of the sample.
-fn has_paused(member: &Member) -> bool {
-    let activity = member
-        .metrics
-        .as_ref()
-        .map(|it| it.activity)
-        .unwrap_or_default();
-    let pauses = [
-        member.latency.slowest_check,
-        activity.wal_fsync_p99,
-        activity.backend_commit_p99,
-    ];
-    is_slow_by_itself(member) || pauses.into_iter().flatten().any(|it| it >= PAUSE)
+/// The time that a read typically waits for the member itself: twice for its CPU, and for its disk. Infinite if that is unknown.
+fn typical_pause(member: &Member) -> f64 {
+    let delay = 2.0 * member.delay_seconds.unwrap_or(0.0);
+    match &member.metrics {
+        _ if has_backlog(member) => f64::INFINITY,
+        Ok(metrics) => {
+            let syncs = metrics.work.as_ref().map(|it| it.sync_seconds);
+            let activity = metrics.activity;
+            let disk = [syncs, activity.wal_fsync_mean, activity.backend_commit_p99];
+            delay + disk.into_iter().flatten().fold(0.0, f64::max)
+        }
+        Err(_) if member.is_up() => f64::INFINITY,
+        Err(_) => 0.0,
+    }
+}
+
+/// The same at the worst moment of the sample.
+fn longest_pause(member: &Member) -> f64 {
+    let sync = member.metrics.as_ref().ok().and_then(|it| it.activity.wal_fsync_p99);
+    let pauses = [member.latency.slowest_check, sync].into_iter().flatten();
+    pauses.fold(typical_pause(member), f64::max)
 }

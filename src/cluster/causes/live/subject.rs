@@ -4,7 +4,7 @@ use std::ops::Deref;
 
 use crate::base::shell_word;
 use crate::cluster::causes::{Cause, Step};
-use crate::cluster::health::{Compared, Member, ProblemKind, is_slow_by_itself, readable};
+use crate::cluster::health::{Compared, Member, ProblemKind, readable};
 
 /// In bytes per second. Heartbeats and the timed reads need more, and the keep-alives of an open connection less.
 const MIN_TRAFFIC: f64 = 100.0;
@@ -74,9 +74,10 @@ impl<'a> Subject<'a> {
 
     /// Adds the step that keeps this member from slowing clients down, if another member is in a better state.
     pub(super) fn with_bypass(&self, cause: Cause) -> Cause {
-        let fit = self
-            .others()
-            .filter(|it| !is_stalled(it) && !is_slow_by_itself(it));
+        let fit = self.others().filter(|&member| {
+            let other = Compared { member, ..self.compared };
+            !is_stalled(member) && other.cpu_shortage().is_none() && other.slow_syncs().is_none()
+        });
         let read = |member: &Member| member.latency.read.unwrap_or(f64::INFINITY);
         match fit.min_by(|one, other| read(one).total_cmp(&read(other))) {
             Some(fastest) if self.leads() => cause.now(move_leader(fastest)),

@@ -8,12 +8,12 @@ use crate::support::{
     words,
 };
 
-const DELAY: Link = Link::Delayed(Duration::from_millis(150));
+const DELAY: Link = Link::Delayed(Duration::from_millis(200));
 
-/// As if TCP had to send one of 20 packets again.
+/// As if TCP had to send one of 40 packets again, and more than once.
 fn lossy() -> Link {
-    if fastrand::u8(..20) == 0 {
-        Link::Delayed(Duration::from_millis(300))
+    if fastrand::u8(..40) == 0 {
+        Link::Delayed(Duration::from_millis(600))
     } else {
         Link::Good
     }
@@ -41,9 +41,9 @@ fn slow_disk_of_a_follower_slows_only_its_clients() {
 
 #[test]
 #[ignore = "make test-incidents"]
-fn slow_disks_of_all_members_are_one_cause() {
+fn leader_is_not_moved_if_all_disks_are_slow() {
     let lab = Lab::start(&newest(), 3, syncs(&newest()));
-    let _disks = [0, 1, 2].map(|place| lab.slow_disk(place, "50ms"));
+    let _disks = [0, 1, 2].map(|place| lab.slow_disk(place, "120ms"));
     let found = lab.first_cause("disk-slow", "m1", "faster disk");
     assert!(!found.stdout_text().contains("move-leader"), "{found}");
 }
@@ -142,7 +142,8 @@ fn lossy_link_is_found_at_a_follower_and_at_the_leader() {
             Link::Good
         }
     });
-    lab.first_cause("peer-loss", "m3", "reads through m3");
+    let diagnose = || lab.tool("diagnose --sample 6s -o json").run();
+    first_cause(diagnose, "peer-loss", "m3", "reads through m3");
     lab.set_network(|from, to| {
         if from == 0 || to == 0 {
             lossy()
@@ -150,7 +151,7 @@ fn lossy_link_is_found_at_a_follower_and_at_the_leader() {
             Link::Good
         }
     });
-    let found = lab.first_cause("peer-loss", "m1", "move-leader");
+    let found = first_cause(diagnose, "peer-loss", "m1", "move-leader");
     lab.remedy(&found, ());
 }
 
@@ -190,7 +191,7 @@ fn defragmentation_is_told_from_a_dead_member() {
 #[ignore = "make test-incidents"]
 fn three_faults_among_five_members_are_three_causes() {
     let lab = Lab::start(&newest(), 5, syncs(&newest()));
-    let _disk = lab.slow_disk(1, "120ms");
+    let _disk = lab.slow_disk(1, "250ms");
     let _limit = lab.limit_cpu(2);
     lab.set_network(|from, to| {
         if from == 4 || to == 4 {

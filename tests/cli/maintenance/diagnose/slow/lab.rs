@@ -166,11 +166,11 @@ impl Lab {
         disk.expect("strace is missing or not allowed")
     }
 
-    /// Stops a member for 90 of 100 ms, as a CPU limit does.
+    /// Stops a member for 190 of 200 ms, as a CPU limit does.
     pub(super) fn limit_cpu(&self, place: usize) -> Repeated {
         let pid = Pid::from_raw(self.members.pid(place)).unwrap();
         Repeated::start(1, move || {
-            for (signal, time) in [(Signal::STOP, 90), (Signal::CONT, 10)] {
+            for (signal, time) in [(Signal::STOP, 190), (Signal::CONT, 10)] {
                 let _ = kill_process(pid, signal);
                 sleep(Duration::from_millis(time));
             }

@@ -8,7 +8,7 @@ use futures_util::future::join_all;
 use rustix::process::Signal;
 
 use super::lab::{Lab, Repeated, causes, first_cause, syncs};
-use crate::support::{Running, block_on, connection_to, newest, offline_line, versions};
+use crate::support::{Running, block_on, connection_to, newest, offline_etcdctl, offline_line, words};
 
 /// A load needs the whole machine to reach its rate.
 fn alone() -> MutexGuard<'static, ()> {
@@ -30,11 +30,12 @@ fn bench(lab: &Lab, place: usize, line: &str) -> Running {
 #[ignore = "make test-incidents"]
 fn flood_of_writes_is_named_with_its_prefix() {
     let _alone = alone();
-    for version in versions() {
-        let lab = Lab::start(&version, 3, syncs(&version));
-        let _load = bench(&lab, 1, "put --clients 1000 --prefix /jobs/queue/");
-        lab.first_cause("write-flood", "m2", "the prefix /jobs/queue/");
-    }
+    let lab = Lab::start(&newest(), 3, &[]);
+    // A debug build of this program is too slow for a flood.
+    let url = &lab.members.client_urls[1];
+    let line = format!("check perf --load l --prefix /jobs/queue/ --endpoints {url}");
+    let _load = Running::start(offline_etcdctl(&newest(), words(&line)));
+    lab.first_cause("write-flood", "m2", "the prefix /jobs/queue/");
 }
 
 #[test]

@@ -144,6 +144,8 @@ impl Target<'_> {
             .0
             .status()
             .is_some_and(|it| it.leader == self.0.member.id);
+        // A read otherwise waits longer for a member that seems busy, which is the very case to explain.
+        let bounded = connection.with_fixed_timeout(connection.command_timeout());
         let probes = Probes {
             reads: !self.0.member.is_learner && self.0.is_healthy(),
             writes: scope.causes && leads,
@@ -153,7 +155,7 @@ impl Target<'_> {
             measured.timing,
             measured.certificates,
         ) = tokio::join!(
-            self.time_of_read(&connection),
+            self.time_of_read(if scope.causes { &bounded } else { &connection }),
             Timing::measure(&connection, scope.sample, probes),
             expiry::of_peer(&self.0.member, connector),
         );

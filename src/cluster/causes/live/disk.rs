@@ -25,19 +25,15 @@ pub(super) fn hangs(it: &Subject<'_>) -> Option<Cause> {
     if work.committed_entries > 1.0 || sends(it.member)? {
         return None;
     }
-    let cause = it
-        .cause("the disk of", "hangs")
-        .evidence(format!(
-            "it {input}, but saves no log entry and sends nothing"
-        ))
-        .now(Step::Advice(format!(
-            "stop {}, so that its clients fail over",
-            it.name()
-        )))
-        .then(Step::advice(
-            "repair the disk or its mount, and start the member again",
-        ));
-    Some(cause)
+    let evidence = format!("it {input}, but saves no log entry and sends nothing");
+    let mut cause = it.cause("the disk of", "hangs").evidence(evidence);
+    if it.others().next().is_some() {
+        let stop = format!("stop {}, so that its clients fail over", it.name());
+        cause = cause.now(Step::Advice(stop));
+    }
+    Some(cause.then(Step::advice(
+        "repair the disk or its mount, and restart the member",
+    )))
 }
 
 /// Comes before the rules for load: requests pile up behind a slow disk, which looks like too many of them.

@@ -3,7 +3,7 @@
 use super::disk::stalls;
 use super::subject::is_stalled;
 use crate::cluster::causes::{Cause, Gap, MEMBER_DOWN, NO_QUORUM};
-use crate::cluster::health::{Finding, Level, Member, Observation, readable};
+use crate::cluster::health::{Finding, Level, Member, Observation, ProblemKind, readable};
 
 /// The checks of `health` whose warnings show a slow or broken cluster. The others are about its future.
 const SYMPTOMS: [&str; 9] = [
@@ -14,6 +14,7 @@ const SLOW_REQUEST: f64 = 0.1;
 /// With fewer log entries during the sample, the disks have had too little to do.
 const MIN_ENTRIES: f64 = 5.0;
 
+const LOG_IN: &str = "log in with --user, best as a user with the role root";
 const LOGS: &str = "add the logs of the members with --log FILE";
 
 pub(super) fn find(seen: &Observation, findings: &[Finding], causes: &[Cause]) -> Vec<Gap> {
@@ -27,8 +28,10 @@ pub(super) fn find(seen: &Observation, findings: &[Finding], causes: &[Cause]) -
         }
         Ok(members) => members,
         Err(problem) => {
-            let needs =
-                "set --endpoints to a member that runs, or use --log FILE and --data-dir DIR";
+            let needs = match problem.kind {
+                ProblemKind::Refused => LOG_IN,
+                _ => "set --endpoints to a member that runs, or use --log FILE and --data-dir DIR",
+            };
             return vec![essential(format!("the cluster: {}", problem.reason), needs)];
         }
     };
@@ -73,7 +76,7 @@ fn unknown(finding: &Finding) -> Option<Gap> {
         _ if finding.level != Level::Unknown => return None,
         "metrics" => "name the values of --listen-metrics-urls with --metrics-url",
         "members" => "run the command where it reaches each member",
-        "quorum" | "status" => "log in as a user with the role root",
+        "quorum" | "status" => LOG_IN,
         "leader" => LOGS,
         _ => return None,
     };

@@ -93,7 +93,10 @@ pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
     let affected = followers.filter(|_| is_common).chain([it.member]);
     let late_reads: usize = affected.clone().map(late).sum();
     let is_blamed = is_common || !it.leads() && it.leader.is_some_and(|it| late(it) == 0);
-    let late_by = affected.clone().filter_map(|it| it.latency.late_by).reduce(f64::min)?;
+    let late_by = affected
+        .clone()
+        .filter_map(|it| it.latency.late_by)
+        .reduce(f64::min)?;
     let is_explained = involved(it).any(|it| late_by < longest_pause(it) * MIN_RATIO);
     if !is_blamed || late_reads < MIN_LATE_READS || is_explained {
         return None;
@@ -127,7 +130,11 @@ fn typical_pause(member: &Member) -> f64 {
 
 /// The same at the worst moment of the sample.
 fn longest_pause(member: &Member) -> f64 {
-    let sync = member.metrics.as_ref().ok().and_then(|it| it.activity.wal_fsync_p99);
+    let sync = member
+        .metrics
+        .as_ref()
+        .ok()
+        .and_then(|it| it.activity.wal_fsync_p99);
     let pauses = [member.latency.slowest_check, sync].into_iter().flatten();
     pauses.fold(typical_pause(member), f64::max)
 }

@@ -21,16 +21,22 @@ pub(super) fn member_down(it: &Subject<'_>) -> Option<Cause> {
     if it.leader.and_then(|leader| receives(leader, it.member)) == Some(true) {
         return None;
     }
-    let state = if it.member.name.is_empty() {
-        "was added, but has never started"
+    let (state, step) = if it.member.name.is_empty() {
+        (
+            "was added, but has never started",
+            "start it, or remove it from the cluster".to_owned(),
+        )
     } else {
-        "is down"
+        (
+            "is down",
+            format!("start {}, or restart it if its process runs", it.name()),
+        )
     };
-    let cause = it.cause("", state).evidence(&problem.reason);
-    Some(cause.now(Step::Advice(format!(
-        "start {}, or restart it if its process runs",
-        it.name()
-    ))))
+    Some(
+        it.cause("", state)
+            .evidence(&problem.reason)
+            .now(Step::Advice(step)),
+    )
 }
 
 pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {

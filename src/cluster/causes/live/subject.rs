@@ -75,7 +75,10 @@ impl<'a> Subject<'a> {
     /// Adds the step that keeps this member from slowing clients down, if another member is in a better state.
     pub(super) fn with_bypass(&self, cause: Cause) -> Cause {
         let fit = self.others().filter(|&member| {
-            let other = Compared { member, ..self.compared };
+            let other = Compared {
+                member,
+                ..self.compared
+            };
             !is_stalled(member) && other.cpu_shortage().is_none() && other.slow_syncs().is_none()
         });
         let read = |member: &Member| member.latency.read.unwrap_or(f64::INFINITY);

@@ -8,7 +8,9 @@ use futures_util::future::join_all;
 use rustix::process::Signal;
 
 use super::lab::{Lab, Repeated, causes, first_cause, syncs};
-use crate::support::{Running, block_on, connection_to, newest, offline_etcdctl, offline_line, words};
+use crate::support::{
+    Running, block_on, connection_to, newest, offline_etcdctl, offline_line, words,
+};
 
 /// A load needs the whole machine to reach its rate.
 fn alone() -> MutexGuard<'static, ()> {
@@ -91,8 +93,14 @@ fn large_ranges_are_named() {
 fn storm_of_logins_is_named() {
     let _alone = alone();
     let lab = Lab::start(&newest(), 3, &[]);
-    lab.tool("user add root:secret").run().expect(0);
-    lab.tool("auth enable").run().expect(0);
+    for line in [
+        "user add root:secret",
+        "role add root",
+        "user grant-role root root",
+        "auth enable",
+    ] {
+        lab.succeed(line);
+    }
     let line = format!(
         "get k --user root:secret --endpoints {}",
         lab.members.client_urls[1]

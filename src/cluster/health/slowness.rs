@@ -42,11 +42,17 @@ pub(in crate::cluster) struct Compared<'a> {
 }
 
 impl Compared<'_> {
-    /// The delay of its responses and the highest one of the others, if it lacks CPU.
+    /// The delay of its responses and that of most others, if it lacks CPU. Among five members, two can be slow at once.
     pub(in crate::cluster) fn cpu_shortage(&self) -> Option<[f64; 2]> {
-        let (delay, slowest) = (CPU(self.member)?, self.slowest_other(CPU)?);
-        let is_short = DELAY.severity(delay) != Severity::Normal && delay > slowest * MIN_RATIO;
-        is_short.then_some([delay, slowest])
+        let mut others: Vec<_> = self.others(CPU).map(|(_, it)| it).collect();
+        others.sort_by(f64::total_cmp);
+        self.delay_beyond(*others.get(others.len() / 2)?)
+    }
+
+    fn delay_beyond(&self, others: f64) -> Option<[f64; 2]> {
+        let delay = CPU(self.member)?;
+        let is_short = DELAY.severity(delay) != Severity::Normal && delay > others * MIN_RATIO;
+        is_short.then_some([delay, others])
     }
 
     /// The mean duration of its syncs if they are slow, and whether they stand out from those of the others.
@@ -78,9 +84,9 @@ impl Compared<'_> {
     }
 
     fn cpu(&self) -> Option<Finding> {
-        let Some([own, others]) = self.cpu_shortage().map(|it| it.map(readable)) else {
-            let delay = self.slowest_other(CPU).and(CPU(self.member));
-            let own = readable(delay.filter(|_| self.leads())?);
+        let shortage = self.delay_beyond(self.slowest_other(CPU)?);
+        let Some([own, others]) = shortage.map(|it| it.map(readable)) else {
+            let own = readable(CPU(self.member).filter(|_| self.leads())?);
             let message = format!("leads, and typically delays its responses by {own}");
             return Some(Finding::of(self.member, Level::Ok, "cpu", message));
         };

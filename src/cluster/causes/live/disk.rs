@@ -7,6 +7,8 @@ use crate::cluster::health::{Member, readable};
 
 /// A lack of CPU delays syncs, too, but less than responses. Syncs must take this many times as long as that delay.
 const MIN_CPU_RATIO: f64 = 1.5;
+/// The same at a member that lacks CPU: a limit stops it in the middle of a sync.
+const MIN_LIMITED_CPU_RATIO: f64 = 4.0;
 /// In seconds: load does not explain syncs that are so slow at one member alone, or at all members.
 const VERY_SLOW: [f64; 2] = [0.05, 0.1];
 /// The metrics have no times. With at least one stall in this many seconds of uptime, stalls are recent or regular.
@@ -62,7 +64,10 @@ fn slow_syncs(it: &Subject<'_>) -> Option<(f64, bool)> {
     let (sync, stands_out) = it.slow_syncs().or(few.map(|it| (it.sync_seconds, false)))?;
     let share = if stands_out { 0.2 } else { 0.5 };
     let is_steady = work.is_none_or(|it| it.slow_syncs >= (it.syncs * share).max(2.0));
-    let is_own = sync > it.member.delay_seconds.unwrap_or(0.0) * MIN_CPU_RATIO;
+    let ratio = it
+        .cpu_shortage()
+        .map_or(MIN_CPU_RATIO, |_| MIN_LIMITED_CPU_RATIO);
+    let is_own = sync > it.member.delay_seconds.unwrap_or(0.0) * ratio;
     (is_steady && is_own).then_some((sync, stands_out))
 }
 

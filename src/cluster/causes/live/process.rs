@@ -44,7 +44,7 @@ pub(super) fn compaction(it: &Subject<'_>) -> Option<Cause> {
 pub(super) fn cpu(it: &Subject<'_>) -> Option<Cause> {
     let [own, others] = it.cpu_shortage()?.map(readable);
     let mut cause = it.cause("", "lacks CPU").evidence(format!(
-        "it typically delays its responses by {own}, the others by {others} at most"
+        "it typically delays its responses by {own}, most others by {others} or less"
     ));
     let cores = it
         .member

@@ -1,5 +1,6 @@
 //! Clients that overload a cluster, and a compaction.
 
+use std::cell::{Cell, RefCell};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use etcdtool::base::Reporter;
@@ -35,9 +36,20 @@ fn flood_of_writes_is_named_with_its_prefix() {
     let lab = Lab::start(&newest(), 3, &[]);
     // A debug build of this program is too slow for a flood.
     let url = &lab.members.client_urls[1];
-    let line = format!("check perf --load l --prefix /jobs/queue/ --endpoints {url}");
-    let _load = Running::start(offline_etcdctl(&newest(), words(&line)));
-    lab.first_cause("write-flood", "m2", "the prefix /jobs/queue/");
+    let start = |round: u32| {
+        let line = format!("check perf --load l --prefix /jobs/queue/{round}/ --endpoints {url}");
+        Running::start(offline_etcdctl(&newest(), words(&line)))
+    };
+    let (load, round) = (RefCell::new(start(0)), Cell::new(0_u32));
+    let diagnose = || {
+        // The load of etcdctl ends after a minute.
+        round.set(round.get() + 1);
+        if round.get().is_multiple_of(6) {
+            drop(load.replace(start(round.get())));
+        }
+        lab.tool("diagnose -o json").run()
+    };
+    first_cause(diagnose, "write-flood", "m2", "the prefix /jobs/queue/");
 }
 
 #[test]

@@ -34,6 +34,8 @@ pub struct Work {
     pub pending_proposals: f64,
     /// Watchers that are behind: the lower number of both samples.
     pub slow_watchers: f64,
+    /// Events that wait for their clients: the lower number of both samples.
+    pub unsent_events: f64,
     /// Log entries that the member has saved and seen committed during the sample.
     pub committed_entries: f64,
     /// Syncs of the log during the sample.
@@ -78,6 +80,7 @@ impl Work {
         let sent = rate("etcd_network_client_grpc_sent_bytes_total");
         let [pending_before, pending] = both("etcd_server_proposals_pending");
         let [slow_before, slow] = both("etcd_debugging_mvcc_slow_watcher_total");
+        let [unsent_before, unsent] = both("etcd_debugging_mvcc_pending_events_total");
         let syncs = last.count_above(WAL_FSYNC, 0.0) - first.count_above(WAL_FSYNC, 0.0);
         Some(Self {
             cpu: rate("process_cpu_seconds_total"),
@@ -89,6 +92,7 @@ impl Work {
             lease_expiry_rate: rate("etcd_debugging_server_lease_expired_total"),
             pending_proposals: pending.max(pending_before),
             slow_watchers: slow.min(slow_before),
+            unsent_events: unsent.min(unsent_before),
             committed_entries: (rate("etcd_server_proposals_committed_total") * seconds).round(),
             syncs,
             slow_syncs: last.count_above(WAL_FSYNC, 0.016) - first.count_above(WAL_FSYNC, 0.016),

@@ -18,6 +18,8 @@ const EXPIRED_LEASES: f64 = 50.0;
 /// Per second, in the whole cluster.
 const WRITES: f64 = 500.0;
 const WAITING_WRITES: f64 = 50.0;
+/// The buffer of a watch stream holds 128 responses. A watcher that is behind without a full one only catches up.
+const UNSENT_EVENTS: f64 = 100.0;
 
 /// Adds the effect and the remedy that all kinds of load have.
 fn overload(it: &Subject<'_>, cause: Cause, for_good: &str) -> Cause {
@@ -122,12 +124,16 @@ pub(super) fn writes(it: &Subject<'_>) -> Option<Cause> {
 }
 
 pub(super) fn slow_watcher(it: &Subject<'_>) -> Option<Cause> {
-    let work = it.member.work().filter(|it| it.slow_watchers > 0.0)?;
+    let work = it
+        .member
+        .work()
+        .filter(|it| it.slow_watchers > 0.0 && it.unsent_events >= UNSENT_EVENTS)?;
     let watchers = counted(work.slow_watchers as u64, "watcher is", "watchers are");
     let cause = it
         .cause("a client of", "does not read its events fast enough")
         .evidence(format!(
-            "{watchers} behind at the start and at the end of the sample"
+            "{watchers} behind at the start and at the end of the sample, and {:.0} events wait",
+            work.unsent_events
         ))
         .now(Step::advice(
             "restart the client; other clients are not slowed down",

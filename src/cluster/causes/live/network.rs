@@ -9,6 +9,8 @@ const GOOD_ROUND_TRIP: f64 = 0.1;
 /// The network is blamed only for this many times what the CPU or the disk of a member explains.
 const MIN_RATIO: f64 = 2.0;
 const MIN_LATE_READS: usize = 3;
+/// One pause of the leader makes a read late at every member.
+const MIN_LATE_READS_OF_EACH: usize = 2;
 
 const REPAIR: &str = "repair the network between the members";
 
@@ -88,8 +90,11 @@ pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
     let late = |member: &Member| member.latency.late_reads;
     let followers = it.others().filter(|it| it.latency.reads > 0);
     // The leader waits only for the fastest followers, so that its own reads hardly show its losses. Those of all followers do.
-    let is_common =
-        it.leads() && followers.clone().count() > 1 && followers.clone().all(|it| late(it) > 0);
+    let is_common = it.leads()
+        && followers.clone().count() > 1
+        && followers
+            .clone()
+            .all(|it| late(it) >= MIN_LATE_READS_OF_EACH);
     let affected = followers.filter(|_| is_common).chain([it.member]);
     let late_reads: usize = affected.clone().map(late).sum();
     let is_blamed = is_common || !it.leads() && it.leader.is_some_and(|it| late(it) == 0);

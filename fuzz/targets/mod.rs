@@ -9,6 +9,7 @@ mod backend;
 mod certificate;
 mod command_line;
 mod config_file;
+mod diagnosed_log;
 mod dns;
 mod duration;
 mod endpoint;
@@ -43,6 +44,7 @@ pub(crate) const TARGETS: &[Target] = &[
     ("certificate", certificate::run),
     ("command_line", command_line::run),
     ("config_file", config_file::run),
+    ("diagnosed_log", diagnosed_log::run),
     ("dns", dns::run),
     ("duration", duration::run),
     ("endpoint", endpoint::run),

@@ -11,6 +11,8 @@ pub mod downgrade;
 pub mod health;
 pub mod joining_member;
 pub mod load;
+pub mod logs;
+pub mod member_files;
 pub mod metrics;
 pub mod naming;
 pub mod new_members;

@@ -1,7 +1,9 @@
 //! The causes of a slow or broken cluster, each with its evidence and its remedy.
 
 mod live;
+mod start;
 
+pub use self::start::Sources;
 use super::health::{Member, Observation};
 
 /// The ID of a member that does not respond. Its log or its files can show why.

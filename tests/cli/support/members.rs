@@ -1,5 +1,7 @@
 //! A cluster whose members a test can stop and restart, also with another version.
 
+use std::cell::RefCell;
+use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Stdio};
 
@@ -70,6 +72,21 @@ impl Members {
 
     /// Starts a member that does not run, with the data that it has. Its flags override the usual ones.
     pub(crate) fn start_one(&mut self, place: usize, version: &Version, flags: &[&str]) {
+        self.start_by(&[], place, version, flags);
+    }
+
+    /// The same through another program, whose command line begins with `words`.
+    pub(crate) fn start_by(
+        &mut self,
+        words: &[&str],
+        place: usize,
+        version: &Version,
+        flags: &[&str],
+    ) {
+        let log = File::options()
+            .create(true)
+            .append(true)
+            .open(self.log(place));
         let name = |place: usize| format!("m{}", place + 1);
         let all = self.peer_urls.iter().enumerate();
         let all: Vec<_> = all
@@ -78,6 +95,7 @@ impl Members {
         let (client_url, peer_url) = (&self.client_urls[place], &self.peer_urls[place]);
         self.processes[place] = Some(spawn(|command| {
             command
+                .args(words)
                 .arg(version.program("etcd"))
                 .args(["--name", &name(place)])
                 .arg("--data-dir")
@@ -91,7 +109,7 @@ impl Members {
                 .args(flags)
                 .stdin(Stdio::null())
                 .stdout(Stdio::null())
-                .stderr(Stdio::null());
+                .stderr(log.unwrap());
         }));
     }
 
@@ -100,6 +118,20 @@ impl Members {
         let mut process = self.processes[place].take().unwrap();
         signal(process.id() as i32, Signal::TERM);
         process.wait().unwrap();
+    }
+
+    /// The file with the log of all starts of a member.
+    pub(crate) fn log(&self, place: usize) -> PathBuf {
+        self.folder.join(format!("m{}.log", place + 1))
+    }
+
+    /// Waits until a member ends by itself.
+    pub(crate) fn wait_for_end(&mut self, place: usize) {
+        let process = RefCell::new(self.processes[place].as_mut().unwrap());
+        wait_for("the member to end", || {
+            process.borrow_mut().try_wait().unwrap().is_some()
+        });
+        self.processes[place] = None;
     }
 
     /// The database file of a member.

@@ -1,5 +1,6 @@
 //! `diagnose`: the causes of a slow cluster, or of a member that does not start.
 
+mod files;
 pub mod output;
 mod prefix;
 
@@ -8,6 +9,7 @@ use std::time::Duration;
 
 use clap::Args;
 
+use self::files::FileOptions;
 use self::output::DiagnoseOutput;
 use crate::base::Outcome;
 use crate::base::error::Result;
@@ -23,6 +25,7 @@ Examples:
   etcdtool diagnose --sample 30s       # for a problem that comes and goes
   etcdtool diagnose --from bundle.json # saved by 'health --save'
   etcdtool diagnose -o json
+  journalctl -u etcd | etcdtool diagnose --data-dir /var/lib/etcd --log -
 
 Prints the causes, the most likely first, each with its evidence and a remedy. It changes nothing.
 Exit code 0 if nothing was found, 6 for a cause or if too little could be checked.";
@@ -39,6 +42,8 @@ pub struct DiagnoseArgs {
     /// Use the measurements in FILE, saved by 'health --save', instead of a cluster
     #[arg(long, value_name = "FILE", conflicts_with_all = ["sample", "metrics_url"])]
     from: Option<PathBuf>,
+    #[command(flatten)]
+    files: FileOptions,
 }
 
 impl DiagnoseArgs {
@@ -50,11 +55,17 @@ impl DiagnoseArgs {
 
 pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<DiagnoseOutput>()?;
-    let seen = observe(args, cx).await?;
-    let mut diagnosis = Diagnosis::of(&seen);
-    if !args.reads_file() {
+    let files = args.files.read(cx)?;
+    let seen = if args.files.are_alone(cx) && !args.reads_file() {
+        None
+    } else {
+        Some(observe(args, cx).await?)
+    };
+    let mut diagnosis = seen.as_ref().map(Diagnosis::of).unwrap_or_default();
+    if seen.is_some() && !args.reads_file() {
         Box::pin(prefix::add(&mut diagnosis, cx)).await;
     }
+    diagnosis.add(files.with(seen.as_ref()));
     let output = DiagnoseOutput::new(diagnosis, &cx.settings().cluster_flags());
     Outcome::of_verdict(printer.print(&output), output.failure())
 }

@@ -1,0 +1,26 @@
+//! The log of a member, as `diagnose --log` reads it.
+
+use etcdtool::cluster::causes::{Diagnosis, Sources, Step};
+use etcdtool::cluster::logs::MemberLog;
+use etcdtool::commands::maintenance::diagnose::output::DiagnoseOutput;
+
+use super::support::show;
+
+pub(super) fn run(bytes: &[u8]) {
+    let logs = [MemberLog::read("log", bytes)];
+    let mut diagnosis = Diagnosis::default();
+    diagnosis.add(Sources {
+        seen: None,
+        logs: &logs,
+        files: None,
+    });
+    // No log can show a quorum, so no remedy gives up data.
+    for step in diagnosis.causes.iter().flat_map(|it| &it.now) {
+        assert!(match step {
+            Step::Shell(command) => !command.starts_with("mv "),
+            Step::Tool(command) => !command.starts_with("member replace"),
+            Step::Advice(_) => true,
+        });
+    }
+    show(&DiagnoseOutput::new(diagnosis, ""), bytes.len() as u8);
+}

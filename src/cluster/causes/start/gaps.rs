@@ -1,0 +1,121 @@
+//! What the logs and the files leave open.
+
+use super::case::{Case, Sources};
+use crate::base::error::system_reason;
+use crate::cluster::causes::Gap;
+use crate::cluster::logs::Sign;
+use crate::cluster::member_files::State;
+
+fn gap(subject: impl Into<String>, needs: &str, is_essential: bool) -> Gap {
+    Gap {
+        subject: subject.into(),
+        needs: needs.to_owned(),
+        is_essential,
+    }
+}
+
+/// The sources that are missing or unusable.
+pub(super) fn of_sources(sources: Sources<'_>) -> Vec<Gap> {
+    let logs = sources.logs.iter().filter_map(|log| match &log.read_error {
+        Some(error) => {
+            let subject = format!("the end of {}: {}", log.source, system_reason(error));
+            Some(gap(
+                subject,
+                "give the whole log: its last start counts",
+                true,
+            ))
+        }
+        None if !log.has_entries => {
+            let subject = format!("{}: it has no line of etcd", log.source);
+            Some(gap(
+                subject,
+                "give etcd's standard error, as JSON or as the text of etcd 3.4",
+                true,
+            ))
+        }
+        None => None,
+    });
+    let cluster = sources.seen.is_none().then(|| {
+        gap(
+            "the cluster: no endpoints are set",
+            "add --endpoints",
+            false,
+        )
+    });
+    logs.chain(cluster).collect()
+}
+
+/// What is open about a member whose sources show no cause.
+pub(super) fn of_case(case: &Case<'_>) -> Vec<Gap> {
+    let mut gaps = Vec::from_iter(of_files(case).into_iter().chain(of_log(case)));
+    let is_reached = case.sources.seen.is_some_and(|it| it.members.is_ok());
+    if is_reached && case.members.is_empty() {
+        let subject = format!(
+            "the cluster of {}: the endpoints belong to another one",
+            case.who()
+        );
+        gaps.push(gap(subject, "set --endpoints to its cluster", true));
+    }
+    gaps
+}
+
+fn of_files(case: &Case<'_>) -> Option<Gap> {
+    let path = case.files?.data_dir.display();
+    Some(match case.state()? {
+        State::InUse => gap(
+            format!("the files in {path}: etcd runs on them"),
+            "stop etcd to have them checked",
+            !case.works() && case.log.is_none(),
+        ),
+        State::Unreadable(reason) => gap(
+            format!("the data directory: {reason}"),
+            "run this command as the user of etcd",
+            true,
+        ),
+        State::Empty => gap(
+            format!("{path}: it has no data of etcd"),
+            "check the path and its mount, and add --log",
+            true,
+        ),
+        State::NoWalDir | State::NoWalFiles => gap(
+            format!("{path}: it has no write-ahead log"),
+            "add --wal-dir if the member has that flag, and --log if it does not start",
+            true,
+        ),
+        _ if case.log.is_some() || case.works() => return None,
+        _ => gap(
+            format!(
+                "the flags, ports and peers of {}: its files are intact",
+                case.who()
+            ),
+            "add --log",
+            false,
+        ),
+    })
+}
+
+fn of_log(case: &Case<'_>) -> Option<Gap> {
+    let (source, who) = (&case.log?.source, case.who());
+    if case.works() || case.has(Sign::Ready) {
+        None
+    } else if case.has(Sign::Waits) {
+        Some(gap(
+            format!("why {who} gets no answer from a majority"),
+            "add the --log of another member",
+            true,
+        ))
+    } else if case.has(Sign::Start) {
+        let subject = format!("the last start of {who}: {source} ends before it succeeds or fails");
+        Some(gap(
+            subject,
+            "give the log again after 15 seconds, or that of the start before",
+            true,
+        ))
+    } else {
+        Some(gap(
+            format!("the start of {who}: {source} begins after it"),
+            "give a longer log",
+            false,
+        ))
+    }
+}

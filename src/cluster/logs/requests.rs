@@ -1,0 +1,88 @@
+//! The slow requests in a log, by prefix and by client. Nothing but the key of a read is kept.
+
+use std::collections::BTreeMap;
+
+use super::entry::Entry;
+use super::tally::Tally;
+
+/// A response of this size keeps a member busy. Smaller slow reads are mostly victims of another cause.
+const LARGE: f64 = 10e6;
+const MAX_GROUPS: usize = 1000;
+const MAX_PREFIX: usize = 200;
+
+#[derive(Debug, Default)]
+pub struct Requests {
+    /// Large reads that were slow to apply, by prefix.
+    pub applied_reads: BTreeMap<String, Tally>,
+    /// Large reads that were slow as a whole, by prefix. The text is the client's address. etcd 3.4 does not log them.
+    pub answered_reads: BTreeMap<String, Tally>,
+    /// All slow requests, by method and host. The text is the client's address.
+    pub clients: BTreeMap<(String, String), Tally>,
+}
+
+impl Requests {
+    pub(super) fn add_applied(&mut self, entry: &Entry<'_>) -> Option<()> {
+        let response: Option<String> = entry.field("response");
+        let response = response
+            .as_deref()
+            .or_else(|| entry.between("with result \"", "\""))?;
+        let (_, size) = response
+            .strip_prefix("range_response_count:")?
+            .split_once(" size:")?;
+        let size = size.parse().ok().filter(|size| *size >= LARGE)?;
+        // etcd 3.4 quotes the request as JSON does.
+        let request = entry.field("request").or_else(|| {
+            serde_json::from_str::<String>(entry.between("request ", " with result ")?).ok()
+        })?;
+        group(&mut self.applied_reads, prefix(&request)).add(entry.time, size, "");
+        Some(())
+    }
+
+    pub(super) fn add_answered(&mut self, entry: &Entry<'_>) -> Option<()> {
+        let address: String = entry.field("remote")?;
+        let path: String = entry.field("response type")?;
+        let ((host, _), (_, method)) = (address.rsplit_once(':')?, path.rsplit_once('/')?);
+        let client = (method.to_owned(), host.to_owned());
+        group(&mut self.clients, client).add(entry.time, 0.0, &address);
+        let size = entry.field("response size");
+        let size = size.filter(|size| *size >= LARGE && method == "Range")?;
+        let request: String = entry.field("request content")?;
+        group(&mut self.answered_reads, prefix(&request)).add(entry.time, size, &address);
+        Some(())
+    }
+
+    pub(super) fn retain(&mut self, is_kept: impl Fn(&Tally) -> bool) {
+        self.applied_reads.retain(|_, it| is_kept(it));
+        self.answered_reads.retain(|_, it| is_kept(it));
+        self.clients.retain(|_, it| is_kept(it));
+    }
+}
+
+/// The group with this key. If there are too many, the smaller half is dropped.
+fn group<K: Ord>(groups: &mut BTreeMap<K, Tally>, key: K) -> &mut Tally {
+    if groups.len() >= MAX_GROUPS {
+        let mut counts = Vec::from_iter(groups.values().map(|it| it.count));
+        let median = *counts.select_nth_unstable(MAX_GROUPS / 2).1;
+        groups.retain(|_, it| it.count > median);
+    }
+    groups.entry(key).or_default()
+}
+
+/// The prefix of the range in `key:"/a/" range_end:"/a0"`, with etcd's escapes. The pages of a list have the same one.
+fn prefix(request: &str) -> String {
+    let quoted = |name| request.split_once(name)?.1.split('"').next();
+    let key = quoted("key:\"").unwrap_or_default();
+    let length = match quoted("range_end:\"") {
+        // All keys from the first one on.
+        Some("\\000" | "\\x00") => 0,
+        Some(end) => {
+            1 + key
+                .chars()
+                .zip(end.chars())
+                .take_while(|(a, b)| a == b)
+                .count()
+        }
+        None => MAX_PREFIX,
+    };
+    key.chars().take(length.min(MAX_PREFIX)).collect()
+}

@@ -1,0 +1,34 @@
+//! Sums of repeated messages.
+
+/// A longer pause, in seconds, begins a new sum: a log can cover months.
+const MAX_PAUSE: i64 = 600;
+
+/// The latest series of a message.
+#[derive(Clone, Debug, Default)]
+pub struct Tally {
+    pub count: u64,
+    /// The largest amount, in seconds or bytes.
+    pub largest: f64,
+    /// Unix time of the last message.
+    pub time: Option<i64>,
+    /// The last message, or the part of it that may be shown.
+    pub text: String,
+}
+
+impl Tally {
+    pub(super) fn add(&mut self, time: Option<i64>, amount: f64, text: &str) {
+        if self.is_older(MAX_PAUSE, time) {
+            *self = Self::default();
+        }
+        self.count += 1;
+        self.largest = self.largest.max(amount);
+        self.time = time;
+        text.clone_into(&mut self.text);
+    }
+
+    /// Whether the last message precedes this time by more than `seconds`.
+    pub(super) fn is_older(&self, seconds: i64, time: Option<i64>) -> bool {
+        let times = self.time.zip(time);
+        times.is_some_and(|(last, time)| time - last > seconds)
+    }
+}

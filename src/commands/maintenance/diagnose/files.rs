@@ -1,0 +1,94 @@
+//! The logs and the data directory that `diagnose` reads.
+
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+
+use crate::base::Unit;
+use crate::base::error::{Error, Result, system_reason};
+use crate::cluster::causes::Sources;
+use crate::cluster::health::Observation;
+use crate::cluster::logs::MemberLog;
+use crate::cluster::member_files::MemberFiles;
+use crate::settings::Origin;
+use crate::settings::context::Context;
+
+#[derive(Args, Clone, Debug)]
+pub(super) struct FileOptions {
+    /// Read the log of a member from FILE, or '-' for standard input; can be repeated
+    #[arg(long, value_name = "FILE", num_args = 1..)]
+    log: Vec<PathBuf>,
+    /// Check the data directory DIR of a member
+    #[arg(long, value_name = "DIR")]
+    data_dir: Option<PathBuf>,
+    /// Directory of its write-ahead log, if that is not in --data-dir
+    #[arg(long, value_name = "DIR", requires = "data_dir")]
+    wal_dir: Option<PathBuf>,
+}
+
+pub(super) struct Files {
+    logs: Vec<MemberLog>,
+    member: Option<MemberFiles>,
+}
+
+impl FileOptions {
+    /// Whether files are the only source. Files can be of any cluster, so the default endpoint is not used with them.
+    pub(super) fn are_alone(&self, cx: &Context) -> bool {
+        let mut settings = cx.settings().explained.iter();
+        let has_cluster = settings.any(|it| {
+            matches!(it.setting, "endpoints" | "discovery-srv") && it.origin != Origin::Default
+        });
+        !has_cluster && (!self.log.is_empty() || self.data_dir.is_some())
+    }
+
+    pub(super) fn read(&self, cx: &Context) -> Result<Files> {
+        if self.log.iter().filter(|path| is_stdin(path)).count() > 1 {
+            return Err(Error::usage("standard input can be only one of the logs"));
+        }
+        let read = |data_dir| MemberFiles::read(data_dir, self.wal_dir.as_deref());
+        let member = self.data_dir.as_deref().map(read).transpose()?;
+        let logs = self.log.iter().map(|path| read_log(path, cx));
+        Ok(Files {
+            logs: logs.collect::<Result<_>>()?,
+            member,
+        })
+    }
+}
+
+impl Files {
+    pub(super) fn with<'a>(&'a self, seen: Option<&'a Observation>) -> Sources<'a> {
+        Sources {
+            seen,
+            logs: &self.logs,
+            files: self.member.as_ref(),
+        }
+    }
+}
+
+fn is_stdin(path: &Path) -> bool {
+    path == Path::new("-")
+}
+
+fn read_log(path: &Path, cx: &Context) -> Result<MemberLog> {
+    let name = if is_stdin(path) {
+        "the log".to_owned()
+    } else {
+        path.display().to_string()
+    };
+    let unreadable =
+        |error: &io::Error| Error::usage(format!("cannot read {name}: {}", system_reason(error)));
+    let input: Box<dyn Read + Send> = if is_stdin(path) {
+        cx.announce_stdin("the log");
+        cx.take_stdin()
+    } else {
+        Box::new(File::open(path).map_err(|error| unreadable(&error))?)
+    };
+    let progress = cx.reporter().progress("reading", None, Unit::Bytes);
+    let log = MemberLog::read(&name, progress.reading(input));
+    match &log.read_error {
+        Some(error) if !log.has_entries => Err(unreadable(error)),
+        _ => Ok(log),
+    }
+}

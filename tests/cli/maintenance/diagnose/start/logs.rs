@@ -1,0 +1,172 @@
+//! The forms in which people have logs. The lines are those of real members, in `fuzz/corpus/diagnosed_log`.
+
+use std::fs;
+use std::io::Write;
+use std::path::Path;
+
+use serde_json::json;
+
+use super::{assert_no_cause, diagnose, only_cause, text};
+use crate::support::{Finished, Running, compressed, file, offline, peak_memory, stderr_of};
+
+fn recorded(name: &str) -> String {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("fuzz/corpus/diagnosed_log");
+    fs::read_to_string(folder.join(name)).unwrap()
+}
+
+fn of_log(log: impl Into<Vec<u8>>) -> Finished {
+    diagnose(["--log", "-"]).stdin(log).run()
+}
+
+#[test]
+fn prefixes_of_collectors_are_skipped() {
+    let forms: [fn(&str) -> String; 8] = [
+        |line| format!("{line}\r\n"),
+        |line| format!("Jan 31 12:00:00 host etcd[812]: {line}\n"),
+        |line| format!("[pod/etcd-m3/etcd] 2027-01-31T12:00:00.123456789Z {line}\n"),
+        |line| format!("2027-01-31T12:00:00.123456789Z stderr F {line}\n"),
+        |line| format!("etcd-1  | {line}\n"),
+        |line| {
+            format!(
+                "{}\n",
+                json!({"log": format!("{line}\n"), "stream": "stderr"})
+            )
+        },
+        |line| format!("{}\n", json!({"_PID": "812", "MESSAGE": line})),
+        |line| format!("time=\"now\" level=info msg=\"Waiting for API server\"\n{line}\n"),
+    ];
+    for (name, cause) in [
+        ("3.4-db-corrupt", "db-corrupt"),
+        ("3.7-wal-corrupt", "wal-corrupt"),
+        ("3.4-large-reads", "large-ranges"),
+    ] {
+        for form in forms {
+            let log: String = recorded(name).lines().map(form).collect();
+            assert!(only_cause(of_log(log), cause)["member"].is_string());
+        }
+    }
+}
+
+#[test]
+fn etcd_3_4_writes_no_levels_to_the_journal() {
+    let log = "Jan 31 12:00:00 host etcd[812]: etcd Version: 3.4.23\n\
+               Jan 31 12:00:00 host etcd[812]: name = m3\n\
+               Jan 31 12:00:00 host etcd[812]: member a0153cc00de95ea0 has already been bootstrapped\n";
+    assert_eq!(only_cause(of_log(log), "data-wiped")["member"], "m3");
+}
+
+#[test]
+fn logs_can_be_compressed_or_utf_16_or_cut_off() {
+    let log = recorded("3.7-wal-corrupt");
+    for (_, bytes) in compressed("etcd.log", log.as_bytes()) {
+        only_cause(of_log(bytes), "wal-corrupt");
+    }
+    let wide = format!("\u{feff}{log}");
+    only_cause(
+        of_log(Vec::from_iter(
+            wide.encode_utf16().flat_map(u16::to_le_bytes),
+        )),
+        "wal-corrupt",
+    );
+    only_cause(
+        of_log(&log[40..log.rfind("computed").unwrap()]),
+        "wal-corrupt",
+    );
+
+    // Neither shows how the last start has ended.
+    let [(_, gzip), ..] = compressed("etcd.log", recorded("3.7-healthy").as_bytes());
+    for cut in [
+        &gzip[..gzip.len() - 12],
+        &log.as_bytes()[..log.find("bootstrap failed").unwrap()],
+    ] {
+        assert_eq!(of_log(cut).expect(6).json()["result"], "unknown");
+    }
+}
+
+#[test]
+fn other_programs_and_keys_are_no_cause() {
+    let others = r#"time="now" level=fatal msg="listen tcp :6443: bind: address already in use"
+E0131 12:00:00.000000 812 kubelet.go:1 "Failed" err="write /var/log: no space left on device"
+flag provided but not defined: -other
+panic: open /etc/other: permission denied
+{"level":"fatal","logger":"etcd-client","caller":"v3/retry.go:1","msg":"retrying","error":"walpb: crc mismatch"}
+{"level":"warn","caller":"txn/util.go:93","msg":"apply request took too long","request":"key:\"has been permanently removed\""}
+2000-01-01 00:00:00.000000 W | etcdserver: request "put:<key:\"has been permanently removed\" >" with result "size:4" took too long (1s) to execute
+"#;
+    for name in ["3.4-healthy", "3.7-healthy"] {
+        let log = recorded(name);
+        let (running, _) = log.split_once("signal").unwrap();
+        assert_no_cause(&of_log(format!("{running}\n{others}")).expect(0));
+    }
+    for log in ["", "no log\n"] {
+        assert_eq!(of_log(log).expect(6).json()["result"], "unknown");
+    }
+}
+
+#[test]
+fn the_later_log_of_a_member_counts() {
+    let failed = recorded("3.7-wal-corrupt");
+    let healthy = recorded("3.7-healthy").replace("\"ts\":\"2", "\"ts\":\"3");
+    let [failed_file, healthy_file] = [("failed.log", &failed), ("healthy.log", &healthy)]
+        .map(|(name, log)| text(&file(name, log)));
+    diagnose(["--log", &healthy_file, "--log", &failed_file])
+        .run()
+        .expect(0);
+    // With `--log-level warn`, no line marks the start.
+    let all = failed + &healthy;
+    let warnings = all
+        .split_inclusive('\n')
+        .filter(|line| !line.contains("\"level\":\"info\""));
+    of_log(warnings.collect::<String>()).expect(0);
+}
+
+#[test]
+fn text_of_a_log_is_escaped() {
+    let log = r#"{"level":"fatal","caller":"a.go:1","msg":"odd","error":"\u001b[2J\u202e"}"#;
+    let finished = offline(["diagnose", "--log", "-", "-o", "plain"])
+        .stdin(log)
+        .run()
+        .expect(6);
+    assert!(
+        finished.stdout_text().contains(r"odd: \x1b[2J\u202e"),
+        "{finished}"
+    );
+}
+
+#[test]
+fn memory_does_not_grow_with_the_log() {
+    let (running, mut stdin) = Running::start_with_stdin(diagnose(["--log", "-"]));
+    let mut peak_after = |megabytes| {
+        // One line without an end.
+        (0..megabytes).for_each(|_| stdin.write_all(&vec![b'x'; 1 << 20]).unwrap());
+        peak_memory(running.pid() as u32)
+    };
+    let (early, late) = (peak_after(1), peak_after(40));
+    assert!(late < early + (8 << 20), "{early} {late}");
+    write!(stdin, "\n{}", recorded("3.7-wal-corrupt")).unwrap();
+    drop(stdin);
+    assert!(running.end().1.contains("wal-corrupt"));
+}
+
+#[test]
+fn wrong_paths_are_refused() {
+    let (folder, manifest) = (
+        env!("CARGO_MANIFEST_DIR"),
+        concat!(env!("CARGO_MANIFEST_DIR"), "/Cargo.toml"),
+    );
+    for (sources, error) in [
+        (&["--log", "/nonexistent"][..], "cannot read /nonexistent"),
+        (&["--log", folder][..], "is a directory"),
+        (&["--log", "-", "-"][..], "only one"),
+        (
+            &["--data-dir", "/nonexistent"][..],
+            "cannot open the directory",
+        ),
+        (&["--data-dir", manifest][..], "not a directory"),
+    ] {
+        let stderr = stderr_of(diagnose(sources.iter().copied()), 2);
+        assert!(stderr.contains(error), "{stderr}");
+    }
+    let other = diagnose(["--data-dir", folder]).run().expect(6);
+    assert_eq!(other.json()["result"], "unknown");
+}

@@ -61,12 +61,14 @@ pub struct Disk {
     pub owner: (u32, u32),
     /// A file that this owner can't write, and the user to whom it belongs.
     pub foreign_file: Option<(PathBuf, u32)>,
-    pub is_mount_point: bool,
+    /// Whether the directory is a mount point or the target of a link, and so must not be renamed.
+    pub is_fixed: bool,
 }
 
 impl MemberFiles {
     /// Fails only if a path is not a directory.
     pub fn read(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Self> {
+        let is_link = data_dir.components().as_path().is_symlink();
         let mut data_dir = directory(data_dir)?;
         if data_dir.ends_with("member") && !data_dir.join("member").exists() {
             data_dir.pop();
@@ -84,6 +86,7 @@ impl MemberFiles {
             applied_index: 0,
             state: State::Sound,
         };
+        files.disk.is_fixed |= is_link;
         files.state = files
             .read_database()
             .err()
@@ -156,7 +159,7 @@ fn directory(path: &Path) -> Result<PathBuf> {
             "cannot open the directory {}: {reason}",
             path.display()
         ))
-        .hint("if the data directory is gone, check its mount, and give only --log")
+        .hint("run this command as the user of etcd; if the directory is gone, give only --log")
     })
 }
 
@@ -217,7 +220,7 @@ impl Disk {
             free: free.min(),
             owner: (user, group),
             foreign_file,
-            is_mount_point: device(data_dir) != data_dir.parent().and_then(device),
+            is_fixed: device(data_dir) != data_dir.parent().and_then(device),
         })
     }
 

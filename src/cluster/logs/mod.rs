@@ -1,6 +1,7 @@
 //! What the log of a member shows about its last start. It reads any amount in constant memory, and judges nothing.
 
 mod entry;
+mod flags;
 mod input;
 mod requests;
 mod signs;
@@ -12,6 +13,7 @@ use std::io::{self, Read};
 use memchr::{memchr, memrchr};
 
 use self::entry::{Entry, Level};
+pub use self::flags::Flags;
 pub use self::requests::Requests;
 pub use self::signs::Sign;
 pub use self::tally::Tally;
@@ -45,15 +47,6 @@ pub struct MemberLog {
     pub peers: BTreeMap<String, Peer>,
     pub requests: Requests,
     signs: Signs,
-}
-
-/// The flags of the member. A start that fails early does not log them, so they can be of an earlier one.
-#[derive(Clone, Debug, Default)]
-pub struct Flags {
-    pub name: Option<String>,
-    pub data_dir: Option<String>,
-    pub wal_dir: Option<String>,
-    pub peer_urls: Vec<String>,
 }
 
 /// What the log shows about another member.
@@ -164,7 +157,11 @@ impl MemberLog {
                 self.restart();
                 self.note(Sign::Start, entry);
             }
-            // A wrong flag ends etcd before its first line. Only the help shows that it is not another program's.
+            Some(Sign::WrongFlags) => {
+                self.restart();
+                self.note(Sign::Fatal, entry);
+            }
+            // An unknown flag ends etcd before its first line. Only the help shows that it is not another program's.
             Some(Sign::UnknownFlag) => self.note(Sign::UnknownFlag, entry),
             Some(Sign::Usage) if self.has(Sign::UnknownFlag) => {
                 let flag = self.signs.remove_entry(&Sign::UnknownFlag);
@@ -260,30 +257,4 @@ fn seconds(entry: &Entry<'_>, field: &str, (start, end): (&str, &str)) -> f64 {
     let text = value.as_deref().or_else(|| entry.between(start, end));
     let nanoseconds = text.and_then(|text| duration::parse(text).ok());
     nanoseconds.unwrap_or(0) as f64 / 1e9
-}
-
-impl Flags {
-    fn update(&mut self, entry: &Entry<'_>) {
-        let text = |start| entry.message.strip_prefix(start).map(str::to_owned);
-        for (flag, field, start) in [
-            (&mut self.name, "name", "name = "),
-            (&mut self.data_dir, "data-dir", "data dir = "),
-            (&mut self.wal_dir, "wal-dir", "dedicated WAL dir = "),
-        ] {
-            if let Some(value) = entry.field(field).or_else(|| text(start)) {
-                *flag = Some(value).filter(|value| !value.is_empty());
-            }
-        }
-        let in_text = || {
-            Some(
-                text("initial advertise peer URLs = ")?
-                    .split(',')
-                    .map(str::to_owned)
-                    .collect(),
-            )
-        };
-        if let Some(urls) = entry.field_ending("advertise-peer-urls").or_else(in_text) {
-            self.peer_urls = urls;
-        }
-    }
 }

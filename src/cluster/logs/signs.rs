@@ -19,6 +19,8 @@ pub enum Sign {
     Waits,
     /// etcd has printed its help, as after a wrong flag.
     Usage,
+    /// The flags contradict each other. etcd logs it before the first line of a start, and ends.
+    WrongFlags,
 
     /// Any error that ends the process.
     Fatal,
@@ -76,8 +78,8 @@ const PHRASES: &[(&str, Sign)] = &[
     ("publish error", Sign::Waits),
     ("etcd [flags]", Sign::Usage),
     ("panic: ", Sign::Fatal),
-    ("failed to verify flags", Sign::Fatal),
-    ("error verifying flags", Sign::Fatal),
+    ("failed to verify flags", Sign::WrongFlags),
+    ("error verifying flags", Sign::WrongFlags),
     ("flag provided but not defined", Sign::UnknownFlag),
     ("address already in use", Sign::PortInUse),
     (": permission denied", Sign::Denied),

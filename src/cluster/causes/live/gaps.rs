@@ -17,7 +17,11 @@ const MIN_ENTRIES: f64 = 5.0;
 const LOG_IN: &str = "log in with --user, best as a user with the role root";
 const LOGS: &str = "add the logs of the members with --log FILE";
 
-pub(super) fn find(seen: &Observation, findings: &[Finding], causes: &[Cause]) -> Vec<Gap> {
+pub(in crate::cluster::causes) fn find(
+    seen: &Observation,
+    findings: &[Finding],
+    causes: &[Cause],
+) -> Vec<Gap> {
     let members = match &seen.members {
         Ok(_) if seen.is_kine => {
             let needs = "check its database; `etcdtool health` measures a read";
@@ -84,7 +88,7 @@ fn unknown(finding: &Finding) -> Option<Gap> {
 }
 
 /// What other sources could add to a cause.
-fn details(cause: &Cause) -> Option<Gap> {
+pub(in crate::cluster::causes) fn details(cause: &Cause) -> Option<Gap> {
     let member = cause.member.as_deref().unwrap_or("a member");
     let subject = match cause.id {
         MEMBER_DOWN | NO_QUORUM => {

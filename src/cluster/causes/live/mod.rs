@@ -1,7 +1,7 @@
 //! The rules for a running cluster. Each is a function of the observation alone, so that a saved one has the same causes.
 
 mod disk;
-mod gaps;
+pub(super) mod gaps;
 mod load;
 mod network;
 mod outages;

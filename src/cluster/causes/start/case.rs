@@ -98,6 +98,10 @@ fn is_same_member(log: &MemberLog, other: &MemberLog) -> bool {
 
 /// Whether the files are those of the log's member. The path does not show it: all members can have the same one.
 fn has_written(log: &MemberLog, files: &MemberFiles) -> bool {
+    // A process that has ended holds no files.
+    if log.has_failed() && files.state == State::InUse {
+        return false;
+    }
     let Some(ids) = files.ids else {
         return log.has_failed() || log.has(Sign::Waits);
     };
@@ -212,7 +216,9 @@ impl<'a> Case<'a> {
     /// The data directory, if its path can be used in a command.
     pub(super) fn data_dir(&self) -> Option<&'a Path> {
         let logged = || Some(Path::new(self.log?.flags.data_dir.as_ref()?));
-        let given = self.files.map(|it| it.data_dir.as_path());
+        // A directory without `member/` can be any other, given by mistake.
+        let given = self.files.filter(|it| it.state != State::Empty);
+        let given = given.map(|it| it.data_dir.as_path());
         given.or_else(|| logged().filter(|it| it.is_absolute() && it.parent().is_some()))
     }
 

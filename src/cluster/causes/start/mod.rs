@@ -10,7 +10,9 @@ mod slowness;
 
 use self::case::Case;
 pub use self::case::Sources;
-use super::{Cause, Diagnosis, MEMBER_DOWN, NO_QUORUM};
+use super::{Cause, Diagnosis, MEMBER_DOWN, NO_QUORUM, live};
+use crate::cluster::health::judge;
+use crate::cluster::logs::Sign;
 
 type Rule = fn(&Case<'_>) -> Option<Cause>;
 
@@ -43,37 +45,59 @@ impl Diagnosis {
     /// Adds what logs and files show to the diagnosis of the cluster.
     pub fn add(&mut self, sources: Sources<'_>) {
         let cases = sources.cases();
-        let (mut found, mut of_others) = (Vec::new(), Vec::new());
+        let (mut found, mut unexplained) = (Vec::new(), Vec::new());
         for case in &cases {
-            // The errors that a broken member logs about its peers are symptoms.
             match first_cause(case) {
-                Some(first) => found.push(first),
-                None => {
-                    self.gaps.extend(gaps::of_case(case));
-                    of_others.extend(peers::of_others(case));
+                Some((rank, cause)) => {
+                    self.causes.retain(|live| !explains(&cause, case, live));
+                    found.push((rank, cause));
                 }
+                None => unexplained.push(case),
             }
         }
-        self.gaps.extend(gaps::of_sources(sources));
         found.sort_by_key(|(rank, _)| *rank);
         let mut causes = Vec::from_iter(found.into_iter().map(|(_, cause)| cause));
+        // The errors that a broken member logs about its peers are symptoms.
+        let mut of_others = Vec::from_iter(unexplained.iter().flat_map(|it| peers::of_others(it)));
         of_others.sort_by_key(|it| it.id == peers::UNREACHABLE);
         for cause in of_others {
-            if causes.iter().any(|it| it.member == cause.member) {
+            let is_about = |it: &Cause| it.member == cause.member;
+            if causes.iter().any(is_about) {
                 continue;
             }
-            match self.causes.iter_mut().find(|it| it.member == cause.member) {
-                Some(live) if cause.id == peers::UNREACHABLE => {
-                    live.evidence.extend(cause.evidence)
-                }
-                _ => causes.push(cause),
+            if cause.id != peers::UNREACHABLE {
+                self.causes.retain(|it| !is_about(it));
+            }
+            match self.causes.iter_mut().find(|it| is_about(it)) {
+                Some(live) => live.evidence.extend(cause.evidence),
+                None => causes.push(cause),
             }
         }
-        self.causes
-            .retain(|live| !causes.iter().any(|cause| explains(cause, live)));
         self.causes.splice(..0, causes);
+        if let Some(seen) = sources.seen {
+            self.gaps = live::gaps::find(seen, &judge(seen), &self.causes);
+        }
         for case in &cases {
-            slowness::add(case, &mut self.causes);
+            self.add_log(case);
+        }
+        self.gaps
+            .extend(unexplained.into_iter().flat_map(gaps::of_case));
+        self.gaps.extend(gaps::of_sources(sources));
+    }
+
+    /// Adds the slowness in the log of a member, and no longer asks for that log.
+    fn add_log(&mut self, case: &Case<'_>) {
+        slowness::add(case, &mut self.causes);
+        let own = self
+            .causes
+            .iter_mut()
+            .filter(|it| case.log.is_some() && it.member == case.name);
+        for cause in own {
+            let request = live::gaps::details(cause);
+            self.gaps.retain(|gap| Some(gap) != request.as_ref());
+            if cause.id == MEMBER_DOWN {
+                cause.evidence.extend(case.line(Sign::Stop));
+            }
         }
     }
 }
@@ -91,8 +115,11 @@ fn first_cause(case: &Case<'_>) -> Option<(usize, Cause)> {
 }
 
 /// Whether what the cluster shows is a symptom of the cause.
-fn explains(cause: &Cause, live: &Cause) -> bool {
-    let is_same_member = cause.member.is_some() && cause.member == live.member;
+fn explains(cause: &Cause, case: &Case<'_>, live: &Cause) -> bool {
+    // The cluster has no name for a member that has never started.
+    let is_same_member = case
+        .listed
+        .is_some_and(|it| live.member.as_deref() == Some(it.shown_name()));
     match cause.id {
         peers::ALONE => live.id == NO_QUORUM || (is_same_member && live.id == MEMBER_DOWN),
         _ => is_same_member,

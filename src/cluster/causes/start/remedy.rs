@@ -80,8 +80,8 @@ impl Case<'_> {
         let Some(data_dir) = self.data_dir() else {
             return vec![Step::advice("move its data directory aside")];
         };
-        let is_mount_point = self.files.is_some_and(|it| it.disk.is_mount_point);
-        let data = if is_mount_point {
+        let is_fixed = self.files.is_some_and(|it| it.disk.is_fixed);
+        let data = if is_fixed {
             data_dir.join("member")
         } else {
             data_dir.to_owned()

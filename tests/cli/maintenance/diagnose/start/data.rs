@@ -90,6 +90,12 @@ fn a_damaged_log_is_replaced_only_while_the_others_have_a_quorum() {
 
     it.start_one(1, &[]);
     it.repeat("etcdtool put other value");
+    // Neither the directory of a member that runs nor any other one is moved.
+    for other in ["m1", "."] {
+        let found = it.cluster_shows(&format!("--log m3.log --data-dir {other}"), "wal-corrupt");
+        let moved = found["remedy"]["now"][1]["text"].as_str().unwrap();
+        assert!(moved.ends_with("/m3.old"), "{moved}");
+    }
     it.run("mkdir m3.old");
     it.carry_out(&it.all_show("wal-corrupt"));
     it.run("test -d m3.old2/member");

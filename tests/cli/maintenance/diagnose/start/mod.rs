@@ -208,6 +208,10 @@ impl Incident {
             causes.iter().all(|it| it["cause"] != "member-down"),
             "{finished}"
         );
+        assert!(
+            !finished.stdout_text().contains("why m3 is down"),
+            "{finished}"
+        );
         causes[0].clone()
     }
 

@@ -7,7 +7,8 @@ use rcgen::date_time_ymd;
 
 use super::{Incident, M3, assert_keeps_data, diagnose, each, only_cause, text};
 use crate::support::{
-    Authority, Members, NAMES, Running, certificate, free_url, versions, wait_for,
+    Authority, Members, NAMES, Running, SlowDisk, certificate, free_url, offline_etcdctl, skipped,
+    versions, wait_for,
 };
 
 const WAITS: [&str; 2] = ["failed to publish local member", "publish error"];
@@ -167,7 +168,7 @@ fn a_log_shows_large_reads_with_their_prefix_and_client() {
             put.stdin("secret".repeat(200_000)).run().expect(0);
         }
         // etcdctl reads all keys with one request.
-        let read = || {
+        let _readers = [(); 8].map(|()| {
             let words = [
                 "get",
                 "/large/",
@@ -176,26 +177,35 @@ fn a_log_shows_large_reads_with_their_prefix_and_client() {
                 "--endpoints",
                 &members.client_urls[0],
             ];
-            let etcdctl = crate::support::offline_etcdctl(&version, words);
-            Running::start(etcdctl.started_by(&["sh", "-c", "exec \"$@\" > /dev/null", "sh"]))
-        };
-        let found = || diagnose(["--log", &text(&members.log(0))]).run();
-        wait_for("slow reads in the log", || {
-            [(); 8]
-                .map(|()| read())
-                .into_iter()
-                .for_each(|it| drop(it.end()));
-            let found = found();
-            let has_client =
-                found.stdout_text().contains("came from 127.0.0.1:") || !version.at_least(&[3, 5]);
-            found.json()["causes"][0]["cause"] == "large-ranges" && has_client
+            let repeat = ["sh", "-c", "while \"$@\" > /dev/null; do :; done", "sh"];
+            Running::start(offline_etcdctl(&version, words).started_by(&repeat))
         });
-        let found = found();
-        assert!(
-            found.stdout_text().contains("the prefix /large/ from m1"),
-            "{found}"
-        );
-        assert!(!found.stdout_text().contains("secret"), "{found}");
+        let log = text(&members.log(0));
+        wait_for("slow reads in the log", || {
+            let found = diagnose(["--log", &log]).run();
+            let shown = found.stdout_text();
+            assert!(!shown.contains("secret"), "{found}");
+            shown.contains("the prefix /large/ from m1")
+                && (shown.contains("came from 127.0.0.1:") || !version.at_least(&[3, 5]))
+        });
+        wait_for("the prefix as evidence for what the cluster shows", || {
+            let found = members
+                .tool(["diagnose", "-o", "json", "--log", &log])
+                .run()
+                .json();
+            let causes = found["causes"].as_array().unwrap().iter();
+            let causes = Vec::from_iter(causes.filter(|it| it["cause"] == "large-ranges"));
+            assert_eq!(causes.len(), 1, "{found}");
+            assert!(
+                !found["not_checked"]
+                    .to_string()
+                    .contains("keys that are read"),
+                "{found}"
+            );
+            let evidence = causes[0]["evidence"].as_array().unwrap();
+            let mut evidence = evidence.iter().map(|it| it.as_str().unwrap());
+            evidence.position(|it| it.contains("the prefix /large/")) > Some(0)
+        });
     }
 }
 
@@ -203,27 +213,12 @@ fn a_log_shows_large_reads_with_their_prefix_and_client() {
 #[ignore = "make test-incidents"]
 fn a_log_shows_a_stalled_disk() {
     for version in versions() {
-        let mut members = Members::planned(1);
-        let slow = [
-            "strace",
-            "-Df",
-            "-o/dev/null",
-            "-etrace=fdatasync",
-            "-einject=fdatasync:delay_enter=1100ms",
-            "-P",
-        ];
-        let wal = text(
-            &members
-                .folder()
-                .join("m1/member/wal/0000000000000000-0000000000000000.wal"),
-        );
         let syncs = version.no_fsync().map(|_| "--unsafe-no-fsync=false");
-        members.start_by(
-            &[&slow[..], &[wal.as_str()][..]].concat(),
-            0,
-            &version,
-            syncs.as_slice(),
-        );
+        let members = Members::start(&version, 1, syncs.as_slice());
+        let Some(_slow) = SlowDisk::of(members.pid(0), "1100ms") else {
+            return skipped("strace cannot trace etcd");
+        };
+        members.tool(["put", "k", "v"]).run();
         let found = || diagnose(["--log", &text(&members.log(0))]).run();
         wait_for("a slow sync", || found().json()["result"] == "found");
         assert_eq!(only_cause(found(), "disk-stalled")["member"], "m1");

@@ -177,7 +177,11 @@ impl<'a> Case<'a> {
             .members
             .iter()
             .filter(|it| Some(&it.name) == self.name.as_ref());
-        only(named).or_else(|| only(self.members.iter().filter(is_at)))
+        // etcd 3.4 does not log the address with which it tries to join.
+        let is_joining = |it: &&Member| it.name.is_empty() && self.has(Sign::WrongList);
+        only(named)
+            .or_else(|| only(self.members.iter().filter(is_at)))
+            .or_else(|| only(self.members.iter().filter(is_joining)))
     }
 
     /// Its peer URLs in its own list of members.

@@ -45,6 +45,15 @@ pub(super) fn of_sources(sources: Sources<'_>) -> Vec<Gap> {
     logs.chain(cluster).collect()
 }
 
+/// The log has the same words for several kinds of lost files.
+pub(super) fn of_loss(case: &Case<'_>) -> Option<Gap> {
+    let is_open = case.files.is_none()
+        && !case.works()
+        && (case.has(Sign::Bootstrapped) || case.has(Sign::DatabaseBehind));
+    let subject = format!("which files {} has lost", case.who());
+    is_open.then(|| gap(subject, "add --data-dir", false))
+}
+
 /// What is open about a member whose sources show no cause.
 pub(super) fn of_case(case: &Case<'_>) -> Vec<Gap> {
     let mut gaps = Vec::from_iter(of_files(case).into_iter().chain(of_log(case)));

@@ -79,6 +79,7 @@ impl Diagnosis {
         }
         for case in &cases {
             self.add_log(case);
+            self.gaps.extend(gaps::of_loss(case));
         }
         self.gaps
             .extend(unexplained.into_iter().flat_map(gaps::of_case));

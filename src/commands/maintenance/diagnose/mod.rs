@@ -62,10 +62,10 @@ pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Re
         Some(observe(args, cx).await?)
     };
     let mut diagnosis = seen.as_ref().map(Diagnosis::of).unwrap_or_default();
+    diagnosis.add(files.with(seen.as_ref()));
     if seen.is_some() && !args.reads_file() {
         Box::pin(prefix::add(&mut diagnosis, cx)).await;
     }
-    diagnosis.add(files.with(seen.as_ref()));
     let output = DiagnoseOutput::new(diagnosis, &cx.settings().cluster_flags());
     Outcome::of_verdict(printer.print(&output), output.failure())
 }

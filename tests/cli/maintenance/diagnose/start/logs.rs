@@ -52,7 +52,12 @@ fn etcd_3_4_writes_no_levels_to_the_journal() {
     let log = "Jan 31 12:00:00 host etcd[812]: etcd Version: 3.4.23\n\
                Jan 31 12:00:00 host etcd[812]: name = m3\n\
                Jan 31 12:00:00 host etcd[812]: member a0153cc00de95ea0 has already been bootstrapped\n";
-    assert_eq!(only_cause(of_log(log), "data-wiped")["member"], "m3");
+    let finished = of_log(log);
+    assert!(
+        finished.stdout_text().contains("add --data-dir"),
+        "{finished}"
+    );
+    assert_eq!(only_cause(finished, "data-wiped")["member"], "m3");
 }
 
 #[test]

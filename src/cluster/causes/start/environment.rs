@@ -116,7 +116,7 @@ pub(super) fn newer_data(case: &Case<'_>) -> Option<Cause> {
         cause
             .now(Step::advice("start the newer etcd again"))
             .then(Step::advice(
-                "to return to the older one, downgrade the cluster first: `etcdtool help members`",
+                "to return to the older one, downgrade the cluster first: `etcdtool help upgrades`",
             )),
     )
 }

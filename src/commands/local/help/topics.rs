@@ -15,6 +15,7 @@ const PAGES: &[(&str, &str)] = pages! {
     "commands"
     "connecting"
     "contexts"
+    "diagnose"
     "diagnosis"
     "diff"
     "drop-in"

@@ -126,8 +126,7 @@ impl MemberFiles {
             snapshot.map(|index| (index > 0).then_some(Mismatch::DatabaseBehind(index)))
         };
         match mismatch {
-            // etcd starts with a log that is behind.
-            Ok(None | Some(Mismatch::LogBehind(_))) => State::Sound,
+            Ok(None) => State::Sound,
             Ok(Some(mismatch)) => State::Mismatch(mismatch),
             Err(error) => self.state_after(&error, wal),
         }

@@ -43,6 +43,10 @@ pub struct MemberLog {
     pub id: Option<String>,
     /// In hex.
     pub cluster_id: Option<String>,
+    /// The ID at the last earlier start that has logged one. A start that fails early logs none.
+    pub earlier_id: Option<String>,
+    /// Whether members with different names have written it.
+    pub is_mixed: bool,
     /// The members that the log mentions, by ID. It can include this member.
     pub peers: BTreeMap<String, Peer>,
     pub requests: Requests,
@@ -143,6 +147,8 @@ impl MemberLog {
     fn restart(&mut self) {
         *self = Self {
             flags: self.flags.clone(),
+            earlier_id: self.id.take().or(self.earlier_id.take()),
+            is_mixed: self.is_mixed,
             has_entries: true,
             end: self.end,
             ..Self::default()
@@ -183,7 +189,11 @@ impl MemberLog {
     fn add_sign(&mut self, sign: Sign, entry: &Entry<'_>) -> Option<()> {
         let is_ready = self.has(Sign::Ready);
         match sign {
-            Sign::Flags => self.flags.update(entry),
+            Sign::Flags => {
+                let name = self.flags.name.clone();
+                self.flags.update(entry);
+                self.is_mixed |= name.is_some_and(|it| Some(it) != self.flags.name);
+            }
             Sign::Identity => {
                 let mut ids = entry.ids();
                 (self.id, self.cluster_id) = (Some(ids.next()?), ids.next());

@@ -109,7 +109,8 @@ fn has_written(log: &MemberLog, files: &MemberFiles) -> bool {
         .members
         .iter()
         .find(|it| it.id == ids.member && !it.name.is_empty());
-    match (&log.id, log.flags.name.as_ref().zip(stored)) {
+    let id = log.id.as_ref().or(log.earlier_id.as_ref());
+    match (id, log.flags.name.as_ref().zip(stored)) {
         (Some(id), _) => *id == format!("{:x}", ids.member),
         (None, Some((name, stored))) => *name == stored.name,
         (None, None) => log.has_failed(),
@@ -229,6 +230,38 @@ impl<'a> Case<'a> {
     /// Whether the cluster shows that it works now, whatever an earlier start has logged.
     pub(super) fn works(&self) -> bool {
         self.listed.is_some_and(works)
+    }
+
+    /// Whether the log shows lost or damaged files, although the given ones are intact.
+    pub(super) fn is_contradicted(&self) -> bool {
+        let signs = [
+            Sign::WalCorrupt,
+            Sign::WalNotFound,
+            Sign::DatabaseCorrupt,
+            Sign::DatabaseBehind,
+            Sign::Bootstrapped,
+        ];
+        self.state() == Some(&State::Sound) && signs.into_iter().any(|sign| self.has(sign))
+    }
+
+    /// Why the log may not be about the member that has its name now, unless the files of that member show a fault, too.
+    pub(super) fn doubt(&self) -> Option<String> {
+        let is_shown = |it: &MemberFiles| it.ids.is_some() && it.state != State::Sound;
+        let log = self.log.filter(|_| !self.files.is_some_and(is_shown))?;
+        if log.is_mixed {
+            return Some(format!("{} has lines of several members", log.source));
+        }
+        let id = log.id.as_ref().or(log.earlier_id.as_ref())?;
+        // A member that was added again has no name until it has started with data of its own.
+        let is_stale = self
+            .listed
+            .is_some_and(|it| it.id != *id && !it.name.is_empty());
+        is_stale.then(|| {
+            format!(
+                "{} is the log of the member {id}, and it has another ID",
+                log.source
+            )
+        })
     }
 
     /// The names of the others, if they were seen to have a quorum without it.

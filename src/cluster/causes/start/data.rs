@@ -74,7 +74,9 @@ pub(super) fn other_cluster(case: &Case<'_>) -> Option<Cause> {
 pub(super) fn wal_corrupt(case: &Case<'_>) -> Option<Cause> {
     let damage = match case.state() {
         Some(State::WalDamaged(damage)) => Some(damage.clone()),
-        Some(State::Mismatch(gap @ Mismatch::EntriesMissing(_))) => Some(gap.to_string()),
+        Some(State::Mismatch(gap @ (Mismatch::EntriesMissing(_) | Mismatch::LogBehind(_)))) => {
+            Some(gap.to_string())
+        }
         _ => None,
     };
     let summary = format!("the write-ahead log of {} is damaged", case.who());
@@ -203,11 +205,19 @@ pub(super) fn wal_torn(case: &Case<'_>) -> Option<Cause> {
         return None;
     }
     let summary = format!(
-        "{} had crashed during a write; etcd has repaired its write-ahead log",
+        "etcd has cut off the end of the write-ahead log of {}, as after a crash during a write",
         case.who()
     );
     let cause = case.cause("wal-torn", summary, [case.line(Sign::WalRepaired)])?;
-    Some(cause.now(Step::advice("nothing: the write was not confirmed")))
+    Some(
+        cause
+            .now(Step::advice(
+                "nothing after a crash: the write was not confirmed",
+            ))
+            .then(Step::advice(
+                "if there was no crash, the file was damaged: check the disk",
+            )),
+    )
 }
 
 fn check_disk() -> Step {

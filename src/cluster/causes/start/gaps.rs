@@ -33,6 +33,13 @@ pub(super) fn of_sources(sources: Sources<'_>) -> Vec<Gap> {
                 true,
             ))
         }
+        None if log.is_mixed => {
+            let subject = format!(
+                "all but the last start in {}: it has lines of several members",
+                log.source
+            );
+            Some(gap(subject, "give a file for each member", true))
+        }
         None => None,
     });
     let cluster = sources.seen.is_none().then(|| {
@@ -73,7 +80,7 @@ fn of_files(case: &Case<'_>) -> Option<Gap> {
     Some(match case.state()? {
         State::InUse => gap(
             format!("the files in {path}: etcd runs on them"),
-            "stop etcd to have them checked",
+            "they are checked only if the member is stopped, which must not cost the quorum",
             !case.works() && case.log.is_none(),
         ),
         State::Unreadable(reason) => gap(
@@ -91,6 +98,11 @@ fn of_files(case: &Case<'_>) -> Option<Gap> {
             "add --wal-dir if the member has that flag, and --log if it does not start",
             true,
         ),
+        _ if case.is_contradicted() && !case.works() => gap(
+            format!("the lost or damaged files that the log shows: those in {path} are intact"),
+            "give the log of the last start, and the directory that its --data-dir names",
+            true,
+        ),
         _ if case.log.is_some() || case.works() => return None,
         _ => gap(
             format!(
@@ -105,7 +117,14 @@ fn of_files(case: &Case<'_>) -> Option<Gap> {
 
 fn of_log(case: &Case<'_>) -> Option<Gap> {
     let (source, who) = (&case.log?.source, case.who());
-    if case.works() || case.has(Sign::Ready) {
+    if case.has(Sign::Stop) && case.listed.is_none() {
+        let subject = format!("whether {who} runs: {source} ends with a shutdown by a signal");
+        Some(gap(
+            subject,
+            "start it if it does not",
+            !case.has(Sign::Ready),
+        ))
+    } else if case.works() || case.has(Sign::Ready) || case.is_contradicted() {
         None
     } else if case.has(Sign::Waits) {
         Some(gap(

@@ -70,6 +70,8 @@ impl Diagnosis {
             }
             match self.causes.iter_mut().find(|it| is_about(it)) {
                 Some(live) => live.evidence.extend(cause.evidence),
+                // It can be stale, or a symptom of what the cluster shows.
+                None if cause.id == peers::UNREACHABLE => self.causes.push(cause),
                 None => causes.push(cause),
             }
         }
@@ -105,6 +107,9 @@ impl Diagnosis {
 
 /// The cause with the place of its rule.
 fn first_cause(case: &Case<'_>) -> Option<(usize, Cause)> {
+    if case.is_contradicted() {
+        return None;
+    }
     if !case.works() {
         return (0..)
             .zip(RULES)

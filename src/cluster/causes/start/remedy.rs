@@ -11,6 +11,13 @@ impl Case<'_> {
     /// Adds the steps that give the member a new copy of the data.
     pub(super) fn replace(&self, cause: Cause) -> Cause {
         let who = self.who();
+        if let Some(doubt) = self.doubt() {
+            return cause
+                .now(Step::advice(format!("keep all files of {who}: {doubt}")))
+                .now(Step::advice(
+                    "run this command again with its current log, or with its --data-dir",
+                ));
+        }
         let Some(others) = self.quorum() else {
             return self.keep(cause);
         };
@@ -39,7 +46,7 @@ impl Case<'_> {
             self.who()
         );
         let ask = if self.members.len() <= 1 {
-            "run this command again with --endpoints of the other members"
+            "run this command again with --endpoints of the other members; if it is the only one, see `etcdtool help backups`"
         } else {
             "start the other members, and run this command again"
         };
@@ -61,7 +68,7 @@ impl Case<'_> {
             .find(|it| !it.is_empty());
         let Some((name, urls)) = self.name.as_deref().zip(urls) else {
             return cause.now(Step::advice(
-                "add it again as a learner with `etcdtool member add`",
+                "unless a new member has taken its place, add it again as a learner with `etcdtool member add`",
             ));
         };
         let (file, urls) = (format!("{name}.env"), urls.join(","));

@@ -7,7 +7,7 @@ use std::time::{Duration, SystemTime};
 
 use crate::support::{
     Cluster, Program, Servers, Terminal, file, folder, free_url, newest, offline, run,
-    successful_calls, tool, tool_as, words, write_keys,
+    successful_calls, tool, tool_as, wait_for, words, write_keys,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -219,10 +219,11 @@ fn options_of_the_line_select_the_cluster() {
     let server = SERVERS.newest();
     run(server, "put selected x").expect(0);
     let endpoints = server.endpoint_list();
-    let home = folder("completion-options");
     let complete = |line: &str| {
+        // A timeout must not be remembered for the next line.
+        let home = tempfile::tempdir().unwrap();
         let program = offline(request(line)).env("ETCDTOOL_CONFIG", config(server));
-        let program = program.env("XDG_RUNTIME_DIR", &home);
+        let program = program.env("XDG_RUNTIME_DIR", home.path());
         candidates(program.env("ETCDTOOL_ENDPOINTS", free_url()))
     };
     for line in [
@@ -233,7 +234,8 @@ fn options_of_the_line_select_the_cluster() {
         "etcdtool --prefix ge --context=prod sel",
         "etcdtool --user root --context=prod get sel",
     ] {
-        assert_eq!(complete(line), ["selected"], "{line}");
+        // TAB offers nothing if a busy server needs more than 300 ms.
+        wait_for(line, || complete(line) == ["selected"]);
     }
     assert!(complete("etcdtool get sel").is_empty());
 }

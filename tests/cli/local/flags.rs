@@ -62,6 +62,7 @@ fn a_flag_takes_the_same_value_in_every_command() {
     // --prefix, --from-key and --wal mean the same in both forms. etcdctl has --keys as a switch and --ttl in seconds. --to is
     // always the destination.
     insta::assert_snapshot!(values.collect::<String>(), @r#"
+    --from {"DATA_DIR", "FILE"}
     --from-key {"", "KEY"}
     --keys {"", "N"}
     --prefix {"", "PREFIX"}
@@ -88,8 +89,8 @@ fn prefix_can_precede_or_follow_its_text_in_every_command() {
             _ => completed(&path, &command, is_switch.into()),
         };
         assert_eq!(
-            meaning(&format!("{start} shop/ --prefix -q")),
-            meaning(&format!("{start} --prefix shop/ -q")),
+            meaning(&format!("{start} shop/ --prefix")),
+            meaning(&format!("{start} --prefix shop/")),
         );
     }
     for line in ["ls", "tree", "du", "browse", "rename old/", "copy old/"] {

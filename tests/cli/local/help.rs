@@ -219,6 +219,8 @@ fn abbreviations_outlive_new_commands() {
         ("h -h", "help"),
         ("mi -h", "mirror"),
         ("member re -h", "member remove"),
+        ("di -h", "diff"),
+        ("snapshot re -h", "snapshot restore"),
         ("w -h", "watch"),
         ("wa -h", "watch"),
         ("re -h", "rename"),

@@ -57,18 +57,18 @@ fn prune_deletes_other_keys_below_the_prefix_and_is_undone() {
 #[test]
 fn prune_deletes_nothing_after_doubtful_input() {
     let server = SERVERS.newest();
-    put(server, "doubt/stale", "1");
-    let good = "{\"key\":\"doubt/a\",\"value\":\"1\"}\n";
+    put(server, "suspect/stale", "1");
+    let good = "{\"key\":\"suspect/a\",\"value\":\"1\"}\n";
     for (text, flags, code) in [
         (good, "", 2),
-        (good, "--prefix doubt/ --strip-prefix doubt/", 2),
-        (good, "--prefix doubt/ --keep-going", 2),
-        (good, "--prefix doubt/ --partial", 2),
-        (good, "--prefix doubt/s", 1),
-        ("", "--prefix doubt/", 1),
-        ("# no keys\n", "--prefix doubt/", 1),
-        (&format!("{good}{{\"key\":1}}\n"), "--prefix doubt/", 1),
-        (&format!("{good}{{\"key\":\"do"), "--prefix doubt/", 1),
+        (good, "--prefix suspect/ --strip-prefix suspect/", 2),
+        (good, "--prefix suspect/ --keep-going", 2),
+        (good, "--prefix suspect/ --partial", 2),
+        (good, "--prefix suspect/s", 1),
+        ("", "--prefix suspect/", 1),
+        ("# no keys\n", "--prefix suspect/", 1),
+        (&format!("{good}{{\"key\":1}}\n"), "--prefix suspect/", 1),
+        (&format!("{good}{{\"key\":\"do"), "--prefix suspect/", 1),
     ] {
         let keys = file("doubt.jsonl", text);
         for dry_run in ["", "--dry-run"] {
@@ -76,21 +76,24 @@ fn prune_deletes_nothing_after_doubtful_input() {
             assert!(refused.expect(code).stdout.is_empty(), "{text} {flags}");
         }
     }
-    let piped = tool(server, words("import - --prune --prefix doubt/"));
+    let piped = tool(server, words("import - --prune --prefix suspect/"));
     piped.stdin(good).run().expect(2);
     // The server refuses a value of this size.
     let large = good.replace('1', &"x".repeat(3 << 20));
     let failed = import(
         server,
         &file("doubt.jsonl", &large),
-        "--prune --prefix doubt/",
+        "--prune --prefix suspect/",
     )
     .expect(1);
     assert!(
         failed.stderr_text().contains("nothing was deleted"),
         "{failed}"
     );
-    assert_eq!(stdout_of(server, "get doubt/ --prefix"), "doubt/stale\n1\n");
+    assert_eq!(
+        stdout_of(server, "get suspect/ --prefix"),
+        "suspect/stale\n1\n"
+    );
 }
 
 #[test]

@@ -51,12 +51,6 @@ fn unreachable_cluster_is_unknown() {
 }
 
 #[test]
-fn diff_keeps_its_abbreviation() {
-    let help = offline_line("di --help").run().expect(0);
-    assert!(help.stdout_text().contains("keys that differ"), "{help}");
-}
-
-#[test]
 fn saved_report_is_diagnosed_without_the_cluster() {
     let cluster = Cluster::start(&newest(), 3, &["--auth"]);
     let path = folder("diagnose-report").join("report.json");

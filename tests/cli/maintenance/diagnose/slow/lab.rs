@@ -49,7 +49,7 @@ pub(super) fn first_cause(
             diagnosed.json()["causes"][0].to_string(),
         );
         let is_right = found.first() == Some(&wanted) && first.contains(text);
-        eprintln!("{wanted}: {is_right}: {found:?} {}", diagnosed.json());
+        println!("{wanted}: {is_right}: {found:?} {}", diagnosed.json());
         last.replace(Some(diagnosed));
         is_right
     });

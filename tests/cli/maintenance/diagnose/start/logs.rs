@@ -160,11 +160,11 @@ fn wrong_paths_are_refused() {
         concat!(env!("CARGO_MANIFEST_DIR"), "/Cargo.toml"),
     );
     for (sources, error) in [
-        (&["--log", "/nonexistent"][..], "cannot read /nonexistent"),
+        (&["--log", "no-such-path"][..], "cannot read no-such-path"),
         (&["--log", folder][..], "is a directory"),
         (&["--log", "-", "-"][..], "only one"),
         (
-            &["--data-dir", "/nonexistent"][..],
+            &["--data-dir", "no-such-path"][..],
             "cannot open the directory",
         ),
         (&["--data-dir", manifest][..], "not a directory"),

@@ -41,7 +41,9 @@ test-kine: tools etcd ## Run the tests that need kine, which is built with Go
 
 test-incidents: tools etcd ## Make incidents on real members, and diagnose them
 	scripts/install-tools test-incidents
-	cargo test --test cli maintenance::diagnose:: -- --ignored --test-threads=2
+	# Slowness is measured, so these tests must leave each other some CPU.
+	cargo test --test cli diagnose::slow:: -- --ignored --test-threads=2
+	cargo test --test cli diagnose::start:: -- --ignored --test-threads=$(TEST_THREADS)
 
 packages: ## Build packages for all platforms in target/packages
 	scripts/packages

@@ -10,7 +10,8 @@ use rustix::process::Signal;
 
 use super::lab::{Lab, Repeated, causes, first_cause, syncs};
 use crate::support::{
-    Running, block_on, connection_to, newest, offline_etcdctl, offline_line, words,
+    Running, SlowDisk, block_on, connection_to, newest, offline_etcdctl, offline_line, skipped,
+    words,
 };
 
 /// A load needs the whole machine to reach its rate.
@@ -156,14 +157,19 @@ fn watcher_that_does_not_read_is_named() {
 fn long_compaction_is_named() {
     let _alone = alone();
     let flags = [
-        "--compaction-batch-limit=1",
+        "--compaction-batch-limit=5",
         "--compaction-sleep-interval=1us",
         "--unsafe-no-fsync=false",
     ];
     let lab = Lab::start(&newest(), 1, &flags);
-    let load = "bench txn --txn-ops 100 --total 2000 --keys 10000 --value-size 1 --yes --command-timeout 1m";
+    let load =
+        "bench txn --txn-ops 100 --total 300 --keys 100 --value-size 1 --yes --command-timeout 1m";
     lab.succeed(load);
     let revision = lab.tool("put k v -o json").run().json()["header"]["revision"].to_string();
+    // etcd counts whole milliseconds, so that the batches of a fast disk count as nothing. A disk with these syncs is still good.
+    let Some(_slow) = SlowDisk::of(lab.members.pid(0), "4ms") else {
+        return skipped("strace cannot trace etcd");
+    };
     lab.tool(&format!("compaction {revision}")).run().expect(0);
     lab.first_cause("compaction", "m1", "has locked its database");
 }

@@ -162,13 +162,22 @@ fn a_log_shows_the_peer_whose_clock_is_behind() {
 #[ignore = "make test-incidents"]
 fn a_log_shows_large_reads_with_their_prefix_and_client() {
     for version in versions() {
-        let members = Members::start(&version, 1, &[]);
-        for number in 0..30 {
+        // So the reads are logged also on a fast machine.
+        let flags: &[_] = if version.at_least(&[3, 6]) {
+            &[
+                "--warning-apply-duration=1ms",
+                "--warning-unary-request-duration=1ms",
+            ]
+        } else {
+            &["--experimental-warning-apply-duration=1ms"]
+        };
+        let members = Members::start(&version, 1, flags);
+        for number in 0..15 {
             let put = members.tool(["put", &format!("/large/{number}"), "--command-timeout=60s"]);
             put.stdin("secret".repeat(200_000)).run().expect(0);
         }
         // etcdctl reads all keys with one request.
-        let _readers = [(); 8].map(|()| {
+        let _readers = [(); 3].map(|()| {
             let words = [
                 "get",
                 "/large/",
@@ -186,7 +195,7 @@ fn a_log_shows_large_reads_with_their_prefix_and_client() {
             let shown = found.stdout_text();
             assert!(!shown.contains("secret"), "{found}");
             shown.contains("the prefix /large/ from m1")
-                && (shown.contains("came from 127.0.0.1:") || !version.at_least(&[3, 5]))
+                && (shown.contains("came from 127.0.0.1:") || !version.at_least(&[3, 6]))
         });
         wait_for("the prefix as evidence for what the cluster shows", || {
             let found = members

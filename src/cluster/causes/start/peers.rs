@@ -153,8 +153,12 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
                 "member update {member} --peer-urls {}",
                 shell_word(&flags)
             )))
-            // On an idle etcd 3.7 the member completes its start only with a further entry, which this makes.
-            .now(Step::Tool("alarm list".to_owned())),
+            // On an idle etcd 3.7 the member completes its start only with an entry after its snapshot, which this makes.
+            .now(Step::Tool("alarm list".to_owned()))
+            .now(Step::advice(format!(
+                "repeat the last command until {} responds",
+                case.who()
+            ))),
     )
 }
 

@@ -221,6 +221,7 @@ impl Incident {
 
     /// Runs the commands of the remedy, and starts m3 where it says so. Then the failed start is no longer a cause.
     fn carry_out(&mut self, cause: &Value) {
+        let mut last_command = "";
         for step in cause["remedy"]["now"].as_array().unwrap() {
             let step_text = step["text"].as_str().unwrap();
             if step_text.contains("member replace") {
@@ -231,6 +232,12 @@ impl Incident {
                 assert_eq!(code, 0, "{stderr}");
             } else if step["is_command"] == true {
                 self.run(step_text);
+                last_command = step_text;
+            } else if step_text.starts_with("repeat the last command until m3 responds") {
+                let url = &self.members.client_urls[M3];
+                self.repeat(&format!(
+                    "{last_command}; etcdtool get k --endpoints {url} --command-timeout 2s"
+                ));
             } else if step_text.starts_with("start m3 with the variables") {
                 self.start_one(M3, &[EXISTING]);
             } else if let Some((_, flags)) = step_text.split_once(" with --initial") {

@@ -14,7 +14,7 @@ use crate::{Damage, Error, FileError, Log, LogRecord, RaftSnapshot};
 pub struct LogContent {
     /// ID of the member that has written the log.
     pub member: u64,
-    /// What has ended [`read_intact`](Self::read_intact) early. The other fields describe the records before it.
+    /// The damage at which [`read_intact`](Self::read_intact) stopped. The other fields describe the records before it.
     pub damage: Option<FileError>,
     /// The raft snapshots that the log can continue, oldest first.
     pub snapshots: Vec<RaftSnapshot>,

@@ -1,4 +1,4 @@
-//! What the logs and the files leave open.
+//! The questions that the logs and the files do not answer.
 
 use super::case::{Case, Sources};
 use crate::base::error::system_reason;
@@ -61,7 +61,7 @@ pub(super) fn of_loss(case: &Case<'_>) -> Option<Gap> {
     is_open.then(|| gap(subject, "add --data-dir", false))
 }
 
-/// What is open about a member whose sources show no cause.
+/// The open questions about a member whose sources show no cause.
 pub(super) fn of_case(case: &Case<'_>) -> Vec<Gap> {
     let mut gaps = Vec::from_iter(of_files(case).into_iter().chain(of_log(case)));
     let is_reached = case.sources.seen.is_some_and(|it| it.members.is_ok());

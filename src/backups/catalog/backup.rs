@@ -175,10 +175,12 @@ fn read_snapshot(path: &Path) -> Option<(Option<i64>, Option<String>)> {
 }
 
 impl Location {
-    /// Whether a file has the name of this backup.
-    pub fn has(&self, name: BackupName) -> Result<bool> {
-        let mut files = self.files()?.into_keys();
-        Ok(files.any(|file| BackupName::of_file(&file) == Some(name)))
+    /// The last name of a cluster's backups, except for names that are far in the future.
+    pub fn last_name(&self, cluster: u64) -> Result<Option<BackupName>> {
+        let files = self.files()?.into_keys();
+        let names = files.filter_map(|file| BackupName::of_file(&file));
+        let names = names.filter(|it| it.cluster == cluster && !it.is_in_future());
+        Ok(names.max())
     }
 
     /// Writes the JSON file, with which the backup counts as a good one.
@@ -217,7 +219,10 @@ impl Location {
     /// Removes the files of a backup.
     pub fn remove(&self, backup: &Backup) -> Result<()> {
         self.remove_file(&backup.file())?;
-        self.remove_file(&backup.name.record())
+        let removed = self.remove_file(&backup.name.record());
+        removed.map_err(|error| {
+            error.hint("its snapshot is removed, so delete the JSON file, too: retention keeps it")
+        })
     }
 
     /// Removes the unfinished files of backups whose process was killed long ago, and returns their names.

@@ -155,13 +155,32 @@ impl Catalog {
         Some(self.location.address_of(&last?.file()))
     }
 
-    /// The clusters that have a good backup, or one that the store does not return.
+    /// The backups that are good, or may be: the store does not return them. A refusal lasts, as for an object in an archive, so
+    /// a refused backup counts only if it is newer than all good ones.
+    fn candidates(&self, until: Option<i64>) -> impl Iterator<Item = &Backup> + Clone {
+        let backups = self.backups.iter();
+        let backups = backups.filter(move |it| it.name.is_until(until));
+        let newest = backups.clone().rfind(|it| it.obstacle().is_none());
+        let newest = newest.map(|it| it.name);
+        backups.filter(move |it| {
+            let is_newer = it.failure.is_some() && Some(it.name) > newest;
+            it.problem.is_none() || it.outage().is_some() || is_newer
+        })
+    }
+
+    /// The clusters among which a command has to choose.
     pub fn clusters(&self) -> BTreeSet<u64> {
-        let good = self
-            .backups
-            .iter()
-            .filter(|it| it.problem.is_none() || it.failure.is_some());
-        good.map(|it| it.name.cluster).collect()
+        self.candidates(None).map(|it| it.name.cluster).collect()
+    }
+
+    /// A warning if another cluster than the chosen one was left out only because the store refuses its backups.
+    pub fn refused_cluster(&self, chosen: u64) -> Option<String> {
+        let clusters = self.clusters();
+        let is_left_out = |cluster| cluster != chosen && !clusters.contains(&cluster);
+        let mut backups = self.backups.iter();
+        let last = backups.rfind(|it| it.failure.is_some() && is_left_out(it.name.cluster))?;
+        let (name, problem) = (last.name, last.problem.as_ref()?);
+        Some(format!("ignoring {name} of another cluster: {problem}"))
     }
 
     /// The good backups of a cluster.
@@ -173,10 +192,8 @@ impl Catalog {
     /// The good backups up to a time whose snapshots are here. Fails if they are of several clusters: the newest of all may be
     /// that of another cluster than the lost one.
     pub fn restorable(&self, until: Option<i64>) -> Result<Timeline> {
-        let backups = self.backups.iter();
-        let backups = backups.filter(|it| {
-            it.name.is_until(until) && (it.obstacle().is_none() || it.failure.is_some())
-        });
+        let backups = self.candidates(until);
+        let backups = backups.filter(|it| !it.is_piped || it.failure.is_some());
         let newest = BTreeMap::from_iter(backups.clone().map(|it| (it.name.cluster, it.name)));
         if newest.len() < 2 {
             return Ok(Timeline::new(backups, &self.location));
@@ -228,10 +245,11 @@ impl Catalog {
 
     /// A warning for each backup up to a time that is newer than the chosen one, and cannot be used.
     pub fn skipped(&self, chosen: BackupName, until: Option<i64>) -> Vec<String> {
-        let listed = self
-            .backups
-            .iter()
-            .filter_map(|it| Some((it.name, it.obstacle()?)));
+        // A timeline leaves out a good backup only for this reason.
+        let reason = |cluster| (cluster == chosen.cluster).then_some("it has a lower revision");
+        let listed = self.backups.iter();
+        let listed =
+            listed.filter_map(|it| Some((it.name, it.obstacle().or(reason(it.name.cluster))?)));
         let unlisted = self.unlisted().into_iter().filter_map(BackupName::of_file);
         let all = listed.chain(unlisted.map(|name| (name, "the JSON file is missing")));
         let newer = all.filter(|(name, _)| *name > chosen && name.is_until(until));
@@ -254,6 +272,11 @@ impl Catalog {
         files
             .filter(|file| !is_listed(file) && !is_other(file))
             .collect()
+    }
+
+    /// The number of unlisted files that [`Catalog::foreign_snapshots`] does not open.
+    pub fn unopened(&self) -> usize {
+        self.unlisted().len().saturating_sub(MAX_OPENED)
     }
 
     /// The snapshots among the unlisted files, the last name first. Encrypted files count as snapshots, and so do files that

@@ -28,6 +28,13 @@ impl BackupName {
         Self { time, cluster }
     }
 
+    /// The name of one second later.
+    #[must_use]
+    pub fn next(self) -> Self {
+        let time = Timestamp::from_second(self.time.as_second() + 1).unwrap_or(self.time);
+        Self { time, ..self }
+    }
+
     /// Whether the clock was wrong when the backup was made, or is wrong now.
     pub(super) fn is_in_future(self) -> bool {
         self.time.as_second() > time::now() + MAX_CLOCK_DIFFERENCE

@@ -1,8 +1,9 @@
 //! The rules that choose a backup.
 
 use super::*;
+use crate::base::error::Kind;
 
-/// Each word is `HOUR:CLUSTER:REVISION:HISTORY`, perhaps with `:bad`, `:unread`, `:piped` or `:bare`, which has no JSON file.
+/// Each word is `HOUR:CLUSTER:REVISION:HISTORY`, perhaps with `:bad`, `:unread`, `:refused`, `:piped` or `:bare`, which has no JSON file.
 fn catalog(backups: &str) -> Catalog {
     let backup = |word: &str| {
         let fields = Vec::from_iter(word.split(':'));
@@ -16,8 +17,13 @@ fn catalog(backups: &str) -> Catalog {
             revision: fields[2].parse().ok(),
             history: fields[3].parse().unwrap(),
             recorded_history: fields[3].parse().unwrap(),
-            problem: matches!(kind, Some("bad" | "bare" | "unread")).then(|| "damaged".to_owned()),
-            failure: (kind == Some("unread")).then(|| Error::failed("500")),
+            problem: matches!(kind, Some("bad" | "bare" | "unread" | "refused"))
+                .then(|| "damaged".to_owned()),
+            failure: match kind {
+                Some("unread") => Some(Error::failed("500")),
+                Some("refused") => Some(Error::new(Kind::Refused, "403")),
+                _ => None,
+            },
             ..Backup::default()
         }
     };
@@ -115,9 +121,23 @@ fn cluster_whose_backups_cannot_be_read_still_counts() {
 }
 
 #[test]
-fn later_name_with_a_lower_revision_is_not_chosen() {
-    let timeline = catalog("01:a:10:0 02:a:9:0").timeline(0xa);
-    assert_eq!(timeline.last_before(None).unwrap().chosen.revision, 10);
+fn refused_cluster_counts_only_if_it_is_newer() {
+    let older = catalog("01:a:10:0:refused 02:b:20:0");
+    assert!(older.restorable(None).is_ok());
+    assert_eq!(older.clusters(), BTreeSet::from([0xb]));
+    assert!(older.refused_cluster(0xb).is_some());
+    let newer = catalog("01:a:10:0 02:b:20:0:refused");
+    assert!(newer.restorable(None).is_err());
+    assert_eq!(newer.refused_cluster(0xa), None);
+}
+
+#[test]
+fn later_name_with_a_lower_revision_is_skipped_and_named() {
+    let catalog = catalog("01:a:10:0 02:a:9:0");
+    let timeline = catalog.timeline(0xa);
+    let chosen = timeline.last_before(None).unwrap().chosen;
+    assert_eq!(chosen.revision, 10);
+    assert_eq!(catalog.skipped(chosen.name, None).len(), 1);
 }
 
 #[test]

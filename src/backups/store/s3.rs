@@ -68,8 +68,8 @@ struct S3 {
     /// The same with [`Http::adds_condition`].
     conditional: AmazonS3,
     http: Http,
-    /// With both, the completion needs the customer key, which `object_store` does not send.
-    has_customer_key_and_checksum: bool,
+    /// Why no upload can work with these variables. Reading still does.
+    upload_conflict: Option<Error>,
 }
 
 #[async_trait]
@@ -83,12 +83,8 @@ impl Client for S3 {
     }
 
     async fn start_upload(&self, key: &Key, mark: &str) -> object_store::Result<String> {
-        if self.has_customer_key_and_checksum {
-            let reason = format!("uploads do not support {CUSTOMER_KEY} with {CHECKSUM}");
-            let error = Error::usage("the AWS_* variables conflict");
-            let error = error.cause(Stage::Settings, None, reason);
-            let hint = format!("unset {CHECKSUM}, or encrypt with {KMS_KEY} or --encrypt-to");
-            return Err(wrap(error.hint(hint)));
+        if let Some(error) = &self.upload_conflict {
+            return Err(wrap(error.clone()));
         }
         let metadata = Attributes::from_iter([(Attribute::Metadata(MARK.into()), mark.to_owned())]);
         self.store.create_multipart_opts(key, metadata.into()).await
@@ -140,11 +136,31 @@ pub(super) fn client(settings: &StoreSettings, bucket: &str) -> Result<Arc<dyn C
         store,
         conditional: build(builder, conditional).map_err(invalid)?,
         http,
-        has_customer_key_and_checksum: settings
-            .get(CUSTOMER_KEY)
-            .and(settings.get(CHECKSUM))
-            .is_some(),
+        upload_conflict: upload_conflict(&settings)?,
     }))
+}
+
+fn upload_conflict(settings: &StoreSettings) -> Result<Option<Error>> {
+    let has = |name| settings.get(name).is_some();
+    let method = settings.get(ENCRYPTION).unwrap_or_default().to_lowercase();
+    let has_kms = method.starts_with("aws:kms") || has(KMS_KEY);
+    let (reason, hint) = if has(CUSTOMER_KEY) && has(CHECKSUM) {
+        // The completion then needs the customer key, which `object_store` does not send.
+        (
+            format!("uploads do not support {CUSTOMER_KEY} with {CHECKSUM}"),
+            format!("unset {CHECKSUM}, or encrypt with {KMS_KEY} or --encrypt-to"),
+        )
+    } else if settings.switch(BUCKET_KEY)? == Some(true) && !has_kms {
+        // Implying KMS would replace the bucket's default key with Amazon's.
+        (
+            format!("{BUCKET_KEY} needs encryption with KMS"),
+            format!("set {KMS_KEY}, or unset {BUCKET_KEY} to use the settings of the bucket"),
+        )
+    } else {
+        return Ok(None);
+    };
+    let error = Error::usage("the AWS_* variables conflict");
+    Ok(Some(error.cause(Stage::Settings, None, reason).hint(hint)))
 }
 
 fn invalid(error: object_store::Error) -> Error {
@@ -261,13 +277,6 @@ fn with_encryption(mut builder: Builder, settings: &StoreSettings, url: &Url) ->
     let customer_key: Option<String> =
         settings.parsed(&[CUSTOMER_KEY], "32 bytes in Base64", key)?;
     if let Some(is_enabled) = settings.switch(BUCKET_KEY)? {
-        // Implying KMS would replace the bucket's default key with Amazon's.
-        let has_kms =
-            method.is_some_and(|it| it.starts_with("aws:kms")) || settings.get(KMS_KEY).is_some();
-        if is_enabled && !has_kms {
-            let error = Error::usage(format!("{BUCKET_KEY} needs encryption with KMS"));
-            return Err(error.hint(format!("set {KMS_KEY} or {ENCRYPTION}=aws:kms")));
-        }
         builder = builder.with_bucket_key(is_enabled);
     }
     let builder = match (method, settings.text(KMS_KEY)?, customer_key) {

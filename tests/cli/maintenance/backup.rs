@@ -252,7 +252,7 @@ fn problems_are_listed_and_do_not_count_as_backups() {
     );
 }
 
-/// The cluster has lost its data, and has the same ID again.
+/// The cluster has lost its data, and has the same ID again. The last backup before that is from a machine whose clock is ahead.
 #[test]
 fn backups_with_a_higher_revision_are_not_replaced() {
     let server = SERVERS.newest();
@@ -260,7 +260,8 @@ fn backups_with_a_higher_revision_are_not_replaced() {
     let first = create(server, &folder, "-o json").run().expect(0).json();
     let first = first["name"].as_str().unwrap();
     let (_, cluster) = first.rsplit_once('-').unwrap();
-    let old = format!("etcd-20260801T100000Z-{cluster}");
+    let ahead = jiff::Timestamp::now() + Duration::from_secs(300);
+    let old = format!("etcd-{}-{cluster}", ahead.strftime("%Y%m%dT%H%M%SZ"));
     copy(&folder, first, &old);
     let record = folder.path(&format!("{old}.json"));
     let text = std::fs::read_to_string(&record).unwrap();

@@ -73,6 +73,11 @@ impl SelectionArgs {
 const MAX_NAMED: usize = 5;
 
 fn mention_foreign(catalog: &Catalog, cx: &Context) {
+    if catalog.unopened() > 0 {
+        let files = counted(catalog.unopened(), "file", "files");
+        let note = format!("note: too many foreign files; not looking for snapshots in {files}");
+        cx.reporter().status(&note);
+    }
     let foreign = catalog.foreign_snapshots();
     if foreign.is_empty() {
         return;

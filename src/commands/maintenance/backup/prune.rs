@@ -185,7 +185,12 @@ pub(super) fn remove_all(plan: &[Kept], old: &[Backup], location: &Location) -> 
     // The removed backups may be the only ones that show a restore of the cluster.
     for Kept { backup, reasons } in plan.iter().filter(|_| !old.is_empty()) {
         if backup.problem.is_none() && !reasons.is_empty() {
-            location.record_history(backup)?;
+            location.record_history(backup).map_err(|error| {
+                error.about(&format!(
+                    "no backup was removed, since the JSON file of {} must first record a restore of the cluster",
+                    backup.name
+                ))
+            })?;
         }
     }
     let errors = old.iter().filter_map(|it| location.remove(it).err());

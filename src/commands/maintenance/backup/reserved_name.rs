@@ -1,4 +1,4 @@
-//! Keeps backups that start in the same second apart.
+//! Gives a new backup a name after those of the earlier ones.
 
 use std::fs::{self, File};
 use std::io::ErrorKind;
@@ -12,7 +12,7 @@ use crate::base::error::{Error, Result, Stage, system_reason};
 /// Names differ by at least a second.
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// A name that no backup has. In a directory, no other process uses it until this is dropped. A bucket has no such lock, which
+/// A name after all others of its cluster: retention and the search for restores rely on that order, also if clocks differ. In a directory, no other process uses it until this is dropped. A bucket has no such lock, which
 /// would need the permission to delete: there the second upload with a name is refused.
 pub(super) struct ReservedName {
     pub(super) name: BackupName,
@@ -21,17 +21,25 @@ pub(super) struct ReservedName {
 
 impl ReservedName {
     pub(super) async fn new(location: Option<&Location>, cluster: u64) -> Result<Self> {
-        loop {
+        let Some(location) = location else {
             let name = BackupName::now(cluster);
-            let Some(location) = location else {
-                return Ok(Self { name, lock: None });
-            };
-            if let Some(reserved) = Self::lock(location, name)?
-                && !in_thread(location, move |it| it.has(name)).await?
-            {
-                return Ok(reserved);
+            return Ok(Self { name, lock: None });
+        };
+        let mut name = BackupName::now(cluster);
+        loop {
+            if let Some(reserved) = Self::lock(location, name)? {
+                match in_thread(location, move |it| it.last_name(cluster)).await? {
+                    Some(last) if last >= name => name = last,
+                    _ => return Ok(reserved),
+                }
             }
-            tokio::time::sleep(PAUSE).await;
+            // Only a name that is ahead of this clock is a reason to take a time that has not come.
+            if name > BackupName::now(cluster) {
+                name = name.next();
+            } else {
+                tokio::time::sleep(PAUSE).await;
+                name = BackupName::now(cluster);
+            }
         }
     }
 

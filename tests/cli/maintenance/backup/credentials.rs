@@ -96,7 +96,7 @@ fn invalid_settings_are_refused_before_anything_is_sent() {
         ("AWS_SERVER_SIDE_ENCRYPTION", "yes"),
         ("AWS_SERVER_SIDE_ENCRYPTION", "sse-c"),
         ("AWS_SSE_CUSTOMER_KEY_BASE64", "secret"),
-        ("AWS_SSE_BUCKET_KEY_ENABLED", "true"),
+        ("AWS_SSE_BUCKET_KEY_ENABLED", "perhaps"),
     ] {
         let refused = stderr_of(with_keys(list(&mock)).env(name, value), 2);
         assert!(
@@ -148,18 +148,24 @@ fn unusable_token_file_is_named_only_by_its_variable() {
 }
 
 #[test]
-fn customer_key_with_a_checksum_is_refused_only_for_uploads() {
+fn conflicts_that_concern_uploads_do_not_prevent_reading() {
     let mock = cloud();
-    let with_both = |program: Program| {
-        with_keys(program)
-            .env("AWS_ENDPOINT_URL", &mock.url)
-            .env("AWS_SSE_CUSTOMER_KEY_BASE64", "A".repeat(43) + "=")
-            .env("AWS_CHECKSUM_ALGORITHM", "sha256")
-    };
-    stderr_of(with_both(list(&mock)), 0);
-    let create = tool(SERVERS.newest(), words("backup create s3://backups/etcd"));
-    let refused = stderr_of(with_both(create), 2);
-    assert!(refused.contains("with AWS_CHECKSUM_ALGORITHM"), "{refused}");
+    let key = "A".repeat(43) + "=";
+    let customer_key = [
+        ("AWS_CHECKSUM_ALGORITHM", "sha256"),
+        ("AWS_SSE_CUSTOMER_KEY_BASE64", &key),
+    ];
+    for variables in [&customer_key[..], &[("AWS_SSE_BUCKET_KEY_ENABLED", "true")]] {
+        let with_variables = |program: Program| {
+            let program = with_keys(program).env("AWS_ENDPOINT_URL", &mock.url);
+            (variables.iter()).fold(program, |program, (name, value)| program.env(name, value))
+        };
+        stderr_of(with_variables(list(&mock)), 0);
+        let create = tool(SERVERS.newest(), words("backup create s3://backups/etcd"));
+        let refused = stderr_of(with_variables(create), 2);
+        let hint = format!("unset {}", variables[0].0);
+        assert!(refused.contains(&hint), "{refused}");
+    }
     assert!(!mock.has_seen(&["POST"]));
 }
 

@@ -120,8 +120,17 @@ fn owned_by(kind: &str) -> Value {
 #[track_caller]
 fn assert_says(finished: &Finished, texts: &[&str]) {
     for text in texts {
-        assert!(finished.stderr_text().contains(text), "{text}: {finished}");
+        assert!(messages(finished).contains(text), "{text}: {finished}");
     }
+}
+
+/// Stderr, with a fixed name in place of the random field manager.
+fn messages(finished: &Finished) -> String {
+    let manager = regex::Regex::new("--field-manager etcdtool-[0-9a-f]{8}").unwrap();
+    let fixed = "--field-manager etcdtool-5f3a9c1e";
+    manager
+        .replace_all(finished.stderr_text(), fixed)
+        .into_owned()
 }
 
 /// Fails the test unless docs/kubernetes.md has the command with this output.

@@ -5,7 +5,7 @@ use serde_json::json;
 use super::{KEYS, Kubernetes, assert_says};
 use crate::support::{run, tool, words};
 
-const APPLY: &str = "kubectl apply --server-side --field-manager etcdtool";
+const APPLY: &str = "kubectl apply --server-side --field-manager etcdtool-5f3a9c1e";
 const TERMINATING: &str = "2026-01-01T00:00:00Z";
 
 #[test]

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::{KEYS, Kubernetes, assert_documented, assert_says, owned_by};
+use super::{KEYS, Kubernetes, assert_documented, assert_says, messages, owned_by};
 use crate::support::{offline, put, run, tool, words};
 
 #[test]
@@ -20,7 +20,7 @@ fn a_deleted_namespace_becomes_a_manifest() {
     let restored = restore("");
     assert_documented(
         &format!("etcdtool {line} > shop.yaml"),
-        &restored.stderr_text().replace("-f -", "-f shop.yaml"),
+        &messages(&restored).replace("-f -", "-f shop.yaml"),
     );
 
     let list = restore("-o json").json();
@@ -59,23 +59,21 @@ fn the_next_command_depends_on_the_cluster() {
             .run()
             .expect(0)
     };
-    assert!(
-        restore()
-            .stderr_text()
-            .contains("--field-manager etcdtool --force-conflicts -f -")
-    );
+    assert_says(&restore(), &["etcdtool-5f3a9c1e --force-conflicts -f -"]);
     run(&kubernetes.server, "del /registry/configmaps/shop/settings").expect(0);
     let one = restore();
     assert!(one.stderr_text().contains("1 of them exist"), "{one}");
-    assert!(
-        one.stderr_text().contains("--field-manager etcdtool -f -"),
-        "{one}"
-    );
+    assert_says(&one, &["--field-manager etcdtool-5f3a9c1e -f -"]);
+    // The manager of an earlier restore would overwrite its fields.
+    let again = restore();
+    assert_eq!(messages(&again), messages(&one));
+    assert_ne!(again.stderr, one.stderr);
     // The cluster can be lost, too.
     let alone = offline(words(line).chain([&*backup, "--endpoints", "127.0.0.1:1"]))
         .run()
         .expect(0);
     assert_eq!(alone.stdout, one.stdout);
+    assert_says(&alone, &["existing objects were not looked for"]);
     assert!(
         alone
             .stderr_text()

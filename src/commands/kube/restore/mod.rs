@@ -199,10 +199,16 @@ async fn conflicts(
         }
         Ok(conflicts)
     };
-    found.await.unwrap_or_else(|error: Error| {
+    let found = found.await;
+    found.unwrap_or_else(|error: Error| {
         let reason = error.reason();
         let message = format!("conflicts with the current cluster are unknown: {reason}");
         cx.reporter().warn(&message);
-        Conflicts::default()
+        // A partial result must not lead to a command that overwrites.
+        plan.objects.iter_mut().for_each(|it| it.exists = false);
+        let note = "existing objects were not looked for: kubectl does not overwrite them, and can report errors for them";
+        let mut conflicts = Conflicts::default();
+        conflicts.notes.push(note.to_owned());
+        conflicts
     })
 }

@@ -151,7 +151,9 @@ impl Report<'_> {
         let (objects, conflicts) = (&self.plan.objects, self.conflicts);
         let file = output_file().unwrap_or_else(|| "-".to_owned());
         let kubectl = |verb: &str| format!("kubectl {verb} -f {file}");
-        let overwrite = format!("{APPLY} --force-conflicts");
+        // A manager replaces and removes its own fields without a conflict, so that each restore needs a new one.
+        let apply = format!("{APPLY}-{:08x}", fastrand::u32(..));
+        let overwrite = format!("{apply} --force-conflicts");
         let existing = objects.iter().filter(|it| it.exists).count();
         if existing == objects.len() {
             if !conflicts.is_immutable {
@@ -169,11 +171,13 @@ impl Report<'_> {
             });
         }
         let definitions = new_definitions(objects);
-        let merged = "get only the fields that they lack";
         let (verb, effect) = if !conflicts.volumes.is_empty() {
-            (overwrite.as_str(), merged)
+            (overwrite.as_str(), "kubectl overwrites their fields")
         } else if self.needs_apply() {
-            (APPLY, merged)
+            (
+                apply.as_str(),
+                "get only the fields that they lack; if a field differs, kubectl reports a conflict and leaves the object unchanged",
+            )
         } else {
             ("create", "kubectl leaves these unchanged")
         };
@@ -193,7 +197,7 @@ impl Report<'_> {
                 "kubectl wait --for condition=established crd {}",
                 names.join(" ")
             );
-            self.labelled("first", &format!("{} || {wait}", kubectl(APPLY)));
+            self.labelled("first", &format!("{} || {wait}", kubectl(&apply)));
         }
         self.labelled("next", &kubectl(verb));
         if self.refused_by_apply().any(|(object, _)| !object.exists) {

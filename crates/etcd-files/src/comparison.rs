@@ -23,6 +23,26 @@ impl<'a> Backend<'a> {
         )?)
     }
 
+    /// Calls `handle` with the record of each current key that the other database lacks, also in its history.
+    pub fn each_key_missing_from(
+        &self,
+        other: &Backend<'_>,
+        mut handle: impl FnMut(&Record<'_>),
+    ) -> Result<(), Error> {
+        let mut theirs = other.records();
+        let mut their = theirs.next().transpose()?;
+        for our in self.keys(self.revision()?)? {
+            let our = our?;
+            while their.is_some_and(|it| it.revision < our.revision) {
+                their = theirs.next().transpose()?;
+            }
+            if their != Some(our) && !our.key.is_empty() {
+                handle(&our);
+            }
+        }
+        Ok(())
+    }
+
     /// Bytes that the request for the current revision contains: the key and the value of its last put. None if the
     /// revision ends with a deletion, or if a restore has made it.
     pub fn last_put(&self) -> Result<Option<Vec<u8>>, Damage> {

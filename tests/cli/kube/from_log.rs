@@ -196,6 +196,26 @@ fn objects_that_are_older_than_the_log_are_named() {
 }
 
 #[test]
+fn a_transaction_that_writes_and_deletes_an_object_has_both_changes() {
+    let logged = Logged::start(&newest());
+    let key = "/registry/configmaps/shop/a";
+    let value = object("ConfigMap", "a", "a", "text").to_string();
+    let script = format!("\nput {key} {value:?}\ndel {key} --from-key\ndel {key} --from-key\n\n\n");
+    logged.tool("txn").stdin(script).run().expect(0);
+    logged.flush();
+    let changes = |source: &str| {
+        let log = logged
+            .run(&format!("kube log -n shop {source} -o json"))
+            .json();
+        let changes = log["changes"].as_array().unwrap().iter();
+        Vec::from_iter(changes.map(|it| it["change"].as_str().unwrap().to_owned()))
+    };
+    let stored = changes("--from flushed.db --etcd-prefix /registry");
+    assert_eq!(stored.len(), 2, "{stored:?}");
+    assert_eq!(changes("--from m1 --wal"), stored);
+}
+
+#[test]
 fn objects_have_their_own_entries_and_times() {
     let logged = Logged::start(&newest());
     let write = |name: &str, text: Option<&str>| {

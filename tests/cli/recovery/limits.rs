@@ -143,6 +143,42 @@ fn a_log_that_begins_after_the_backup_is_refused() {
 }
 
 #[test]
+#[ignore = "slow: many cases"]
+fn a_compacted_result_needs_evidence_for_each_key_of_the_backup() {
+    let logged = Logged::start(&newest());
+    put(&logged.server, "kept", "value");
+    let expected = put(&logged.server, "expected", "value");
+    put(&logged.server, "unconfirmed", "value");
+    let start = logged.mark();
+    logged.run("snapshot save early.db");
+    put(&logged.server, "logged", "value");
+    logged.run("snapshot save base.db");
+    let with_key = logged.mark();
+    logged.run("del unconfirmed");
+    let without_key = logged.mark();
+    let deletion = format!("mod(\"expected\") = \"{expected}\"\n\ndel expected\n\n\n");
+    logged.tool("txn").stdin(deletion).run().expect(0);
+    logged.run("del logged");
+    logged.mark();
+    logged.run("compaction --latest --physical");
+    logged.mark();
+    logged.copy_log("cut", start);
+    let is_verified = |backup: &str, log: &str, index: u64, texts: &[&str]| {
+        let line = format!("{backup} new.db --wal {log} --until-index {index} -o json");
+        assert_ends(logged.replay(&line), 0, texts).json()["verified"] == true
+    };
+    assert!(is_verified("base.db", "cut", without_key, &[]));
+    assert!(is_verified("base.db", "m1", with_key, &[]));
+    let texts = [
+        "not proven",
+        "1 key of the backup, for example 'unconfirmed'",
+    ];
+    assert!(!is_verified("base.db", "cut", with_key, &texts));
+    let texts = ["not proven", "no evidence that it continues the backup"];
+    assert!(!is_verified("early.db", "cut", without_key, &texts));
+}
+
+#[test]
 fn a_log_of_another_cluster_is_refused() {
     require_etcd(&[3, 5]);
     let logged = Logged::start(&newest());

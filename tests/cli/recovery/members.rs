@@ -250,6 +250,53 @@ fn the_backup_of_another_restore_is_not_proven() {
 }
 
 #[test]
+#[ignore = "slow: three restores"]
+fn one_equal_value_does_not_prove_a_backup() {
+    let mut scene = Scene::start(&newest(), 1, &[]);
+    scene.run("put app/db old; snapshot save old.db");
+    scene.restore("old.db");
+    scene.run(
+        "put app/db a; put app/db b; put app/ready 1; put app/ready 1; snapshot save version.db",
+    );
+    scene.restore("old.db");
+    scene.run("put app/db a; put app/ready 1; put app/ready 1; put app/ready 1; snapshot save revision.db");
+    scene.restore("old.db");
+    scene.run("put app/ready 0; put app/ready 0; put app/ready 1; put app/ready 1");
+    scene.run("put other 1; del app/ --prefix --yes; put other 2; compaction --latest --physical");
+    scene.run("put other 3; snapshot save flushed.db");
+    for backup in ["version.db", "revision.db"] {
+        let texts = ["does not continue the backup"];
+        let replayed = scene.replay(&format!("{backup} new.db --wal m1 --until-rev 7"));
+        assert_ends(replayed, 5, &texts);
+        let line =
+            format!("undelete app/ --prefix --from m1 --wal --base {backup} --certain --dry-run");
+        assert_ends(scene.tool(&line), 5, &texts);
+    }
+}
+
+#[test]
+#[ignore = "slow: two restores"]
+fn a_backup_with_a_write_that_the_log_lacks_is_not_proven() {
+    let mut scene = Scene::start(&newest(), 1, &[]);
+    scene.run("put app/db old; snapshot save old.db");
+    scene.restore("old.db");
+    scene.run("put app/db a; put app/db b; put app/ready 1; snapshot save other.db");
+    scene.restore("old.db");
+    scene.run("put lock 1; del lock; put app/ready 1; put other 1; del app/ --prefix --yes");
+    scene.run("put other 2; compaction --latest --physical; put other 3; snapshot save flushed.db");
+    let texts = ["no evidence that it continues the backup"];
+    let replayed = scene.replay("other.db new.db --wal m1 --until-rev 6");
+    assert_eq!(assert_ends(replayed, 0, &texts).json()["verified"], false);
+    let undelete =
+        scene.tool("undelete app/ --prefix --from m1 --wal --base other.db --certain --dry-run");
+    assert!(
+        !assert_ends(undelete, 0, &texts)
+            .stdout_text()
+            .contains("app/db")
+    );
+}
+
+#[test]
 fn revisions_that_clients_expect_after_a_restore_decide_nothing() {
     let mut scene = Scene::start(&newest(), 1, &[]);
     scene.run("put k old; put mode a; snapshot save old.db");

@@ -88,22 +88,64 @@ fn requests_that_have_failed_are_marked() {
 }
 
 #[test]
-fn an_alarm_is_taken_from_a_database_that_is_later_than_the_log() {
+fn an_alarm_of_a_database_that_is_later_than_the_log_leaves_writes_undecided() {
     let logged = Logged::start(&newest());
+    let start = logged.mark();
+    logged.run("put k applied");
+    logged.run("del k");
+    logged.copy_log("before", start);
     alarm(&logged, AlarmAction::Activate);
     logged.run("del other");
     logged.flush();
+    let line = "undelete k --from flushed.db --wal --wal-dir before/member/wal --dry-run";
+    let likely = assert_ends(
+        logged.tool(line).run(),
+        0,
+        &["does not decide the value of 1 key"],
+    );
+    assert!(likely.stdout_text().contains("+applied"), "{likely}");
+    let certain = logged.run(&format!("{line} --certain"));
+    assert!(!certain.stdout_text().contains("+applied"), "{certain}");
+
+    // A database that the log reaches shows that the alarm is older than the log.
     let start = logged.changes("other")[0]["index"].as_u64().unwrap();
     assert_ne!(logged.tool("put k refused").run().code, 0);
     logged.run("del other");
-    logged.copy_log("cut", start);
-    logged.run("del other");
-    logged.flush();
-    let history = logged.run("history k --from flushed.db --wal --wal-dir cut/member/wal");
+    logged.copy_log("after", start);
+    let history = logged.run("history k --from after --wal");
     assert!(
         history.stdout_text().contains("not applied: alarm"),
         "{history}"
     );
+}
+
+#[test]
+fn requests_that_may_lack_a_permission_are_reported() {
+    let logged = Logged::start(&newest());
+    for line in [
+        "put app/a true",
+        "put app/b true",
+        "user add root:secret",
+        "user add bob:secret",
+        "role add root",
+        "user grant-role root root",
+        "auth enable",
+    ] {
+        logged.run(line);
+    }
+    let as_root = |line: &str| logged.run(&format!("{line} --user root:secret"));
+    let refuse = |line: &str| logged.tool(line).run().expect(7);
+    let undelete = |text: &str| {
+        as_root("snapshot save flushed.db --yes");
+        let undelete = as_root("undelete app/ --prefix --from m1 --wal --dry-run --quiet");
+        assert_ends(undelete, 0, &[text]);
+    };
+    refuse("auth disable --user bob:secret");
+    refuse("put app/a refused");
+    as_root("del app/a");
+    undelete("does not decide the value of 1 key: app/a");
+    refuse("del app/b --user bob:secret");
+    undelete("may have refused the deletion");
 }
 
 #[test]

@@ -11,7 +11,8 @@ use crate::{Alarm, Backend, Error, Index, MappedFile, Record};
 pub struct Base {
     file: Arc<MappedFile>,
     keys: Index,
-    pub(super) revision: i64,
+    /// The revision of the last change.
+    pub revision: i64,
     /// The time to live of each lease.
     pub(super) ttls: HashMap<i64, i64>,
     /// The numbers of the keys of each lease.

@@ -144,6 +144,18 @@ impl Candidate {
         })
     }
 
+    /// Whether the key can have this record, or none.
+    pub(super) fn fits(&self, record: Option<&Record<'_>>) -> bool {
+        let Some(record) = record else {
+            return !self.exists;
+        };
+        self.exists
+            && self.value.as_deref().is_none_or(|it| it == record.value)
+            && self.version.contains(record.version)
+            && self.created.contains(record.create_revision)
+            && self.modified.contains(record.revision.main)
+    }
+
     /// Whether a client would read the same value and lease.
     pub fn has_same_content(&self, other: &Self) -> bool {
         (self.exists, &self.value, self.lease) == (other.exists, &other.value, other.lease)

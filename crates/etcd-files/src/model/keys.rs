@@ -189,7 +189,7 @@ impl Keys {
 }
 
 /// The revision that a condition expects of the last write of a single key.
-pub(super) fn expected_revision(condition: &Condition<'_>) -> Option<i64> {
+pub fn expected_revision(condition: &Condition<'_>) -> Option<i64> {
     let is_equality = condition.accepts == Condition::EQUAL && condition.end.is_empty();
     match condition.target {
         Target::Modified(revision @ 1..) if is_equality => Some(revision),

@@ -18,10 +18,10 @@ use std::sync::Arc;
 pub use self::base::Base;
 pub use self::candidate::Candidate;
 use self::candidate::{judge, merge};
-pub use self::keys::Keys;
+pub use self::keys::{Keys, expected_revision};
 use self::truth::Span;
 pub use self::truth::Truth;
-use crate::{Action, Alarm, Request};
+use crate::{Action, Alarm, Record, Request};
 
 const NOSPACE: i32 = 1;
 const CORRUPT: i32 = 2;
@@ -48,10 +48,10 @@ pub struct Model {
 }
 
 /// What later requests show about the state before the first one. A second pass decides more with it.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Origin {
     revision: Span,
-    alarms: Vec<Alarm>,
+    alarms: Vec<(Alarm, Truth)>,
     has_auth: bool,
     /// Whether clients expect only revisions that they have read.
     pub trusts_clients: bool,
@@ -169,7 +169,6 @@ pub type Report<'r> = dyn FnMut(&Write<'_>, &Keys) + 'r;
 impl Model {
     /// A cluster whose keys are unknown. Those of a backup from an unknown time before are the most likely ones.
     pub fn new(origin: Origin, outdated: Option<Arc<Base>>) -> Self {
-        let alarms = origin.alarms.iter().map(|alarm| (*alarm, Truth::Likely));
         Self {
             ttls: outdated
                 .as_ref()
@@ -180,7 +179,7 @@ impl Model {
             made: Span::exactly(0),
             leases: HashMap::new(),
             ended: HashSet::new(),
-            alarms: alarms.collect(),
+            alarms: origin.alarms.clone(),
             auth: Auth {
                 may_be_enabled: origin.has_auth,
                 ..Auth::default()
@@ -216,26 +215,33 @@ impl Model {
 
     /// Whether a backup was made after the last request. It is likely if the backup has a value of these requests.
     pub fn matches(&self, base: &Base) -> Truth {
-        let mut matches = Truth::Unlikely;
-        for (key, candidates) in &self.keys.seen {
-            let stored = base.get(key).map(|it| it.value);
-            let mut fitting = candidates.iter().filter(|it| {
-                let value = it.value.as_deref();
-                it.exists == stored.is_some() && (value.is_none() || value == stored)
-            });
-            if fitting.clone().next().is_none() {
-                return Truth::No;
-            }
-            if fitting.all(|it| it.value.is_some()) {
-                matches = Truth::Likely;
-            }
+        let fits = |key: &[u8], stored: Option<Record<'_>>| {
+            let candidates = self.keys.get(key);
+            candidates.iter().any(|it| it.fits(stored.as_ref()))
+        };
+        // The empty key is the mark of a raised revision.
+        let stored = || base.records_from(&[0]);
+        if !self.may_have_revision(base.revision)
+            || !self.keys.seen.keys().all(|key| fits(key, base.get(key)))
+            || !stored().all(|it| fits(it.key, Some(it)))
+        {
+            Truth::No
+        } else if stored().any(|it| self.has_written(&it)) {
+            Truth::Likely
+        } else {
+            Truth::Unlikely
         }
-        matches.min(self.may_have_revision(base.revision).into())
+    }
+
+    /// Whether a request with the value of this record can have made it.
+    pub fn has_written(&self, record: &Record<'_>) -> bool {
+        let mut candidates = self.keys.seen.get(record.key).into_iter().flatten();
+        candidates.any(|it| it.value.is_some() && it.fits(Some(record)))
     }
 
     /// Whether the requests can have led to this revision.
     pub fn may_have_revision(&self, revision: i64) -> bool {
-        self.revision.within(revision, revision).is_some()
+        self.revision.contains(revision)
     }
 
     /// Adds the revision of a member's database after the last request to the origin.
@@ -248,16 +254,24 @@ impl Model {
         }
     }
 
-    /// Adds the alarms and the authentication of a database after the last request to the origin.
-    pub fn learn_settings(&mut self, alarms: &[Alarm], has_auth: bool) {
-        alarms.iter().for_each(|alarm| self.expect_alarm(*alarm));
+    /// Adds the alarms and the authentication of a database to the origin. If the database `is_later` than the last request,
+    /// a request in between may have raised its alarms.
+    pub fn learn_settings(&mut self, alarms: &[Alarm], has_auth: bool, is_later: bool) {
+        let is_older = if is_later {
+            Truth::Unlikely
+        } else {
+            Truth::Likely
+        };
+        for alarm in alarms {
+            self.expect_alarm(*alarm, is_older);
+        }
         self.origin.has_auth |= has_auth && !self.auth.was_set;
     }
 
-    /// An active alarm that no request has raised is older than the requests.
-    fn expect_alarm(&mut self, alarm: Alarm) {
+    /// An active alarm that no request has raised can be older than the requests.
+    fn expect_alarm(&mut self, alarm: Alarm, is_older: Truth) {
         if !self.alarms.iter().any(|(known, _)| *known == alarm) {
-            self.origin.alarms.push(alarm);
+            self.origin.alarms.push((alarm, is_older));
         }
     }
 
@@ -303,7 +317,7 @@ impl Model {
             }
             Action::RaiseAlarm(alarm) => self.set_alarm(*alarm, Truth::Yes),
             Action::DisarmAlarm(alarm) => {
-                self.expect_alarm(*alarm);
+                self.expect_alarm(*alarm, Truth::Likely);
                 self.set_alarm(*alarm, Truth::No);
             }
             Action::SetAuth(is_enabled) => {

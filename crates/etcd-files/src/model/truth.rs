@@ -93,6 +93,10 @@ impl Span {
         (self.min == self.max).then_some(self.min)
     }
 
+    pub(super) fn contains(self, number: i64) -> bool {
+        (self.min..=self.max).contains(&number)
+    }
+
     /// Adds 1 if the statement holds.
     pub(super) fn count(self, holds: Truth) -> Self {
         Self::new(

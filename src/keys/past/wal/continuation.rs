@@ -1,9 +1,6 @@
 //! Whether a log continues a backup, and whether a replay has led to the data of its member.
 
-use std::sync::Arc;
-
-use etcd_files::model::{Base, Model, Origin, Truth};
-use etcd_files::{Action, Backend, Damage, LogEntry, MappedFile, Request};
+use etcd_files::{Action, Backend, Damage, LogEntry, Request};
 use memchr::memmem;
 
 use super::MemberLog;
@@ -88,37 +85,6 @@ impl MemberLog {
         match self.contradiction(backup, &self.evidence(backup)?) {
             Some(reason) => Err(self.of_other_cluster(reason)),
             None => Ok(()),
-        }
-    }
-
-    /// Fails if the entries up to the backup lead to other keys. Returns whether the log has evidence for the backup's history.
-    pub fn check_leads_to(&self, file: &Arc<MappedFile>, backup: &Position) -> Result<bool> {
-        let Ok(base) = Base::read(Arc::clone(file)) else {
-            return Ok(false);
-        };
-        let apply = |mut model: Model| -> Result<Model> {
-            self.each_entry(0, backup.index, |entry| {
-                let request = Request::decode(entry.request).unwrap_or_default();
-                model.apply(entry.index, &request, true, &mut |_, _| {});
-                Ok(())
-            })?;
-            Ok(model)
-        };
-        let is_new = self.content.start_index == 0 && self.content.restore_index().is_none();
-        if is_new && apply(Model::of_new_cluster(false))?.matches(&base) != Truth::No {
-            return Ok(true);
-        }
-        let mut model = apply(Model::new(Origin::unknown(false), None))?;
-        if model.matches(&base) == Truth::No {
-            // An alarm or users from before the log explain refused writes.
-            model.learn_settings(&base.alarms, base.has_auth);
-            model = apply(Model::new(model.origin().clone(), None))?;
-        }
-        match model.matches(&base) {
-            _ if base.check_complete().is_err() => Ok(false),
-            Truth::No => Err(self.of_other_cluster("the entries lead to other keys".to_owned())),
-            Truth::Unlikely => Ok(self.evidence(backup)?.has_last_put),
-            Truth::Likely | Truth::Yes => Ok(true),
         }
     }
 

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
-use etcd_files::model::{Base, Change, Keys, Model, Origin, Truth, Write};
+use etcd_files::model::{Base, Change, Keys, Model, Origin, Write};
 use etcd_files::{Alarm, Backend, MappedFile, Request};
 
 use super::continuation::Position;
+use super::fit::Fit;
 use super::{LoggedWrite, MemberLog};
 use crate::backups::snapshot::error::{cannot_read, damaged, in_use};
 use crate::backups::snapshot::{Snapshot, Verify, damage_of};
@@ -38,13 +39,13 @@ struct Settings {
     index: u64,
     alarms: Vec<Alarm>,
     has_auth: bool,
+    /// Whether the database has entries after the end of the log.
+    is_later: bool,
 }
 
 /// The result of a first pass.
 struct Survey {
     origin: Origin,
-    /// Whether the backup has the state that the entries up to its index lead to.
-    matches_backup: Truth,
     /// Whether the entries can lead to the revision of the member's database.
     matches_member: bool,
 }
@@ -55,8 +56,9 @@ impl LoggedHistory {
         let (checkpoint, settings) = log.member_state();
         // After a restore, clients still expect revisions of the lost history.
         let mut trusts_clients = log.content.restore_index().is_none();
-        let mut is_new = log.content.start_index == 0 && log.content.restore_index().is_none();
-        let (backup, is_compared) = backup.map(|it| log.open_backup(it)).transpose()?.unzip();
+        let mut is_new = log.is_of_new_cluster();
+        let backup = backup.map(|it| log.open_backup(it, checkpoint.as_ref()));
+        let backup = backup.transpose()?;
         let mut history = Self {
             log,
             first: Model::of_new_cluster(true),
@@ -67,28 +69,11 @@ impl LoggedHistory {
             history.begin(is_new, Origin::unknown(trusts_clients));
             let survey = history.survey(checkpoint.as_ref(), settings.as_ref())?;
             let reporter = &history.log.reporter;
-            let continued = history.backup.as_mut().filter(|it| it.index.is_some());
-            let is_checked = is_compared == Some(true)
-                && continued.as_ref().and_then(|it| it.index)
-                    <= checkpoint.as_ref().map(|it| it.index);
+            let is_continued = history.backup.as_ref().is_some_and(|it| it.index.is_some());
             if trusts_clients && !survey.origin.trusts_clients {
                 trusts_clients = false;
-            } else if continued.is_some()
-                && (survey.matches_backup == Truth::No || !survey.matches_member)
-            {
-                let reason = "the entries lead to other keys or revisions".to_owned();
-                return Err(history.log.of_other_cluster(reason));
-            } else if let Some(backup) =
-                continued.filter(|_| !survey.matches_backup.is_likely() && !is_checked)
-            {
-                backup.index = None;
-                if is_new {
-                    history.backup = None;
-                } else {
-                    reporter.warn_always(
-                        "the log has no evidence that it continues the backup, so that the backup's keys may be outdated",
-                    );
-                }
+            } else if is_continued && !survey.matches_member {
+                return Err(history.log.of_other_keys());
             } else if is_new && !survey.matches_member {
                 reporter.warn_always("the member has revisions that its log does not explain");
                 is_new = false;
@@ -113,10 +98,9 @@ impl LoggedHistory {
         checkpoint: Option<&Checkpoint>,
         settings: Option<&Settings>,
     ) -> Result<Survey> {
-        let (mut matches_backup, mut matches_member) = (Truth::No, true);
+        let mut matches_member = true;
         let after_entry = |model: &mut Model, index| {
             if let Some(backup) = self.backup_at(index) {
-                matches_backup = model.matches(backup);
                 model.restart(backup);
             }
             if let Some(member) = checkpoint.filter(|it| it.index == index) {
@@ -124,7 +108,7 @@ impl LoggedHistory {
                 model.learn_revision(member.revision);
             }
             if let Some(member) = settings.filter(|it| it.index == index) {
-                model.learn_settings(&member.alarms, member.has_auth);
+                model.learn_settings(&member.alarms, member.has_auth, member.is_later);
             }
         };
         let model = self.run(
@@ -134,7 +118,6 @@ impl LoggedHistory {
         )?;
         Ok(Survey {
             origin: model.origin().clone(),
-            matches_backup,
             matches_member,
         })
     }
@@ -278,6 +261,7 @@ impl MemberLog {
                 index: index.min(self.content.last_index).max(first),
                 alarms: member.alarms()?,
                 has_auth: member.is_auth_enabled()?,
+                is_later: index > self.content.last_index,
             };
             Ok((Checkpoint { index, revision }, settings))
         };
@@ -295,8 +279,7 @@ impl MemberLog {
         (current.into_iter().chain(earlier).find(is_logged), settings)
     }
 
-    /// Also returns whether the backup was compared with the member's database.
-    fn open_backup(&self, snapshot: &Snapshot) -> Result<(Backup, bool)> {
+    fn open_backup(&self, snapshot: &Snapshot, member: Option<&Checkpoint>) -> Result<Backup> {
         let read = |backup: &Backend<'_>| Ok(Position::of(backup)?);
         let (file, position) = snapshot.inspect(Verify::Checksum, read)?.sound()?;
         let path = snapshot.path();
@@ -319,8 +302,26 @@ impl MemberLog {
         }
         let base = damage_of(Base::read(file)).map_err(|error| cannot_read(path, &error))?;
         let base = Arc::new(base.map_err(|damage| damaged(path, &damage.to_string()))?);
-        let index = Some(position.index).filter(|_| !has_gap);
-        Ok((Backup { base, index }, is_compared))
+        let is_checked = is_compared && member.is_some_and(|it| position.index <= it.index);
+        let is_continued = !has_gap && self.continues(&base, position.index, is_checked)?;
+        let index = is_continued.then_some(position.index);
+        Ok(Backup { base, index })
+    }
+
+    /// Whether the log continues the backup. `is_checked` is whether the member's database agrees with the backup.
+    fn continues(&self, base: &Base, index: u64, is_checked: bool) -> Result<bool> {
+        match self.fit(base, index)?.0 {
+            Fit::Whole => Ok(true),
+            _ if self.is_of_new_cluster() => Err(self.of_other_keys()),
+            Fit::CommonValue => Ok(true),
+            Fit::Possible if is_checked => Ok(true),
+            Fit::Possible | Fit::OtherRevisions => {
+                self.reporter.warn_always(
+                    "the log has no evidence that it continues the backup, so that the backup's keys may be outdated",
+                );
+                Ok(false)
+            }
+        }
     }
 
     /// Fails if the member's database has other changes than the backup. Returns whether it is readable.

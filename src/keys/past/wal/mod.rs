@@ -1,6 +1,7 @@
 //! The write-ahead log of a member. It has requests, not their results, and a compaction does not change it.
 
 pub mod continuation;
+mod fit;
 mod history;
 mod state;
 mod writes;

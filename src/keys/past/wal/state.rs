@@ -180,19 +180,27 @@ impl LoggedHistory {
             }
         }
         let (mut entries, start) = (Entries::default(), self.later_backup(0).unwrap_or(0));
+        // Whether each key exists after the earlier writes of the same entry.
+        let (mut entry, mut written) = (0, HashMap::new());
         self.each_write(range, until, |write| {
             if !write.is_likely() || write.index <= start {
                 return Ok(());
+            }
+            if std::mem::replace(&mut entry, write.index) != write.index {
+                written = HashMap::new();
             }
             entries
                 .revisions
                 .extend(write.revision.map(|it| (write.index, it)));
             entries.undecided.extend(write.doubt().map(|_| write.index));
             for key in write.keys {
+                let is_put = matches!(write.change, Change::Put { .. });
+                let existed = written.insert(key.to_vec(), is_put);
+                let existed = existed.unwrap_or_else(|| write.before.exists(key).is_likely());
                 let value = match write.change {
                     Change::Put { value: None, .. } => continue,
                     Change::Put { value, lease } => value.map(|value| (value, lease)),
-                    _ if write.before.exists(key).is_likely() => None,
+                    _ if existed => None,
                     _ => continue,
                 };
                 database

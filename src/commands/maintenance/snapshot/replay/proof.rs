@@ -23,7 +23,7 @@ pub(super) enum Proof {
 ///
 /// A compaction may have removed the result's revision from the member. So a scratch copy of the result goes on to the
 /// member's last entry, and must arrive at the member's revision and keys. That does not cover keys which were
-/// replaced meanwhile, so that the log must also show that it continues the backup.
+/// replaced meanwhile, so that the log must confirm those that are from the backup.
 pub(super) async fn verify(
     replayer: &Replayer<'_>,
     result: &Replayed,
@@ -39,7 +39,11 @@ pub(super) async fn verify(
         Comparison::Incomplete(reason) => Some(reason),
     };
     let is_equal = unproven.is_none();
-    let is_continued = is_equal || log.check_leads_to(file, backup)?;
+    let doubt = if is_equal {
+        None
+    } else {
+        log.doubt_of_backup((file, backup), &result.file)?
+    };
     let Some(index) = log.member_index().filter(|it| *it > result.index) else {
         return Ok(unproven.map_or(Proof::AtRevision, Proof::Missing));
     };
@@ -52,11 +56,14 @@ pub(super) async fn verify(
     };
     match later {
         Comparison::Equal | Comparison::Incomplete(_) if is_equal => Ok(Proof::AtRevision),
-        Comparison::Equal if is_continued => Ok(Proof::Later),
-        Comparison::Equal => Ok(Proof::Missing(
-            "the member has compacted its revision, and the log has no evidence that it continues the backup".to_owned(),
-        )),
-        Comparison::Differs(revision) if is_equal && revision - 1 > result.revision => Ok(Proof::AtRevision),
+        Comparison::Equal => Ok(doubt.map_or(Proof::Later, |doubt| {
+            Proof::Missing(format!(
+                "the member has compacted its revision, and {doubt}"
+            ))
+        })),
+        Comparison::Differs(revision) if is_equal && revision - 1 > result.revision => {
+            Ok(Proof::AtRevision)
+        }
         Comparison::Differs(revision) => Err(log.difference(revision, backup, is_equal)),
         Comparison::Incomplete(reason) => Ok(Proof::Missing(reason)),
     }

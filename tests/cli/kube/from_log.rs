@@ -1,10 +1,11 @@
 //! `kube restore --wal` and `kube log --wal`.
 
+use etcd_client::{Client, DeleteOptions, Txn, TxnOp};
 use serde_json::{Value, json};
 
 use super::KEYS;
 use crate::recovery::{Logged, assert_ends};
-use crate::support::newest;
+use crate::support::{block_on, newest};
 
 /// Changes a key as the API server does: if it has the expected revision. None deletes it.
 fn update(logged: &Logged, key: &str, value: Option<&Value>) {
@@ -196,23 +197,25 @@ fn objects_that_are_older_than_the_log_are_named() {
 }
 
 #[test]
-fn a_transaction_that_writes_and_deletes_an_object_has_both_changes() {
+fn an_object_that_one_transaction_writes_and_deletes_is_deleted() {
     let logged = Logged::start(&newest());
     let key = "/registry/configmaps/shop/a";
     let value = object("ConfigMap", "a", "a", "text").to_string();
-    let script = format!("\nput {key} {value:?}\ndel {key} --from-key\ndel {key} --from-key\n\n\n");
-    logged.tool("txn").stdin(script).run().expect(0);
+    // etcd accepts this only for a range without a limit, and `txn` never does.
+    let delete = TxnOp::delete(key, Some(DeleteOptions::new().with_from_key()));
+    let txn = Txn::new().and_then([TxnOp::put(key, value, None), delete]);
+    block_on(async {
+        let client = Client::connect(&logged.server.endpoints, None).await;
+        client.unwrap().txn(txn).await.unwrap();
+    });
     logged.flush();
-    let changes = |source: &str| {
-        let log = logged
-            .run(&format!("kube log -n shop {source} -o json"))
-            .json();
-        let changes = log["changes"].as_array().unwrap().iter();
-        Vec::from_iter(changes.map(|it| it["change"].as_str().unwrap().to_owned()))
-    };
-    let stored = changes("--from flushed.db --etcd-prefix /registry");
-    assert_eq!(stored.len(), 2, "{stored:?}");
-    assert_eq!(changes("--from m1 --wal"), stored);
+    let log = logged
+        .run("kube log -n shop --from m1 --wal -o json")
+        .json();
+    let changes = log["changes"].as_array().unwrap().iter();
+    // A watch has both events, too.
+    let changes = Vec::from_iter(changes.map(|it| &it["change"]));
+    assert_eq!(changes, ["set", "deleted"]);
 }
 
 #[test]

@@ -155,32 +155,27 @@ impl Catalog {
         Some(self.location.address_of(&last?.file()))
     }
 
-    /// The backups that are good, or may be: the store does not return them. A refusal lasts, as for an object in an archive, so
-    /// a refused backup counts only if it is newer than all good ones.
-    fn candidates(&self, until: Option<i64>) -> impl Iterator<Item = &Backup> + Clone {
-        let backups = self.backups.iter();
-        let backups = backups.filter(move |it| it.name.is_until(until));
-        let newest = backups.clone().rfind(|it| it.obstacle().is_none());
-        let newest = newest.map(|it| it.name);
-        backups.filter(move |it| {
-            let is_newer = it.failure.is_some() && Some(it.name) > newest;
-            it.problem.is_none() || it.outage().is_some() || is_newer
-        })
-    }
-
-    /// The clusters among which a command has to choose.
+    /// The clusters that have a good backup, or one that the store does not return.
     pub fn clusters(&self) -> BTreeSet<u64> {
-        self.candidates(None).map(|it| it.name.cluster).collect()
+        let backups = self.backups.iter();
+        let good = backups.filter(|it| it.problem.is_none() || it.failure.is_some());
+        good.map(|it| it.name.cluster).collect()
     }
 
-    /// A warning if another cluster than the chosen one was left out only because the store refuses its backups.
-    pub fn refused_cluster(&self, chosen: u64) -> Option<String> {
-        let clusters = self.clusters();
-        let is_left_out = |cluster| cluster != chosen && !clusters.contains(&cluster);
-        let mut backups = self.backups.iter();
-        let last = backups.rfind(|it| it.failure.is_some() && is_left_out(it.name.cluster))?;
+    /// The backups that the store refuses and that are older than all good ones, as in an archive. Those of another cluster
+    /// are of a predecessor then, not of a cluster that uses the location at the same time.
+    fn archived(&self) -> impl Iterator<Item = &Backup> {
+        let oldest = self.backups.iter().position(|it| it.obstacle().is_none());
+        let older = self.backups.iter().take(oldest.unwrap_or_default());
+        older.filter(|it| it.failure.is_some() && it.outage().is_none())
+    }
+
+    /// A warning if [`Catalog::restorable`] has left out another cluster than the chosen one.
+    pub fn archived_cluster(&self, chosen: u64) -> Option<String> {
+        let others = self.archived().filter(|it| it.name.cluster != chosen);
+        let last = others.last()?;
         let (name, problem) = (last.name, last.problem.as_ref()?);
-        Some(format!("ignoring {name} of another cluster: {problem}"))
+        Some(format!("ignoring {name} of an earlier cluster: {problem}"))
     }
 
     /// The good backups of a cluster.
@@ -192,8 +187,12 @@ impl Catalog {
     /// The good backups up to a time whose snapshots are here. Fails if they are of several clusters: the newest of all may be
     /// that of another cluster than the lost one.
     pub fn restorable(&self, until: Option<i64>) -> Result<Timeline> {
-        let backups = self.candidates(until);
-        let backups = backups.filter(|it| !it.is_piped || it.failure.is_some());
+        let archived = self.archived().last().map(|it| it.name);
+        let backups = self.backups.iter().filter(|it| {
+            let may_be_good =
+                it.outage().is_some() || it.failure.is_some() && Some(it.name) > archived;
+            it.name.is_until(until) && (it.obstacle().is_none() || may_be_good)
+        });
         let newest = BTreeMap::from_iter(backups.clone().map(|it| (it.name.cluster, it.name)));
         if newest.len() < 2 {
             return Ok(Timeline::new(backups, &self.location));
@@ -346,20 +345,20 @@ fn number_histories(backups: &mut [Backup]) {
     // For each cluster the number, and the last good backup.
     let mut clusters = BTreeMap::new();
     for backup in backups.iter_mut().filter(|it| it.has_record) {
-        let (history, revision) = (backup.recorded_history, backup.revision);
-        let time = backup.name.time.as_second();
-        let (number, last) = clusters.entry(backup.name.cluster).or_insert((0_u32, None));
-        if backup.problem.is_none() {
-            let previous = last.replace((history, revision, time));
-            let is_new = previous.is_some_and(|(old_history, old_revision, old_time)| {
-                let ran_together = backup.is_compared && time - old_time <= OVERLAP;
-                history > old_history || revision < old_revision && !ran_together
-            });
-            *number = number.saturating_add(is_new.into());
-        }
+        let (number, last) = (clusters.entry(backup.name.cluster)).or_insert((0, None::<Backup>));
         // A backup with a problem still shows the restore that its JSON file records.
-        *number = history.max(*number);
+        *number = backup.recorded_history.max(*number);
+        if let Some(last) = last.as_ref().filter(|_| backup.problem.is_none()) {
+            let distance = backup.name.time.as_second() - last.name.time.as_second();
+            let ran_together = backup.is_compared && distance <= OVERLAP;
+            let is_new = backup.recorded_history > last.recorded_history
+                || backup.revision < last.revision && !ran_together;
+            *number = last.history.saturating_add(is_new.into()).max(*number);
+        }
         backup.history = *number;
+        if backup.problem.is_none() {
+            *last = Some(backup.clone());
+        }
     }
 }
 

@@ -121,14 +121,21 @@ fn cluster_whose_backups_cannot_be_read_still_counts() {
 }
 
 #[test]
-fn refused_cluster_counts_only_if_it_is_newer() {
+fn refused_cluster_is_ignored_only_by_a_restore_of_its_successor() {
     let older = catalog("01:a:10:0:refused 02:b:20:0");
     assert!(older.restorable(None).is_ok());
-    assert_eq!(older.clusters(), BTreeSet::from([0xb]));
-    assert!(older.refused_cluster(0xb).is_some());
-    let newer = catalog("01:a:10:0 02:b:20:0:refused");
-    assert!(newer.restorable(None).is_err());
-    assert_eq!(newer.refused_cluster(0xa), None);
+    assert!(older.archived_cluster(0xb).is_some());
+    assert_eq!(older.clusters().len(), 2);
+    let alternating = catalog("01:b:5:0 02:a:10:0:refused 03:b:20:0");
+    assert!(alternating.restorable(None).is_err());
+}
+
+#[test]
+fn restore_counts_once_if_its_first_backup_has_a_problem() {
+    let mut backups = catalog("01:a:10:0 02:a:1:1:bad 03:a:2:1").backups;
+    number_histories(&mut backups);
+    let histories = backups.iter().map(|it| it.history);
+    assert_eq!(Vec::from_iter(histories), [0, 1, 1]);
 }
 
 #[test]

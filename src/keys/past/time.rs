@@ -96,8 +96,7 @@ impl OwnBackups {
             let error = Error::new(Kind::NotFound, message);
             return Err(mention_last(error, &self.catalog, Some(at)));
         };
-        let skipped = own.skipped(choice.chosen.name, Some(at)).into_iter();
-        for warning in skipped.chain(self.catalog.refused_cluster(self.cluster)) {
+        for warning in own.skipped(choice.chosen.name, Some(at)) {
             reporter.warn_always(&warning);
         }
         let next = choice.next.map_or_else(|| "now".to_owned(), describe);

@@ -73,7 +73,7 @@ fn the_next_command_depends_on_the_cluster() {
         .run()
         .expect(0);
     assert_eq!(alone.stdout, one.stdout);
-    assert_says(&alone, &["existing objects were not looked for"]);
+    assert_says(&alone, &["could not check for existing objects"]);
     assert!(
         alone
             .stderr_text()

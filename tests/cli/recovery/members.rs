@@ -297,6 +297,21 @@ fn a_backup_with_a_write_that_the_log_lacks_is_not_proven() {
 }
 
 #[test]
+#[ignore = "slow: two restores"]
+fn a_backup_with_a_deletion_that_the_log_lacks_is_not_proven() {
+    let mut scene = Scene::start(&newest(), 1, &[]);
+    scene.run("put app/db old; put app/ready 0; snapshot save old.db");
+    scene.restore("old.db");
+    scene.run("del app/db; put app/ready 1; snapshot save other.db");
+    scene.restore("old.db");
+    scene.run("put app/ready 0; put app/ready 1; put app/x 1; del app/ --prefix --yes");
+    scene.run("put other 2; compaction --latest --physical; put other 3; snapshot save flushed.db");
+    let texts = ["no evidence that it continues the backup"];
+    let replayed = scene.replay("other.db new.db --wal m1 --until-rev 6");
+    assert_eq!(assert_ends(replayed, 0, &texts).json()["verified"], false);
+}
+
+#[test]
 fn revisions_that_clients_expect_after_a_restore_decide_nothing() {
     let mut scene = Scene::start(&newest(), 1, &[]);
     scene.run("put k old; put mode a; snapshot save old.db");

@@ -89,13 +89,17 @@ fn requests_that_have_failed_are_marked() {
 
 #[test]
 fn an_alarm_of_a_database_that_is_later_than_the_log_leaves_writes_undecided() {
-    let logged = Logged::start(&newest());
+    for version in versions() {
+        check_later_alarm(&Logged::start(&version));
+    }
+}
+
+fn check_later_alarm(logged: &Logged) {
     let start = logged.mark();
     logged.run("put k applied");
     logged.run("del k");
     logged.copy_log("before", start);
-    alarm(&logged, AlarmAction::Activate);
-    logged.run("del other");
+    alarm(logged, AlarmAction::Activate);
     logged.flush();
     let line = "undelete k --from flushed.db --wal --wal-dir before/member/wal --dry-run";
     let likely = assert_ends(
@@ -108,6 +112,7 @@ fn an_alarm_of_a_database_that_is_later_than_the_log_leaves_writes_undecided() {
     assert!(!certain.stdout_text().contains("+applied"), "{certain}");
 
     // A database that the log reaches shows that the alarm is older than the log.
+    logged.run("del other");
     let start = logged.changes("other")[0]["index"].as_u64().unwrap();
     assert_ne!(logged.tool("put k refused").run().code, 0);
     logged.run("del other");
@@ -117,6 +122,29 @@ fn an_alarm_of_a_database_that_is_later_than_the_log_leaves_writes_undecided() {
         history.stdout_text().contains("not applied: alarm"),
         "{history}"
     );
+}
+
+/// The index of a backup of etcd 3.4 is that of its last write of a key.
+#[test]
+fn a_backup_can_lack_an_alarm_from_before_the_log() {
+    for version in versions() {
+        let logged = Logged::start(&version);
+        logged.run("put k old");
+        logged.run("put first 1");
+        logged.run("put second 1");
+        alarm(&logged, AlarmAction::Activate);
+        logged.run("del first");
+        let start = logged.changes("first")[1]["index"].as_u64().unwrap();
+        assert_ne!(logged.tool("put k refused").run().code, 0);
+        logged.run("del second");
+        alarm(&logged, AlarmAction::Deactivate);
+        logged.run("snapshot save base.db");
+        logged.run("del k");
+        logged.mark();
+        logged.copy_log("cut", start);
+        let planned = logged.run("undelete k --from cut --wal --base base.db --dry-run");
+        assert!(planned.stdout_text().contains("+old"), "{planned}");
+    }
 }
 
 #[test]

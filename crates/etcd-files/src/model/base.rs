@@ -1,6 +1,6 @@
 //! The backup to which requests are applied.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::io;
 use std::sync::Arc;
 
@@ -50,6 +50,18 @@ impl Base {
     pub fn check_complete(&self) -> io::Result<()> {
         self.keys.check_complete()?;
         self.file.check_complete()
+    }
+
+    /// Whether the history has a change for each revision and key, as far as it is not compacted.
+    pub fn has_changes(&self, mut changes: BTreeSet<(i64, Vec<u8>)>) -> Result<bool, Error> {
+        let backend = Backend::parse(&self.file)?;
+        let compacted = backend.compact_revision()?;
+        changes.retain(|(revision, _)| *revision > compacted);
+        for record in backend.records() {
+            let record = record?;
+            changes.remove(&(record.revision.main, record.key.to_vec()));
+        }
+        Ok(changes.is_empty())
     }
 
     /// The record of a key.

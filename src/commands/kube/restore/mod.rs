@@ -206,7 +206,7 @@ async fn conflicts(
         cx.reporter().warn(&message);
         // A partial result must not lead to a command that overwrites.
         plan.objects.iter_mut().for_each(|it| it.exists = false);
-        let note = "existing objects were not looked for: kubectl does not overwrite them, and can report errors for them";
+        let note = "could not check for existing objects: kubectl does not overwrite them, and can report errors for them";
         let mut conflicts = Conflicts::default();
         conflicts.notes.push(note.to_owned());
         conflicts

@@ -151,6 +151,12 @@ async fn back_up(
     let cluster = source.status.header.unwrap_or_default().cluster_id;
     let reserved = ReservedName::new(location, cluster).await?;
     let name = reserved.name;
+    if name > BackupName::now(cluster) {
+        cx.reporter().warn_always(&format!(
+            "the last backup has a time in the future, so this one gets the time {}: check the clocks",
+            name.timestamp()
+        ));
+    }
     // Before the snapshot: a backup that another machine makes meanwhile can have a higher revision.
     let recent = match location {
         Some(location) => Some(in_thread(location, move |it| Catalog::recent(it, cluster)).await?),

@@ -12,8 +12,9 @@ use crate::base::error::{Error, Result, Stage, system_reason};
 /// Names differ by at least a second.
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// A name after all others of its cluster: retention and the search for restores rely on that order, also if clocks differ. In a directory, no other process uses it until this is dropped. A bucket has no such lock, which
-/// would need the permission to delete: there the second upload with a name is refused.
+/// A name after all others of its cluster: retention and the search for restores rely on that order, also if clocks differ.
+/// In a directory, no other process uses it until this is dropped. A bucket has no such lock, which would need the permission
+/// to delete: there the second upload with a name is refused.
 pub(super) struct ReservedName {
     pub(super) name: BackupName,
     lock: Option<PathBuf>,

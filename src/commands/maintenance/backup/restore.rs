@@ -55,7 +55,7 @@ pub(super) async fn run(
     let (choice, backup) = choice.zip(backup).ok_or_else(|| nothing_to_restore(args))?;
     let (name, reporter) = (choice.chosen.name, cx.reporter());
     let skipped = catalog.skipped(name, args.at).into_iter();
-    for warning in skipped.chain(catalog.refused_cluster(name.cluster)) {
+    for warning in skipped.chain(catalog.archived_cluster(name.cluster)) {
         reporter.warn_always(&warning);
     }
     if let Some(before) = choice.last_before_restore() {

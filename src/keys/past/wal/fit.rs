@@ -1,9 +1,9 @@
 //! Compares the keys of a backup with the entries of a log up to that backup.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use etcd_files::model::{Base, Model, Origin, Truth, expected_revision};
+use etcd_files::model::{Base, Change, Model, Origin, Report, Truth, expected_revision};
 use etcd_files::{Action, Backend, MappedFile, Operation, Request};
 
 use super::MemberLog;
@@ -33,39 +33,61 @@ impl MemberLog {
 
     /// Applies the entries up to the backup's `index`. Fails if they lead to other keys.
     pub(super) fn fit(&self, base: &Base, index: u64) -> Result<(Fit, Model)> {
-        let apply = |mut model: Model| -> Result<Model> {
+        let apply = |mut model: Model, report: &mut Report<'_>| -> Result<Model> {
             self.each_entry(0, index, |entry| {
                 let request = Request::decode(entry.request).unwrap_or_default();
-                model.apply(entry.index, &request, true, &mut |_, _| {});
+                model.apply(entry.index, &request, true, report);
                 Ok(())
             })?;
             Ok(model)
         };
         if self.is_of_new_cluster() {
-            let model = apply(Model::of_new_cluster(false))?;
+            let model = apply(Model::of_new_cluster(false), &mut |_, _| {})?;
             if model.matches(base) != Truth::No {
                 return Ok((Fit::Whole, model));
             }
         }
         let unknown = Origin::unknown(false);
-        let mut model = apply(Model::new(unknown.clone(), None))?;
+        let mut model = apply(Model::new(unknown.clone(), None), &mut |_, _| {})?;
         // An alarm or users from before the log explain refused writes.
         model.learn_settings(&base.alarms, base.has_auth, false);
+        self.apply_later_alarms(&mut model, index)?;
         if *model.origin() != unknown {
-            model = apply(Model::new(model.origin().clone(), None))?;
+            model = apply(Model::new(model.origin().clone(), None), &mut |_, _| {})?;
         }
         if model.matches(base) == Truth::No && base.check_complete().is_ok() {
             return Err(self.of_other_keys());
         }
         // The backup's revision dates each write, and the beginning of the log.
         model.learn_revision(base.revision);
-        model = apply(Model::new(model.origin().clone(), None))?;
+        let mut puts = BTreeSet::new();
+        model = apply(Model::new(model.origin().clone(), None), &mut |write, _| {
+            if write.verdict.applied == Truth::Yes && matches!(write.change, Change::Put { .. }) {
+                puts.extend(write.revision.map(|it| (it, write.key.to_vec())));
+            }
+        })?;
         let fit = match model.matches(base) {
             Truth::No => Fit::OtherRevisions,
+            // Where the log has a put, another history may have deleted a key that the log never names.
+            _ if !base.has_changes(puts).unwrap_or(false) => Fit::OtherRevisions,
             Truth::Unlikely => Fit::Possible,
             Truth::Likely | Truth::Yes => Fit::CommonValue,
         };
         Ok((fit, model))
+    }
+
+    /// etcd 3.4 records the index of its last write of a key, so a backup can lack an alarm that a later entry disarms.
+    fn apply_later_alarms(&self, model: &mut Model, index: u64) -> Result<()> {
+        self.each_entry(index, self.committed, |entry| {
+            let request = Request::decode(entry.request).unwrap_or_default();
+            if matches!(
+                request.action,
+                Action::RaiseAlarm(_) | Action::DisarmAlarm(_)
+            ) {
+                model.apply(entry.index, &request, true, &mut |_, _| {});
+            }
+            Ok(())
+        })
     }
 
     pub(super) fn of_other_keys(&self) -> Error {
@@ -74,7 +96,7 @@ impl MemberLog {
 
     /// Why the keys that a replay's `result` has from the backup are not proven; none if the log or the member's database
     /// confirms each one. Fails if the entries up to the backup lead to other keys.
-    pub fn doubt_of_backup(
+    pub fn missing_evidence(
         &self,
         (file, backup): (&Arc<MappedFile>, &Position),
         result: &[u8],
@@ -115,7 +137,8 @@ impl MemberLog {
 
     /// Removes each key whose revision a request expects, as Kubernetes does in each update and deletion.
     fn remove_expected(&self, keys: &mut BTreeMap<Vec<u8>, i64>) -> Result<()> {
-        if keys.is_empty() {
+        // After a restore, clients still expect revisions of the lost history.
+        if keys.is_empty() || self.content.restore_index().is_some() {
             return Ok(());
         }
         self.each_entry(0, self.committed, |entry| {

@@ -39,7 +39,7 @@ struct Settings {
     index: u64,
     alarms: Vec<Alarm>,
     has_auth: bool,
-    /// Whether the database has entries after the end of the log.
+    /// Whether the database can have entries after the end of the log.
     is_later: bool,
 }
 
@@ -257,11 +257,14 @@ impl MemberLog {
         let first = self.content.start_index;
         let read = |member: &Backend<'_>| {
             let (index, revision) = (member.applied_index()?, member.revision()?);
+            // etcd 3.4 records only the index of its last write of a key.
+            let has_last_write = || self.writing_entries(index).is_ok_and(|it| it.is_empty());
+            let is_vague = self.member.as_ref().is_some_and(|it| it.term.is_none());
             let settings = Settings {
                 index: index.min(self.content.last_index).max(first),
                 alarms: member.alarms()?,
                 has_auth: member.is_auth_enabled()?,
-                is_later: index > self.content.last_index,
+                is_later: index > self.content.last_index || is_vague && has_last_write(),
             };
             Ok((Checkpoint { index, revision }, settings))
         };

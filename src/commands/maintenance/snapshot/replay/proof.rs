@@ -42,7 +42,7 @@ pub(super) async fn verify(
     let doubt = if is_equal {
         None
     } else {
-        log.doubt_of_backup((file, backup), &result.file)?
+        log.missing_evidence((file, backup), &result.file)?
     };
     let Some(index) = log.member_index().filter(|it| *it > result.index) else {
         return Ok(unproven.map_or(Proof::AtRevision, Proof::Missing));

@@ -24,6 +24,8 @@ pub struct MemberFiles {
     pub applied_index: u64,
     pub state: State,
     pub disk: Disk,
+    /// The types of the alarms in the database.
+    pub alarms: Vec<i32>,
 }
 
 /// The first record of the write-ahead log.
@@ -85,6 +87,7 @@ impl MemberFiles {
             members: Vec::new(),
             applied_index: 0,
             state: State::Sound,
+            alarms: Vec::new(),
         };
         files.disk.is_fixed |= is_link;
         files.state = files
@@ -104,6 +107,8 @@ impl MemberFiles {
             Err(error) => return Err(unreadable(&path, &error)),
         };
         if let Ok(backend) = Backend::parse(&file) {
+            let alarms = backend.alarms().unwrap_or_default();
+            self.alarms = alarms.iter().map(|it| it.kind).collect();
             self.members = backend.members().unwrap_or_default();
             self.applied_index = backend.applied_index().unwrap_or_default();
         }

@@ -207,6 +207,7 @@ fn files_decide_between_causes_with_the_same_log() {
             applied_index,
             state,
             disk: Disk::default(),
+            alarms: Vec::new(),
         };
         let found = of_start(incident, Some(&as_of_now(incident)), Some(&files));
         assert_eq!(names(&found), [format!("{incident} m3")], "{found:#?}");

@@ -1,4 +1,4 @@
-//! One line of etcd, without the prefix of the program that has collected it.
+//! One line of a log, without the prefix of the program that has collected it.
 //!
 //! Fields are searched, and the line is not parsed as a whole: so it may be cut off, and may have any prefix.
 
@@ -6,45 +6,97 @@ use std::borrow::Cow;
 use std::sync::LazyLock;
 
 use jiff::Timestamp;
-use jiff::civil::DateTime;
-use jiff::tz::Offset;
 use memchr::memmem;
+use regex::Regex;
 use serde::de::DeserializeOwned;
 
-/// The lines that Go writes itself, without a time or a level.
-const PLAIN: [&str; 4] = [
-    "panic: ",
-    "[signal SIGBUS",
-    "flag provided but not defined",
-    "etcd [flags]",
+use super::prefix::{self, Pattern, Precision};
+
+/// The first line of a crash, which Go writes itself.
+const CRASHES: [&str; 2] = ["panic: ", "fatal error: "];
+/// The messages after which etcd ends, although their level is lower.
+const LAST_WORDS: [&str; 2] = ["failed to start:", "failed to start etcd"];
+/// The packages that show that a line is etcd's, whatever the name of the program.
+const PACKAGES: [&str; 7] = [
+    "etcdmain",
+    "embed",
+    "etcdserver",
+    "raft",
+    "wal",
+    "mvcc",
+    "v3rpc",
 ];
-/// The form of the time in the text of etcd 3.4.
-const TEXT_TIME: &str = "2006-01-02 15:04:05.000000";
+/// The clients of etcd log in the same form.
+const CLIENTS: [&str; 2] = ["etcd-client", "retry_interceptor.go"];
+/// The paths and the prefix in the log of a pod.
+pub(super) const POD_MARKS: [&str; 3] = ["/etc/kubernetes/pki/etcd", "/bitnami/etcd", " stderr F "];
 
-static LEVEL_MARK: LazyLock<memmem::Finder<'_>> = LazyLock::new(|| memmem::Finder::new(" | "));
+/// `DATE TIME W | package: text`, up to etcd 3.4.
+static TEXT: Pattern =
+    LazyLock::new(|| Regex::new(r"(?:^| )([CEWNID]) \| (?:([a-z0-9/]+): )?").ok());
+/// `--log-format console`: the time, the level, the logger and the caller.
+static CONSOLE: Pattern = LazyLock::new(|| {
+    let level = "debug|info|warn|error|panic|fatal";
+    Regex::new(&format!(
+        r"([!-~]+)[\t ]+({level})[\t ]+(?:[a-z-]+[\t ]+)?([!-~]+\.go):[0-9]+[\t ]+"
+    ))
+    .ok()
+});
+/// The forms of Kubernetes, and of containerd, k3s and RKE2.
+static OTHER_FORMS: Pattern = LazyLock::new(|| {
+    Regex::new(r"[IWEF][0-9]{4} [0-9:]{8}\.|level=([a-z]+) msg=|(FATA|ERRO|WARN|INFO)\[|^Error: ")
+        .ok()
+});
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Level {
     /// The process ends after this line.
     Fatal,
+    Error,
+    Warning,
     Other,
     /// Go's own lines, and those that etcd 3.4 sends to the journal.
+    #[default]
     Unknown,
 }
 
-#[derive(Debug)]
+/// What shows that a line is one of etcd.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Origin {
+    /// It names a package of etcd.
+    Package,
+    /// It has a form that etcd uses.
+    Form,
+    /// The collector names etcd as the program.
+    Name,
+    /// It is a report of systemd or the kernel that names etcd.
+    System,
+    /// Only its words can.
+    #[default]
+    Words,
+}
+
+#[derive(Debug, Default)]
 pub(super) struct Entry<'a> {
     /// `msg` and `error` of JSON, or the text.
     pub message: String,
     pub level: Level,
     /// Unix time. etcd 3.4 writes local time without the zone, which is taken as UTC.
     pub time: Option<i64>,
-    /// The line, if it is JSON.
+    pub precision: Precision,
+    /// The time of the collector, for a line without its own.
+    pub collected: Option<(i64, Precision)>,
+    pub origin: Origin,
+    /// The program that the collector names.
+    pub program: Option<String>,
+    /// Whether it has a path or a prefix of Kubernetes.
+    pub is_of_pod: bool,
+    /// The fields of the line, if it has any.
     json: Cow<'a, str>,
 }
 
 impl<'a> Entry<'a> {
-    /// Returns `None` for the line of another program.
+    /// Returns `None` for a line in the form of another program.
     pub(super) fn parse(line: &'a [u8]) -> Option<Self> {
         let line = match str::from_utf8(line) {
             Ok(line) => Cow::Borrowed(line),
@@ -52,45 +104,145 @@ impl<'a> Entry<'a> {
         };
         // Docker and `journalctl -o json` store the line in a field.
         let inner = string(&line, "{\"log\":").or_else(|| string(&line, "\"MESSAGE\":"));
+        let named = (inner.as_ref()).and_then(|_| string(&line, "\"SYSLOG_IDENTIFIER\":"));
         let line = inner.map_or(line, Cow::Owned);
-        match string(&line, "\"msg\":") {
-            Some(message) => Self::of_json(line, message),
-            None => Self::of_text(line.trim_end()),
-        }
-    }
-
-    fn of_json(json: Cow<'a, str>, mut message: String) -> Option<Self> {
-        // Programs that embed etcd also log the errors of its client.
-        if after(&json, "\"caller\":").is_none() || after(&json, "\"etcd-client\"").is_some() {
+        if has_any(&line, &CLIENTS) && !has_any(&line, &["\"request", " request \""]) {
             return None;
         }
-        if let Some(error) = string(&json, "\"error\":") {
-            message = format!("{message}: {error}");
-        }
-        let level = match string(&json, "\"level\":")?.as_str() {
-            "fatal" | "panic" => Level::Fatal,
-            _ => Level::Other,
+        let (program, prefix, rest) = prefix::split(&line).unwrap_or(("", "", &line));
+        let program = named.or_else(|| (!program.is_empty()).then(|| program.to_owned()));
+        let is_of_pod = has_any(&line, &POD_MARKS);
+        let mut entry = match string(rest, "\"msg\":") {
+            Some(message) => Self::of_json(line.clone(), message)?,
+            None => Self::of_text(rest)
+                .or_else(|| Self::of_console(rest))
+                .or_else(|| Self::of_plain(rest.trim(), program.as_deref()))?,
         };
-        let time = string(&json, "\"ts\":").and_then(|time| time.parse::<Timestamp>().ok());
+        if entry.origin == Origin::Name {
+            entry.collected = prefix::time_of(prefix);
+        }
+        if LAST_WORDS.iter().any(|it| entry.message.starts_with(it)) {
+            entry.level = Level::Fatal;
+        }
         Some(Self {
-            message,
-            level,
-            time: time.map(Timestamp::as_second),
-            json,
+            program,
+            is_of_pod,
+            ..entry
         })
+    }
+
+    fn of_json(json: Cow<'a, str>, message: String) -> Option<Self> {
+        let caller = string(&json, "\"caller\":")?;
+        let level = string(&json, "\"level\":").unwrap_or_default();
+        // Before it has read its flags, etcd logs the time as a number.
+        let time = match string(&json, "\"ts\":") {
+            Some(time) => exact_time(&time),
+            None => after(&json, "\"ts\":").and_then(value).and_then(unix_time),
+        };
+        Some(Self::with_fields(json, message, &level, &caller, time))
+    }
+
+    fn of_console(line: &str) -> Option<Self> {
+        let found = CONSOLE.as_ref()?.captures(line)?;
+        let (_, [time, level, caller]) = found.extract();
+        let rest = line.get(found.get(0)?.end()..)?;
+        let (message, json) = rest.split_at_checked(rest.find("{\"").unwrap_or(rest.len()))?;
+        // The message `Running: ` ends with a space.
+        let message = message.trim_end_matches(['\t', '\r', '\n']).to_owned();
+        let (json, time) = (Cow::Owned(json.to_owned()), exact_time(time));
+        Some(Self::with_fields(json, message, level, caller, time))
+    }
+
+    fn with_fields(
+        json: Cow<'a, str>,
+        mut message: String,
+        level: &str,
+        caller: &str,
+        time: Option<i64>,
+    ) -> Self {
+        if let Some(error) = string(&json, "\"error\":") {
+            message = format!("{}: {error}", message.trim_end());
+        }
+        Self {
+            message,
+            level: Level::of(level),
+            time,
+            precision: Precision::Exact,
+            origin: Origin::of(caller),
+            json,
+            ..Self::default()
+        }
     }
 
     fn of_text(line: &str) -> Option<Self> {
-        let (message, level, time) = with_level(line).or_else(|| {
-            let plain = || line.get(PLAIN.iter().find_map(|start| line.find(start))?..);
-            Some((of_journal(line).or_else(plain)?, Level::Unknown, None))
-        })?;
+        let found = TEXT.as_ref()?.captures(line)?;
+        let all = found.get(0)?;
         Some(Self {
-            message: message.to_owned(),
-            level,
-            time,
-            json: Cow::Borrowed(""),
+            message: line.get(all.end()..)?.trim_end().to_owned(),
+            level: Level::of(found.get(1)?.as_str()),
+            time: prefix::local_time(line.get(..all.start())?),
+            precision: Precision::NoZone,
+            origin: Origin::of(found.get(2).map_or("", |it| it.as_str())),
+            ..Self::default()
         })
+    }
+
+    /// A line without a form of etcd. As a service of systemd, etcd 3.4 leaves out the time, the level and the package.
+    fn of_plain(line: &str, program: Option<&str>) -> Option<Self> {
+        if let Some(found) = OTHER_FORMS.as_ref()?.captures(line) {
+            let level = found.iter().skip(1).flatten().next()?.as_str();
+            return Self::of_host(line.get(found.get(0)?.end()..)?, level);
+        }
+        let origin = match program {
+            Some("systemd" | "kernel") if has_any(line, &["etcd.service", "(etcd)"]) => {
+                Origin::System
+            }
+            Some(name) if name.contains("etcd") && !has_any(name, &["etcdctl", "etcdutl"]) => {
+                Origin::Name
+            }
+            _ => Origin::Words,
+        };
+        let crash = CRASHES.iter().find_map(|it| line.get(line.find(it)?..));
+        let is_fatal = crash.is_some() && origin == Origin::Name && !line.contains("http: panic");
+        Some(Self {
+            message: crash.unwrap_or(line).to_owned(),
+            level: if is_fatal {
+                Level::Fatal
+            } else {
+                Level::Unknown
+            },
+            origin,
+            ..Self::default()
+        })
+    }
+
+    /// A line of k3s or RKE2 about the etcd that runs in it.
+    fn of_host(rest: &str, level: &str) -> Option<Self> {
+        let message = value(rest).unwrap_or_else(|| rest.to_owned());
+        // The loss of a lock in etcd is the symptom of a slow cluster.
+        if !has_any(&message, &["etcd", "managed database"]) || message.contains("leaderelection") {
+            return None;
+        }
+        let (level, origin) = match Level::of(level) {
+            Level::Fatal => (Level::Fatal, Origin::Form),
+            _ => (Level::Other, Origin::Words),
+        };
+        Some(Self {
+            message,
+            level,
+            origin,
+            ..Self::default()
+        })
+    }
+
+    /// Whether it is the first line of a crash.
+    pub(super) fn is_crash(&self) -> bool {
+        CRASHES.iter().any(|it| self.message.starts_with(it))
+    }
+
+    /// Whether the message or any field has this word.
+    pub(super) fn mentions(&self, word: &str) -> bool {
+        self.message.contains(word) || self.json.contains(word)
     }
 
     /// The field of a JSON line with this name.
@@ -117,31 +269,45 @@ impl<'a> Entry<'a> {
 
     /// The ID of the other member that the line is about.
     pub(super) fn peer(&self) -> Option<String> {
-        self.field_ending("peer-id").or_else(|| self.ids().next())
+        let field = self.field_ending("peer-id");
+        let field = field.or_else(|| self.field("remote-member-id"));
+        field.or_else(|| self.ids().next())
     }
 }
 
-/// Splits `DATE TIME W | package: text`.
-fn with_level(line: &str) -> Option<(&str, Level, Option<i64>)> {
-    let mut marks = LEVEL_MARK.find_iter(line.as_bytes());
-    // `docker compose logs` puts a bar before the line, too.
-    marks.find_map(|mark| {
-        let (head, rest) = line.split_at_checked(mark)?;
-        let (head, level) = head.rsplit_once(' ')?;
-        let time = head.get(head.len().checked_sub(TEXT_TIME.len())?..)?;
-        let time = Offset::UTC.to_timestamp(time.parse::<DateTime>().ok()?);
-        let level = match level {
-            "C" => Level::Fatal,
-            _ => Level::Other,
-        };
-        Some((after(rest, ": ")?, level, Some(time.ok()?.as_second())))
-    })
+impl Level {
+    fn of(name: &str) -> Self {
+        match name {
+            "fatal" | "panic" | "C" | "FATA" => Self::Fatal,
+            "error" | "E" => Self::Error,
+            "warn" | "W" => Self::Warning,
+            "" => Self::Unknown,
+            _ => Self::Other,
+        }
+    }
 }
 
-/// The text after `etcd[PID]: `. As a service of systemd, etcd 3.4 leaves out the time, the level and the package.
-fn of_journal(line: &str) -> Option<&str> {
-    let (pid, text) = after(line, " etcd[")?.split_once("]: ")?;
-    pid.parse::<u32>().is_ok().then_some(text)
+impl Origin {
+    fn of(package: &str) -> Self {
+        if PACKAGES.iter().any(|it| package.starts_with(it)) {
+            Self::Package
+        } else {
+            Self::Form
+        }
+    }
+}
+
+pub(super) fn has_any(text: &str, parts: &[&str]) -> bool {
+    parts.iter().any(|part| text.contains(part))
+}
+
+fn exact_time(text: &str) -> Option<i64> {
+    let time = text.parse::<Timestamp>().ok().map(Timestamp::as_second);
+    time.or_else(|| unix_time(text.parse().ok()?))
+}
+
+fn unix_time(seconds: f64) -> Option<i64> {
+    Some(Timestamp::from_second(seconds as i64).ok()?.as_second())
 }
 
 fn after<'t>(text: &'t str, start: &str) -> Option<&'t str> {

@@ -1,22 +1,32 @@
 //! What the log of a member shows about its last start. It reads any amount in constant memory, and judges nothing.
 
+mod crash;
 mod entry;
 mod flags;
 mod input;
+mod prefix;
+mod refusals;
 mod requests;
+mod restarts;
 mod signs;
 mod tally;
+mod unexplained;
 
 use std::collections::BTreeMap;
 use std::io::{self, Read};
 
-use memchr::{memchr, memrchr};
+use memchr::{memchr, memchr_iter, memrchr};
 
-use self::entry::{Entry, Level};
+use self::crash::Crash;
+use self::entry::{Entry, Level, Origin, has_any};
 pub use self::flags::Flags;
+pub use self::prefix::Precision;
+pub use self::refusals::{Fault, Refusal, Refusals, Side};
 pub use self::requests::Requests;
+pub use self::restarts::Restarts;
 pub use self::signs::Sign;
 pub use self::tally::Tally;
+pub use self::unexplained::Unexplained;
 use crate::base::golang::duration;
 
 /// Slowness that ended longer before the end of the log, in seconds, is no longer of interest.
@@ -26,6 +36,16 @@ const CURRENT: i64 = 90;
 /// The number of lines at the end of each block that are searched for the time.
 const TAIL: usize = 32;
 const MAX_PEERS: usize = 64;
+/// A client or a supervisor tries again within this number of seconds.
+const RETRY: i64 = 600;
+/// The largest difference between a local time and UTC, in seconds.
+const MAX_OFFSET: i64 = 14 * 3600;
+/// A log without a start and with at most this number of lines is a selection.
+const MAX_EXCERPT: u64 = 60;
+/// A response of this size can be slow on any disk.
+const LARGE_RESPONSE: f64 = 1e6;
+/// The programs in which etcd runs.
+const HOSTS: [&str; 3] = ["etcd", "k3s", "rke2"];
 
 /// The log of one member, from its last start on.
 #[derive(Debug, Default)]
@@ -51,6 +71,24 @@ pub struct MemberLog {
     pub peers: BTreeMap<String, Peer>,
     pub requests: Requests,
     signs: Signs,
+    pub refusals: Refusals,
+    pub unexplained: Unexplained,
+    pub restarts: Restarts,
+    /// How much of the time the lines have.
+    pub precision: Precision,
+    /// Whether Kubernetes runs the member.
+    pub is_of_pod: bool,
+    /// The number of lines of all programs and starts.
+    pub lines: u64,
+    /// Whether the signs are those of the start before the last one.
+    pub is_of_earlier_start: bool,
+    /// The signs of the previous start, if it has failed.
+    earlier_failure: Option<Signs>,
+    /// The name of etcd in the prefix of the lines.
+    program: Option<String>,
+    /// Whether etcd writes the time itself. That of the collector can be in another zone.
+    has_own_time: bool,
+    crash: Option<Crash>,
 }
 
 /// What the log shows about another member.
@@ -72,19 +110,59 @@ impl MemberLog {
         let mut log = Self::default();
         log.read_error = input::read_blocks(input, &mut |lines| log.scan(lines)).err();
         source.clone_into(&mut log.source);
-        let end = log.end;
+        log.expire(log.end, CURRENT, RETRY);
+        log
+    }
+
+    /// Drops what ended long before `now`, the Unix time at which the cluster was seen.
+    pub fn age_to(&mut self, now: i64) {
+        self.expire(Some(now - self.uncertainty()), RECENT, RECENT);
+    }
+
+    /// The number of seconds by which the times can differ from UTC.
+    pub fn uncertainty(&self) -> i64 {
+        match self.precision {
+            Precision::Exact => 0,
+            _ => MAX_OFFSET,
+        }
+    }
+
+    /// Drops the warnings that have ended: those that etcd repeats after `current` seconds, those about retries after `retry`.
+    fn expire(&mut self, end: Option<i64>, current: i64, retry: i64) {
         let is_recent = |tally: &Tally| !tally.is_older(RECENT, end);
-        let is_current = |tally: &Tally| !tally.is_older(CURRENT, end);
-        log.signs.retain(|sign, it| match sign {
+        let is_current = |tally: &Tally| !tally.is_older(current, end);
+        let is_retried = |tally: &Tally| !tally.is_older(retry, end);
+        self.signs.retain(|sign, it| match sign {
             Sign::SlowSync | Sign::LateHeartbeat | Sign::WalRepaired => is_recent(it),
-            Sign::ForeignRequest | Sign::Handshake => is_current(it),
+            Sign::Delay | Sign::LowSpace | Sign::NoDescriptors => is_recent(it),
+            Sign::ForeignRequest | Sign::Handshake | Sign::Campaign => is_current(it),
+            Sign::RemovedPeer | Sign::NotListed => is_current(it),
+            Sign::Unresolved | Sign::Incompatible => is_retried(it),
             _ => true,
         });
-        log.requests.retain(is_recent);
-        for peer in log.peers.values_mut() {
+        self.requests.retain(is_recent);
+        self.refusals.retain(|_, it| is_retried(it));
+        if !is_retried(&self.restarts.tally) {
+            self.restarts = Restarts::default();
+        }
+        for peer in self.peers.values_mut() {
             peer.signs.retain(|_, it| is_current(it));
         }
-        log
+    }
+
+    /// Returns to the previous start if that has just failed, and the log ends before the result of the last one.
+    pub fn use_failed_start(&mut self) {
+        let has_result = self.has_failed() || self.has(Sign::Ready) || self.has(Sign::Waits);
+        let is_recent = |signs: &Signs| signs.values().any(|it| !it.is_older(RETRY, self.end));
+        let earlier = self.earlier_failure.take().filter(is_recent);
+        if let Some(signs) = earlier.filter(|_| self.has(Sign::Start) && !has_result) {
+            (self.signs, self.is_of_earlier_start) = (signs, true);
+        }
+    }
+
+    /// Whether it is a few lines that a person has selected. A single warning in them is no accident.
+    pub fn is_excerpt(&self) -> bool {
+        self.lines <= MAX_EXCERPT && !self.has(Sign::Start)
     }
 
     pub fn get(&self, sign: Sign) -> Option<&Tally> {
@@ -106,37 +184,66 @@ impl MemberLog {
     pub fn has_failed(&self) -> bool {
         self.signs
             .keys()
-            .any(|it| it.is_failure() || matches!(it, Sign::Fatal | Sign::Removed))
+            .any(|it| it.is_failure() || matches!(it, Sign::Fatal | Sign::Removed | Sign::BadFlags))
     }
 
     fn scan(&mut self, lines: &[u8]) {
+        self.lines += memchr_iter(b'\n', lines).count() as u64;
         let mut rest = lines;
-        while let Some(place) = signs::find_candidate(rest) {
+        // Each line of a crash is read.
+        while let Some(place) = match self.crash {
+            Some(_) => (!rest.is_empty()).then_some(0),
+            None => signs::find_candidate(rest),
+        } {
             let (before, after) = rest.split_at(place);
             let start = memrchr(b'\n', before).map_or(0, |end| end + 1);
             let end = place + memchr(b'\n', after).unwrap_or(after.len());
-            if let Some(entry) = rest.get(start..end).and_then(Entry::parse) {
+            if let Some(entry) = rest.get(start..end).and_then(|line| self.own_entry(line)) {
                 self.add(&entry);
             }
-            rest = rest.get(end..).unwrap_or_default();
+            rest = rest.get(end + 1..).unwrap_or_default();
         }
         let mut tail = lines.rsplit(|byte| *byte == b'\n').take(TAIL);
-        if let Some(entry) = tail.find_map(Entry::parse) {
+        let is_certain = |it: &Entry<'_>| !matches!(it.origin, Origin::Words | Origin::System);
+        if let Some(entry) = tail.find_map(|line| self.own_entry(line).filter(is_certain)) {
             self.advance(&entry);
         }
+    }
+
+    /// The entry of a line, unless it is one of another program.
+    fn own_entry<'a>(&mut self, line: &'a [u8]) -> Option<Entry<'a>> {
+        let mut entry = Entry::parse(line)?;
+        if entry.origin == Origin::Package {
+            self.program.clone_from(&entry.program);
+        }
+        let is_own = entry.origin == Origin::System
+            || entry.program == self.program
+            || (entry.program.as_ref()).is_none_or(|it| has_any(it, &HOSTS));
+        if !is_own {
+            return None;
+        }
+        self.has_own_time |= entry.time.is_some();
+        if let Some((time, precision)) = entry.collected.filter(|_| !self.has_own_time) {
+            (entry.time, entry.precision) = (Some(time), precision);
+        }
+        Some(entry)
     }
 
     /// Takes from any line what it shows about the time and the member.
     fn advance(&mut self, entry: &Entry<'_>) {
         // With `--log-level warn`, only a later line shows that there was another start.
-        if self
-            .get(Sign::Fatal)
-            .is_some_and(|it| it.is_older(1, entry.time))
-        {
+        let is_after = |sign, seconds| {
+            let tally: Option<&Tally> = self.get(sign);
+            tally.is_some_and(|it| it.is_older(seconds, entry.time))
+        };
+        if is_after(Sign::Fatal, 1) || is_after(Sign::Stop, CURRENT) {
             self.restart();
         }
         self.has_entries = true;
-        self.end = entry.time.or(self.end);
+        self.is_of_pod |= entry.is_of_pod;
+        if entry.time.is_some() {
+            (self.end, self.precision) = (entry.time, entry.precision);
+        }
         // Both are 0 in the first lines of a start.
         let id = |name| entry.field(name).filter(|id: &String| id != "0");
         self.id = self.id.take().or_else(|| id("local-member-id"));
@@ -145,7 +252,28 @@ impl MemberLog {
     }
 
     fn restart(&mut self) {
+        let mut restarts = std::mem::take(&mut self.restarts);
+        restarts.add(self);
+        // An alarm is in the database.
+        let is_alarm =
+            |sign: &Sign, _: &mut Tally| matches!(sign, Sign::Quota | Sign::HashMismatch);
+        let mut signs = self.signs.clone();
+        signs.retain(is_alarm);
+        // A start has several first lines.
+        let earlier_failure = match (self.has_failed(), self.has(Sign::Ready)) {
+            (true, _) => Some(std::mem::take(&mut self.signs)),
+            (false, true) => None,
+            (false, false) => self.earlier_failure.take(),
+        };
         *self = Self {
+            signs,
+            restarts,
+            earlier_failure,
+            precision: self.precision,
+            is_of_pod: self.is_of_pod,
+            lines: self.lines,
+            program: self.program.take(),
+            has_own_time: self.has_own_time,
             flags: self.flags.clone(),
             earlier_id: self.id.take().or(self.earlier_id.take()),
             is_mixed: self.is_mixed,
@@ -156,8 +284,13 @@ impl MemberLog {
     }
 
     fn add(&mut self, entry: &Entry<'_>) {
-        self.advance(entry);
         let sign = Sign::of(&entry.message);
+        self.follow_crash(entry);
+        self.is_of_pod |= entry.is_of_pod && entry.origin != Origin::Words;
+        if entry.origin == Origin::Words && !self.is_about_etcd(sign, entry) {
+            return;
+        }
+        self.advance(entry);
         match sign {
             Some(Sign::Start) => {
                 self.restart();
@@ -165,9 +298,15 @@ impl MemberLog {
             }
             Some(Sign::WrongFlags) => {
                 self.restart();
+                self.note(Sign::BadFlags, entry);
                 self.note(Sign::Fatal, entry);
             }
             // An unknown flag ends etcd before its first line. Only the help shows that it is not another program's.
+            Some(Sign::UnknownFlag) if entry.origin == Origin::Name => {
+                self.restart();
+                self.note(Sign::UnknownFlag, entry);
+                self.note(Sign::Usage, entry);
+            }
             Some(Sign::UnknownFlag) => self.note(Sign::UnknownFlag, entry),
             Some(Sign::Usage) if self.has(Sign::UnknownFlag) => {
                 let flag = self.signs.remove_entry(&Sign::UnknownFlag);
@@ -178,16 +317,114 @@ impl MemberLog {
             // A member that stops logs errors of its own.
             _ if self.has(Sign::Stop) => {}
             _ => {
-                if entry.level == Level::Fatal && !self.has(Sign::Fatal) {
+                let is_damage = entry.is_crash() && sign == Some(Sign::DatabaseCorrupt);
+                if (entry.level == Level::Fatal || is_damage) && !self.has(Sign::Fatal) {
                     self.note(Sign::Fatal, entry);
+                }
+                let is_request = matches!(sign, Some(Sign::SlowRequest | Sign::RequestStats));
+                let is_refusal = !is_request && self.refusals.add(entry, self.end).is_some();
+                if sign.is_none() && !is_refusal && entry.origin != Origin::System {
+                    self.unexplained.add(entry);
                 }
                 sign.and_then(|sign| self.add_sign(sign, entry));
             }
         }
     }
 
+    /// Whether the words of a line without a form or a program show that it is about this member.
+    fn is_about_etcd(&self, sign: Option<Sign>, entry: &Entry<'_>) -> bool {
+        let Some(sign) = sign else {
+            return false;
+        };
+        let has = |words: &[&str]| has_any(&entry.message, words);
+        match sign {
+            _ if entry.is_crash() || (self.crash.is_some() && has(&["[signal "])) => true,
+            Sign::SlowRequest => has(&["took too long"]),
+            Sign::Unresolved => has(&["resolving host", "resolve URL Host"]),
+            // Scripts around etcd also miss files.
+            Sign::FileMissing => false,
+            Sign::BadFlags if self.has(Sign::Ready) => false,
+            _ if sign.is_distinct() => true,
+            _ if sign.is_failure() && !self.has(Sign::Ready) => {
+                has(&["etcd", "wal: ", "walpb: ", ":2379", ":2380"])
+            }
+            _ => false,
+        }
+    }
+
+    /// Reads the stack of a crash, which shows the program and the kind of the file.
+    fn follow_crash(&mut self, entry: &Entry<'_>) {
+        let is_ready = self.has(Sign::Ready);
+        let Some(mut crash) = self.crash.take() else {
+            self.crash = Crash::of(entry).filter(|_| !self.has(Sign::Stop));
+            return;
+        };
+        let Some(sign) = crash.read(entry, is_ready) else {
+            self.crash = Some(crash).filter(Crash::is_open);
+            return;
+        };
+        let has_reason = self.signs.keys().any(|it| it.is_failure());
+        for sign in [Sign::Fatal, sign] {
+            if !has_reason && !self.has(sign) {
+                let tally = self.signs.entry(sign).or_default();
+                tally.add(self.end, 0.0, &crash.text);
+            }
+        }
+    }
+
+    /// Counts a request that was slow although it is small, and notes one that the quota has refused.
+    fn add_request(&mut self, entry: &Entry<'_>) {
+        const NO_SPACE: &str = "etcdserver: no space";
+        let response: Option<String> = entry.field("response");
+        let response = (response.as_deref()).or_else(|| entry.between("with result \"", "\""));
+        let response = response.unwrap_or_default();
+        let size = response
+            .rsplit_once("size:")
+            .and_then(|it| it.1.parse().ok());
+        let has_failed = response.starts_with("error:") || entry.field::<String>("error").is_some();
+        if entry.message.ends_with(NO_SPACE) || response.ends_with(NO_SPACE) {
+            // The message can have the request.
+            let tally = self.signs.entry(Sign::Quota).or_default();
+            tally.add(self.end, 0.0, NO_SPACE);
+        } else if !has_failed && size.unwrap_or(0.0) < LARGE_RESPONSE {
+            self.add_delay(seconds(entry, "took", ("took too long (", ")")));
+        }
+    }
+
+    fn add_delay(&mut self, seconds: f64) {
+        if seconds > 0.0 {
+            let tally = self.signs.entry(Sign::Delay).or_default();
+            // Single delays also happen in a healthy cluster, and must not add up.
+            if tally.is_older(CURRENT, self.end) && tally.count < 10 && self.lines > MAX_EXCERPT {
+                *tally = Tally::default();
+            }
+            tally.add(self.end, seconds, "");
+        }
+    }
+
+    /// Drops the warnings that a working connection to a peer disproves.
+    fn forget_peer_faults(&mut self) {
+        self.refusals.retain(|it, _| it.side == Side::Client);
+        self.signs.remove(&Sign::Unresolved);
+    }
+
     fn add_sign(&mut self, sign: Sign, entry: &Entry<'_>) -> Option<()> {
         let is_ready = self.has(Sign::Ready);
+        match sign {
+            Sign::SlowRequest => self.add_request(entry),
+            Sign::LateHeartbeat => {
+                self.add_delay(
+                    seconds(entry, "exceeded-duration", ("timeout for ", ",")).max(1e-3),
+                );
+            }
+            Sign::Ready => {
+                self.forget_peer_faults();
+                let solved = [Sign::BadFlags, Sign::DatabaseBusy, Sign::Campaign];
+                (self.signs).retain(|it, _| !it.is_failure() && !solved.contains(it));
+            }
+            Sign::PeerActive => self.forget_peer_faults(),
+            _ => {}
+        }
         match sign {
             Sign::Flags => {
                 let name = self.flags.name.clone();
@@ -198,6 +435,27 @@ impl MemberLog {
                 let mut ids = entry.ids();
                 (self.id, self.cluster_id) = (Some(ids.next()?), ids.next());
             }
+            Sign::Alarm | Sign::Disarmed => {
+                let kinds = [("NOSPACE", Sign::Quota), ("CORRUPT", Sign::HashMismatch)];
+                let (_, kind) = kinds.into_iter().find(|it| entry.mentions(it.0))?;
+                match sign {
+                    Sign::Alarm => self.note(kind, entry),
+                    _ => drop(self.signs.remove(&kind)),
+                }
+            }
+            Sign::Delay => self.add_delay(seconds(entry, "took", ("too long [", " "))),
+            Sign::Elected => drop(self.signs.remove(&Sign::Campaign)),
+            // Without levels, the last complaint is the reason.
+            Sign::Exited if !self.has_failed() => {
+                let last = self.unexplained.last_without_level.take()?;
+                self.signs.insert(Sign::Fatal, last);
+            }
+            Sign::NoSpace if matches!(entry.level, Level::Error | Level::Warning) => {
+                self.note(Sign::LowSpace, entry);
+            }
+            Sign::PeerForeign if entry.message.contains("version incompatib") => {
+                self.note(Sign::Incompatible, entry);
+            }
             Sign::SlowRequest => self.requests.add_applied(entry)?,
             Sign::RequestStats => self.requests.add_answered(entry)?,
             Sign::Waits if is_ready => {}
@@ -206,13 +464,21 @@ impl MemberLog {
                 self.note(sign, entry);
             }
             // Once etcd runs, these are more likely the words of another program, or about a client.
-            Sign::Fatal | Sign::Denied | Sign::PortInUse
+            Sign::Fatal
+            | Sign::Denied
+            | Sign::PortInUse
+            | Sign::FileMissing
+            | Sign::KeyPairUnusable
+            | Sign::Locked
                 if is_ready && entry.level != Level::Fatal => {}
             // A panic repeats the fatal line without the reason.
             Sign::Fatal if self.has(Sign::Fatal) => {}
             // Clients are rejected, too, and port scanners.
             Sign::Handshake if !entry.message.contains("certificate") => {}
-            _ if sign.is_failure() && entry.level == Level::Other => {}
+            _ if sign.is_failure() && !matches!(entry.level, Level::Fatal | Level::Unknown) => {
+                self.unexplained.add(entry);
+            }
+            _ if sign.is_failure() && self.has(sign) && entry.is_crash() => {}
             _ if (Sign::PeerListed..=Sign::PeerClock).contains(&sign) => {
                 self.add_peer(sign, entry)?
             }

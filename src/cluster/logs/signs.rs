@@ -1,8 +1,10 @@
-//! The messages of etcd that matter for a diagnosis, in the words of etcd 3.4 to 3.7.
+//! The messages of etcd that matter for a diagnosis, in the words of etcd 3.2 to 3.7.
 
 use std::sync::LazyLock;
 
 use regex::bytes::Regex;
+
+use super::entry::POD_MARKS;
 
 /// The meaning of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,6 +27,17 @@ pub enum Sign {
     /// Any error that ends the process.
     Fatal,
     UnknownFlag,
+    FileMissing,
+    KeyPairUnusable,
+    AddressMissing,
+    DiskError,
+    NoMemory,
+    Locked,
+    /// No member of the cluster has answered a new one.
+    JoinUnanswered,
+    OldStore,
+    /// The database differs from those of the peers.
+    Inconsistent,
     PortInUse,
     Denied,
     NoSpace,
@@ -36,6 +49,32 @@ pub enum Sign {
     WalNotFound,
     DatabaseBehind,
     DatabaseCorrupt,
+
+    // etcd ends after these at any level.
+    BadFlags,
+    Platform,
+    Discovery,
+
+    /// systemd reports that etcd has ended with an error.
+    Exited,
+    Killed,
+    /// Another process has the database, or it takes long to open.
+    DatabaseBusy,
+    /// k3s or RKE2 does not find its address in the list of members.
+    NotListed,
+    Unresolved,
+    /// A write has failed for lack of space, and etcd goes on.
+    LowSpace,
+    NoDescriptors,
+    Incompatible,
+    RemovedPeer,
+    Campaign,
+    Elected,
+    Quota,
+    HashMismatch,
+    /// The line names the kind of the alarm.
+    Alarm,
+    Disarmed,
 
     WalRepaired,
     Removed,
@@ -56,6 +95,8 @@ pub enum Sign {
     LateHeartbeat,
     SlowRequest,
     RequestStats,
+    /// A small request or a heartbeat was late.
+    Delay,
 }
 
 const PHRASES: &[(&str, Sign)] = &[
@@ -78,6 +119,7 @@ const PHRASES: &[(&str, Sign)] = &[
     ("publish error", Sign::Waits),
     ("etcd [flags]", Sign::Usage),
     ("panic: ", Sign::Fatal),
+    ("fatal error: ", Sign::Fatal),
     ("failed to verify flags", Sign::WrongFlags),
     ("error verifying flags", Sign::WrongFlags),
     ("flag provided but not defined", Sign::UnknownFlag),
@@ -99,6 +141,140 @@ const PHRASES: &[(&str, Sign)] = &[
     ("invalid database", Sign::DatabaseCorrupt),
     // etcd maps only its database into memory. A damaged page can lead beyond the end of that file.
     ("[signal SIGBUS", Sign::DatabaseCorrupt),
+    ("invalid page type", Sign::DatabaseCorrupt),
+    ("already freed", Sign::DatabaseCorrupt),
+    ("above high water mark", Sign::DatabaseCorrupt),
+    ("invalid freelist page", Sign::DatabaseCorrupt),
+    ("invalid meta pages", Sign::DatabaseCorrupt),
+    ("invalid page allocation", Sign::DatabaseCorrupt),
+    ("cannot free page 0 or 1", Sign::DatabaseCorrupt),
+    ("misplaced bucket header", Sign::DatabaseCorrupt),
+    ("unexpected bucket header flag", Sign::DatabaseCorrupt),
+    ("unexpected type/flags", Sign::DatabaseCorrupt),
+    ("inline bucket non-zero page", Sign::DatabaseCorrupt),
+    ("put: zero-length", Sign::DatabaseCorrupt),
+    (": checksum error", Sign::DatabaseCorrupt),
+    ("file size too small", Sign::DatabaseCorrupt),
+    ("unmarshal mvccpb.KeyValue", Sign::DatabaseCorrupt),
+    ("cannot unmarshal event", Sign::DatabaseCorrupt),
+    ("unexpected smaller revision", Sign::DatabaseCorrupt),
+    ("failed to unmarshal lease", Sign::DatabaseCorrupt),
+    ("found data inconsistency", Sign::Inconsistent),
+    ("does not match with snapshot", Sign::DatabaseBehind),
+    ("of the backend is missing", Sign::DatabaseBehind),
+    ("snapshot file doesn't exist", Sign::DatabaseBehind),
+    ("wal: slice bounds out of range", Sign::WalCorrupt),
+    ("wal: snapshot mismatch", Sign::WalCorrupt),
+    ("wal: conflicting metadata", Sign::WalCorrupt),
+    ("do not increase continuously", Sign::WalCorrupt),
+    ("unexpected block type", Sign::WalCorrupt),
+    (" state.commit ", Sign::WalCorrupt),
+    ("wal: snapshot not found", Sign::WalNotFound),
+    (": Permission denied", Sign::Denied),
+    (": operation not permitted", Sign::Denied),
+    ("without desired file permission", Sign::Denied),
+    ("disk quota exceeded", Sign::NoSpace),
+    (": no such file or directory", Sign::FileMissing),
+    ("cannot find the path specified", Sign::FileMissing),
+    ("cannot find the file specified", Sign::FileMissing),
+    ("does not match public key", Sign::KeyPairUnusable),
+    ("failed to find any PEM data", Sign::KeyPairUnusable),
+    ("tls: failed to parse", Sign::KeyPairUnusable),
+    ("tls: failed to find", Sign::KeyPairUnusable),
+    ("tls: found a certificate rather", Sign::KeyPairUnusable),
+    ("bind: cannot assign requested", Sign::AddressMissing),
+    ("bind: can't assign requested", Sign::AddressMissing),
+    ("address is not valid in its context", Sign::AddressMissing),
+    ("Only one usage of each socket address", Sign::PortInUse),
+    ("input/output error", Sign::DiskError),
+    ("read-only file system", Sign::DiskError),
+    ("structure needs cleaning", Sign::DiskError),
+    ("out of memory", Sign::NoMemory),
+    ("Out of memory", Sign::NoMemory),
+    ("cannot allocate memory", Sign::NoMemory),
+    ("'oom-kill'", Sign::NoMemory),
+    ("by the OOM killer", Sign::NoMemory),
+    ("file already locked", Sign::Locked),
+    ("disallowed custom content in v2store", Sign::OldStore),
+    ("illegal v2store content", Sign::OldStore),
+    ("couldn't find local name", Sign::BadFlags),
+    ("--initial-cluster must include", Sign::BadFlags),
+    ("but missing from --initial-", Sign::BadFlags),
+    ("has duplicate url", Sign::BadFlags),
+    ("is shadowed by corresponding", Sign::BadFlags),
+    ("is required when --listen", Sign::BadFlags),
+    ("expected IP in URL for binding", Sign::BadFlags),
+    ("must be provided for", Sign::BadFlags),
+    ("KeyFile and CertFile must both", Sign::BadFlags),
+    ("cannot listen on TLS for", Sign::BadFlags),
+    ("multiple discovery or bootstrap flags", Sign::BadFlags),
+    ("is not a valid flag", Sign::BadFlags),
+    ("\" for flag -", Sign::BadFlags),
+    ("URL scheme must be", Sign::BadFlags),
+    ("URL address does not have the form", Sign::BadFlags),
+    ("URL must not contain a path", Sign::BadFlags),
+    ("resolved urls: ", Sign::BadFlags),
+    ("etcd on unsupported platform without", Sign::Platform),
+    ("Refusing to run etcd on unsupported", Sign::Platform),
+    ("registered with discovery service", Sign::Discovery),
+    ("discovery token was already used", Sign::Discovery),
+    ("But etcd could not find valid cluster", Sign::Discovery),
+    ("member with duplicated name has", Sign::Discovery),
+    ("cannot find local etcd member", Sign::Discovery),
+    ("code=exited, status=1/", Sign::Exited),
+    ("code=exited, status=2/", Sign::Exited),
+    ("code=killed, status=9/", Sign::Killed),
+    ("flocked by another process", Sign::DatabaseBusy),
+    ("another etcd process is", Sign::DatabaseBusy),
+    ("not a member of the etcd cluster", Sign::NotListed),
+    ("failed to resolve URL Host", Sign::Unresolved),
+    ("failed resolving host", Sign::Unresolved),
+    ("could not resolve host", Sign::Unresolved),
+    (": no such host", Sign::Unresolved),
+    (": server misbehaving", Sign::Unresolved),
+    ("Temporary failure in name resolution", Sign::Unresolved),
+    ("too many open files", Sign::NoDescriptors),
+    ("80% of file descriptors", Sign::NoDescriptors),
+    ("80% of the file descriptor limit", Sign::NoDescriptors),
+    (
+        "incompatible with current running cluster",
+        Sign::Incompatible,
+    ),
+    ("failed version compatibility check", Sign::Incompatible),
+    ("request version incompatibility", Sign::Incompatible),
+    (
+        "request sent was ignored by remote peer due to server version",
+        Sign::Incompatible,
+    ),
+    ("peer because it was removed", Sign::RemovedPeer),
+    ("since it was removed", Sign::RemovedPeer),
+    ("is starting a new election", Sign::Campaign),
+    (" elected leader ", Sign::Elected),
+    (" changed leader from ", Sign::Elected),
+    (" became leader at ", Sign::Elected),
+    ("exceeded backend quota", Sign::Quota),
+    ("database space exceeded", Sign::Quota),
+    ("etcdserver: no space", Sign::Quota),
+    ("found different hash values", Sign::HashMismatch),
+    ("found hash mismatch", Sign::HashMismatch),
+    ("Detected compaction hash mismatch", Sign::HashMismatch),
+    ("mismatched hashes", Sign::HashMismatch),
+    ("etcdserver: corrupt cluster", Sign::HashMismatch),
+    ("alarm raised", Sign::Alarm),
+    ("alarm NOSPACE", Sign::Alarm),
+    ("alarm CORRUPT", Sign::Alarm),
+    ("due to an alarm", Sign::Alarm),
+    ("ALARM NOSPACE", Sign::Alarm),
+    ("ALARM CORRUPT", Sign::Alarm),
+    ("alarm:NOSPACE", Sign::Alarm),
+    ("alarm:CORRUPT", Sign::Alarm),
+    ("alarm disarmed", Sign::Disarmed),
+    (
+        "data-dir used by this member must be removed",
+        Sign::Removed,
+    ),
+    ("failed to reach the peer", Sign::PeerUnreachable),
+    ("apply entries took too long", Sign::Delay),
     ("repaired WAL", Sign::WalRepaired),
     ("has been permanently removed", Sign::Removed),
     ("request cluster ID mismatch", Sign::ForeignRequest),
@@ -122,8 +298,43 @@ const PHRASES: &[(&str, Sign)] = &[
     ("request stats", Sign::RequestStats),
 ];
 
-/// What any fatal line has, and a slow request of etcd 3.4 whose quotes Docker has escaped.
-const OTHER_MARKS: [&str; 4] = ["fatal", "panic", " C | ", ") to execute"];
+/// The step that has failed. It counts only if the message has no phrase with the reason.
+const STEPS: &[(&str, Sign)] = &[
+    (
+        "failed to recover v3 backend from snapshot",
+        Sign::DatabaseBehind,
+    ),
+    (
+        "recovering backend from snapshot error",
+        Sign::DatabaseBehind,
+    ),
+    ("cannot be repaired", Sign::WalCorrupt),
+    ("read wal error", Sign::WalCorrupt),
+    ("failed to repair WAL", Sign::WalCorrupt),
+    (
+        "cannot fetch cluster info from peer urls",
+        Sign::JoinUnanswered,
+    ),
+    ("to match --initial-cluster", Sign::BadFlags),
+    ("error setting up initial cluster", Sign::BadFlags),
+];
+
+/// What any warning, error or fatal line has, also without a level, and a slow request of etcd 3.4 whose quotes Docker has escaped.
+const OTHER_MARKS: [&str; 13] = [
+    "fatal",
+    "FATA",
+    "panic",
+    "error",
+    "warn",
+    "C | ",
+    "E | ",
+    "W | ",
+    "failed",
+    "cannot",
+    "could not",
+    "invalid",
+    ") to execute",
+];
 
 fn any_of<'a>(texts: impl Iterator<Item = &'a str>) -> Option<Regex> {
     Regex::new(&Vec::from_iter(texts.map(regex::escape)).join("|")).ok()
@@ -135,7 +346,15 @@ fn phrases() -> impl Iterator<Item = &'static str> {
 
 /// The position in many lines at which the first one may have a sign. Only such lines are parsed.
 pub(super) fn find_candidate(lines: &[u8]) -> Option<usize> {
-    static MARKS: LazyLock<Option<Regex>> = LazyLock::new(|| any_of(phrases().chain(OTHER_MARKS)));
+    static MARKS: LazyLock<Option<Regex>> = LazyLock::new(|| {
+        let steps = STEPS.iter().map(|(phrase, _)| *phrase);
+        any_of(
+            phrases()
+                .chain(steps)
+                .chain(OTHER_MARKS)
+                .chain(POD_MARKS.into_iter().take(2)),
+        )
+    });
     Some(MARKS.as_ref()?.find(lines)?.start())
 }
 
@@ -148,10 +367,23 @@ impl Sign {
             let mut rows = PHRASES.iter();
             Some(rows.find(|row| row.0.as_bytes() == found.as_bytes())?.1)
         });
-        match signs.next()? {
-            Self::Fatal => signs.next().or(Some(Self::Fatal)),
-            sign => Some(sign),
+        let step = || Some(STEPS.iter().find(|it| message.contains(it.0))?.1);
+        match signs.next() {
+            Some(Self::Fatal) => signs.next().or_else(step).or(Some(Self::Fatal)),
+            sign => sign.or_else(step),
         }
+    }
+
+    /// Whether its phrases identify etcd in a line without a form or a program.
+    pub(super) fn is_distinct(self) -> bool {
+        use Sign::*;
+        #[rustfmt::skip]
+        const DISTINCT: &[Sign] = &[
+            Waits, Usage, WrongFlags, UnknownFlag, JoinUnanswered, OldStore, Inconsistent, NewerData, WrongList, Bootstrapped,
+            LogTooShort, WalNotFound, DatabaseBehind, BadFlags, Platform, Discovery, NotListed, Quota, Alarm, Removed,
+            ForeignRequest, Handshake, PeerUnreachable, PeerForeign, PeerClock, SlowSync, LateHeartbeat, Delay, Campaign, Elected,
+        ];
+        DISTINCT.contains(&self)
     }
 
     /// Whether it names the reason of a fatal error. Warnings have the same words, and show nothing.

@@ -4,8 +4,12 @@ mod case;
 mod data;
 mod environment;
 mod gaps;
+mod handshakes;
+mod messages;
+mod open;
 mod peers;
 mod remedy;
+mod running;
 mod slowness;
 
 use self::case::Case;
@@ -18,26 +22,32 @@ type Rule = fn(&Case<'_>) -> Option<Cause>;
 
 /// The first rule that applies names the cause of a member. Those whose remedy keeps the data come first: a full disk or a
 /// wrong program also looks like damage.
-const RULES: [Rule; 20] = [
+const RULES: &[Rule] = &[
     environment::unknown_flag,
     environment::port_in_use,
     environment::wrong_permissions,
     environment::newer_data,
+    messages::unresolved,
     environment::wrong_list,
     environment::disk_full,
+    messages::failure,
     data::removed,
     data::other_cluster,
     data::wal_corrupt,
     data::database_corrupt,
+    messages::inconsistent,
     data::snap_missing,
     data::database_behind,
     data::wal_missing,
     data::wiped,
     data::rolled_back,
+    handshakes::of_start,
+    messages::other_failure,
     environment::other_error,
     peers::own_certificate,
     peers::url_changed,
     peers::alone,
+    messages::obstacle,
     data::wal_torn,
 ];
 
@@ -82,6 +92,14 @@ impl Diagnosis {
         for case in &cases {
             self.add_log(case);
             self.gaps.extend(gaps::of_loss(case));
+            self.gaps
+                .extend(case.log.into_iter().flat_map(open::of_log));
+        }
+        for case in &unexplained {
+            self.causes.extend(running::last_resort(case, &self.causes));
+        }
+        if self.causes.is_empty() {
+            self.causes.extend(open::connection(sources));
         }
         self.gaps
             .extend(unexplained.into_iter().flat_map(gaps::of_case));
@@ -90,6 +108,7 @@ impl Diagnosis {
 
     /// Adds the slowness in the log of a member, and no longer asks for that log.
     fn add_log(&mut self, case: &Case<'_>) {
+        running::add(case, &mut self.causes);
         slowness::add(case, &mut self.causes);
         let own = self
             .causes

@@ -19,6 +19,7 @@ fn failed_probes<'a>(case: &Case<'_>, peer: &'a Peer) -> Option<&'a Tally> {
     let probes = peer.signs.get(&Sign::PeerUnreachable)?;
     let tolerated = match (peer.is_active, case.has(Sign::Waits)) {
         (true, _) => 6,
+        (false, false) if case.members.is_empty() && case.log?.is_excerpt() => 0,
         (false, false) => 2,
         (false, true) => 0,
     };
@@ -35,6 +36,15 @@ fn certificate_fault(probes: &Tally) -> Option<(&'static str, &'static str)> {
     } else {
         ("peer-cert-refused", "is refused")
     })
+}
+
+/// The end of a summary, if the probes fail in DNS.
+fn in_dns<'a>(probes: impl IntoIterator<Item = &'a Tally>) -> &'static str {
+    if probes.into_iter().all(|it| it.text.contains(": lookup ")) {
+        "; the host name does not resolve"
+    } else {
+        ""
+    }
 }
 
 fn renew(cause: Cause) -> Cause {
@@ -74,7 +84,7 @@ pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
             )),
             None => cause(
                 UNREACHABLE,
-                format!("{} does not reach {name}", case.who()),
+                format!("{} does not reach {name}{}", case.who(), in_dns([probes])),
                 probes,
             )
             .now(Step::advice(format!(
@@ -183,7 +193,10 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
     let evidence = failed.iter().map(|(_, probes)| Some(quote(log, probes)));
     let cause = case.cause(
         ALONE,
-        format!("{who} has no majority: it does not reach {names}"),
+        format!(
+            "{who} has no majority: it does not reach {names}{}",
+            in_dns(failed.iter().map(|(_, probes)| *probes))
+        ),
         evidence,
     )?;
     let keep = Step::advice(format!(

@@ -111,8 +111,8 @@ fn clock_drift(case: &Case<'_>) -> Vec<Cause> {
     let drifts = log
         .others()
         .filter_map(|(id, peer)| Some((id, peer.signs.get(&Sign::PeerClock)?)));
-    let drifts =
-        Vec::from_iter(drifts.filter(|(_, it)| it.count > 2 || it.largest > MAX_PROBE_DELAY));
+    let is_drift = |it: &Tally| it.count > 2 || it.largest > MAX_PROBE_DELAY || log.is_excerpt();
+    let drifts = Vec::from_iter(drifts.filter(|(_, it)| is_drift(it)));
     let is_ahead = drifts.len() > 1 && drifts.len() >= majority(log.others().count());
     let causes = drifts.into_iter().map(|(id, drift)| {
         let (who, peer) = (case.who(), case.sources.name_of(id));

@@ -17,6 +17,9 @@ use crate::settings::context::Context;
 
 #[derive(Args, Clone, Debug)]
 pub(super) struct FileOptions {
+    /// Log files, '-' for standard input, or a data directory: the same as --log and --data-dir
+    #[arg(value_name = "PATH")]
+    paths: Vec<PathBuf>,
     /// Read the log of a member from FILE, or '-' for standard input; can be repeated
     #[arg(long, value_name = "FILE", num_args = 1..)]
     log: Vec<PathBuf>,
@@ -24,7 +27,7 @@ pub(super) struct FileOptions {
     #[arg(long, value_name = "DIR")]
     data_dir: Option<PathBuf>,
     /// Directory of its write-ahead log, if that is not in --data-dir
-    #[arg(long, value_name = "DIR", requires = "data_dir")]
+    #[arg(long, value_name = "DIR")]
     wal_dir: Option<PathBuf>,
 }
 
@@ -40,16 +43,33 @@ impl FileOptions {
         let has_cluster = settings.any(|it| {
             matches!(it.setting, "endpoints" | "discovery-srv") && it.origin != Origin::Default
         });
-        !has_cluster && (!self.log.is_empty() || self.data_dir.is_some())
+        !has_cluster && (!self.paths.is_empty() || !self.log.is_empty() || self.data_dir.is_some())
     }
 
     pub(super) fn read(&self, cx: &Context) -> Result<Files> {
-        if self.log.iter().filter(|path| is_stdin(path)).count() > 1 {
+        let (mut directories, mut logs): (Vec<_>, Vec<_>) = self
+            .paths
+            .iter()
+            .partition(|it| !is_stdin(it) && it.is_dir());
+        directories.extend(&self.data_dir);
+        logs.extend(&self.log);
+        if directories.len() > 1 {
+            return Err(Error::usage(
+                "only one data directory can be checked at a time",
+            ));
+        }
+        if directories.is_empty() && self.wal_dir.is_some() {
+            return Err(Error::usage("--wal-dir needs --data-dir"));
+        }
+        if logs.iter().filter(|path| is_stdin(path)).count() > 1 {
             return Err(Error::usage("standard input can be only one of the logs"));
         }
         let read = |data_dir| MemberFiles::read(data_dir, self.wal_dir.as_deref());
-        let member = self.data_dir.as_deref().map(read).transpose()?;
-        let logs = self.log.iter().map(|path| read_log(path, cx));
+        let member = directories
+            .first()
+            .map(|it| read(it.as_path()))
+            .transpose()?;
+        let logs = logs.iter().map(|path| read_log(path, cx));
         Ok(Files {
             logs: logs.collect::<Result<_>>()?,
             member,
@@ -58,6 +78,16 @@ impl FileOptions {
 }
 
 impl Files {
+    /// With a cluster, the question is its present state. Without one, it is the state at the end of each log.
+    pub(super) fn set_time(&mut self, seen: Option<&Observation>) {
+        for log in &mut self.logs {
+            match seen {
+                Some(seen) if seen.members.is_ok() => log.age_to(seen.taken),
+                _ => log.use_failed_start(),
+            }
+        }
+    }
+
     pub(super) fn with<'a>(&'a self, seen: Option<&'a Observation>) -> Sources<'a> {
         Sources {
             seen,

@@ -26,6 +26,7 @@ Examples:
   etcdtool diagnose --sample 30s       # for a problem that comes and goes
   etcdtool diagnose --from bundle.json # saved by 'health --save'
   etcdtool diagnose -o json
+  etcdtool diagnose etcd.log
   journalctl -u etcd | etcdtool diagnose --data-dir /var/lib/etcd --log -
 
 Prints the causes, the most likely first, each with its evidence and a remedy. It changes nothing.
@@ -56,12 +57,13 @@ impl DiagnoseArgs {
 
 pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<DiagnoseOutput>()?;
-    let files = args.files.read(cx)?;
+    let mut files = args.files.read(cx)?;
     let seen = if args.files.are_alone(cx) && !args.reads_file() {
         None
     } else {
         Some(observe(args, cx).await?)
     };
+    files.set_time(seen.as_ref());
     let mut diagnosis = seen.as_ref().map(Diagnosis::of).unwrap_or_default();
     diagnosis.add(files.with(seen.as_ref()));
     if seen.is_some() && !args.reads_file() {

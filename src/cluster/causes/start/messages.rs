@@ -1,0 +1,115 @@
+//! The causes that a single message of etcd names. No remedy here changes data.
+
+use super::case::Case;
+use crate::cluster::causes::{Cause, Step};
+use crate::cluster::logs::Sign;
+
+/// The sign, the ID, the summary and the remedy. `{}` stands for the member.
+pub(super) type Row = (Sign, &'static str, &'static str, &'static str);
+
+const UNRESOLVED: Row = (
+    Sign::Unresolved,
+    "name-not-resolved",
+    "{} cannot resolve a host name in DNS",
+    "correct the name or its DNS record; a headless service of Kubernetes needs publishNotReadyAddresses",
+);
+pub(super) const NO_DESCRIPTORS: Row = (
+    Sign::NoDescriptors,
+    "too-many-files",
+    "{} has too many open files or connections",
+    "raise its limit of open files (LimitNOFILE), and find the client with the most connections",
+);
+pub(super) const INCOMPATIBLE: Row = (
+    Sign::Incompatible,
+    "version-mismatch",
+    "the version of {} does not fit that of another member",
+    "run the minor version of the cluster, or the next one; see `etcdtool help upgrades`",
+);
+
+/// The reasons outside of the data for which etcd ends.
+#[rustfmt::skip]
+const FAILURES: &[Row] = &[
+    (Sign::AddressMissing, "listen-address-missing", "{} is set to listen at an address that its host does not have",
+        "correct --listen-peer-urls and --listen-client-urls, or give the host that address again"),
+    (Sign::FileMissing, "file-missing", "a file or directory that {} needs is missing",
+        "put it at the path that the message names, or correct the flag or the mount"),
+    (Sign::KeyPairUnusable, "key-pair-unusable", "a certificate or key file of {} is unusable",
+        "check that each --cert-file and its --key-file are a pair in PEM format, also those for peers"),
+    (Sign::BadFlags, "wrong-flags", "the flags of {} are invalid, or contradict each other",
+        "correct the setting that the message names, in the flags, the ETCD_ variables or the configuration file"),
+    (Sign::Platform, "unsupported-platform", "the etcd of {} does not support this processor",
+        "use a newer etcd, or set ETCD_UNSUPPORTED_ARCH as the message shows"),
+    (Sign::Discovery, "discovery-failed", "the discovery of the cluster has failed for {}",
+        "check --data-dir if it has run before; else check --name, and the discovery token or the SRV records"),
+    (Sign::DiskError, "disk-error", "the file system of {} fails, or is read-only",
+        "keep its files; check the mount, and the messages of the kernel about the disk"),
+    (Sign::NoMemory, "out-of-memory", "{} has run out of memory",
+        "raise its memory limit, or free memory on its host, and start etcd again"),
+    (Sign::Locked, "data-in-use", "another process has locked the files of {}",
+        "end the other etcd that uses this data directory, and start etcd again"),
+    (Sign::OldStore, "v2-data", "{} has keys of API v2, which its version of etcd refuses",
+        "start the previous etcd again, and migrate those keys before the upgrade"),
+];
+
+/// The reasons for which a start does not succeed, if no other rule applies.
+#[rustfmt::skip]
+const OBSTACLES: &[Row] = &[
+    (Sign::NotListed, "peer-url-changed", "the list of members has another address or name for {} than its host has now",
+        "give the host its previous address and name again, or see `etcdtool member update`"),
+    (Sign::Killed, "killed", "{} was killed with SIGKILL",
+        "look for the OOM killer in the messages of the kernel, and start etcd again"),
+    (Sign::DatabaseBusy, "data-in-use", "{} waits for its database: another process has locked it, or it is very large",
+        "end any other etcd that uses this data directory; if there is none, wait"),
+];
+
+const JOIN: Row = (
+    Sign::JoinUnanswered,
+    "join-unanswered",
+    "{} cannot join: it does not reach any other member of its --initial-cluster",
+    "start the other members, open their peer ports, or correct their URLs; only a running cluster can be joined",
+);
+
+pub(super) fn cause(case: &Case<'_>, &(sign, id, summary, remedy): &Row) -> Option<Cause> {
+    let cause = case.cause(id, summary.replace("{}", case.who()), [case.line(sign)])?;
+    Some(cause.now(Step::advice(remedy)))
+}
+
+pub(super) fn failure(case: &Case<'_>) -> Option<Cause> {
+    FAILURES.iter().find_map(|row| cause(case, row))
+}
+
+/// A name that does not resolve also looks like wrong flags, and like peers that are down.
+pub(super) fn unresolved(case: &Case<'_>) -> Option<Cause> {
+    let fatal = case.sign(Sign::Fatal);
+    let words = ["resolve", "lookup ", "peer urls", "PeerURLs"];
+    let is_reason = fatal.is_none_or(|fatal| {
+        words.iter().any(|it| fatal.text.contains(it)) && !fatal.text.contains("resolved urls")
+    });
+    // A member that has opened its data only misses peers, and `alone` names those.
+    let is_early = fatal.is_some() || !(case.has(Sign::Waits) || case.has(Sign::Ready));
+    let is_alone = case.log?.others().all(|(_, it)| it.signs.is_empty());
+    cause(case, &UNRESOLVED).filter(|_| is_reason && is_early && is_alone)
+}
+
+/// The reasons for an end that a running member also logs as warnings.
+pub(super) fn other_failure(case: &Case<'_>) -> Option<Cause> {
+    case.sign(Sign::Fatal).or(case.sign(Sign::JoinUnanswered))?;
+    let mut rows = [INCOMPATIBLE, JOIN, NO_DESCRIPTORS].into_iter();
+    rows.find_map(|row| cause(case, &row))
+}
+
+pub(super) fn obstacle(case: &Case<'_>) -> Option<Cause> {
+    let is_over = |row: &Row| row.0 == Sign::DatabaseBusy && case.id.is_some();
+    let mut rows = OBSTACLES.iter().filter(|row| !is_over(row));
+    rows.find_map(|row| cause(case, row))
+}
+
+/// etcd has compared its keys with those of its peers at its start.
+pub(super) fn inconsistent(case: &Case<'_>) -> Option<Cause> {
+    let summary = format!(
+        "the database of {} is damaged: its keys differ from those of its peers",
+        case.who()
+    );
+    let cause = case.cause("db-corrupt", summary, [case.line(Sign::Inconsistent)])?;
+    Some(case.replace(cause))
+}

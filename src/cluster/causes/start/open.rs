@@ -1,0 +1,86 @@
+//! What is left after all rules: messages without a rule, the age of a log, and a cluster that was not reached.
+
+use std::cmp::Reverse;
+
+use super::case::{Sources, quote};
+use crate::base::{counted, time};
+use crate::cluster::causes::{Cause, Gap, Step};
+use crate::cluster::health::ProblemKind;
+use crate::cluster::logs::{MemberLog, Precision};
+
+const MIN_WARNINGS: u64 = 3;
+const MAX_MESSAGES: usize = 5;
+const HOUR: i64 = 3600;
+
+pub(super) fn of_log(log: &MemberLog) -> impl Iterator<Item = Gap> {
+    let earlier = log.is_of_earlier_start.then(|| Gap {
+        subject: format!(
+            "the last start in {}: it has no result yet, and the cause is that of the start before",
+            log.source
+        ),
+        needs: "give the log again after 15 seconds".to_owned(),
+        is_essential: true,
+    });
+    messages(log).chain(earlier).chain(age(log))
+}
+
+/// The errors first, then the most frequent warnings.
+fn messages(log: &MemberLog) -> impl Iterator<Item = Gap> {
+    let all = log.unexplained.iter();
+    let mut all =
+        Vec::from_iter(all.filter(|(it, is_error)| *is_error || it.count >= MIN_WARNINGS));
+    all.sort_by_key(|(it, is_error)| Reverse((*is_error, it.count)));
+    // The errors before a fatal one repeat it.
+    all.truncate(if log.has_failed() { 0 } else { MAX_MESSAGES });
+    all.into_iter().map(|(tally, is_error)| {
+        let count = if is_error {
+            counted(tally.count, "error", "errors")
+        } else {
+            counted(tally.count, "warning", "warnings")
+        };
+        let last = tally.time.map(|it| format!(", last on {}", time::date(it)));
+        Gap {
+            subject: format!(
+                "{count} that no rule explains{}, in {}",
+                last.unwrap_or_default(),
+                quote(log, tally)
+            ),
+            needs: "read the lines around that message".to_owned(),
+            is_essential: is_error,
+        }
+    })
+}
+
+fn age(log: &MemberLog) -> Option<Gap> {
+    let seconds = time::now() - log.end?;
+    if seconds < HOUR + log.uncertainty() {
+        return None;
+    }
+    let age = match seconds / HOUR {
+        hours @ ..48 => counted(hours, "hour", "hours"),
+        hours => counted(hours / 24, "day", "days"),
+    };
+    let end = match log.precision {
+        Precision::NoYear => "has no year, and ends at least".to_owned(),
+        _ => format!("ends on {},", time::date(log.end?)),
+    };
+    Some(Gap {
+        subject: format!("the present state: {} {end} {age} ago", log.source),
+        needs: "give a current log, if there is one".to_owned(),
+        is_essential: false,
+    })
+}
+
+/// The failure of this program's own connection.
+pub(super) fn connection(sources: Sources<'_>) -> Option<Cause> {
+    let problem = sources.seen?.members.as_ref().err();
+    let problem = problem.filter(|it| it.kind == ProblemKind::Failed)?;
+    let cause = Cause::new(
+        "connection-failed",
+        None,
+        "the connection to the cluster fails",
+    );
+    let advice =
+        "correct the endpoints or the certificates that the reason names, or start the member";
+    Some(cause.evidence(&problem.reason).now(Step::advice(advice)))
+}

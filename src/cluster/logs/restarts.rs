@@ -1,0 +1,34 @@
+//! The earlier starts that were ended from outside.
+
+use super::{MemberLog, RETRY, Sign, Tally};
+
+/// The latest series of short runs without an error of their own.
+#[derive(Debug, Default)]
+pub struct Restarts {
+    /// The time is that of the last line of the last run.
+    pub tally: Tally,
+    /// The number of runs that have logged a signal. SIGKILL leaves no line.
+    pub signals: u64,
+    /// The last report about a lack of memory.
+    pub no_memory: Option<Tally>,
+}
+
+impl Restarts {
+    /// Adds the run that `log` has read, before the next one begins.
+    pub(super) fn add(&mut self, log: &MemberLog) {
+        let has_run = log.id.is_some() || log.has(Sign::Ready) || log.has(Sign::Stop);
+        // k3s and RKE2 run etcd on a copy of the data before each start.
+        let is_copy = (log.flags.data_dir.as_ref()).is_some_and(|it| it.ends_with("-tmp"));
+        let no_memory = log.get(Sign::NoMemory);
+        if log.has_failed() && no_memory.is_none() {
+            *self = Self::default();
+        } else if (has_run || no_memory.is_some()) && !is_copy {
+            if self.tally.is_older(RETRY, log.end) {
+                *self = Self::default();
+            }
+            self.tally.add(log.end, 0.0, "");
+            self.signals += u64::from(log.has(Sign::Stop));
+            self.no_memory = no_memory.cloned().or(self.no_memory.take());
+        }
+    }
+}

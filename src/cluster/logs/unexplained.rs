@@ -1,0 +1,74 @@
+//! The errors and warnings that have no sign.
+
+use std::collections::BTreeMap;
+
+use super::entry::{Entry, Level, has_any};
+use super::tally::Tally;
+
+const MAX_KINDS: usize = 200;
+const MAX_TEXT: usize = 400;
+/// The number of letters by which messages are told apart.
+const KIND: usize = 60;
+/// The words of an error in a line without a level.
+const COMPLAINTS: [&str; 5] = ["failed", "error", "cannot", "could not", "invalid"];
+
+#[rustfmt::skip]
+const HARMLESS: &[&str] = &[
+    // A start.
+    "single port", "schema version", "storage version", "failed to find local node", "recommended", "eprecated", "Type=notify",
+    "ignored file", "ignoring ", "found invalid file", "skipped ", "configuration change failed", "detect default host",
+    "was empty; using default", "no data-dir provided", "cannot monitor file descriptor", "failed to get file descriptor",
+    // A stop, also that of a peer.
+    "use of closed network connection", "erver closed", "server stopped", "server is stopping", "streaming connection",
+    " on stream ", " on pipeline ", "failed to find member", "failed to find remote peer", "leadership transfer failed",
+    "failed to get version", "cannot get the version",
+    // Clients that leave, or that are refused.
+    "gRPC stream", "context canceled", "transport is closing", "connection reset by peer", "failed to revoke", "required revision",
+    "learner is not ready", "server is likely overloaded", "avoid queries with large", "grpc service status changed",
+    // These can have secrets or values.
+    "environment variable", "token", "password", "request content",
+];
+
+#[derive(Debug, Default)]
+pub struct Unexplained {
+    /// By whether it is a warning, and the letters of the message.
+    all: BTreeMap<(bool, String), Tally>,
+    pub(super) last_without_level: Option<Tally>,
+}
+
+impl Unexplained {
+    pub(super) fn add(&mut self, entry: &Entry<'_>) {
+        let message = entry.message.as_str();
+        let is_warning = match entry.level {
+            Level::Error => false,
+            Level::Warning => true,
+            Level::Unknown if has_any(message, &COMPLAINTS) => true,
+            _ => return,
+        };
+        if has_any(message, HARMLESS) {
+            return;
+        }
+        // IDs, addresses and durations differ from line to line.
+        let words = message.split(' ');
+        let words = words.filter(|word| !word.contains(|it: char| it.is_ascii_digit()));
+        let kind = (is_warning, words.flat_map(str::chars).take(KIND).collect());
+        // Warnings must not take the room of errors.
+        let limit = if is_warning { MAX_KINDS / 2 } else { MAX_KINDS };
+        if self.all.len() >= limit && !self.all.contains_key(&kind) {
+            return;
+        }
+        let tally = self.all.entry(kind).or_default();
+        tally.count += 1;
+        tally.time = entry.time;
+        tally.text = message.chars().take(MAX_TEXT).collect();
+        if entry.level == Level::Unknown {
+            self.last_without_level = Some(tally.clone());
+        }
+    }
+
+    /// Each kind of message, and whether it is an error.
+    pub fn iter(&self) -> impl Iterator<Item = (&Tally, bool)> {
+        let all = self.all.iter();
+        all.map(|((is_warning, _), tally)| (tally, !is_warning))
+    }
+}

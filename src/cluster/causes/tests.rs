@@ -17,6 +17,7 @@ use crate::cluster::member_files::{Disk, MemberFiles, State};
 const LIVE: &[(&str, &[&str], &str)] = &[
     ("member-down",               &["member-down m3"],       "start m3"),
     ("no-quorum",                 &["no-quorum"],            "start the members that are down"),
+    ("alarm",                     &["alarm m1"],             "space reclaim"),
     ("defragmentation",           &["defragmentation m3"],   "wait until"),
     ("compaction",                &["compaction m1"],        "wait until"),
     ("disk-hangs",                &["disk-hangs m3"],        "stop m3"),
@@ -65,6 +66,7 @@ const STARTS: &[(&str, &str, &str)] = &[
     ("data-wiped",              "data-wiped",            "data-wiped"),
     ("data-wiped-existing",     "data-wiped",            "data-wiped"),
     ("data-rolled-back",        "data-rolled-back",      "data-rolled-back"),
+    ("fatal-error",             "fatal-error",           "fatal-error"),
     ("peer-cert-expired",       "peer-cert-expired",     "peer-cert-expired"),
     ("peer-cert-wrong-address", "peer-cert-refused",     "peer-cert-refused"),
     ("peer-url-changed",        "peer-url-changed",      "peer-url-changed"),

@@ -17,17 +17,15 @@ const CRASHES: [&str; 2] = ["panic: ", "fatal error: "];
 /// The messages after which etcd ends, although their level is lower.
 const LAST_WORDS: [&str; 2] = ["failed to start:", "failed to start etcd"];
 /// The packages that show that a line is etcd's, whatever the name of the program.
-const PACKAGES: [&str; 7] = [
-    "etcdmain",
-    "embed",
-    "etcdserver",
-    "raft",
-    "wal",
-    "mvcc",
-    "v3rpc",
+#[rustfmt::skip]
+const PACKAGES: &[&str] = &[
+    "etcdmain", "embed", "etcdserver", "etcdhttp", "raft", "wal", "mvcc", "v3rpc", "txn", "membership", "netutil", "osutil",
+    "pkg/netutil", "pkg/osutil",
 ];
+/// The words by which a line of k3s or RKE2 is about etcd.
+const OF_ETCD: [&str; 4] = ["etcd", "managed database", "wal: ", "walpb: "];
 /// The clients of etcd log in the same form.
-const CLIENTS: [&str; 2] = ["etcd-client", "retry_interceptor.go"];
+const CLIENTS: [&str; 2] = [r#""logger":"etcd-client""#, "retry_interceptor.go"];
 /// The paths and the prefix in the log of a pod.
 pub(super) const POD_MARKS: [&str; 3] = ["/etc/kubernetes/pki/etcd", "/bitnami/etcd", " stderr F "];
 
@@ -101,6 +99,12 @@ impl<'a> Entry<'a> {
         let line = match str::from_utf8(line) {
             Ok(line) => Cow::Borrowed(line),
             Err(_) => String::from_utf8_lossy(line),
+        };
+        // Forums replace the quotes.
+        let line = if line.contains('“') {
+            Cow::Owned(line.replace(['“', '”'], "\""))
+        } else {
+            line
         };
         // Docker and `journalctl -o json` store the line in a field.
         let inner = string(&line, "{\"log\":").or_else(|| string(&line, "\"MESSAGE\":"));
@@ -194,7 +198,9 @@ impl<'a> Entry<'a> {
             return Self::of_host(line.get(found.get(0)?.end()..)?, level);
         }
         let origin = match program {
-            Some("systemd" | "kernel") if has_any(line, &["etcd.service", "(etcd)"]) => {
+            Some("systemd" | "kernel")
+                if line.starts_with("etcd.service") || line.contains("(etcd)") =>
+            {
                 Origin::System
             }
             Some(name) if name.contains("etcd") && !has_any(name, &["etcdctl", "etcdutl"]) => {
@@ -220,7 +226,7 @@ impl<'a> Entry<'a> {
     fn of_host(rest: &str, level: &str) -> Option<Self> {
         let message = value(rest).unwrap_or_else(|| rest.to_owned());
         // The loss of a lock in etcd is the symptom of a slow cluster.
-        if !has_any(&message, &["etcd", "managed database"]) || message.contains("leaderelection") {
+        if !has_any(&message, &OF_ETCD) || message.contains("leaderelection") {
             return None;
         }
         let (level, origin) = match Level::of(level) {
@@ -237,7 +243,7 @@ impl<'a> Entry<'a> {
 
     /// Whether it is the first line of a crash.
     pub(super) fn is_crash(&self) -> bool {
-        CRASHES.iter().any(|it| self.message.starts_with(it))
+        is_crash(&self.message)
     }
 
     /// Whether the message or any field has this word.
@@ -295,6 +301,10 @@ impl Origin {
             Self::Form
         }
     }
+}
+
+pub(super) fn is_crash(message: &str) -> bool {
+    CRASHES.iter().any(|it| message.starts_with(it))
 }
 
 pub(super) fn has_any(text: &str, parts: &[&str]) -> bool {

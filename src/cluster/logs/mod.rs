@@ -80,10 +80,12 @@ pub struct MemberLog {
     pub is_of_pod: bool,
     /// The number of lines of all programs and starts.
     pub lines: u64,
-    /// Whether the signs are those of the start before the last one.
+    /// Whether this is the start before the last one.
     pub is_of_earlier_start: bool,
-    /// The signs of the previous start, if it has failed.
-    earlier_failure: Option<Signs>,
+    /// The previous start, if it has failed.
+    earlier_failure: Option<Box<Self>>,
+    /// Whether the log has the level at which a start shows.
+    has_info: bool,
     /// The name of etcd in the prefix of the lines.
     program: Option<String>,
     /// Whether etcd writes the time itself. That of the collector can be in another zone.
@@ -100,6 +102,8 @@ pub struct Peer {
     pub is_active: bool,
     /// The signs since it has last connected.
     pub signs: Signs,
+    /// The connections to it that have failed since then.
+    pub last_dial: Option<Tally>,
 }
 
 pub type Signs = BTreeMap<Sign, Tally>;
@@ -110,7 +114,12 @@ impl MemberLog {
         let mut log = Self::default();
         log.read_error = input::read_blocks(input, &mut |lines| log.scan(lines)).err();
         source.clone_into(&mut log.source);
-        log.expire(log.end, CURRENT, RETRY);
+        if log.is_excerpt() {
+            // The gaps between its lines show nothing.
+            log.expire(log.end, RECENT, RECENT);
+        } else {
+            log.expire(log.end, CURRENT, RETRY);
+        }
         log
     }
 
@@ -153,10 +162,20 @@ impl MemberLog {
     /// Returns to the previous start if that has just failed, and the log ends before the result of the last one.
     pub fn use_failed_start(&mut self) {
         let has_result = self.has_failed() || self.has(Sign::Ready) || self.has(Sign::Waits);
-        let is_recent = |signs: &Signs| signs.values().any(|it| !it.is_older(RETRY, self.end));
-        let earlier = self.earlier_failure.take().filter(is_recent);
-        if let Some(signs) = earlier.filter(|_| self.has(Sign::Start) && !has_result) {
-            (self.signs, self.is_of_earlier_start) = (signs, true);
+        let Some(mut earlier) = self.earlier_failure.take() else {
+            return;
+        };
+        let times = self.end.zip(earlier.end);
+        let is_recent = times.is_none_or(|(end, earlier)| end - earlier <= RETRY);
+        // Without a start, the later lines are of another member, or show that another program has crashed.
+        let is_crash = (earlier.get(Sign::Fatal)).is_some_and(|it| entry::is_crash(&it.text));
+        let is_unsolved = self.has(Sign::Start) || (self.has_info && !is_crash);
+        if is_recent && is_unsolved && !has_result {
+            earlier.expire(earlier.end, CURRENT, RETRY);
+            earlier.source = std::mem::take(&mut self.source);
+            earlier.read_error = self.read_error.take();
+            (earlier.lines, earlier.is_of_earlier_start) = (self.lines, true);
+            *self = *earlier;
         }
     }
 
@@ -182,9 +201,13 @@ impl MemberLog {
 
     /// Whether the start has ended with an error.
     pub fn has_failed(&self) -> bool {
-        self.signs
-            .keys()
-            .any(|it| it.is_failure() || matches!(it, Sign::Fatal | Sign::Removed | Sign::BadFlags))
+        self.signs.keys().any(|it| {
+            it.is_failure()
+                || matches!(
+                    it,
+                    Sign::Fatal | Sign::Removed | Sign::BadFlags | Sign::Platform | Sign::Discovery
+                )
+        })
     }
 
     fn scan(&mut self, lines: &[u8]) {
@@ -240,6 +263,7 @@ impl MemberLog {
             self.restart();
         }
         self.has_entries = true;
+        self.has_info |= entry.level == Level::Other;
         self.is_of_pod |= entry.is_of_pod;
         if entry.time.is_some() {
             (self.end, self.precision) = (entry.time, entry.precision);
@@ -254,32 +278,28 @@ impl MemberLog {
     fn restart(&mut self) {
         let mut restarts = std::mem::take(&mut self.restarts);
         restarts.add(self);
-        // An alarm is in the database.
-        let is_alarm =
-            |sign: &Sign, _: &mut Tally| matches!(sign, Sign::Quota | Sign::HashMismatch);
-        let mut signs = self.signs.clone();
-        signs.retain(is_alarm);
-        // A start has several first lines.
-        let earlier_failure = match (self.has_failed(), self.has(Sign::Ready)) {
-            (true, _) => Some(std::mem::take(&mut self.signs)),
-            (false, true) => None,
-            (false, false) => self.earlier_failure.take(),
-        };
-        *self = Self {
-            signs,
+        let earlier_failure = self.earlier_failure.take();
+        let next = Self {
             restarts,
-            earlier_failure,
+            has_info: self.has_info,
             precision: self.precision,
             is_of_pod: self.is_of_pod,
             lines: self.lines,
             program: self.program.take(),
             has_own_time: self.has_own_time,
             flags: self.flags.clone(),
-            earlier_id: self.id.take().or(self.earlier_id.take()),
+            earlier_id: self.id.clone().or(self.earlier_id.clone()),
             is_mixed: self.is_mixed,
             has_entries: true,
             end: self.end,
             ..Self::default()
+        };
+        let last = std::mem::replace(self, next);
+        self.earlier_failure = match () {
+            () if last.has_failed() || last.has(Sign::Waits) => Some(Box::new(last)),
+            () if last.has(Sign::Ready) => None,
+            // A start has several first lines.
+            () => earlier_failure,
         };
     }
 
@@ -287,7 +307,12 @@ impl MemberLog {
         let sign = Sign::of(&entry.message);
         self.follow_crash(entry);
         self.is_of_pod |= entry.is_of_pod && entry.origin != Origin::Words;
-        if entry.origin == Origin::Words && !self.is_about_etcd(sign, entry) {
+        let is_about_etcd = match entry.origin {
+            Origin::Words => self.is_about_etcd(sign, entry),
+            Origin::System => sign.is_some(),
+            _ => true,
+        };
+        if !is_about_etcd {
             return;
         }
         self.advance(entry);
@@ -323,7 +348,7 @@ impl MemberLog {
                 }
                 let is_request = matches!(sign, Some(Sign::SlowRequest | Sign::RequestStats));
                 let is_refusal = !is_request && self.refusals.add(entry, self.end).is_some();
-                if sign.is_none() && !is_refusal && entry.origin != Origin::System {
+                if matches!(sign, None | Some(Sign::Handshake)) && !is_refusal {
                     self.unexplained.add(entry);
                 }
                 sign.and_then(|sign| self.add_sign(sign, entry));
@@ -419,7 +444,7 @@ impl MemberLog {
             }
             Sign::Ready => {
                 self.forget_peer_faults();
-                let solved = [Sign::BadFlags, Sign::DatabaseBusy, Sign::Campaign];
+                let solved = [Sign::BadFlags, Sign::Discovery, Sign::Campaign];
                 (self.signs).retain(|it, _| !it.is_failure() && !solved.contains(it));
             }
             Sign::PeerActive => self.forget_peer_faults(),
@@ -446,9 +471,12 @@ impl MemberLog {
             Sign::Delay => self.add_delay(seconds(entry, "took", ("too long [", " "))),
             Sign::Elected => drop(self.signs.remove(&Sign::Campaign)),
             // Without levels, the last complaint is the reason.
-            Sign::Exited if !self.has_failed() => {
-                let last = self.unexplained.last_without_level.take()?;
-                self.signs.insert(Sign::Fatal, last);
+            Sign::Exited if !self.has_failed() && !self.has(Sign::Waits) => {
+                let last = self.unexplained.last_without_level.take();
+                match last.filter(|it| !it.is_older(1, self.end)) {
+                    Some(last) => drop(self.signs.insert(Sign::Fatal, last)),
+                    None => self.note(Sign::Fatal, entry),
+                }
             }
             Sign::NoSpace if matches!(entry.level, Level::Error | Level::Warning) => {
                 self.note(Sign::LowSpace, entry);
@@ -515,8 +543,17 @@ impl MemberLog {
                 };
                 peer.urls = entry.field_ending("peer-urls").or_else(in_text)?;
             }
-            Sign::PeerActive => (peer.is_active, peer.signs) = (true, Signs::new()),
-            Sign::PeerInactive => peer.is_active = false,
+            Sign::PeerActive => {
+                (peer.is_active, peer.signs, peer.last_dial) = (true, Signs::new(), None)
+            }
+            Sign::PeerInactive => {
+                peer.is_active = false;
+                if entry.message.contains("dial tcp") {
+                    peer.last_dial
+                        .get_or_insert_default()
+                        .add(entry.time, 0.0, &entry.message);
+                }
+            }
             _ => {
                 let drift = seconds(entry, "clock-drift", ("too high [", " "));
                 let tally = peer.signs.entry(sign).or_default();

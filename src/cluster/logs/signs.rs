@@ -58,8 +58,7 @@ pub enum Sign {
     /// systemd reports that etcd has ended with an error.
     Exited,
     Killed,
-    /// Another process has the database, or it takes long to open.
-    DatabaseBusy,
+
     /// k3s or RKE2 does not find its address in the list of members.
     NotListed,
     Unresolved,
@@ -224,8 +223,6 @@ const PHRASES: &[(&str, Sign)] = &[
     ("code=exited, status=1/", Sign::Exited),
     ("code=exited, status=2/", Sign::Exited),
     ("code=killed, status=9/", Sign::Killed),
-    ("flocked by another process", Sign::DatabaseBusy),
-    ("another etcd process is", Sign::DatabaseBusy),
     ("not a member of the etcd cluster", Sign::NotListed),
     ("failed to resolve URL Host", Sign::Unresolved),
     ("failed resolving host", Sign::Unresolved),
@@ -274,6 +271,7 @@ const PHRASES: &[(&str, Sign)] = &[
         Sign::Removed,
     ),
     ("failed to reach the peer", Sign::PeerUnreachable),
+    ("failed to dial ", Sign::PeerInactive),
     ("apply entries took too long", Sign::Delay),
     ("repaired WAL", Sign::WalRepaired),
     ("has been permanently removed", Sign::Removed),

@@ -25,6 +25,8 @@ const HARMLESS: &[&str] = &[
     // Clients that leave, or that are refused.
     "gRPC stream", "context canceled", "transport is closing", "connection reset by peer", "failed to revoke", "required revision",
     "learner is not ready", "server is likely overloaded", "avoid queries with large", "grpc service status changed",
+    // A connection that is only opened, as by a probe.
+    ": EOF", "\"EOF\"",
     // These can have secrets or values.
     "environment variable", "token", "password", "request content",
 ];

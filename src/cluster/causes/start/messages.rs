@@ -58,8 +58,6 @@ const OBSTACLES: &[Row] = &[
         "give the host its previous address and name again, or see `etcdtool member update`"),
     (Sign::Killed, "killed", "{} was killed with SIGKILL",
         "look for the OOM killer in the messages of the kernel, and start etcd again"),
-    (Sign::DatabaseBusy, "data-in-use", "{} waits for its database: another process has locked it, or it is very large",
-        "end any other etcd that uses this data directory; if there is none, wait"),
 ];
 
 const JOIN: Row = (
@@ -99,9 +97,7 @@ pub(super) fn other_failure(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub(super) fn obstacle(case: &Case<'_>) -> Option<Cause> {
-    let is_over = |row: &Row| row.0 == Sign::DatabaseBusy && case.id.is_some();
-    let mut rows = OBSTACLES.iter().filter(|row| !is_over(row));
-    rows.find_map(|row| cause(case, row))
+    OBSTACLES.iter().find_map(|row| cause(case, row))
 }
 
 /// etcd has compared its keys with those of its peers at its start.

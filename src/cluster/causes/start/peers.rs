@@ -16,10 +16,12 @@ const DEFAULT_PEER_URL: &str = "http://localhost:2380";
 /// The failed probes of a peer that is out of reach. Two are logged every 5 seconds: once more after the peer is back, and
 /// for a moment if it is busy.
 fn failed_probes<'a>(case: &Case<'_>, peer: &'a Peer) -> Option<&'a Tally> {
-    let probes = peer.signs.get(&Sign::PeerUnreachable)?;
+    let is_excerpt = case.members.is_empty() && case.log?.is_excerpt();
+    let dial = peer.last_dial.as_ref().filter(|_| is_excerpt);
+    let probes = peer.signs.get(&Sign::PeerUnreachable).or(dial)?;
     let tolerated = match (peer.is_active, case.has(Sign::Waits)) {
         (true, _) => 6,
-        (false, false) if case.members.is_empty() && case.log?.is_excerpt() => 0,
+        (false, false) if is_excerpt => 0,
         (false, false) => 2,
         (false, true) => 0,
     };

@@ -24,7 +24,7 @@ const ALARMS: [Row; 2] = [
     (Sign::Quota, "alarm", "the database of {} has exceeded its quota: the alarm NOSPACE refuses writes",
         "start the member if it is down, with a higher --quota-backend-bytes if need be, and see `etcdtool space reclaim`"),
     (Sign::HashMismatch, "alarm", "the data of the members differs, as the log of {} shows: a database is corrupt",
-        "keep all files, and run `etcdtool health` on the cluster to find the member that differs"),
+        "keep all files, and run this command with the --endpoints of all members"),
 ];
 
 #[rustfmt::skip]
@@ -49,7 +49,6 @@ const SYMPTOMS: [(Row, u64); 5] = [
 
 /// Adds the causes that can stand beside others.
 pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
-    // A peer that is out of reach can be a symptom of these.
     let first = alarms(case).chain(WARNINGS.iter().filter_map(|row| messages::cause(case, row)));
     for cause in first {
         if causes.iter().all(|it| it.id != cause.id) {
@@ -57,13 +56,14 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
         }
     }
     handshakes::add(case, causes);
+    // A peer that is out of reach can be a symptom of the others.
     causes.sort_by_key(|it| it.id == peers::UNREACHABLE);
 }
 
 /// The alarms in the log or the database. If the cluster responds, its status has the current ones.
 fn alarms<'a>(case: &'a Case<'_>) -> impl Iterator<Item = Cause> + 'a {
     let rows = ALARMS.iter().zip(ALARM_TYPES);
-    let rows = rows.filter(|_| case.members.is_empty());
+    let rows = rows.filter(|_| case.members.is_empty() && !case.has(Sign::Inconsistent));
     rows.filter_map(|(&(sign, id, summary, remedy), kind)| {
         let files = case.files.filter(|it| it.alarms.contains(&kind));
         let stored = files.map(|it| format!("{} has the alarm", it.data_dir.display()));

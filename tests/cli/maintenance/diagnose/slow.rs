@@ -50,13 +50,12 @@ fn dead_member_and_lost_quorum_are_causes() {
 }
 
 #[test]
-fn unreachable_cluster_is_unknown() {
-    let unknown = offline_line("diagnose --endpoints 127.0.0.1:1 -o json")
+fn failed_connection_is_the_cause() {
+    let failed = offline_line("diagnose --endpoints 127.0.0.1:1 -o json")
         .run()
         .expect(6);
-    assert_eq!(unknown.json()["result"], "unknown");
-    assert!(causes(&unknown).is_empty());
-    assert!(unknown.stdout_text().contains("--data-dir"), "{unknown}");
+    expect_first(&failed, "connection-failed ", "connection refused");
+    assert!(failed.stdout_text().contains("--data-dir"), "{failed}");
 }
 
 #[test]

@@ -36,7 +36,7 @@ fn only_the_last_start_counts() {
             &["--log-outputs=stderr", "--heartbeat-interval=900"],
         );
         members.wait_for_end(0);
-        cause("fatal-error");
+        cause("wrong-flags");
 
         members.start_one(0, &version, &[]);
         members

@@ -175,3 +175,84 @@ fn wrong_paths_are_refused() {
     let other = diagnose(["--data-dir", folder]).run().expect(6);
     assert_eq!(other.json()["result"], "unknown");
 }
+
+/// The lines of a member that runs, with the prefix of the journal.
+fn journal(name: &str) -> String {
+    let log = recorded(name);
+    let lines = log.lines().take_while(|line| !line.contains("signal"));
+    let lines = lines.map(|line| format!("Jan 31 12:00:00 host etcd[812]: {line}\n"));
+    lines.collect()
+}
+
+#[test]
+fn crash_belongs_to_the_program_in_its_prefix() {
+    let crash = include_str!("../../../../incidents/db-crash.log");
+    let crash = &crash[crash.find("fatal error").unwrap()..];
+    let panic = recorded("3.4-db-corrupt");
+    for crash in [crash, &panic[panic.find("panic: ").unwrap()..]] {
+        let of = |program: &str| {
+            let lines = crash.lines();
+            let lines = lines.map(|line| format!("Jan 31 12:00:01 host {program}[9]: {line}\n"));
+            of_log(journal("3.7-healthy") + &String::from_iter(lines))
+        };
+        assert_no_cause(&of("containerd").expect(0));
+        only_cause(of("etcd"), "db-corrupt");
+        only_cause(of("k3s"), "db-corrupt");
+        only_cause(of_log(crash), "db-corrupt");
+    }
+}
+
+#[test]
+fn fatal_line_of_k3s_counts_if_it_is_about_etcd() {
+    let log = recorded("3.7-wal-corrupt");
+    let error = &log[log.find("walpb: ").unwrap()..];
+    let error = error.split('"').next().unwrap();
+    let line = |text: &str| format!("Jan 31 12:00:00 host k3s[9]: level=fatal msg=\"{text}\"\n");
+    only_cause(of_log(line(error)), "wal-corrupt");
+    assert_no_cause(&of_log(line("no token")));
+}
+
+#[test]
+fn age_is_relative_to_the_end_of_the_log() {
+    let line = |day, text| format!("Jan {day} 12:00:00 host etcd[812]: {text}\n");
+    let sync = line("01", "sync duration of 1.2s, expected less than 1s");
+    only_cause(of_log(sync.clone()), "disk-stalled");
+    of_log(sync + &line("01", "store.index: compact 2").replace("12:00", "14:00")).expect(0);
+
+    let old = of_log(recorded("3.7-slow").replace("\"ts\":\"2026", "\"ts\":\"2016"));
+    assert_eq!(old.json()["causes"][0]["cause"], "large-ranges");
+    assert!(old.stdout_text().contains("ends on 2016-"), "{old}");
+}
+
+#[test]
+fn failed_start_counts_until_the_next_one_has_a_result() {
+    let failed = recorded("3.7-wal-corrupt");
+    let next = &failed[..=failed.find('\n').unwrap()];
+    let finished = of_log(format!("{failed}{next}"));
+    assert!(
+        finished.stdout_text().contains("start before"),
+        "{finished}"
+    );
+    only_cause(finished, "wal-corrupt");
+}
+
+#[test]
+fn messages_without_a_rule_are_quoted() {
+    let with = |level: &str, count| {
+        let line = format!(r#"{{"level":"{level}","caller":"embed/a.go:1","msg":"odd event"}}"#);
+        of_log(journal("3.7-healthy") + &format!("{line}\n").repeat(count))
+    };
+    let error = with("error", 1).expect(6);
+    assert_eq!(error.json()["result"], "unknown");
+    for (finished, count) in [
+        (error, "1 error"),
+        (with("warn", 4).expect(0), "4 warnings"),
+    ] {
+        let subject = finished.json()["not_checked"][0]["subject"].to_string();
+        assert!(
+            subject.contains(count) && subject.contains("odd event"),
+            "{finished}"
+        );
+    }
+    assert!(!with("warn", 1).expect(0).stdout_text().contains("odd"));
+}

@@ -3,6 +3,7 @@
 mod data;
 mod environment;
 mod logs;
+mod messages;
 mod peers;
 
 use std::collections::HashMap;
@@ -303,7 +304,8 @@ fn assert_only_stalls(finished: &Finished) {
     let document = finished.json();
     let mut causes = document["causes"].as_array().unwrap().iter();
     assert!(
-        causes.all(|it| it["cause"] == "disk-stalled") && document["result"] != "unknown",
+        causes.all(|it| it["cause"] == "disk-stalled" || it["cause"] == "disk-slow")
+            && document["result"] != "unknown",
         "{finished}"
     );
 }

@@ -1,0 +1,189 @@
+//! Wrong settings, refused connections, restarts, quotas and slow disks, each in the log of a single member.
+
+use std::fs;
+use std::io::Write;
+use std::net::TcpStream;
+
+use rcgen::{ExtendedKeyUsagePurpose, date_time_ymd};
+use serde_json::Value;
+
+use super::{diagnose, each, only_cause, recording, text};
+use crate::support::{
+    Authority, Members, NAMES, Running, SlowDisk, certificate, newest, offline, offline_etcdctl,
+    versions, wait_for,
+};
+
+/// The cause with this ID. A busy machine can add slow ones.
+fn find(paths: &[&str], id: &str) -> Value {
+    let finished = diagnose(paths.iter().copied()).run().expect(6);
+    let causes = finished.json()["causes"].as_array().unwrap().clone();
+    let cause = causes.into_iter().find(|it| it["cause"] == id);
+    cause.unwrap_or_else(|| panic!("expected {id}: {finished}"))
+}
+
+fn wait_for_lines(members: &Members, count: usize, words: &str) {
+    wait_for(words, || {
+        let log = fs::read_to_string(members.log(0)).unwrap();
+        log.matches(words).count() >= count
+    });
+}
+
+#[test]
+fn wrong_settings_are_named() {
+    for version in versions() {
+        let mut members = Members::planned(1);
+        let authority = Authority::new(&members.folder().join("tls"), "ca");
+        let [pair, other] = ["a", "b"].map(|it| authority.sign(it, &certificate(NAMES, it)));
+        let url = members.client_urls[0].replace("http:", "https:");
+        let tls = |cert: &str, key| {
+            let key = text(key);
+            format!("--listen-client-urls={url} --cert-file={cert} --key-file={key}")
+        };
+        let mut cases = vec![
+            ("wrong-flags", "--name=other".to_owned()),
+            ("wrong-flags", format!("--listen-client-urls={url}")),
+            (
+                "listen-address-missing",
+                "--listen-peer-urls=http://192.0.2.1:1".to_owned(),
+            ),
+            ("file-missing", tls("missing.pem", &pair.key)),
+            ("key-pair-unusable", tls(&text(&pair.cert), &other.key)),
+            (
+                "join-unanswered",
+                "--initial-cluster-state=existing".to_owned(),
+            ),
+        ];
+        if version.at_least(&[3, 6]) {
+            let flags = "--log-format=console --name=other";
+            cases.push(("wrong-flags", flags.to_owned()));
+        }
+        for (cause, flags) in cases {
+            fs::write(members.log(0), "").unwrap();
+            members.start_one(0, &version, &Vec::from_iter(flags.split(' ')));
+            members.wait_for_end(0);
+            only_cause(diagnose([&*text(&members.log(0))]).run(), cause);
+        }
+    }
+}
+
+#[test]
+#[ignore = "slow: incident"]
+fn other_fatal_error_is_quoted() {
+    each(|it| {
+        it.run("mkdir m3/proxy");
+        it.fail(&[]);
+        it.record("fatal-error");
+        let found = it.all_show("fatal-error");
+        assert!(found["evidence"].to_string().contains("invalid datadir"));
+    });
+}
+
+#[test]
+#[ignore = "slow: incident"]
+fn refused_client_is_named_with_the_side_that_must_change() {
+    for version in versions() {
+        let mut members = Members::planned(1);
+        members.client_urls[0] = members.client_urls[0].replace("http:", "https:");
+        let [authority, stranger] =
+            ["ca", "other"].map(|it| Authority::new(&members.folder().join(it), it));
+        let good = certificate(NAMES, "good");
+        let (mut expired, mut of_server) = (good.clone(), good.clone());
+        expired.not_after = date_time_ymd(2020, 1, 1);
+        of_server.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
+        let server = authority.sign("server", &good);
+        let [ca, other_ca] = [&authority, &stranger].map(|it| text(&it.file("ca.pem")));
+        let flags = format!(
+            "--client-cert-auth --cert-file={} --key-file={} --trusted-ca-file={ca}",
+            text(&server.cert),
+            text(&server.key)
+        );
+        members.start_one(0, &version, &Vec::from_iter(flags.split(' ')));
+        wait_for_lines(&members, 1, "ready to serve client");
+        let (url, log) = (&members.client_urls[0], text(&members.log(0)));
+        let expired = Some(authority.sign("expired", &expired));
+        let of_server = Some(authority.sign("usage", &of_server));
+        for (pair, ca, words, cause) in [
+            (expired, &ca, "has expired", "client-cert-expired"),
+            (of_server, &ca, "key usage", "client-cert-refused"),
+            (None, &ca, "provide a cert", "client-cert-missing"),
+            (None, &other_ca, "remote error", "server-cert-refused"),
+        ] {
+            fs::write(&log, "").unwrap();
+            let mut get = format!("get k --endpoints={url} --cacert={ca}");
+            if let Some(pair) = pair {
+                get += &format!(" --cert={} --key={}", text(&pair.cert), text(&pair.key));
+            }
+            let _client = Running::start(offline_etcdctl(&version, get.split(' ')));
+            wait_for_lines(&members, 1, words);
+            let summary = find(&[&log], cause)["summary"].to_string();
+            assert!(summary.contains("at 127.0.0.1"), "{summary}");
+        }
+        fs::write(&log, "").unwrap();
+        let mut plain = TcpStream::connect(url.trim_start_matches("https://")).unwrap();
+        plain.write_all(b"GET /health HTTP/1.0\r\n\r\n").unwrap();
+        wait_for_lines(&members, 1, "look like a TLS");
+        find(&[&log], "tls-mismatch");
+
+        let own = diagnose(["--endpoints", url, "--cacert", &other_ca]).run();
+        only_cause(own, "connection-failed");
+    }
+}
+
+#[test]
+#[ignore = "slow: incident"]
+fn restart_loop_is_named_with_its_signal() {
+    for version in versions() {
+        let ends: [(fn(&mut Members, usize), _); 2] =
+            [(Members::stop, "by a signal"), (Members::kill, "killed")];
+        for (end, words) in ends {
+            let mut members = Members::start(&version, 1, &[]);
+            for starts in 2..=4 {
+                end(&mut members, 0);
+                members.start_one(0, &version, &[]);
+                let get = members.tool(["get", "k", "--wait-for-server", "100s"]);
+                get.run().expect(0);
+                wait_for_lines(&members, starts, "ready to serve client");
+            }
+            let summary = find(&[&text(&members.log(0))], "restart-loop")["summary"].to_string();
+            assert!(summary.contains(words), "{summary}");
+        }
+    }
+}
+
+#[test]
+fn exceeded_quota_is_in_the_log_and_in_the_database() {
+    for version in versions() {
+        let mut members = Members::start(&version, 1, &["--quota-backend-bytes=100000"]);
+        let put = members.tool(["put", "k"]).stdin("x".repeat(200_000));
+        assert_ne!(put.run().code, 0);
+        wait_for_lines(&members, 1, "NOSPACE");
+        if let Some(report) = recording("alarm.json") {
+            members.tool(["health", "--save", &text(&report)]).run();
+        }
+        members.stop(0);
+        for path in [members.log(0), members.folder().join("m1")] {
+            let summary = find(&[&text(&path)], "alarm")["summary"].to_string();
+            assert!(summary.contains("quota"), "{summary}");
+        }
+    }
+}
+
+#[test]
+#[ignore = "slow: incident"]
+fn syncs_below_a_second_are_a_slow_disk() {
+    let version = newest();
+    let syncs = version.no_fsync().map(|_| "--unsafe-no-fsync=false");
+    let members = Members::start(&version, 1, syncs.as_slice());
+    let _slow = SlowDisk::of(members.pid(0), "200ms");
+    let repeat = ["sh", "-c", "while :; do \"$@\"; done > /dev/null", "sh"];
+    let _clients = ["put k v", "get k", "get k", "get k"].map(|line| {
+        let words = line.split(' ');
+        let words = words.chain(["--endpoints", &members.client_urls[0]]);
+        Running::start(offline(words).started_by(&repeat))
+    });
+    wait_for_lines(&members, 25, "apply request took too long");
+    // On a busy machine, a sync can take more than a second.
+    let found = diagnose([&*text(&members.log(0))]).run().expect(6).json();
+    let cause = found["causes"][0]["cause"].as_str().unwrap();
+    assert!(["disk-slow", "disk-stalled"].contains(&cause), "{found}");
+}

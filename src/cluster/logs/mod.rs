@@ -145,6 +145,8 @@ impl MemberLog {
             Sign::SlowSync | Sign::LateHeartbeat | Sign::WalRepaired => is_recent(it),
             Sign::Delay | Sign::LowSpace | Sign::NoDescriptors => is_recent(it),
             Sign::ForeignRequest | Sign::Handshake | Sign::Campaign => is_current(it),
+            // From 3.6 on, etcd does not log the end of an alarm.
+            Sign::Quota | Sign::HashMismatch => is_recent(it),
             Sign::RemovedPeer | Sign::NotListed => is_current(it),
             Sign::Unresolved | Sign::Incompatible => is_retried(it),
             _ => true,
@@ -547,7 +549,7 @@ impl MemberLog {
                 (peer.is_active, peer.signs, peer.last_dial) = (true, Signs::new(), None)
             }
             Sign::PeerInactive => {
-                peer.is_active = false;
+                peer.is_active &= !entry.message.contains("became inactive");
                 if entry.message.contains("dial tcp") {
                     peer.last_dial
                         .get_or_insert_default()

@@ -270,7 +270,7 @@ const PHRASES: &[(&str, Sign)] = &[
         "data-dir used by this member must be removed",
         Sign::Removed,
     ),
-    ("failed to reach the peer", Sign::PeerUnreachable),
+    ("failed to reach the peer", Sign::PeerInactive),
     ("failed to dial ", Sign::PeerInactive),
     ("apply entries took too long", Sign::Delay),
     ("repaired WAL", Sign::WalRepaired),

@@ -103,7 +103,8 @@ pub(super) fn last_resort(case: &Case<'_>, known: &[Cause]) -> Option<Cause> {
 fn slow_disk(case: &Case<'_>) -> Option<Cause> {
     let (log, delays) = (case.log?, case.sign(Sign::Delay)?);
     // etcd logs up to three further lines for a slow request.
-    let is_dense = log.is_excerpt() && delays.count * 4 >= log.lines && !case.works();
+    let is_dense = delays.count * 4 >= log.lines || delays.count >= FEW_DELAYS;
+    let is_dense = is_dense && log.is_excerpt() && !case.works();
     let is_long = delays.count >= FEW_DELAYS && delays.largest >= LONG_DELAY;
     if delays.count < MANY_DELAYS && !is_long && !is_dense {
         return None;

@@ -227,7 +227,7 @@ fn age_is_relative_to_the_end_of_the_log() {
 #[test]
 fn failed_start_counts_until_the_next_one_has_a_result() {
     let failed = recorded("3.7-wal-corrupt");
-    let next = &failed[..=failed.find('\n').unwrap()];
+    let next = failed.lines().find(|it| it.contains("Running: ")).unwrap();
     let finished = of_log(format!("{failed}{next}"));
     assert!(
         finished.stdout_text().contains("start before"),

@@ -154,8 +154,14 @@ fn restart_loop_is_named_with_its_signal() {
 fn exceeded_quota_is_in_the_log_and_in_the_database() {
     for version in versions() {
         let mut members = Members::start(&version, 1, &["--quota-backend-bytes=100000"]);
-        let put = members.tool(["put", "k"]).stdin("x".repeat(200_000));
+        let put = members
+            .tool(["put", "k", "--command-timeout=60s"])
+            .stdin("x".repeat(200_000));
         assert_ne!(put.run().code, 0);
+        // Newer versions log the alarm only for a probe.
+        let address = members.client_urls[0].trim_start_matches("http://");
+        let mut probe = TcpStream::connect(address).unwrap();
+        probe.write_all(b"GET /health HTTP/1.0\r\n\r\n").unwrap();
         wait_for_lines(&members, 1, "NOSPACE");
         if let Some(report) = recording("alarm.json") {
             members.tool(["health", "--save", &text(&report)]).run();

@@ -103,7 +103,12 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) -> Option<()> {
     let is_noise =
         |it: &Refusal| it.fault >= Fault::Missing && causes.iter().any(|it| it.id != UNREACHABLE);
     let (refusal, tally, host) = log.refusals.iter().find(|(it, tally, _)| {
-        is_enough(tally) && !is_noise(it) && (it.side == Side::Client || !has_peer_cause)
+        // The probes of a peer repeat their last error after it is back. The rules for peers allow for that.
+        let is_probe = it.side == Side::Dialed && log.has(Sign::Ready);
+        is_enough(tally)
+            && !is_probe
+            && !is_noise(it)
+            && (it.side == Side::Client || !has_peer_cause)
     })?;
     if refusal.side != Side::Client {
         let is_closed = |it: &Cause| it.evidence.iter().any(|it| it.contains("dial tcp"));

@@ -58,6 +58,8 @@ fn wrong_settings_are_named() {
             cases.push(("wrong-flags", flags.to_owned()));
         }
         for (cause, flags) in cases {
+            // A start that fails late leaves data, with which etcd ignores the flags of a first start.
+            let _ = fs::remove_dir_all(members.folder().join("m1"));
             fs::write(members.log(0), "").unwrap();
             members.start_one(0, &version, &Vec::from_iter(flags.split(' ')));
             members.wait_for_end(0);

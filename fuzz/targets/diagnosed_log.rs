@@ -17,7 +17,7 @@ pub(super) fn run(bytes: &[u8]) {
     for step in diagnosis.causes.iter().flat_map(|it| &it.now) {
         assert!(match step {
             Step::Shell(command) => !command.starts_with("mv "),
-            Step::Tool(command) => !command.starts_with("member replace"),
+            Step::Tool(command) => !command.starts_with("member "),
             Step::Advice(_) => true,
         });
     }

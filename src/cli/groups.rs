@@ -132,6 +132,7 @@ pub(super) const OURS_BELOW: &[(&str, &str)] = &[
     ("auth", "who-can"),
     ("downgrade", "status"),
     ("member", "replace"),
+    ("member", "set-aside"),
     ("snapshot", "check"),
     ("snapshot", "replay"),
     ("snapshot", "restore"),

@@ -24,6 +24,21 @@ pub struct MemberFiles {
     pub applied_index: u64,
     pub state: State,
     pub disk: Disk,
+    pub history: History,
+}
+
+/// Whether a cluster has the writes in the files, with the evidence or the reason.
+#[derive(Debug)]
+pub enum History {
+    Shared(String),
+    Differs(String),
+    Unknown(String),
+}
+
+impl Default for History {
+    fn default() -> Self {
+        Self::Unknown("the files were not compared with a running cluster".to_owned())
+    }
 }
 
 /// The first record of the write-ahead log.
@@ -61,14 +76,11 @@ pub struct Disk {
     pub owner: (u32, u32),
     /// A file that this owner can't write, and the user to whom it belongs.
     pub foreign_file: Option<(PathBuf, u32)>,
-    /// Whether the directory is a mount point or the target of a link, and so must not be renamed.
-    pub is_fixed: bool,
 }
 
 impl MemberFiles {
     /// Fails only if a path is not a directory.
     pub fn read(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Self> {
-        let is_link = data_dir.components().as_path().is_symlink();
         let mut data_dir = directory(data_dir)?;
         if data_dir.ends_with("member") && !data_dir.join("member").exists() {
             data_dir.pop();
@@ -85,8 +97,8 @@ impl MemberFiles {
             members: Vec::new(),
             applied_index: 0,
             state: State::Sound,
+            history: History::default(),
         };
-        files.disk.is_fixed |= is_link;
         files.state = files
             .read_database()
             .err()
@@ -94,9 +106,19 @@ impl MemberFiles {
         Ok(files)
     }
 
+    pub fn database(&self) -> PathBuf {
+        self.data_dir.join("member/snap/db")
+    }
+
+    /// The directory of the write-ahead log.
+    pub fn wal(&self) -> PathBuf {
+        let inside = || self.data_dir.join("member/wal");
+        self.wal_dir.clone().unwrap_or_else(inside)
+    }
+
     /// A database that is missing or empty is no error: etcd can fill it from the write-ahead log.
     fn read_database(&mut self) -> std::result::Result<(), State> {
-        let path = self.data_dir.join("member/snap/db");
+        let path = self.database();
         let file = match MappedFile::open(&path) {
             Ok(file) if file.is_empty() => return Ok(()),
             Ok(file) => file,
@@ -214,12 +236,10 @@ impl Disk {
             let is_shared = it.mode() & 0o002 != 0 || (it.gid() == group && it.mode() & 0o020 != 0);
             (user != 0 && it.uid() != user && !is_shared).then_some((path, it.uid()))
         });
-        let device = |path: &Path| fs::metadata(path).map(|it| it.dev()).ok();
         Some(Self {
             free: free.min(),
             owner: (user, group),
             foreign_file,
-            is_fixed: device(data_dir) != data_dir.parent().and_then(device),
         })
     }
 

@@ -8,6 +8,7 @@ pub mod comparison;
 pub mod defragmentation;
 pub mod downgrade;
 pub mod health;
+pub mod history;
 pub mod joining_member;
 pub mod load;
 pub mod logs;

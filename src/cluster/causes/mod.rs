@@ -1,6 +1,7 @@
 //! The causes of a slow or broken cluster, each with its evidence and its remedy.
 
 mod live;
+pub mod safety;
 mod start;
 #[cfg(test)]
 mod tests;
@@ -13,6 +14,9 @@ use crate::cluster::quorum::majority;
 pub const MEMBER_DOWN: &str = "member-down";
 /// The ID of a cluster without a majority.
 pub const NO_QUORUM: &str = "no-quorum";
+
+/// The remedy for load. On Kubernetes all requests come from the API servers, which the whole cluster needs.
+const THROTTLE: &str = "throttle the client; if it is a Kubernetes API server, leave that running and throttle its caller";
 
 /// A reason why the cluster is slow, or why a member does not work.
 #[derive(Clone, Debug, PartialEq, Eq)]

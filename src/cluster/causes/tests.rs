@@ -10,7 +10,7 @@ use super::{Cause, Diagnosis, Sources, Step};
 use crate::base::time;
 use crate::cluster::health::{self, Observation};
 use crate::cluster::logs::MemberLog;
-use crate::cluster::member_files::{Disk, MemberFiles, State};
+use crate::cluster::member_files::{Disk, History, MemberFiles, State};
 
 /// A running cluster: its recording, all its causes as `ID MEMBER`, and the start of the first step of the remedy.
 #[rustfmt::skip]
@@ -34,12 +34,12 @@ const LIVE: &[(&str, &[&str], &str)] = &[
     ("peer-loss-leader",          &["peer-loss m1"],         "move-leader"),
     ("peer-loss-follower",        &["peer-loss m3"],         "send clients to the other members"),
     ("clock-drift",               &["clock-drift m3"],       "synchronise"),
-    ("login-storm",               &["login-storm m2"],       "stop or throttle"),
-    ("many-watchers",             &["many-watchers m2"],     "stop or throttle"),
-    ("large-ranges",              &["large-ranges m2"],      "stop or throttle"),
-    ("lease-flood",               &["lease-flood m1"],       "stop or throttle"),
-    ("write-flood",               &["write-flood m2"],       "stop or throttle"),
-    ("slow-watcher",              &["slow-watcher m2"],      "restart the client"),
+    ("login-storm",               &["login-storm m2"],       "throttle"),
+    ("many-watchers",             &["many-watchers m2"],     "throttle"),
+    ("large-ranges",              &["large-ranges m2"],      "measure again"),
+    ("lease-flood",               &["lease-flood m1"],       "throttle"),
+    ("write-flood",               &["write-flood m2"],       "throttle"),
+    ("slow-watcher",              &["slow-watcher m2"],      "find out why"),
     ("dead-member-and-slow-disk", &["member-down m3", "disk-slow m1"], "start m3"),
     ("three-faults",              &["disk-slow m2", "cpu-shortage m3", "peer-delay m5"], "send clients"),
 ];
@@ -207,6 +207,7 @@ fn files_decide_between_causes_with_the_same_log() {
             applied_index,
             state,
             disk: Disk::default(),
+            history: History::default(),
         };
         let found = of_start(incident, Some(&as_of_now(incident)), Some(&files));
         assert_eq!(names(&found), [format!("{incident} m3")], "{found:#?}");
@@ -214,7 +215,7 @@ fn files_decide_between_causes_with_the_same_log() {
 }
 
 #[test]
-fn data_is_given_up_only_with_a_recent_quorum() {
+fn log_without_files_gives_up_no_data() {
     for (incident, ..) in STARTS {
         let stale = Observation {
             taken: time::now() - 3600,
@@ -226,5 +227,5 @@ fn data_is_given_up_only_with_a_recent_quorum() {
         }
     }
     let found = of_start("wal-corrupt", Some(&as_of_now("wal-corrupt")), None);
-    assert!(gives_up_data(&found), "{found:#?}");
+    assert!(!gives_up_data(&found), "{found:#?}");
 }

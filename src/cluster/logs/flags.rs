@@ -9,10 +9,58 @@ pub struct Flags {
     pub data_dir: Option<String>,
     pub wal_dir: Option<String>,
     pub peer_urls: Vec<String>,
+    /// The path of one of its certificates.
+    pub cert_file: Option<String>,
+    initial_cluster: Option<String>,
+    initial_state: Option<String>,
+    forces_new_cluster: bool,
 }
 
 impl Flags {
+    /// Whether a start without data would need other members, and so not found a cluster; `None` if the log does not show it.
+    pub fn joins(&self) -> Option<bool> {
+        if self.forces_new_cluster {
+            return Some(false);
+        }
+        if self.initial_state.as_deref() == Some("existing") {
+            return Some(true);
+        }
+        let pairs = self.initial_cluster.as_ref()?.split(',');
+        let mut names = pairs.filter_map(|it| it.split_once('=').map(|(name, _)| name));
+        let first = names.next()?;
+        Some(names.any(|it| it != first))
+    }
+
+    /// Reads the command line, which etcd logs since 3.5. Other arguments can be secrets, and are not kept.
+    pub(super) fn read_arguments(&mut self, entry: &Entry<'_>) {
+        let Some(arguments) = entry.field::<Vec<String>>("args") else {
+            return;
+        };
+        let value = |flag: &str| {
+            let mut words = arguments.iter().enumerate().rev();
+            words.find_map(|(place, word)| {
+                let rest = word.strip_prefix('-')?.trim_start_matches('-');
+                match rest.strip_prefix(flag)? {
+                    "" => arguments.get(place + 1).cloned(),
+                    rest => rest.strip_prefix('=').map(str::to_owned),
+                }
+            })
+        };
+        self.cert_file = value("peer-cert-file").or_else(|| value("cert-file"));
+        // With a configuration file, etcd ignores the other flags.
+        self.initial_cluster = value("initial-cluster").filter(|_| value("config-file").is_none());
+        self.initial_state = None;
+    }
+
     pub(super) fn update(&mut self, entry: &Entry<'_>) {
+        if let Some(state) = entry.field("initial-cluster-state") {
+            self.initial_state = Some(state);
+            self.forces_new_cluster = entry.field("force-new-cluster") == Some(true);
+            // A member that has data logs an empty list.
+            let list = entry.field("initial-cluster");
+            let list = list.filter(|it: &String| !it.is_empty());
+            self.initial_cluster = list.or(self.initial_cluster.take());
+        }
         let text = |start| entry.message.strip_prefix(start).map(str::to_owned);
         for (flag, field, start) in [
             (&mut self.name, "name", "name = "),

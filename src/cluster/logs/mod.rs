@@ -162,6 +162,7 @@ impl MemberLog {
             Some(Sign::Start) => {
                 self.restart();
                 self.note(Sign::Start, entry);
+                self.flags.read_arguments(entry);
             }
             Some(Sign::WrongFlags) => {
                 self.restart();

@@ -7,17 +7,21 @@ use super::tally::Tally;
 
 /// A response of this size keeps a member busy. Smaller slow reads are mostly victims of another cause.
 const LARGE: f64 = 10e6;
+/// After this number of seconds, a page belongs to another list.
+const MAX_LIST_TIME: i64 = 300;
 const MAX_GROUPS: usize = 1000;
 const MAX_PREFIX: usize = 200;
 
 #[derive(Debug, Default)]
 pub struct Requests {
-    /// Large reads that were slow to apply, by prefix.
+    /// Large reads that were slow to apply, by prefix. The pages of a list count once.
     pub applied_reads: BTreeMap<String, Tally>,
     /// Large reads that were slow as a whole, by prefix. The text is the client's address. etcd 3.4 does not log them.
     pub answered_reads: BTreeMap<String, Tally>,
     /// All slow requests, by method and host. The text is the client's address.
     pub clients: BTreeMap<(String, String), Tally>,
+    /// The latest list of each prefix, among the applied and among the answered reads. The text is the key of its first page.
+    lists: [BTreeMap<String, Tally>; 2],
 }
 
 impl Requests {
@@ -34,7 +38,10 @@ impl Requests {
         let request = entry.field("request").or_else(|| {
             serde_json::from_str::<String>(entry.between("request ", " with result ")?).ok()
         })?;
-        group(&mut self.applied_reads, prefix(&request)).add(entry.time, size, "");
+        let [lists, _] = &mut self.lists;
+        if begins_list(lists, &request, entry.time) {
+            group(&mut self.applied_reads, prefix(&request)).add(entry.time, size, "");
+        }
         Some(())
     }
 
@@ -47,7 +54,10 @@ impl Requests {
         let size = entry.field("response size");
         let size = size.filter(|size| *size >= LARGE && method == "Range")?;
         let request: String = entry.field("request content")?;
-        group(&mut self.answered_reads, prefix(&request)).add(entry.time, size, &address);
+        let [_, lists] = &mut self.lists;
+        if begins_list(lists, &request, entry.time) {
+            group(&mut self.answered_reads, prefix(&request)).add(entry.time, size, &address);
+        }
         Some(())
     }
 
@@ -56,6 +66,23 @@ impl Requests {
         self.answered_reads.retain(|_, it| is_kept(it));
         self.clients.retain(|_, it| is_kept(it));
     }
+}
+
+/// Whether a read is not a further page of a list. Such a page has a limit, and begins after the first one.
+fn begins_list(lists: &mut BTreeMap<String, Tally>, request: &str, time: Option<i64>) -> bool {
+    let key = quoted(request, "key:\"").unwrap_or_default();
+    let key = String::from_iter(key.chars().take(MAX_PREFIX));
+    let list = group(lists, prefix(request));
+    let is_open = list.count > 0 && !list.is_older(MAX_LIST_TIME, time);
+    let is_page = is_open && request.contains(" limit:") && key > list.text;
+    if !is_page {
+        list.add(time, 0.0, &key);
+    }
+    !is_page
+}
+
+fn quoted<'a>(request: &'a str, name: &str) -> Option<&'a str> {
+    request.split_once(name)?.1.split('"').next()
 }
 
 /// The group with this key. If there are too many, the smaller half is dropped.
@@ -70,9 +97,8 @@ fn group<K: Ord>(groups: &mut BTreeMap<K, Tally>, key: K) -> &mut Tally {
 
 /// The prefix of the range in `key:"/a/" range_end:"/a0"`, with etcd's escapes. The pages of a list have the same one.
 fn prefix(request: &str) -> String {
-    let quoted = |name| request.split_once(name)?.1.split('"').next();
-    let key = quoted("key:\"").unwrap_or_default();
-    let length = match quoted("range_end:\"") {
+    let key = quoted(request, "key:\"").unwrap_or_default();
+    let length = match quoted(request, "range_end:\"") {
         // All keys from the first one on.
         Some("\\000" | "\\x00") => 0,
         Some(end) => {

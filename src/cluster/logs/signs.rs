@@ -37,6 +37,8 @@ pub enum Sign {
     DatabaseBehind,
     DatabaseCorrupt,
 
+    /// The database has not opened within 10 seconds.
+    OpensDatabase,
     WalRepaired,
     Removed,
     /// A member of another cluster has sent a request.
@@ -99,6 +101,8 @@ const PHRASES: &[(&str, Sign)] = &[
     ("invalid database", Sign::DatabaseCorrupt),
     // etcd maps only its database into memory. A damaged page can lead beyond the end of that file.
     ("[signal SIGBUS", Sign::DatabaseCorrupt),
+    ("db file is flocked by another", Sign::OpensDatabase),
+    ("another etcd process is using", Sign::OpensDatabase),
     ("repaired WAL", Sign::WalRepaired),
     ("has been permanently removed", Sign::Removed),
     ("request cluster ID mismatch", Sign::ForeignRequest),

@@ -2,7 +2,7 @@
 
 use super::subject::{Subject, is_stalled, receives, sends};
 use crate::base::counted;
-use crate::cluster::causes::{Cause, Step};
+use crate::cluster::causes::{Cause, Step, safety};
 use crate::cluster::health::{Member, readable};
 
 /// A lack of CPU delays syncs, too, but less than responses. Syncs must take this many times as long as that delay.
@@ -29,12 +29,12 @@ pub(super) fn hangs(it: &Subject<'_>) -> Option<Cause> {
     }
     let evidence = format!("it {input}, but saves no log entry and sends nothing");
     let mut cause = it.cause("the disk of", "hangs").evidence(evidence);
-    if it.others().next().is_some() {
+    if safety::can_stop(it.members, &it.member.id) {
         let stop = format!("stop {}, so that its clients fail over", it.name());
         cause = cause.now(Step::Advice(stop));
     }
     Some(cause.then(Step::advice(
-        "repair the disk or its mount, and restart the member",
+        "repair the disk or its mount, and restart the member with the data that it has",
     )))
 }
 

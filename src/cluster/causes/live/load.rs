@@ -3,7 +3,7 @@
 use super::subject::Subject;
 use crate::base::counted;
 use crate::base::golang::humanize;
-use crate::cluster::causes::{Cause, Step};
+use crate::cluster::causes::{Cause, Step, THROTTLE};
 use crate::cluster::health::{Member, Work};
 
 /// Per second. Each costs 50 to 80 ms of CPU time.
@@ -23,8 +23,10 @@ const UNSENT_EVENTS: f64 = 100.0;
 
 /// Adds the effect and the remedy that all kinds of load have.
 fn overload(it: &Subject<'_>, cause: Cause, for_good: &str) -> Cause {
-    let stop = Step::advice("stop or throttle the client");
-    it.with_effect(cause).now(stop).then(Step::advice(for_good))
+    let throttle = Step::advice(THROTTLE);
+    it.with_effect(cause)
+        .now(throttle)
+        .then(Step::advice(for_good))
 }
 
 pub(super) fn logins(it: &Subject<'_>) -> Option<Cause> {
@@ -79,6 +81,9 @@ pub(super) fn ranges(it: &Subject<'_>) -> Option<Cause> {
         .cause("clients read large ranges from", "")
         .evidence(format!(
             "it sends {bytes} per second, without events and snapshots"
+        ))
+        .now(Step::advice(
+            "measure again, and continue only if the load lasts: a single list ends by itself",
         ));
     Some(overload(
         it,
@@ -136,7 +141,7 @@ pub(super) fn slow_watcher(it: &Subject<'_>) -> Option<Cause> {
             work.unsent_events
         ))
         .now(Step::advice(
-            "restart the client; other clients are not slowed down",
+            "find out why that client is busy; other clients are not slowed down",
         ))
         .then(Step::advice(
             "let it read events at once, or watch fewer keys",

@@ -25,12 +25,16 @@ pub(super) fn member_down(it: &Subject<'_>) -> Option<Cause> {
     let (state, step) = if it.member.name.is_empty() {
         (
             "was added, but has never started",
-            "start it, or remove it from the cluster".to_owned(),
+            "start it with --initial-cluster-state existing, or use `etcdtool member remove`"
+                .to_owned(),
         )
     } else {
         (
             "is down",
-            format!("start {}, or restart it if its process runs", it.name()),
+            format!(
+                "start {} with the data that it has; if its process runs, read its log first: it can still be starting",
+                it.name()
+            ),
         )
     };
     Some(

@@ -1,15 +1,10 @@
 //! One member with all that the sources show about it.
 
-use std::path::Path;
-
-use crate::base::time;
-use crate::cluster::causes::{Cause, others_have_quorum};
+use crate::cluster::causes::{Cause, safety};
 use crate::cluster::health::{Member, Observation};
 use crate::cluster::logs::{MemberLog, Sign, Tally};
 use crate::cluster::member_files::{MemberFiles, State};
 
-/// A quorum that a saved report shows may be gone after this number of seconds.
-const MAX_AGE: i64 = 300;
 const MAX_QUOTE: usize = 300;
 
 /// All sources of a diagnosis.
@@ -218,15 +213,6 @@ impl<'a> Case<'a> {
         self.files.map(|it| &it.state)
     }
 
-    /// The data directory, if its path can be used in a command.
-    pub(super) fn data_dir(&self) -> Option<&'a Path> {
-        let logged = || Some(Path::new(self.log?.flags.data_dir.as_ref()?));
-        // A directory without `member/` can be any other, given by mistake.
-        let given = self.files.filter(|it| it.state != State::Empty);
-        let given = given.map(|it| it.data_dir.as_path());
-        given.or_else(|| logged().filter(|it| it.is_absolute() && it.parent().is_some()))
-    }
-
     /// Whether the cluster shows that it works now, whatever an earlier start has logged.
     pub(super) fn works(&self) -> bool {
         self.listed.is_some_and(works)
@@ -269,13 +255,7 @@ impl<'a> Case<'a> {
         let own = self.listed.map_or("", |it| it.id.as_str());
         // A member that is not found in the list can be any of them, unless it was removed.
         let is_known = self.listed.is_some() || self.cluster_id.is_some();
-        let is_current = time::now() - self.sources.seen?.taken <= MAX_AGE;
-        let others = self
-            .members
-            .iter()
-            .filter(|it| it.id != own && it.read_seconds.is_ok());
-        (is_known && is_current && others_have_quorum(self.members, own))
-            .then(|| others.map(Member::shown_name).collect())
+        safety::quorum(self.sources.seen?, own).filter(|_| is_known && !self.members.is_empty())
     }
 
     /// A cause about this member; `None` without evidence.

@@ -5,8 +5,9 @@ use etcd_files::Mismatch;
 use super::case::Case;
 use crate::cluster::causes::{Cause, Step};
 use crate::cluster::logs::Sign;
-use crate::cluster::member_files::State;
+use crate::cluster::member_files::{History, State};
 
+pub(super) const COPIED: &str = "data-of-other-member";
 const CHECK_PATHS: &str =
     "check --data-dir, --wal-dir and their mounts first: the data can be elsewhere";
 
@@ -197,6 +198,55 @@ pub(super) fn rolled_back(case: &Case<'_>) -> Option<Cause> {
     Some(case.replace(cause).then(Step::advice(
         "never start a single member from a backup or a disk snapshot",
     )))
+}
+
+/// The files are intact and have the IDs of the cluster, but one side was restored.
+pub(super) fn other_history(case: &Case<'_>) -> Option<Cause> {
+    let History::Differs(reason) = &case.files?.history else {
+        return None;
+    };
+    case.listed?;
+    let summary = format!(
+        "the data of {} has another history than the cluster, although the IDs are equal",
+        case.who()
+    );
+    let cause = case.cause("data-of-other-history", summary, [Some(reason.clone())])?;
+    Some(case.replace(cause))
+}
+
+/// A member was started on a copy of another member's directory, and so with the ID of that one.
+pub(super) fn of_other_member(case: &Case<'_>) -> Option<Cause> {
+    let log = case.log.filter(|it| !it.is_mixed)?;
+    let owner = case.sources.listed(log.id.as_ref()?)?;
+    let mut others = case.members.iter().filter(|it| it.id != owner.id);
+    let member = others.find(|it| {
+        let is_at = it
+            .peer_urls
+            .iter()
+            .any(|it| log.flags.peer_urls.contains(it));
+        is_at && it.read_seconds.is_err()
+    })?;
+    // The owner can have the flags of the other member by mistake, and then does not respond.
+    if !owner.is_up() {
+        return None;
+    }
+    let who = member.shown_name();
+    let summary = format!("{who} runs on a copy of the data of another member");
+    let evidence = format!(
+        "{}: it starts as the member {}, and the member at its peer URL is {}",
+        log.source, owner.id, member.id
+    );
+    Some(
+        Cause::new(COPIED, Some(who), summary)
+            .evidence(evidence)
+            .now(Step::advice(format!(
+                "stop etcd at {}, and keep its files: two processes with one ID can break the cluster",
+                member.peer_urls.join(",")
+            )))
+            .then(Step::advice(
+                "start it on its own data, or use `etcdtool member replace` and a new, empty --data-dir",
+            )),
+    )
 }
 
 pub(super) fn wal_torn(case: &Case<'_>) -> Option<Cause> {

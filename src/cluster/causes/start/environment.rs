@@ -45,7 +45,7 @@ pub(super) fn port_in_use(case: &Case<'_>) -> Option<Cause> {
         .now
         .extend(port.map(|port| Step::Shell(format!("ss -ltnp 'sport = :{port}'"))));
     Some(cause.now(Step::advice(
-        "end that process, which can be an earlier etcd, and start etcd again",
+        "unless that process is a member that works, end it or change the port, and start etcd again",
     )))
 }
 
@@ -96,7 +96,7 @@ pub(super) fn disk_full(case: &Case<'_>) -> Option<Cause> {
     Some(
         cause
             .now(Step::advice(
-                "delete other files on that disk, none in member/, and start etcd again",
+                "move other files off that disk, none of member/ or --wal-dir, and start etcd again",
             ))
             .then(Step::advice("give etcd a disk of its own")),
     )

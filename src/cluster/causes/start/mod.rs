@@ -2,10 +2,12 @@
 
 mod case;
 mod data;
+mod deployment;
 mod environment;
 mod gaps;
 mod peers;
 mod remedy;
+mod slow_start;
 mod slowness;
 
 use self::case::Case;
@@ -18,7 +20,7 @@ type Rule = fn(&Case<'_>) -> Option<Cause>;
 
 /// The first rule that applies names the cause of a member. Those whose remedy keeps the data come first: a full disk or a
 /// wrong program also looks like damage.
-const RULES: [Rule; 20] = [
+const RULES: [Rule; 22] = [
     environment::unknown_flag,
     environment::port_in_use,
     environment::wrong_permissions,
@@ -39,6 +41,8 @@ const RULES: [Rule; 20] = [
     peers::url_changed,
     peers::alone,
     data::wal_torn,
+    data::other_history,
+    slow_start::opens_database,
 ];
 
 impl Diagnosis {
@@ -110,6 +114,9 @@ fn first_cause(case: &Case<'_>) -> Option<(usize, Cause)> {
     if case.is_contradicted() {
         return None;
     }
+    if let Some(cause) = data::of_other_member(case) {
+        return Some((0, cause));
+    }
     if !case.works() {
         return (0..)
             .zip(RULES)
@@ -127,6 +134,7 @@ fn explains(cause: &Cause, case: &Case<'_>, live: &Cause) -> bool {
         .listed
         .is_some_and(|it| live.member.as_deref() == Some(it.shown_name()));
     match cause.id {
+        data::COPIED => live.member == cause.member,
         peers::ALONE => live.id == NO_QUORUM || (is_same_member && live.id == MEMBER_DOWN),
         _ => is_same_member,
     }

@@ -78,7 +78,7 @@ pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
                 probes,
             )
             .now(Step::advice(format!(
-                "start {name}, or open its peer port; if it has moved, see `etcdtool member update`"
+                "start {name} with the data that it has, or open its peer port; if it has moved, see `etcdtool member update`"
             )))
             .now(ask()),
         })
@@ -144,10 +144,13 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
         summary,
         [Some(urls), case.line(Sign::Waits)],
     )?;
-    let member = case
-        .listed
-        .map(|it| case.argument(it))
-        .or_else(|| case.id.clone())?;
+    let member = match case.check_change() {
+        Ok(_) => case.argument(case.listed?),
+        Err(obstacle) => {
+            let later = "give it the new URL with `etcdtool member update`";
+            return Some(case.keep(cause, obstacle).then(Step::advice(later)));
+        }
+    };
     Some(
         cause
             .now(Step::Tool(format!(
@@ -196,7 +199,7 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
         None => cause
             .now(keep)
             .now(Step::advice(format!(
-                "start {names}, or open their peer ports"
+                "start {names} with the data that they have, or open their peer ports"
             )))
             .then(Step::advice(
                 "if they are lost for good, see `etcdtool help lost-majority`",

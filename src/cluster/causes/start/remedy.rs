@@ -1,102 +1,224 @@
-//! The remedies that give up the data of a member. Only this file makes them, and only after it has seen a quorum.
+//! The remedies that change a member or give up its data. Only this file makes them, and only under the conditions of `safety`.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use super::case::Case;
+use super::deployment::{Deployment, real_data_dir};
 use crate::base::{shell_bytes, shell_word};
+use crate::cluster::causes::safety::{self, Obstacle};
 use crate::cluster::causes::{Cause, Step};
 use crate::cluster::health::Member;
+use crate::cluster::member_files::History;
+
+const AGAIN: &str = "run this command again";
 
 impl Case<'_> {
-    /// Adds the steps that give the member a new copy of the data.
+    /// Adds the steps that give the member a new copy of the data, or else the open question.
     pub(super) fn replace(&self, cause: Cause) -> Cause {
-        let who = self.who();
-        if let Some(doubt) = self.doubt() {
-            return cause
-                .now(Step::advice(format!("keep all files of {who}: {doubt}")))
-                .now(Step::advice(
-                    "run this command again with its current log, or with its --data-dir",
-                ));
-        }
-        let Some(others) = self.quorum() else {
-            return self.keep(cause);
+        let others = match self.check_change() {
+            Ok(others) => others,
+            Err(obstacle) => return self.keep(cause, obstacle),
         };
-        let mut cause = cause
-            .evidence(format!("{} have a quorum without it", listing(&others)))
-            .now(Step::advice(format!("stop etcd on {who}")));
-        cause.now.extend(self.move_aside());
-        match self.listed {
-            Some(listed) if listed.name.is_empty() => cause.now(Step::advice(format!(
-                "start {who} with --initial-cluster-state existing --initial-cluster {}",
-                self.initial_cluster()
-            ))),
-            Some(listed) => cause.now(Step::Tool(format!(
-                "member replace {} --peer-urls {}",
-                self.argument(listed),
-                shell_word(&listed.peer_urls.join(","))
-            ))),
-            None => self.add_again(cause),
+        let cause = cause.evidence(format!("{} have a quorum without it", listing(&others)));
+        let (set_aside, evidence) = match self.check_data() {
+            Ok(checked) => checked,
+            Err(obstacle) => {
+                let mut cause = self.keep(cause, obstacle);
+                cause.then.extend(self.later_steps());
+                return cause;
+            }
+        };
+        let mut cause = cause.evidence(evidence);
+        let steps = self.procedure(set_aside);
+        match self.check_join() {
+            Ok(()) => cause.now.extend(steps),
+            Err(obstacle) => {
+                cause = self.keep(cause, obstacle);
+                cause.then.extend(steps.into_iter().map(in_words));
+            }
         }
+        cause
+    }
+
+    /// The names of the others, if the sources are about this member and the cluster works without it.
+    pub(super) fn check_change(&self) -> Result<Vec<&str>, Obstacle> {
+        if let Some(doubt) = self.doubt() {
+            let next = format!("{AGAIN} with its current log, or with its --data-dir");
+            return Err(Obstacle::new(doubt, next));
+        }
+        self.quorum().ok_or_else(|| {
+            let next = if self.members.len() <= 1 {
+                format!("{AGAIN} with --endpoints of the other members; if it is the only one, see `etcdtool help backups`")
+            } else {
+                format!("start the other members, and {AGAIN}")
+            };
+            Obstacle::new("the others were not seen to have a quorum", next)
+        })
+    }
+
+    /// The command that moves the data, and the evidence that the others have it.
+    fn check_data(&self) -> Result<(Step, &str), Obstacle> {
+        let flags = self.log.map(|it| &it.flags);
+        let logged = flags.and_then(|it| it.data_dir.as_deref().map(real_data_dir));
+        let logged = logged.filter(|it| it.is_absolute());
+        let elsewhere = |reason: String| {
+            let mut sources = "--data-dir".to_owned();
+            sources.extend(logged.map(|it| format!(" {}", shell_path(it))));
+            let wal = flags.and_then(|it| it.wal_dir.as_deref());
+            sources.extend(wal.map(|it| format!(" --wal-dir {}", shell_word(it))));
+            let next = format!("{AGAIN} on the machine of {}, with {sources}", self.who());
+            Obstacle::new(reason, next)
+        };
+        let id = self.files.and_then(|it| it.ids).and(self.id.as_ref());
+        let id = id.or(self.listed.map(|it| &it.id));
+        let Some(((files, id), seen)) = self.files.zip(id).zip(self.sources.seen) else {
+            return Err(elsewhere(
+                "its data directory was not compared with the cluster".to_owned(),
+            ));
+        };
+        safety::check_member(files, id, seen)?;
+        // The path in a container does not exist on its host.
+        let used = logged.and_then(|it| it.canonicalize().ok());
+        if used.is_some_and(|it| it != files.data_dir) {
+            let given = files.data_dir.display();
+            return Err(elsewhere(format!(
+                "its log names another directory than {given}"
+            )));
+        }
+        if flags.is_some_and(|it| it.wal_dir.is_some()) && files.wal_dir.is_none() {
+            return Err(elsewhere("its write-ahead log was not checked".to_owned()));
+        }
+        let evidence = safety::check_history(files)?;
+        let mut command = format!(
+            "member set-aside {id} --data-dir {}",
+            shell_path(&files.data_dir)
+        );
+        let wal = files.wal_dir.as_deref();
+        command.extend(wal.map(|it| format!(" --wal-dir {}", shell_path(it))));
+        Ok((Step::Tool(command), evidence))
+    }
+
+    /// Checks that a restart without data can't found a cluster. A supervisor can restart it between any two steps.
+    fn check_join(&self) -> Result<(), Obstacle> {
+        let deployment = self.deployment();
+        let joins = self.log.and_then(|it| it.flags.joins());
+        let reason = match (deployment, joins) {
+            (Deployment::OpenShift, _) | (Deployment::Plain | Deployment::Kubeadm, Some(true)) => {
+                return Ok(());
+            }
+            (Deployment::Plain | Deployment::Kubeadm, Some(false)) => {
+                "without them, its flags would found an empty cluster"
+            }
+            _ => "it was not shown to join without them, and could found an empty cluster",
+        };
+        let next = if deployment.has_own_flags() {
+            format!("{}, start it, and {AGAIN} with that log", self.join_flags())
+        } else {
+            "configure it to join before its data is moved".to_owned()
+        };
+        Err(Obstacle::new(reason, next))
     }
 
     /// Its data can be the last copy of the latest writes.
-    fn keep(&self, cause: Cause) -> Cause {
-        let keep = format!(
-            "keep all files of {}: the others were not seen to have a quorum",
-            self.who()
-        );
-        let ask = if self.members.len() <= 1 {
-            "run this command again with --endpoints of the other members; if it is the only one, see `etcdtool help backups`"
-        } else {
-            "start the other members, and run this command again"
-        };
+    pub(super) fn keep(&self, cause: Cause, obstacle: Obstacle) -> Cause {
+        let keep = format!("keep all files of {}: {}", self.who(), obstacle.reason);
+        let lost = "if a majority is lost for good, see `etcdtool help lost-majority`";
+        let mut cause = cause
+            .now(Step::Advice(keep))
+            .now(Step::Advice(obstacle.next));
         cause
-            .now(Step::advice(keep))
-            .now(Step::advice(ask))
-            .then(Step::advice(
-                "if a majority is lost for good, see `etcdtool help lost-majority`",
-            ))
+            .then
+            .extend(self.quorum().is_none().then(|| Step::advice(lost)));
+        cause
     }
 
-    fn add_again(&self, cause: Cause) -> Cause {
-        let logged = self
-            .log
-            .map(|it| it.flags.peer_urls.as_slice())
-            .unwrap_or_default();
-        let urls = [self.stored_urls(), logged]
-            .into_iter()
-            .find(|it| !it.is_empty());
-        let Some((name, urls)) = self.name.as_deref().zip(urls) else {
-            return cause.now(Step::advice(
+    fn deployment(&self) -> Deployment {
+        let given = self.files.map(|it| it.data_dir.as_path());
+        Deployment::of(self.log.map(|it| &it.flags), given)
+    }
+
+    /// What follows once the open question about its data is answered.
+    fn later_steps(&self) -> Vec<Step> {
+        let differs = matches!(self.files.map(|it| &it.history), Some(History::Differs(_)));
+        let condition = if differs {
+            "only if the data of the others is the right one:"
+        } else {
+            "once the others are known to have its data:"
+        };
+        let steps = if self.deployment().has_own_flags() {
+            vec![Step::advice(format!(
+                "{}, and use `etcdtool member set-aside` and `etcdtool member replace`",
+                self.join_flags()
+            ))]
+        } else {
+            let set_aside = format!("on {}, use `etcdtool member set-aside`", self.who());
+            self.procedure(Step::Advice(set_aside))
+        };
+        let steps = steps.into_iter().map(in_words);
+        [Step::advice(condition)].into_iter().chain(steps).collect()
+    }
+
+    fn join_flags(&self) -> String {
+        let mut members = self.initial_cluster();
+        if self.listed.is_none() {
+            let urls = self.peer_urls().iter();
+            members.extend(urls.map(|url| format!(",{}={url}", self.who())));
+        }
+        format!(
+            "in {}, set --initial-cluster-state=existing --initial-cluster={members}",
+            self.deployment().configuration(self.who())
+        )
+    }
+
+    /// All steps of a replacement, in the way of the deployment.
+    fn procedure(&self, set_aside: Step) -> Vec<Step> {
+        let (who, deployment) = (self.who(), self.deployment());
+        let id = self.listed.map(|it| it.id.as_str());
+        if let Some(steps) = deployment.rejoin(who, id, set_aside.clone()) {
+            return steps;
+        }
+        let start = deployment.start(who);
+        let mut steps = vec![
+            deployment.stop(who),
+            Step::Advice(self.join_flags()),
+            set_aside,
+        ];
+        match self.listed {
+            Some(listed) if listed.name.is_empty() => steps.push(Step::Advice(start)),
+            Some(listed) => steps.extend([
+                Step::Tool(format!(
+                    "member replace {} --peer-urls {}",
+                    self.argument(listed),
+                    shell_word(&listed.peer_urls.join(","))
+                )),
+                Step::Advice(format!("while that command waits, {start}")),
+            ]),
+            None => steps.extend(self.add_again(start)),
+        }
+        steps
+    }
+
+    /// Its peer URLs, if the cluster does not list it.
+    fn peer_urls(&self) -> &[String] {
+        match self.stored_urls() {
+            [] => self.log.map_or(&[], |it| it.flags.peer_urls.as_slice()),
+            stored => stored,
+        }
+    }
+
+    fn add_again(&self, start: String) -> Vec<Step> {
+        let urls = self.peer_urls().join(",");
+        let Some(name) = self.name.as_deref().filter(|_| !urls.is_empty()) else {
+            return vec![Step::advice(
                 "unless a new member has taken its place, add it again as a learner with `etcdtool member add`",
-            ));
+            )];
         };
-        let (file, urls) = (format!("{name}.env"), urls.join(","));
-        let (name, file, urls) = (shell_word(name), shell_word(&file), shell_word(&urls));
-        cause
-            .now(Step::Tool(format!(
-                "member add {name} --peer-urls {urls} --learner > {file}"
-            )))
-            .now(Step::advice(format!(
-                "start {name} with the variables in {file}"
-            )))
-            .now(Step::Tool(format!("member promote {name} --wait=10m")))
-    }
-
-    fn move_aside(&self) -> Vec<Step> {
-        let Some(data_dir) = self.data_dir() else {
-            return vec![Step::advice("move its data directory aside")];
-        };
-        let is_fixed = self.files.is_some_and(|it| it.disk.is_fixed);
-        let data = if is_fixed {
-            data_dir.join("member")
-        } else {
-            data_dir.to_owned()
-        };
-        let logged = || Some(PathBuf::from(self.log?.flags.wal_dir.as_ref()?));
-        let wal = self.files.and_then(|it| it.wal_dir.clone()).or_else(logged);
-        let wal = wal.filter(|it| !it.starts_with(&data));
-        [data].iter().chain(&wal).map(|path| rename(path)).collect()
+        let (name, urls) = (shell_word(name), shell_word(&urls));
+        vec![
+            Step::Tool(format!("member add {name} --peer-urls {urls} --learner")),
+            Step::Advice(start),
+            Step::Tool(format!("member promote {name} --wait=10m")),
+        ]
     }
 
     /// The value of `--initial-cluster` for this member.
@@ -129,23 +251,14 @@ impl Case<'_> {
     }
 }
 
-/// `mv` to a name that is free: it would move the directory into an existing one.
-fn rename(path: &Path) -> Step {
-    let numbered = |number: u32| {
-        let mut name = path.components().as_path().as_os_str().to_owned();
-        name.push(if number == 1 {
-            ".old".to_owned()
-        } else {
-            format!(".old{number}")
-        });
-        PathBuf::from(name)
-    };
-    let free = (1..).map(numbered).find(|it| !it.exists());
-    Step::Shell(format!(
-        "mv {} {}",
-        shell_path(path),
-        shell_path(&free.unwrap_or_default())
-    ))
+/// A step whose conditions were not all checked. It does nothing if it is pasted into a shell.
+fn in_words(step: Step) -> Step {
+    match step {
+        Step::Tool(command) => Step::Advice(format!(
+            "with the same connection flags, run etcdtool {command}"
+        )),
+        step => step,
+    }
 }
 
 pub(super) fn shell_path(path: &Path) -> String {

@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::case::Case;
 use crate::base::golang::humanize;
 use crate::base::{counted, rounded, time};
-use crate::cluster::causes::{Cause, Step};
+use crate::cluster::causes::{Cause, Step, THROTTLE};
 use crate::cluster::logs::{Sign, Tally};
 use crate::cluster::quorum::majority;
 
@@ -75,8 +75,8 @@ fn large_reads(case: &Case<'_>) -> Option<Cause> {
     )?;
     Some(
         cause
-            .now(Step::advice("stop that client"))
-            .then(Step::advice("make it read in pages, or watch instead")),
+            .now(Step::advice(THROTTLE))
+            .then(Step::advice("make it read once, in pages, and then watch")),
     )
 }
 

@@ -8,6 +8,7 @@ pub mod plan;
 pub mod promote;
 pub mod remove;
 mod replace;
+pub mod set_aside;
 pub mod update;
 mod waiting;
 
@@ -26,6 +27,7 @@ pub enum MemberCommand {
     #[command(aliases = ["r", "re"])]
     Remove(remove::RemoveArgs),
     Replace(replace::ReplaceArgs),
+    SetAside(set_aside::SetAsideArgs),
     Update(update::UpdateArgs),
     List(list::ListArgs),
     Promote(promote::PromoteArgs),
@@ -37,6 +39,7 @@ impl MemberCommand {
             Self::Add(args) => Box::pin(add::run(args, cx, printer)).await,
             Self::Remove(args) => Box::pin(remove::run(args, cx, printer)).await,
             Self::Replace(args) => Box::pin(replace::run(args, cx, printer)).await,
+            Self::SetAside(args) => Box::pin(printer.run(set_aside::run(args, cx))).await,
             Self::Update(args) => Box::pin(update::run(args, cx, printer)).await,
             Self::List(args) => list::run(args, cx, printer).await,
             Self::Promote(args) => Box::pin(promote::run(args, cx, printer)).await,

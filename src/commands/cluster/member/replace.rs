@@ -323,7 +323,7 @@ fn explain_start(path: &Path, urls: &[String], cx: &Context) {
             "copy {} to the new machine, and start etcd there{tls}:",
             printable(path.as_os_str().as_encoded_bytes())
         ),
-        "  mv /var/lib/etcd /var/lib/etcd.old   # if there is an old data directory".to_owned(),
+        "  # if it has data of the old member, first use: etcdtool member set-aside".to_owned(),
         format!(
             "  set -a; . ./{}; etcd --data-dir /var/lib/etcd",
             shell_word(&file)

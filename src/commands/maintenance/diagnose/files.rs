@@ -9,7 +9,8 @@ use clap::Args;
 use crate::base::Unit;
 use crate::base::error::{Error, Result, system_reason};
 use crate::cluster::causes::Sources;
-use crate::cluster::health::Observation;
+use crate::cluster::health::{Observation, has_quorum};
+use crate::cluster::history;
 use crate::cluster::logs::MemberLog;
 use crate::cluster::member_files::MemberFiles;
 use crate::settings::Origin;
@@ -58,6 +59,15 @@ impl FileOptions {
 }
 
 impl Files {
+    /// Checks whether the cluster has the writes in the data directory.
+    pub(super) async fn compare(&mut self, seen: &Observation, cx: &Context) {
+        if let Some((files, cluster_id)) = self.member.as_mut().zip(seen.cluster_id.as_ref())
+            && seen.members.as_deref().is_ok_and(has_quorum)
+        {
+            files.history = history::compare(files, cluster_id, &cx.connection()).await;
+        }
+    }
+
     pub(super) fn with<'a>(&'a self, seen: Option<&'a Observation>) -> Sources<'a> {
         Sources {
             seen,

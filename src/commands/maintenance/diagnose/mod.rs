@@ -56,12 +56,15 @@ impl DiagnoseArgs {
 
 pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<DiagnoseOutput>()?;
-    let files = args.files.read(cx)?;
+    let mut files = args.files.read(cx)?;
     let seen = if args.files.are_alone(cx) && !args.reads_file() {
         None
     } else {
         Some(observe(args, cx).await?)
     };
+    if let Some(seen) = seen.as_ref().filter(|_| !args.reads_file()) {
+        Box::pin(files.compare(seen, cx)).await;
+    }
     let mut diagnosis = seen.as_ref().map(Diagnosis::of).unwrap_or_default();
     diagnosis.add(files.with(seen.as_ref()));
     if seen.is_some() && !args.reads_file() {

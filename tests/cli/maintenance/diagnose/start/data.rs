@@ -28,7 +28,7 @@ impl Incident {
         bytes
     }
 
-    fn damage_wal(&self) {
+    pub(super) fn damage_wal(&self) {
         let place = self
             .records()
             .windows(6)
@@ -95,12 +95,11 @@ fn a_damaged_log_is_replaced_only_while_the_others_have_a_quorum() {
     // Neither the directory of a member that runs nor any other one is moved.
     for other in ["m1", "."] {
         let found = it.cluster_shows(&format!("--log m3.log --data-dir {other}"), "wal-corrupt");
-        let moved = found["remedy"]["now"][1]["text"].as_str().unwrap();
-        assert!(moved.ends_with("/m3.old"), "{moved}");
+        assert_keeps_data(&found);
     }
-    it.run("mkdir m3.old");
+    it.run("mkdir m3/member.old");
     it.carry_out(&it.all_show("wal-corrupt"));
-    it.run("test -d m3.old2/member");
+    it.run("test -d m3/member.old2/wal");
 }
 
 #[test]
@@ -355,8 +354,13 @@ fn cluster_id_mismatch() {
         let own = format!("--log m3.log --endpoints {}", it.members.client_urls[M3]);
         assert_keeps_data(&it.cluster_shows(&own, "cluster-id-mismatch"));
         it.cluster_shows("--data-dir m3", "cluster-id-mismatch");
-        let found = it.all_show("cluster-id-mismatch");
+        assert_keeps_data(&it.all_show("cluster-id-mismatch"));
+        // Its flags would found another cluster again.
         it.members.stop(M3);
-        it.carry_out(&found);
+        assert_keeps_data(&it.all_show("cluster-id-mismatch"));
+        it.start_one(M3, &[EXISTING]);
+        it.wait_for_log(M3, 3, &["ready to serve client requests"]);
+        it.members.stop(M3);
+        it.carry_out(&it.all_show("cluster-id-mismatch"));
     });
 }

@@ -4,6 +4,7 @@ mod data;
 mod environment;
 mod logs;
 mod peers;
+mod remedies;
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
@@ -257,15 +258,23 @@ impl Incident {
     /// Runs the commands of the remedy, and starts m3 where it says so. Then the failed start is no longer a cause.
     fn carry_out(&mut self, cause: &Value) {
         let mut last_command = "";
-        for step in cause["remedy"]["now"].as_array().unwrap() {
+        // etcd 3.4 does not log whether it would join, so that the steps come later, and in words.
+        let is_deferred = cause["remedy"]["now"]
+            .to_string()
+            .contains("not shown to join");
+        assert!(!is_deferred || !self.version.at_least(&[3, 5]), "{cause}");
+        let steps = &cause["remedy"][if is_deferred { "then" } else { "now" }];
+        for step in steps.as_array().unwrap() {
             let step_text = step["text"].as_str().unwrap();
+            let in_words = step_text.strip_prefix("with the same connection flags, run ");
+            let step_text = in_words.unwrap_or(step_text);
             if step_text.contains("member replace") {
                 let mut replace = Running::start(self.shell(&format!("exec {step_text}")));
                 replace.wait_for_stderr("added learner");
                 self.start_one(M3, &[EXISTING]);
                 let (code, _, stderr) = replace.end();
                 assert_eq!(code, 0, "{stderr}");
-            } else if step["is_command"] == true {
+            } else if step["is_command"] == true || in_words.is_some() {
                 self.run(step_text);
                 last_command = step_text;
             } else if step_text.starts_with("repeat the last command until m3 responds") {
@@ -273,7 +282,7 @@ impl Incident {
                 self.repeat(&format!(
                     "{last_command}; etcdtool get k --endpoints {url} --command-timeout 2s"
                 ));
-            } else if step_text.starts_with("start m3 with the variables") {
+            } else if step_text == "start m3" {
                 self.start_one(M3, &[EXISTING]);
             } else if let Some((_, flags)) = step_text.split_once(" with --initial") {
                 let flags = format!("{EXISTING} --initial{flags}");
@@ -308,10 +317,16 @@ fn assert_only_stalls(finished: &Finished) {
     );
 }
 
+/// No command of the remedy moves data or changes a member.
 fn assert_keeps_data(cause: &Value) {
-    let remedy = cause["remedy"].to_string();
+    let steps = ["now", "then"].map(|it| cause["remedy"][it].as_array().unwrap());
+    let mut commands = steps
+        .into_iter()
+        .flatten()
+        .filter(|it| it["is_command"] == true);
+    let changes = |text: &str| text.contains("mv ") || text.contains(" member ");
     assert!(
-        !remedy.contains("mv ") && !remedy.contains("aside") && !remedy.contains("member replace"),
-        "{remedy}"
+        !commands.any(|it| changes(it["text"].as_str().unwrap())),
+        "{cause}"
     );
 }

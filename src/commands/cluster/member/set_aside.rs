@@ -1,0 +1,180 @@
+//! `member set-aside`: renames the data of a stopped member, after the checks that a plain `mv` lacks.
+
+use std::fs;
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+use etcd_files::MappedFile;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::error::{Error, Kind, Result, system_reason};
+use crate::base::golang::integer::hex_digits;
+use crate::base::printable;
+use crate::cluster::causes::safety::{self, Obstacle};
+use crate::cluster::health::{self, Scope};
+use crate::cluster::history;
+use crate::cluster::member_files::MemberFiles;
+use crate::output::{Output, Table, Text, table};
+use crate::settings::context::Context;
+use crate::settings::options::GuardOptions;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool member set-aside 8211f1d0f64f3269 --data-dir /var/lib/etcd --dry-run
+  etcdtool member set-aside 8211f1d0f64f3269 --data-dir /var/lib/etcd
+
+It renames member/ in DIR to member.old, and deletes nothing. Before the member starts again, give
+it --initial-cluster-state existing and all members in --initial-cluster: otherwise it can found an
+empty cluster.
+
+Exit code 5 if DIR belongs to another member, if etcd runs on it, if the other members have no
+quorum, or if they were not shown to have its writes.";
+
+/// Move the data of a stopped member aside, if the others have it
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct SetAsideArgs {
+    /// ID of the member, in hex
+    #[arg(value_name = "ID", value_parser = parse_id)]
+    member: String,
+    /// Data directory of the member
+    #[arg(long, value_name = "DIR")]
+    data_dir: PathBuf,
+    /// Directory of its write-ahead log, if that is not in --data-dir
+    #[arg(long, value_name = "DIR")]
+    wal_dir: Option<PathBuf>,
+    /// Move the data even if the other members may lack its writes
+    #[arg(long)]
+    force: bool,
+    #[command(flatten)]
+    guard: GuardOptions,
+}
+
+/// The output of `member set-aside`.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct SetAsideOutput {
+    /// Member ID in hex.
+    member: String,
+    /// Whether nothing was changed, because of `--dry-run`.
+    dry_run: bool,
+    /// The directories that were renamed.
+    moved: Vec<Moved>,
+}
+
+/// A directory that was renamed.
+#[derive(Debug, Serialize, JsonSchema)]
+struct Moved {
+    /// Its old path.
+    from: String,
+    /// Its new path.
+    to: String,
+}
+
+fn parse_id(text: &str) -> std::result::Result<String, &'static str> {
+    let id = u64::from_str_radix(hex_digits(text), 16);
+    id.map(|id| format!("{id:x}"))
+        .map_err(|_| "expected a member ID in hex")
+}
+
+pub(super) async fn run(args: &SetAsideArgs, cx: &Context) -> Result<SetAsideOutput> {
+    let id = &args.member;
+    let mut files = MemberFiles::read(&args.data_dir, args.wal_dir.as_deref())?;
+    safety::check_directory(&files, id).map_err(refusal)?;
+    let seen = health::collect(&Scope::default(), cx.connector()).await?;
+    safety::check_member(&files, id, &seen).map_err(refusal)?;
+    let cluster_id = seen.cluster_id.as_deref().unwrap_or_default();
+    files.history = history::compare(&files, cluster_id, &cx.connection()).await;
+    match safety::check_history(&files) {
+        Err(obstacle) if args.force => cx.reporter().warn(&obstacle.reason),
+        Err(obstacle) => return Err(refusal(obstacle)),
+        Ok(_) => {}
+    }
+    let member = files.data_dir.join("member");
+    let wal = files.wal_dir.clone().filter(|it| !it.starts_with(&member));
+    let moves = [member].into_iter().chain(wal);
+    let moves = Vec::from_iter(moves.map(|from| (free_name(&from), from)));
+    if !args.guard.dry_run {
+        if cx.must_ask(args.guard) {
+            cx.agree(&format!(
+                "Without its data, the member can found an empty cluster unless it is configured to join. Move the data in {} aside?",
+                shown(&files.data_dir)
+            ))?;
+        }
+        // A supervisor can have started etcd meanwhile.
+        if MappedFile::open(files.database()).is_ok_and(|it| it.is_in_use()) {
+            let message = format!("etcd has started on {}", shown(&files.data_dir));
+            let error = Error::new(Kind::ConditionNotMet, message);
+            return Err(error.hint("stop it, so that nothing restarts it"));
+        }
+        rename_all(&moves)?;
+    }
+    let moved = moves.iter().map(|(to, from)| Moved {
+        from: shown(from),
+        to: shown(to),
+    });
+    Ok(SetAsideOutput {
+        member: id.clone(),
+        dry_run: args.guard.dry_run,
+        moved: moved.collect(),
+    })
+}
+
+fn refusal(obstacle: Obstacle) -> Error {
+    let message = format!("nothing was moved: {}", obstacle.reason);
+    Error::new(Kind::ConditionNotMet, message).hint(obstacle.next)
+}
+
+/// Renames all directories or none: etcd must not start on a part of its files.
+fn rename_all(moves: &[(PathBuf, PathBuf)]) -> Result<()> {
+    for (done, (to, from)) in moves.iter().enumerate() {
+        if let Err(error) = fs::rename(from, to) {
+            let mut message = format!("cannot rename {}: {}", shown(from), system_reason(&error));
+            for (to, from) in moves.iter().take(done) {
+                if fs::rename(to, from).is_err() {
+                    message = format!("{message}; {} is now {}", shown(from), shown(to));
+                }
+            }
+            return Err(Error::failed(message));
+        }
+    }
+    Ok(())
+}
+
+fn free_name(path: &Path) -> PathBuf {
+    let numbered = |number: u32| {
+        let mut name = path.as_os_str().to_owned();
+        name.push(".old");
+        if number > 1 {
+            name.push(number.to_string());
+        }
+        PathBuf::from(name)
+    };
+    let mut names = (1..u32::MAX).map(numbered);
+    let free = names.find(|it| it.symlink_metadata().is_err());
+    free.unwrap_or_default()
+}
+
+fn shown(path: &Path) -> String {
+    printable(path.as_os_str().as_encoded_bytes()).into_owned()
+}
+
+impl Output for SetAsideOutput {
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let verb = if self.dry_run { "would move" } else { "moved" };
+        let mut moved = self.moved.iter();
+        moved.try_for_each(|it| writeln!(out, "{verb} {} to {}", it.from, it.to))
+    }
+
+    fn table(&self) -> Table {
+        table!(&self.moved, |it| {
+            "FROM" => &it.from,
+            "TO" => &it.to,
+        })
+    }
+}

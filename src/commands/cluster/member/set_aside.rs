@@ -37,7 +37,7 @@ quorum, or if they were not shown to have its writes.";
 #[command(after_help = EXAMPLES)]
 pub struct SetAsideArgs {
     /// ID of the member, in hex
-    #[arg(value_name = "ID", value_parser = parse_id)]
+    #[arg(value_name = "ID")]
     member: String,
     /// Data directory of the member
     #[arg(long, value_name = "DIR")]
@@ -72,14 +72,17 @@ struct Moved {
     to: String,
 }
 
-fn parse_id(text: &str) -> std::result::Result<String, &'static str> {
-    let id = u64::from_str_radix(hex_digits(text), 16);
-    id.map(|id| format!("{id:x}"))
-        .map_err(|_| "expected a member ID in hex")
+/// The ID as etcd shows it.
+fn parse_id(text: &str) -> Result<String> {
+    let id = u64::from_str_radix(hex_digits(text), 16).map_err(|_| {
+        Error::usage(format!("{} is no member ID", printable(text.as_bytes())))
+            .hint("`etcdtool member list` shows the IDs")
+    })?;
+    Ok(format!("{id:x}"))
 }
 
 pub(super) async fn run(args: &SetAsideArgs, cx: &Context) -> Result<SetAsideOutput> {
-    let id = &args.member;
+    let id = &parse_id(&args.member)?;
     let mut files = MemberFiles::read(&args.data_dir, args.wal_dir.as_deref())?;
     safety::check_directory(&files, id).map_err(refusal)?;
     let seen = health::collect(&Scope::default(), cx.connector()).await?;

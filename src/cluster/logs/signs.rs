@@ -75,6 +75,8 @@ pub enum Sign {
     Alarm,
     Disarmed,
 
+    /// The database has not opened within 10 seconds.
+    OpensDatabase,
     WalRepaired,
     Removed,
     /// A member of another cluster has sent a request.
@@ -273,6 +275,8 @@ const PHRASES: &[(&str, Sign)] = &[
     ("failed to reach the peer", Sign::PeerInactive),
     ("failed to dial ", Sign::PeerInactive),
     ("apply entries took too long", Sign::Delay),
+    ("db file is flocked by another", Sign::OpensDatabase),
+    ("another etcd process is using", Sign::OpensDatabase),
     ("repaired WAL", Sign::WalRepaired),
     ("has been permanently removed", Sign::Removed),
     ("request cluster ID mismatch", Sign::ForeignRequest),

@@ -2,6 +2,7 @@
 
 mod case;
 mod data;
+mod deployment;
 mod environment;
 mod gaps;
 mod handshakes;
@@ -10,6 +11,7 @@ mod open;
 mod peers;
 mod remedy;
 mod running;
+mod slow_start;
 mod slowness;
 
 use self::case::Case;
@@ -49,6 +51,8 @@ const RULES: &[Rule] = &[
     peers::alone,
     messages::obstacle,
     data::wal_torn,
+    data::other_history,
+    slow_start::opens_database,
 ];
 
 impl Diagnosis {
@@ -129,6 +133,9 @@ fn first_cause(case: &Case<'_>) -> Option<(usize, Cause)> {
     if case.is_contradicted() {
         return None;
     }
+    if let Some(cause) = data::of_other_member(case) {
+        return Some((0, cause));
+    }
     if !case.works() {
         return (0..)
             .zip(RULES)
@@ -146,6 +153,7 @@ fn explains(cause: &Cause, case: &Case<'_>, live: &Cause) -> bool {
         .listed
         .is_some_and(|it| live.member.as_deref() == Some(it.shown_name()));
     match cause.id {
+        data::COPIED => live.member == cause.member,
         peers::ALONE => live.id == NO_QUORUM || (is_same_member && live.id == MEMBER_DOWN),
         _ => is_same_member,
     }

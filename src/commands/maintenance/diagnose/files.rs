@@ -9,7 +9,8 @@ use clap::Args;
 use crate::base::Unit;
 use crate::base::error::{Error, Result, system_reason};
 use crate::cluster::causes::Sources;
-use crate::cluster::health::Observation;
+use crate::cluster::health::{Observation, has_quorum};
+use crate::cluster::history;
 use crate::cluster::logs::MemberLog;
 use crate::cluster::member_files::MemberFiles;
 use crate::settings::Origin;
@@ -85,6 +86,15 @@ impl Files {
                 Some(seen) if seen.members.is_ok() => log.age_to(seen.taken),
                 _ => log.use_failed_start(),
             }
+        }
+    }
+
+    /// Checks whether the cluster has the writes in the data directory.
+    pub(super) async fn compare(&mut self, seen: &Observation, cx: &Context) {
+        if let Some((files, cluster_id)) = self.member.as_mut().zip(seen.cluster_id.as_ref())
+            && seen.members.as_deref().is_ok_and(has_quorum)
+        {
+            files.history = history::compare(files, cluster_id, &cx.connection()).await;
         }
     }
 

@@ -64,6 +64,9 @@ pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Re
         Some(observe(args, cx).await?)
     };
     files.set_time(seen.as_ref());
+    if let Some(seen) = seen.as_ref().filter(|_| !args.reads_file()) {
+        Box::pin(files.compare(seen, cx)).await;
+    }
     let mut diagnosis = seen.as_ref().map(Diagnosis::of).unwrap_or_default();
     diagnosis.add(files.with(seen.as_ref()));
     if seen.is_some() && !args.reads_file() {

@@ -16,9 +16,12 @@ const DEFAULT_PEER_URL: &str = "http://localhost:2380";
 /// The failed probes of a peer that is out of reach. Two are logged every 5 seconds: once more after the peer is back, and
 /// for a moment if it is busy.
 fn failed_probes<'a>(case: &Case<'_>, peer: &'a Peer) -> Option<&'a Tally> {
-    let probes = peer.signs.get(&Sign::PeerUnreachable)?;
+    let is_excerpt = case.members.is_empty() && case.log?.is_excerpt();
+    let dial = peer.last_dial.as_ref().filter(|_| is_excerpt);
+    let probes = peer.signs.get(&Sign::PeerUnreachable).or(dial)?;
     let tolerated = match (peer.is_active, case.has(Sign::Waits)) {
         (true, _) => 6,
+        (false, false) if is_excerpt => 0,
         (false, false) => 2,
         (false, true) => 0,
     };
@@ -35,6 +38,15 @@ fn certificate_fault(probes: &Tally) -> Option<(&'static str, &'static str)> {
     } else {
         ("peer-cert-refused", "is refused")
     })
+}
+
+/// The end of a summary, if the probes fail in DNS.
+fn in_dns<'a>(probes: impl IntoIterator<Item = &'a Tally>) -> &'static str {
+    if probes.into_iter().all(|it| it.text.contains(": lookup ")) {
+        "; the host name does not resolve"
+    } else {
+        ""
+    }
 }
 
 fn renew(cause: Cause) -> Cause {
@@ -74,11 +86,11 @@ pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
             )),
             None => cause(
                 UNREACHABLE,
-                format!("{} does not reach {name}", case.who()),
+                format!("{} does not reach {name}{}", case.who(), in_dns([probes])),
                 probes,
             )
             .now(Step::advice(format!(
-                "start {name}, or open its peer port; if it has moved, see `etcdtool member update`"
+                "start {name} with the data that it has, or open its peer port; if it has moved, see `etcdtool member update`"
             )))
             .now(ask()),
         })
@@ -144,10 +156,13 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
         summary,
         [Some(urls), case.line(Sign::Waits)],
     )?;
-    let member = case
-        .listed
-        .map(|it| case.argument(it))
-        .or_else(|| case.id.clone())?;
+    let member = match case.check_change() {
+        Ok(_) => case.argument(case.listed?),
+        Err(obstacle) => {
+            let later = "give it the new URL with `etcdtool member update`";
+            return Some(case.keep(cause, obstacle).then(Step::advice(later)));
+        }
+    };
     Some(
         cause
             .now(Step::Tool(format!(
@@ -183,7 +198,10 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
     let evidence = failed.iter().map(|(_, probes)| Some(quote(log, probes)));
     let cause = case.cause(
         ALONE,
-        format!("{who} has no majority: it does not reach {names}"),
+        format!(
+            "{who} has no majority: it does not reach {names}{}",
+            in_dns(failed.iter().map(|(_, probes)| *probes))
+        ),
         evidence,
     )?;
     let keep = Step::advice(format!(
@@ -196,7 +214,7 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
         None => cause
             .now(keep)
             .now(Step::advice(format!(
-                "start {names}, or open their peer ports"
+                "start {names} with the data that they have, or open their peer ports"
             )))
             .then(Step::advice(
                 "if they are lost for good, see `etcdtool help lost-majority`",

@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::case::Case;
 use crate::base::golang::humanize;
 use crate::base::{counted, rounded, time};
-use crate::cluster::causes::{Cause, Step};
+use crate::cluster::causes::{Cause, Step, THROTTLE};
 use crate::cluster::logs::{Sign, Tally};
 use crate::cluster::quorum::majority;
 
@@ -75,8 +75,8 @@ fn large_reads(case: &Case<'_>) -> Option<Cause> {
     )?;
     Some(
         cause
-            .now(Step::advice("stop that client"))
-            .then(Step::advice("make it read in pages, or watch instead")),
+            .now(Step::advice(THROTTLE))
+            .then(Step::advice("make it read once, in pages, and then watch")),
     )
 }
 
@@ -111,8 +111,8 @@ fn clock_drift(case: &Case<'_>) -> Vec<Cause> {
     let drifts = log
         .others()
         .filter_map(|(id, peer)| Some((id, peer.signs.get(&Sign::PeerClock)?)));
-    let drifts =
-        Vec::from_iter(drifts.filter(|(_, it)| it.count > 2 || it.largest > MAX_PROBE_DELAY));
+    let is_drift = |it: &Tally| it.count > 2 || it.largest > MAX_PROBE_DELAY || log.is_excerpt();
+    let drifts = Vec::from_iter(drifts.filter(|(_, it)| is_drift(it)));
     let is_ahead = drifts.len() > 1 && drifts.len() >= majority(log.others().count());
     let causes = drifts.into_iter().map(|(id, drift)| {
         let (who, peer) = (case.who(), case.sources.name_of(id));

@@ -5,6 +5,7 @@
 
 mod answer;
 mod archive;
+mod auth_file;
 mod backend;
 mod certificate;
 mod command_line;
@@ -40,6 +41,7 @@ type Target = (&'static str, fn(&[u8]));
 pub(crate) const TARGETS: &[Target] = &[
     ("answer", answer::run),
     ("archive", archive::run),
+    ("auth_file", auth_file::run),
     ("backend", backend::run),
     ("certificate", certificate::run),
     ("command_line", command_line::run),

@@ -256,6 +256,13 @@ impl Environment {
         self.first_of(NO_PROXY)
     }
 
+    /// A variable that the user has named in a file; none if it is empty.
+    pub fn named(&self, name: &str) -> Option<&str> {
+        let is_it = |it: &str| it == name || cfg!(windows) && it.eq_ignore_ascii_case(name);
+        let (_, value) = find(&self.others, is_it).or_else(|| find(&self.settings, is_it))?;
+        Some(value.as_str()).filter(|value| !value.is_empty())
+    }
+
     /// The variables for object stores; they contain secrets.
     pub fn of_object_stores(&self) -> impl Iterator<Item = &(String, String)> {
         let is_of_store = |name: &str| OF_STORES.iter().any(|it| name.starts_with(it));

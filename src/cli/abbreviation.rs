@@ -14,7 +14,7 @@ const READING: &[&str] = &[
     "get", "ls", "tree", "browse", "count", "du", "history", "export", "diff", "watch", "wait",
     "lease list", "lease timetolive",
     "member list", "upgrade check", "downgrade status", "downgrade validate",
-    "auth status", "auth can-i", "auth who-can", "user get", "user list", "role get", "role list",
+    "auth status", "auth can-i", "auth who-can", "auth export", "user get", "user list", "role get", "role list",
     "health", "diagnose", "top", "ping", "endpoint health", "endpoint status", "endpoint hashkv", "alarm list", "space", "hashkv",
     "snapshot status", "snapshot check", "backup list", "backup check", "backup status",
     "kube get", "kube diff", "kube log", "kube encryption", "kube check", "kube du",

@@ -127,7 +127,9 @@ pub(super) const UNLISTED: &[Entry] = &[
 
 /// Subcommands that etcdctl doesn't have, of commands that it has.
 pub(super) const OURS_BELOW: &[(&str, &str)] = &[
+    ("auth", "apply"),
     ("auth", "can-i"),
+    ("auth", "export"),
     ("auth", "forget"),
     ("auth", "who-can"),
     ("downgrade", "status"),

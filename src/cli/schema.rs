@@ -5,6 +5,8 @@ use schemars::{JsonSchema, Schema};
 use crate::backups::catalog::BackupRecord;
 use crate::base::error::Report;
 use crate::commands::auth::access::output::{CanIOutput, WhoCanOutput};
+use crate::commands::auth::apply::output::AuthApplyOutput;
+use crate::commands::auth::export::output::AuthExportOutput;
 use crate::commands::auth::forget::AuthForgetOutput;
 use crate::commands::auth::role::output::{RoleGetOutput, RoleListOutput};
 use crate::commands::auth::status::AuthStatusOutput;
@@ -131,6 +133,8 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("auth-can-i", of::<CanIOutput>()),
         ("auth-who-can", of::<WhoCanOutput>()),
         ("auth-status", of::<AuthStatusOutput>()),
+        ("auth-export", of::<AuthExportOutput>()),
+        ("auth-apply", of::<AuthApplyOutput>()),
         ("auth-forget", of::<AuthForgetOutput>()),
         ("user-list", of::<UserListOutput>()),
         ("user-get", of::<UserGetOutput>()),

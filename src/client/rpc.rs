@@ -161,6 +161,10 @@ pub const AUTH_STATUS: Rpc = read(
 .since("3.5")
 .forwarded();
 pub const USER_GET: Rpc = read("/etcdserverpb.Auth/UserGet", "reading the user").forwarded();
+pub const USER_CHANGE_PASSWORD: Rpc = write(
+    "/etcdserverpb.Auth/UserChangePassword",
+    "changing the password",
+);
 pub const LEASE_GRANT: Rpc = write("/etcdserverpb.Lease/LeaseGrant", "granting the lease");
 pub const LEASE_REVOKE: Rpc = write("/etcdserverpb.Lease/LeaseRevoke", "revoking the lease");
 /// Renewing a lease twice is harmless, so that it counts as a read.
@@ -238,10 +242,7 @@ pub const KNOWN: &[Rpc] = &[
     USER_GET,
     read("/etcdserverpb.Auth/UserList", "listing the users").forwarded(),
     write("/etcdserverpb.Auth/UserDelete", "deleting the user"),
-    write(
-        "/etcdserverpb.Auth/UserChangePassword",
-        "changing the password",
-    ),
+    USER_CHANGE_PASSWORD,
     write("/etcdserverpb.Auth/UserGrantRole", "granting the role"),
     write("/etcdserverpb.Auth/UserRevokeRole", "revoking the role"),
     write("/etcdserverpb.Auth/RoleAdd", "adding the role"),

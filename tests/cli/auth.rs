@@ -1,6 +1,7 @@
 //! `auth enable`, `disable` and `status`, and commands with authentication on.
 
 mod access;
+mod file;
 mod keys;
 mod role;
 mod user;

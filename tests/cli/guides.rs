@@ -189,3 +189,23 @@ fn keys_are_moved_to_another_cluster_as_documented() {
     // The first step finds that the prefix is in use.
     carry_out(&steps[..1]).expect(5);
 }
+
+#[test]
+fn users_are_moved_to_another_cluster_as_documented() {
+    let steps = steps(include_str!("../../docs/moving.md"), "Users and roles");
+    let version = crate::support::newest_since(&[3, 5]);
+    let [old, new] = [(); 2].map(|()| Cluster::start(&version, 1, &[]));
+    let folder = tempfile::tempdir().unwrap();
+    // The example of the manual.
+    let (_, example) = include_str!("../../docs/auth.md").split_once("```yaml\n").unwrap();
+    let example = example.split("```").next().unwrap();
+    fs::write(folder.path().join("auth.yaml"), example).unwrap();
+    let script = "mkdir secrets; echo pw > secrets/alice.txt
+        ROOT_PASSWORD=pw etcdtool --endpoints old:2379 auth apply auth.yaml\n";
+    let script = (script.to_owned() + &steps.concat()).replace("old:2379", &old.endpoints[0]);
+    let script = script.replace("new:2379", &new.endpoints[0]);
+    shell(&script, folder.path()).run().expect(0);
+    run(&new, "auth enable").expect(0);
+    run(&new, "put shop/cart 1 --user alice:pw").expect(0);
+    run(&new, "put motd 1 --user alice:pw").expect(7);
+}

@@ -47,13 +47,52 @@ pub struct Alarm {
     pub kind: i32,
 }
 
-/// A user, without the password.
+/// A user.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct User {
     /// Name.
     pub name: String,
     /// Names of the roles.
     pub roles: Vec<String>,
+    /// Hash of the password; none for a user without a password.
+    pub password_hash: Option<PasswordHash>,
+}
+
+/// The bcrypt hash of a password. `Debug` does not show it.
+#[derive(Clone, PartialEq, Eq)]
+pub struct PasswordHash(String);
+
+impl PasswordHash {
+    /// The hash as text.
+    pub fn expose(&self) -> &str {
+        &self.0
+    }
+}
+
+impl std::fmt::Debug for PasswordHash {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("PasswordHash(..)")
+    }
+}
+
+/// A role.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Role {
+    /// Name.
+    pub name: String,
+    /// Permissions. Several of them can have the same keys.
+    pub permissions: Vec<Permission>,
+}
+
+/// A permission of a role.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Permission {
+    /// Type: 0 is `READ`, 1 is `WRITE`, 2 is `READWRITE`.
+    pub kind: i32,
+    /// The key, or the first key of the range.
+    pub key: Vec<u8>,
+    /// End of the range; empty for one key.
+    pub range_end: Vec<u8>,
 }
 
 impl<'a> Backend<'a> {
@@ -99,6 +138,11 @@ impl<'a> Backend<'a> {
     /// The users.
     pub fn users(&self) -> impl Iterator<Item = Result<User, Damage>> + use<'a> {
         self.decode("authUsers", User::decode)
+    }
+
+    /// The roles.
+    pub fn roles(&self) -> impl Iterator<Item = Result<Role, Damage>> + use<'a> {
+        self.decode("authRoles", Role::decode)
     }
 
     /// Whether clients must log in.
@@ -238,10 +282,39 @@ impl User {
         let mut user = Self::default();
         protobuf::fields(value, |number, value| match (number, value) {
             (1, Value::Bytes(name)) => user.name = text(name),
+            (2, Value::Bytes(hash)) if !hash.is_empty() => {
+                user.password_hash = Some(PasswordHash(text(hash)));
+            }
             (3, Value::Bytes(role)) => user.roles.push(text(role)),
             _ => (),
         })?;
         Some(user)
+    }
+}
+
+impl Role {
+    fn decode(_: &[u8], value: &[u8]) -> Option<Self> {
+        let (mut name, mut permissions) = (String::new(), Vec::new());
+        protobuf::fields(value, |number, value| match (number, value) {
+            (1, Value::Bytes(bytes)) => name = text(bytes),
+            (2, Value::Bytes(bytes)) => permissions.push(Permission::decode(bytes)),
+            _ => (),
+        })?;
+        let permissions = permissions.into_iter().collect::<Option<_>>()?;
+        Some(Self { name, permissions })
+    }
+}
+
+impl Permission {
+    fn decode(value: &[u8]) -> Option<Self> {
+        let mut permission = Self::default();
+        protobuf::fields(value, |number, value| match (number, value) {
+            (1, Value::Number(kind)) => permission.kind = kind as i32,
+            (2, Value::Bytes(key)) => permission.key = key.to_vec(),
+            (3, Value::Bytes(end)) => permission.range_end = end.to_vec(),
+            _ => (),
+        })?;
+        Some(permission)
     }
 }
 

@@ -43,7 +43,7 @@ mod tree_writer;
 mod v2_data;
 mod wal;
 
-pub use backend::{Alarm, Backend, Lease, Member, User};
+pub use backend::{Alarm, Backend, Lease, Member, PasswordHash, Permission, Role, User};
 pub use checksum::Checksum;
 pub use cluster::NewCluster;
 pub use damage::Damage;

@@ -5,6 +5,8 @@
 
 use std::convert::identity;
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 use etcd_client::proto::{
     PbAlarmMember, PbAlarmResponse, PbDowngradeResponse, PbLeaseGrantResponse,
@@ -13,6 +15,7 @@ use etcd_client::proto::{
 };
 use futures_util::{StreamExt, stream};
 use prost::Message;
+use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::mpsc::Receiver;
 use tonic::Streaming;
 
@@ -42,6 +45,29 @@ pub async fn has_authentication(connection: &Connection) -> Result<bool> {
         Err(error) if !error.refuses_request() => Err(error.into()),
         _ => Ok(true),
     }
+}
+
+/// prost's `Debug` would show the hash.
+#[derive(Clone, PartialEq, Message)]
+#[prost(skip_debug)]
+struct PasswordHashRequest {
+    #[prost(string, tag = "1")]
+    name: String,
+    #[prost(string, tag = "3")]
+    hash_base64: String,
+}
+
+/// Sets the bcrypt hash of a user's password. Every member must have etcd 3.5 or later: 3.4 sets the empty password.
+pub async fn set_password_hash(
+    connection: &Connection,
+    user: &str,
+    hash: &SecretString,
+) -> Result<()> {
+    let request = PasswordHashRequest {
+        name: user.to_owned(),
+        hash_base64: STANDARD.encode(hash.expose_secret()),
+    };
+    connection.call(rpc::USER_CHANGE_PASSWORD, request).await
 }
 
 #[derive(Clone, Copy, PartialEq, Message)]

@@ -26,8 +26,8 @@ use tower::{Service, ServiceExt};
 pub use calls::{
     AuthStatusResponse, SnapshotPiece, auth_status, cancel_downgrade, check_process, defragment,
     disarm_alarm, enable_downgrade, grant_lease, has_authentication, is_of_proxy, keep_leases,
-    list_alarms, list_leases, list_members, read_from_majority, revoke_lease, snapshot, status,
-    time_to_live, validate_downgrade,
+    list_alarms, list_leases, list_members, read_from_majority, revoke_lease, set_password_hash,
+    snapshot, status, time_to_live, validate_downgrade,
 };
 pub(super) use calls::{
     MemberListRequest, grant_lease_repeatedly, open_any_watch, revoke_lease_repeatedly,

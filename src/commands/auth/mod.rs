@@ -1,8 +1,11 @@
 //! Commands for authentication, users and roles.
 
 pub mod access;
+pub mod apply;
+pub mod definitions;
 pub mod disable;
 mod enable;
+pub mod export;
 pub mod forget;
 pub mod role;
 pub mod status;
@@ -24,21 +27,28 @@ const ROOT: &str = "root";
 /// Number of concurrent requests for users or roles.
 const CONCURRENT: usize = 32;
 
-/// Turn authentication on or off, and check access
+/// Turn authentication on or off, check access, export and apply users
 #[derive(Clone, Debug, Subcommand)]
 pub enum AuthCommand {
+    // This abbreviation is ambiguous without an alias.
+    #[command(alias = "e")]
     Enable(enable::EnableArgs),
     Disable(disable::DisableArgs),
     Status(status::StatusArgs),
     CanI(access::CanIArgs),
     WhoCan(access::WhoCanArgs),
+    Export(export::ExportArgs),
+    Apply(apply::ApplyArgs),
     Forget(forget::ForgetArgs),
 }
 
 impl AuthCommand {
     /// Whether it works without a cluster.
     pub fn is_local(&self) -> bool {
-        matches!(self, Self::Forget(_))
+        match self {
+            Self::Export(args) => args.reads_file(),
+            _ => matches!(self, Self::Forget(_)),
+        }
     }
 
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
@@ -48,6 +58,8 @@ impl AuthCommand {
             Self::Status(_) => printer.run(status::status(cx)).await,
             Self::CanI(args) => printer.run(access::can_i(args, cx)).await,
             Self::WhoCan(args) => printer.run(access::who_can(args, cx)).await,
+            Self::Export(args) => Box::pin(export::run(args, cx, printer)).await,
+            Self::Apply(args) => Box::pin(apply::run(args, cx, printer)).await,
             Self::Forget(_) => forget::run(cx, printer),
         }
     }

@@ -27,6 +27,7 @@ use std::path::PathBuf;
 pub(super) use self::bytes::{bytes_of_fields, hex, serialize_bytes};
 pub use self::csv::ColumnNames;
 use self::csv::Csv;
+pub use self::document::node::{Content, Field, Node};
 use self::env::Env;
 pub use self::error::{Problem, RecordError, STDIN};
 use self::etcd_v2::V2Keys;
@@ -43,6 +44,7 @@ pub use self::tree::Lists;
 use self::tree::Tree;
 pub use self::tree_writer::{TreeSyntax, TreeWriter};
 pub use self::writer::{RecordWriter, Written};
+pub use self::yaml_scalar::inline as yaml_inline;
 use crate::client::Pair;
 
 /// A key in a file. Fields that the file lacks are 0.

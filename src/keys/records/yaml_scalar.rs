@@ -4,7 +4,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
 /// A name or value in one line, with quotes only if it needs them.
-pub(super) fn inline(bytes: &[u8]) -> String {
+pub fn inline(bytes: &[u8]) -> String {
     match str::from_utf8(bytes) {
         Err(_) => format!("!!binary {}", STANDARD.encode(bytes)),
         Ok(text) if is_plain(text) => text.to_owned(),

@@ -39,6 +39,7 @@ fn read(file: &[u8]) -> Result<(), Error> {
     let _ = backend.records().take_while(Result::is_ok).count();
     let _ = backend.leases().take_while(Result::is_ok).count();
     let _ = backend.users().take_while(Result::is_ok).count();
+    let _ = backend.roles().take_while(Result::is_ok).count();
     let _ = (backend.members(), backend.alarms());
     let _ = (backend.is_auth_enabled(), backend.compact_revision());
     let _ = (backend.cluster_version(), backend.storage_version());

@@ -52,7 +52,7 @@ pub(crate) struct Permission {
 /// The keys of a permission.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-enum Scope {
+pub(in crate::commands::auth) enum Scope {
     /// Only `key`; `range_end` is empty.
     Key,
     /// All keys with the prefix `key`.
@@ -66,7 +66,7 @@ enum Scope {
 }
 
 impl Scope {
-    fn of(key: &[u8], range_end: &[u8]) -> Self {
+    pub(in crate::commands::auth) fn of(key: &[u8], range_end: &[u8]) -> Self {
         if range_end.is_empty() {
             return Self::Key;
         }
@@ -97,7 +97,7 @@ impl Scope {
 }
 
 impl Permission {
-    fn new(perm_type: i32, key: &[u8], end: &[u8]) -> Self {
+    pub(in crate::commands::auth) fn new(perm_type: i32, key: &[u8], end: &[u8]) -> Self {
         let (text, base64) = text_or_base64(key);
         let (end_text, end_base64) = text_or_base64(end);
         let scope = Scope::of(key, end);

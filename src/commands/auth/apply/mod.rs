@@ -1,0 +1,165 @@
+//! `auth apply`
+
+mod change;
+pub mod output;
+mod passwords;
+mod plan;
+
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+
+use self::change::Change;
+use self::output::AuthApplyOutput;
+use self::passwords::Passwords;
+use self::plan::Plan;
+use super::definitions::{AuthFile, Definitions};
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::files::{read_small, shown_name};
+use crate::base::{Outcome, Unit, counted};
+use crate::client;
+use crate::keys::records::STDIN;
+use crate::output::Printer;
+use crate::settings::Format;
+use crate::settings::context::Context;
+use crate::settings::options::{GuardOptions, OutputChoice};
+
+/// Make the users and roles match a YAML or JSON file
+///
+/// Shows the difference first, and asks for confirmation on a terminal. The users and roles in FILE get exactly its roles and
+/// permissions. After an interruption, run the same command again.
+#[derive(Args, Clone, Debug)]
+#[command(after_help = "\
+Examples:
+  etcdtool auth apply auth.yaml --dry-run   # only show the difference
+  etcdtool auth apply auth.yaml
+  etcdtool auth apply auth.yaml --prune     # also delete other users and roles
+
+A file, as `etcdtool auth export` writes it:
+  roles:
+    shop:
+      readwrite: [{prefix: shop/}]
+      read: [{key: motd}, {from: a, to: f}]
+  users:
+    alice:
+      roles: [shop]
+      password_file: alice.txt   # or password_env: NAME, or no_password: true")]
+pub struct ApplyArgs {
+    /// File with users and roles; - is standard input
+    #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
+    file: PathBuf,
+    /// Delete the users and roles that FILE lacks, except root
+    #[arg(long)]
+    prune: bool,
+    /// Also set the passwords of existing users from FILE
+    #[arg(long)]
+    update_passwords: bool,
+    #[command(flatten)]
+    guard: GuardOptions,
+}
+
+pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<AuthApplyOutput>()?;
+    let changes = plan(args, cx).await?;
+    let mut output = AuthApplyOutput::new(&changes);
+    // A document is printed once, with the result.
+    let is_document = matches!(
+        printer.format(),
+        Format::Ours(OutputChoice::Json | OutputChoice::Jsonl | OutputChoice::Yaml)
+    );
+    if !is_document {
+        match printer.print(&output) {
+            // A closed pipe would end the command as a success, without the changes.
+            Err(error) if error.kind() == Kind::ClosedPipe => {}
+            printed => printed?,
+        }
+    }
+    let count = counted(changes.len(), "change", "changes");
+    let summary = if changes.is_empty() {
+        "no changes: the users and roles match the file".to_owned()
+    } else if args.guard.dry_run {
+        format!("{count} would be made")
+    } else {
+        if cx.must_ask(args.guard) {
+            if is_document || !printer.is_terminal() {
+                for change in &output.changes {
+                    cx.reporter().line(&change.to_string());
+                }
+            }
+            cx.agree(&format!("Make {count}?"))?;
+        }
+        make(&changes, cx).await?;
+        output.applied = true;
+        format!("{count} made")
+    };
+    cx.reporter().status(&summary);
+    if is_document {
+        printer.print(&output)?;
+    }
+    Ok(Outcome::DONE)
+}
+
+/// Returns the changes in their order, after all checks.
+async fn plan(args: &ApplyArgs, cx: &Context) -> Result<Vec<Change>> {
+    let (name, bytes) = if args.file == Path::new("-") {
+        cx.announce_stdin("users and roles");
+        (STDIN.to_owned(), cx.read_stdin()?)
+    } else {
+        (shown_name(&args.file).to_string(), read_small(&args.file)?)
+    };
+    let invalid = |reason: String| {
+        Error::usage(format!("cannot apply {name}")).cause(Stage::Local, None, reason)
+    };
+    let file = AuthFile::parse(&bytes).map_err(&invalid)?;
+    if let Some(section) = file.missing_section.filter(|_| args.prune) {
+        let reason = format!("the file has no {section}, so --prune would delete all of them");
+        return Err(invalid(reason).hint(format!("if that is meant, write '{section}: {{}}'")));
+    }
+    let connection = cx.connection();
+    let current = Definitions::of_cluster(&mut connection.client().await?.auth_client()).await?;
+    let passwords = Passwords {
+        folder: args.file.parent().unwrap_or(Path::new("")),
+        updates: args.update_passwords,
+        connection: &connection,
+        cx,
+    };
+    let passwords = passwords.to_set(&file.definitions, &current).await;
+    let plan = Plan {
+        current: &current,
+        wanted: &file.definitions,
+        prunes: args.prune,
+        own_user: client::user_name(cx.connector().settings()),
+        reporter: cx.reporter(),
+    };
+    let changes = plan.changes(passwords?);
+    plan.check_own_access(&changes, cx.connector().settings().identity.as_ref())?;
+    Ok(changes)
+}
+
+async fn make(changes: &[Change], cx: &Context) -> Result<()> {
+    let connection = cx.connection_after_question();
+    connection.confirm("changing users and roles").await?;
+    let total = changes.len();
+    let progress = cx
+        .reporter()
+        .progress("applying", Some(total as u64), Unit::Items);
+    for (made, change) in changes.iter().enumerate() {
+        let result = Box::pin(change.make(&connection.with_command_timeout())).await;
+        result.map_err(|error| interrupted(error, made, total))?;
+        progress.advance(1);
+    }
+    Ok(())
+}
+
+fn interrupted(error: Error, made: usize, total: usize) -> Error {
+    let rest = format!("changes made: {made} of {total}; run the command again to make the others");
+    let hint = match error.hint_text() {
+        Some(advice) if error.kind() != Kind::OutcomeUnknown => format!("{advice}; {rest}"),
+        _ => rest,
+    };
+    // The exit code of an unreachable cluster means that nothing was changed, and one change can be several requests.
+    match error.kind() {
+        Kind::Unreachable => Error::failed(error.message()).because(&error).hint(hint),
+        _ => error.hint(hint),
+    }
+}

@@ -1,0 +1,188 @@
+//! Finds the passwords that `auth apply` sets, and checks that the cluster can store them.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use secrecy::{ExposeSecret, SecretString};
+
+use super::change::{Password, pending_role, random_password};
+use crate::base::error::{Error, Kind, Result, ServerError};
+use crate::base::{printable, prompt};
+use crate::client::{Connection, version_numbers};
+use crate::cluster::Survey;
+use crate::commands::auth::ROOT;
+use crate::commands::auth::definitions::{Definitions, PasswordSource};
+use crate::settings::context::Context;
+
+/// bcrypt ignores further bytes, and newer servers refuse them.
+const MAX_BYTES: usize = 72;
+
+pub(super) struct Passwords<'a> {
+    /// The folder of the file, to which its paths are relative.
+    pub(super) folder: &'a Path,
+    /// Whether existing users get the password of the file.
+    pub(super) updates: bool,
+    pub(super) connection: &'a Connection,
+    pub(super) cx: &'a Context,
+}
+
+impl Passwords<'_> {
+    /// The passwords by user. Reads only the sources that are needed, so that a change of roles needs no secrets.
+    pub(super) async fn to_set(
+        &self,
+        wanted: &Definitions,
+        current: &Definitions,
+    ) -> Result<BTreeMap<String, Password>> {
+        let (mut passwords, reporter) = (BTreeMap::new(), self.cx.reporter());
+        let mut kept_hashes = Vec::new();
+        for (name, user) in &wanted.users {
+            let shown = printable(name.as_bytes());
+            let place = format!("line {}, user {shown}", user.line);
+            let is_new = !current.users.contains_key(name);
+            let is_pending = current.roles.contains_key(&pending_role(name));
+            let source = match &user.password {
+                None if is_new => return Err(no_source().about(&place)),
+                None if is_pending => {
+                    let reason = "an interrupted run has left it with a random password";
+                    reporter.warn(&format!("{place}: {reason}"));
+                    continue;
+                }
+                Some(source) if is_new || is_pending || self.updates => source,
+                Some(PasswordSource::Hash(_)) => {
+                    kept_hashes.push(shown);
+                    continue;
+                }
+                _ => continue,
+            };
+            let password = self.read(source).map_err(|error| error.about(&place))?;
+            if is_new && name == ROOT && password.is_none() {
+                reporter.warn_always(
+                    "the user root gets no password: without a client certificate for the name root, 'auth enable' locks everybody out",
+                );
+            }
+            let is_set = is_new || is_pending || {
+                let differs = self.differs(name, password.as_ref(), &place).await;
+                differs.map_err(|error| error.about(&place))?
+            };
+            passwords.extend(password.filter(|_| is_set).map(|it| (name.clone(), it)));
+        }
+        if !kept_hashes.is_empty() {
+            let users = kept_hashes.join(", ");
+            reporter.status(&format!(
+                "existing users keep their passwords without --update-passwords: {users}"
+            ));
+        }
+        if passwords.values().any(|it| matches!(it, Password::Hash(_))) {
+            Box::pin(check_hashes_are_supported(self.cx)).await?;
+        }
+        Ok(passwords)
+    }
+
+    /// Returns none for a user without a password.
+    fn read(&self, source: &PasswordSource) -> Result<Option<Password>> {
+        let password = match source {
+            PasswordSource::NoPassword => return Ok(None),
+            PasswordSource::Hash(hash) => return Ok(Some(Password::Hash(hash.clone()))),
+            PasswordSource::File(path) => {
+                let path = self.folder.join(path);
+                if let Some(warning) = prompt::exposure(&path) {
+                    self.cx.reporter().warn(&warning);
+                }
+                // The path may be a misplaced password.
+                if !path.exists() {
+                    return Err(Error::usage("the file of password_file does not exist")
+                        .hint("a relative path begins at the folder of the file with the users"));
+                }
+                prompt::first_line_of(&path)?
+            }
+            PasswordSource::Variable(name) => match self.cx.environment().named(name) {
+                Some(value) => SecretString::from(value),
+                None => {
+                    return Err(Error::usage(
+                        "the variable of password_env is empty or not set",
+                    ));
+                }
+            },
+        };
+        match password.expose_secret().len() {
+            0 => Err(Error::usage("the password is empty")),
+            1..=MAX_BYTES => Ok(Some(Password::Plain(password))),
+            _ => Err(Error::usage(format!(
+                "the password is longer than etcd's limit of {MAX_BYTES} bytes"
+            ))),
+        }
+    }
+
+    /// Whether an existing user may have another password. Only a log-in shows that, and only while authentication is on.
+    async fn differs(&self, user: &str, wanted: Option<&Password>, place: &str) -> Result<bool> {
+        const REMEDY: &str = "delete the user, and apply the file again";
+        let tried = match wanted {
+            Some(Password::Plain(password)) => password.clone(),
+            _ => random_password()?,
+        };
+        let connection = self.connection.with_command_timeout();
+        let warn = |reason: &str| self.cx.reporter().warn(&format!("{place}: {reason}"));
+        match (connection.try_log_in(user, &tried).await, wanted) {
+            (Ok(true), _) => return Ok(false),
+            (Err(error), None) if error.is(ServerError::NoPassword) => {}
+            (Err(error), Some(_)) if error.is(ServerError::NoPassword) => {
+                let message = "etcd ignores a password for a user that was added without one";
+                return Err(Error::new(Kind::ConditionNotMet, message).hint(REMEDY));
+            }
+            (Err(error), _) if error.kind() != Kind::Refused => return Err(error),
+            (_, None) => warn(&format!(
+                "etcd cannot remove a password; if the user has one, {REMEDY}"
+            )),
+            (Ok(false), Some(_)) if user == ROOT => warn(
+                "authentication is off, so the new password is not checked: etcd ignores it if root was added without a password",
+            ),
+            _ => {}
+        }
+        Ok(true)
+    }
+}
+
+fn no_source() -> Error {
+    Error::usage("a new user needs password_file, password_env or no_password: true").hint(
+        "`etcdtool auth export --from backup.db --with-passwords auth.yaml` takes the passwords from a backup",
+    )
+}
+
+/// Fails unless every member is known to have etcd 3.5 or later. A member with 3.4 sets the empty password instead of a hash,
+/// also when it applies the request after a restart.
+async fn check_hashes_are_supported(cx: &Context) -> Result<()> {
+    let connector = cx.connector();
+    let survey = Survey::before_change(connector, connector.fresh_deadline()).await?;
+    let statuses = survey.visible().iter().filter_map(|it| it.status());
+    let versions = Vec::from_iter(statuses.map(|status| status.version.as_str()));
+    let has_all = survey.behind_proxy.is_none() && versions.len() == survey.members.len();
+    let reason = match versions.iter().find(|it| !is_at_least(it, 5)) {
+        Some(old) => format!("a member has etcd {}", printable(old.as_bytes())),
+        // The members of a cluster differ by at most one minor version.
+        None if has_all || versions.iter().any(|it| is_at_least(it, 6)) => return Ok(()),
+        None => match cluster_version(&survey, cx).await {
+            Some(version) if is_at_least(&version, 5) => return Ok(()),
+            _ => "a member that does not respond may have etcd 3.4".to_owned(),
+        },
+    };
+    let message = format!("password_hash needs etcd 3.5 or later on every member, but {reason}");
+    Err(Error::new(Kind::ConditionNotMet, message).hint(
+        "nothing was changed: etcd 3.4 would set the empty password; use password_file or password_env",
+    ))
+}
+
+fn is_at_least(version: &str, minor: u32) -> bool {
+    version_numbers(version) >= vec![3, minor]
+}
+
+/// The version that all members have agreed on, from the metrics of one of them.
+async fn cluster_version(survey: &Survey, cx: &Context) -> Option<String> {
+    let (endpoint, _) = survey.answers().next()?;
+    let connector = cx.connector();
+    let connection = connector.connection_to([endpoint.clone()], connector.fresh_deadline());
+    let metrics = connection.metrics().await.ok()?;
+    metrics.text.lines().find_map(|line| {
+        let rest = line.strip_prefix("etcd_cluster_version{cluster_version=\"")?;
+        rest.strip_suffix("\"} 1").map(str::to_owned)
+    })
+}

@@ -1,0 +1,108 @@
+//! The users and roles of a cluster, a backup or a file.
+
+mod file;
+mod stored;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+
+use etcd_client::PermissionType;
+use secrecy::SecretString;
+
+pub(super) use self::file::AuthFile;
+pub use self::file::check_file;
+pub(super) use self::stored::read_permissions;
+
+/// Prefix of the roles that `auth apply` needs only while it runs.
+pub(super) const TEMPORARY: &str = "__etcdtool/apply/";
+
+#[derive(Debug, Default)]
+pub(super) struct Definitions {
+    /// The role root has no permissions here: etcd ignores them.
+    pub(super) roles: BTreeMap<String, Permissions>,
+    pub(super) users: BTreeMap<String, User>,
+}
+
+pub(super) type Permissions = BTreeMap<Keys, Access>;
+
+#[derive(Debug, Default)]
+pub(super) struct User {
+    pub(super) roles: BTreeSet<String>,
+    /// None if it is not known.
+    pub(super) password: Option<PasswordSource>,
+    /// The line in the file, if there is one.
+    pub(super) line: u64,
+}
+
+#[derive(Debug)]
+pub(super) enum PasswordSource {
+    File(PathBuf),
+    Variable(String),
+    Hash(SecretString),
+    NoPassword,
+}
+
+/// The keys of a permission, in the notation of etcd's API.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Keys {
+    pub(super) key: Vec<u8>,
+    /// Empty for one key.
+    pub(super) end: Vec<u8>,
+}
+
+impl Keys {
+    fn is_empty(&self) -> bool {
+        let has_upper_bound = !matches!(*self.end, [] | [0]);
+        self.key.is_empty() || has_upper_bound && self.end <= self.key
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Access {
+    Read,
+    Write,
+    Readwrite,
+}
+
+impl Access {
+    pub(super) const ALL: [Self; 3] = [Self::Read, Self::Write, Self::Readwrite];
+
+    /// The field of a role in the file.
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            Self::Read => "read",
+            Self::Write => "write",
+            Self::Readwrite => "readwrite",
+        }
+    }
+
+    pub(super) fn permission_type(self) -> PermissionType {
+        match self {
+            Self::Read => PermissionType::Read,
+            Self::Write => PermissionType::Write,
+            Self::Readwrite => PermissionType::Readwrite,
+        }
+    }
+
+    pub(super) fn with(self, other: Option<Self>) -> Self {
+        match other {
+            Some(other) if other != self => Self::Readwrite,
+            _ => self,
+        }
+    }
+
+    pub(super) fn without(self, other: Option<Self>) -> Option<Self> {
+        match (self, other) {
+            (Self::Readwrite, Some(Self::Read)) => Some(Self::Write),
+            (Self::Readwrite, Some(Self::Write)) => Some(Self::Read),
+            (_, Some(other)) if other == self || other == Self::Readwrite => None,
+            _ => Some(self),
+        }
+    }
+}
+
+/// Permissions for the same keys count together.
+fn add_permission(permissions: &mut Permissions, keys: Keys, access: Access) {
+    let access = access.with(permissions.get(&keys).copied());
+    permissions.insert(keys, access);
+}

@@ -197,7 +197,9 @@ fn users_are_moved_to_another_cluster_as_documented() {
     let [old, new] = [(); 2].map(|()| Cluster::start(&version, 1, &[]));
     let folder = tempfile::tempdir().unwrap();
     // The example of the manual.
-    let (_, example) = include_str!("../../docs/auth.md").split_once("```yaml\n").unwrap();
+    let (_, example) = include_str!("../../docs/auth.md")
+        .split_once("```yaml\n")
+        .unwrap();
     let example = example.split("```").next().unwrap();
     fs::write(folder.path().join("auth.yaml"), example).unwrap();
     let script = "mkdir secrets; echo pw > secrets/alice.txt

@@ -35,7 +35,7 @@ Examples:
   etcdtool auth apply auth.yaml
   etcdtool auth apply auth.yaml --prune     # also delete other users and roles
 
-A file, as `etcdtool auth export` writes it:
+A file in YAML; `etcdtool auth export` writes one from the cluster:
   roles:
     shop:
       readwrite: [{prefix: shop/}]
@@ -110,7 +110,7 @@ async fn plan(args: &ApplyArgs, cx: &Context) -> Result<Vec<Change>> {
     let invalid = |reason: String| {
         Error::usage(format!("cannot apply {name}")).cause(Stage::Local, None, reason)
     };
-    let file = AuthFile::parse(&bytes).map_err(&invalid)?;
+    let file = AuthFile::parse(&bytes).map_err(invalid)?;
     if let Some(section) = file.missing_section.filter(|_| args.prune) {
         let reason = format!("the file has no {section}, so --prune would delete all of them");
         return Err(invalid(reason).hint(format!("if that is meant, write '{section}: {{}}'")));

@@ -3,8 +3,8 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use etcdtool::internal::client::{AuthStatusResponse, Connection, Deadline, rpc};
 use etcdtool::internal::base::Reporter;
+use etcdtool::internal::client::{AuthStatusResponse, Connection, Deadline, rpc};
 
 use super::{HASH, Setup, log_in};
 use crate::support::{Action, Proxy, block_on, connection_to, newest_since, versions};
@@ -53,7 +53,10 @@ fn access_that_the_file_keeps_exists_after_each_request() {
         let flags = format!("--prune --endpoints {} --dial-timeout 60s", proxy.url());
         setup.apply(AFTER, &flags).expect(0);
         let results = results.lock().unwrap().clone();
-        assert!(results.len() > 15 && !results.contains(&false), "{results:?}");
+        assert!(
+            results.len() > 15 && !results.contains(&false),
+            "{results:?}"
+        );
         assert_eq!(setup.apply(AFTER, "--prune").expect(0).stdout_text(), "");
     }
 }

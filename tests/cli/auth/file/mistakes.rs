@@ -46,7 +46,10 @@ fn mistakes_have_their_line_change_nothing_and_show_no_secret() {
     for (file, reason) in cases {
         let refused = assert_error(setup.apply(file, "--prune"), 2, reason);
         let stderr = refused.stderr_text();
-        assert!(!stderr.contains("s3cr3t") && !stderr.contains(HASH), "{refused}");
+        assert!(
+            !stderr.contains("s3cr3t") && !stderr.contains(HASH),
+            "{refused}"
+        );
         assert_eq!(refused.stdout_text(), "");
     }
     let latin_1 = setup.apply(b"users:\n  j\xfcrgen:\n", "");

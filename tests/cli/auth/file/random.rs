@@ -82,7 +82,10 @@ fn random_file(random: &mut Rng) -> (Value, Vec<Permission>) {
 }
 
 async fn assert_permits(endpoint: &str, user: &str, file: &Value, permissions: &[Permission]) {
-    let (client, roles) = (log_in(endpoint, user, "pw").await, &file["users"][user]["roles"]);
+    let (client, roles) = (
+        log_in(endpoint, user, "pw").await,
+        &file["users"][user]["roles"],
+    );
     assert_eq!(client.is_some(), roles.is_array(), "{user} in {file}");
     let (Some(mut client), Some(roles)) = (client, roles.as_array()) else {
         return;

@@ -112,6 +112,11 @@ fn grants_without_effect_are_reported() {
             "this replaces the read permission of the role same for the same keys",
         );
         check("role grant-permission same read p", "");
+        check("role grant-permission same readwrite p q", "");
+        check(
+            "role grant-permission same read p q",
+            "the role same also keeps its readwrite permission for the same keys: to replace it, revoke the permission and grant it again",
+        );
         check("user grant-role same same", "");
         check(
             "user grant-role same same",

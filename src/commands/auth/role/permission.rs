@@ -98,18 +98,31 @@ pub(crate) async fn grant(args: &GrantPermissionArgs, cx: &Context) -> Result<Do
     ))
 }
 
-/// Describes the effect on a permission for the same keys, if the role has one: etcd replaces it silently.
+/// Describes the effect on the permissions for the same keys, if the role has any. etcd silently replaces only the first
+/// permission with the same start key, and otherwise adds a duplicate.
 async fn compare(auth: &mut AuthClient, role: &str, new: &Permission) -> Option<String> {
-    let granted = auth.role_get(role).await.ok()?.permissions();
-    let same = |old: &&Permission| (old.key(), old.range_end()) == (new.key(), new.range_end());
-    let old = granted.iter().find(same)?.get_type();
-    if old == new.get_type() {
+    let mut granted = auth.role_get(role).await.ok()?.permissions();
+    granted.retain(|old| old.key() == new.key());
+    let same = |old: &&Permission| old.range_end() == new.range_end();
+    let name = |old: &Permission| {
+        let name = PermissionType::try_from(old.get_type()).ok()?.as_str_name();
+        Some(name.to_lowercase())
+    };
+    let is_full = new.get_type() == i32::from(PermissionType::Readwrite);
+    let mut kept = granted.iter().skip(1).filter(same);
+    if let Some(kept) = kept.find(|old| !is_full && old.get_type() != new.get_type()) {
+        return Some(format!(
+            "the role {role} also keeps its {} permission for the same keys: to replace it, revoke the permission and grant it again",
+            name(kept)?
+        ));
+    }
+    let old = granted.iter().find(same)?;
+    if old.get_type() == new.get_type() {
         return Some(format!("the role {role} already has this permission"));
     }
-    let name = PermissionType::try_from(old).ok()?.as_str_name();
-    let name = name.to_lowercase();
     Some(format!(
-        "this replaces the {name} permission of the role {role} for the same keys"
+        "this replaces the {} permission of the role {role} for the same keys",
+        name(old)?
     ))
 }
 

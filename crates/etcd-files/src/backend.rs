@@ -279,14 +279,21 @@ impl Alarm {
 
 impl User {
     fn decode(_: &[u8], value: &[u8]) -> Option<Self> {
-        let mut user = Self::default();
+        let (mut user, mut options) = (Self::default(), &[][..]);
         protobuf::fields(value, |number, value| match (number, value) {
             (1, Value::Bytes(name)) => user.name = text(name),
             (2, Value::Bytes(hash)) if !hash.is_empty() => {
                 user.password_hash = Some(PasswordHash(text(hash)));
             }
             (3, Value::Bytes(role)) => user.roles.push(text(role)),
+            (4, Value::Bytes(bytes)) => options = bytes,
             _ => (),
+        })?;
+        // etcd 3.4 stores a new password also for a user with the option `no_password`, and never accepts it.
+        protobuf::fields(options, |number, value| {
+            if matches!((number, value), (1, Value::Number(1..))) {
+                user.password_hash = None;
+            }
         })?;
         Some(user)
     }

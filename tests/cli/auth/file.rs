@@ -240,6 +240,29 @@ fn apply_asks_after_the_difference_on_a_terminal() {
 }
 
 #[test]
+fn change_of_another_client_after_the_plan_is_an_error() {
+    let setup = Setup::new(&crate::support::newest_since(&[3, 5]), 1, &[]);
+    setup.apply(SHOP, "").expect(0);
+    let file = format!("{SHOP}  bob: {{password_hash: '{HASH}'}}");
+    setup.write("auth.yaml", &file);
+    let apply_during = |line: &str| {
+        let mut terminal = Terminal::start(setup.program("auth apply auth.yaml"));
+        terminal.wait_for("[y/N] ");
+        setup.run(line).expect(0);
+        terminal.type_line("y");
+        terminal.end().1
+    };
+    assert_ne!(apply_during("user add bob:own"), 0);
+    // The password of the other client stays.
+    assert_eq!(setup.stdout("auth apply auth.yaml"), "");
+
+    setup.run("user delete bob").expect(0);
+    assert_eq!(apply_during("role grant-permission shop read secret"), 1);
+    let again = setup.stdout("auth apply auth.yaml");
+    assert_eq!(again, "- role shop: read secret\n");
+}
+
+#[test]
 fn apply_continues_after_its_reader_has_gone() {
     let setup = Setup::new(&newest(), 1, &[]);
     setup.write("auth.yaml", SHOP);

@@ -7,7 +7,9 @@ use secrecy::SecretString;
 
 use crate::base::error::{Error, Result, ServerError};
 use crate::client::{self, Connection};
-use crate::commands::auth::definitions::{Access, Keys, TEMPORARY, read_permissions};
+use crate::commands::auth::definitions::{
+    Access, Keys, keeping_role, pending_role, read_permissions,
+};
 use crate::commands::auth::holders;
 use crate::commands::auth::user::add::create;
 use crate::commands::auth::user::change_password;
@@ -46,12 +48,6 @@ pub(super) enum Change {
 pub(super) enum Password {
     Plain(SecretString),
     Hash(SecretString),
-}
-
-/// The empty role that exists while a new user still has a random password. Without this role, a second run would keep that
-/// password like any existing one.
-pub(super) fn pending_role(user: &str) -> String {
-    format!("{TEMPORARY}password/{user}")
 }
 
 impl Change {
@@ -116,7 +112,7 @@ async fn reduce(role: &str, keys: &Keys, access: Access, auth: &mut AuthClient) 
     if stored.get(keys) == Some(&access) {
         return Ok(());
     }
-    let temporary = format!("{TEMPORARY}permission/{role}");
+    let temporary = keeping_role(role);
     auth.role_add(temporary.as_str()).await?;
     grant(&temporary, keys, access, auth).await?;
     for user in holders(role, auth).await?.users {
@@ -140,7 +136,13 @@ async fn add_with_hash(
         Err(error) if !error.is(ServerError::RoleExists) => return Err(error),
         _ => {}
     }
-    create(user, Some(random_password()?), auth).await?;
+    if let Err(error) = create(user, Some(random_password()?), auth).await {
+        // Another client has added the user, whose password the next run must keep.
+        if error.is(ServerError::UserExists) {
+            auth.role_delete(pending).await?;
+        }
+        return Err(error);
+    }
     client::set_password_hash(connection, user, hash).await?;
     auth.role_delete(pending).await?;
     Ok(())

@@ -1,10 +1,12 @@
 //! `auth apply`
 
 mod change;
+mod order;
 pub mod output;
 mod passwords;
 mod plan;
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
@@ -16,8 +18,8 @@ use self::plan::Plan;
 use super::definitions::{AuthFile, Definitions};
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files::{read_small, shown_name};
-use crate::base::{Outcome, Unit, counted};
-use crate::client;
+use crate::base::{Outcome, Reporter, Unit, counted};
+use crate::client::{self, Connection};
 use crate::keys::records::STDIN;
 use crate::output::Printer;
 use crate::settings::Format;
@@ -60,7 +62,8 @@ pub struct ApplyArgs {
 
 pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<AuthApplyOutput>()?;
-    let changes = plan(args, cx).await?;
+    let wanted = read(args, cx)?;
+    let changes = plan(&wanted, args, cx).await?;
     let mut output = AuthApplyOutput::new(&changes);
     // A document is printed once, with the result.
     let is_document = matches!(
@@ -88,7 +91,7 @@ pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -
             }
             cx.agree(&format!("Make {count}?"))?;
         }
-        make(&changes, cx).await?;
+        make(&changes, &wanted, args.prune, cx).await?;
         output.applied = true;
         format!("{count} made")
     };
@@ -99,8 +102,7 @@ pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -
     Ok(Outcome::DONE)
 }
 
-/// Returns the changes in their order, after all checks.
-async fn plan(args: &ApplyArgs, cx: &Context) -> Result<Vec<Change>> {
+fn read(args: &ApplyArgs, cx: &Context) -> Result<Definitions> {
     let (name, bytes) = if args.file == Path::new("-") {
         cx.announce_stdin("users and roles");
         (STDIN.to_owned(), cx.read_stdin()?)
@@ -115,6 +117,11 @@ async fn plan(args: &ApplyArgs, cx: &Context) -> Result<Vec<Change>> {
         let reason = format!("the file has no {section}, so --prune would delete all of them");
         return Err(invalid(reason).hint(format!("if that is meant, write '{section}: {{}}'")));
     }
+    Ok(file.definitions)
+}
+
+/// Returns the changes in their order, after all checks.
+async fn plan(wanted: &Definitions, args: &ApplyArgs, cx: &Context) -> Result<Vec<Change>> {
     let connection = cx.connection();
     let current = Definitions::of_cluster(&mut connection.client().await?.auth_client()).await?;
     let passwords = Passwords {
@@ -123,10 +130,10 @@ async fn plan(args: &ApplyArgs, cx: &Context) -> Result<Vec<Change>> {
         connection: &connection,
         cx,
     };
-    let passwords = passwords.to_set(&file.definitions, &current).await;
+    let passwords = passwords.to_set(wanted, &current).await;
     let plan = Plan {
         current: &current,
-        wanted: &file.definitions,
+        wanted,
         prunes: args.prune,
         own_user: client::user_name(cx.connector().settings()),
         reporter: cx.reporter(),
@@ -136,23 +143,49 @@ async fn plan(args: &ApplyArgs, cx: &Context) -> Result<Vec<Change>> {
     Ok(changes)
 }
 
-async fn make(changes: &[Change], cx: &Context) -> Result<()> {
+async fn make(changes: &[Change], wanted: &Definitions, prunes: bool, cx: &Context) -> Result<()> {
     let connection = cx.connection_after_question();
     connection.confirm("changing users and roles").await?;
     let total = changes.len();
     let progress = cx
         .reporter()
         .progress("applying", Some(total as u64), Unit::Items);
+    // The check comes before the new passwords, after which the command may be unable to log in.
+    let is_password = |change: &Change| matches!(change, Change::SetPassword(..));
+    let last_checked = changes.iter().rposition(|change| !is_password(change));
     for (made, change) in changes.iter().enumerate() {
         let result = Box::pin(change.make(&connection.with_command_timeout())).await;
         result.map_err(|error| interrupted(error, made, total))?;
         progress.advance(1);
+        if last_checked == Some(made) {
+            let connection = connection.with_command_timeout();
+            let result = Box::pin(check_result(wanted, prunes, &connection)).await;
+            result.map_err(|error| interrupted(error, made + 1, total))?;
+        }
     }
     Ok(())
 }
 
+/// Fails if the cluster still differs from the file: another client can make changes after the plan.
+async fn check_result(wanted: &Definitions, prunes: bool, connection: &Connection) -> Result<()> {
+    let current = Definitions::of_cluster(&mut connection.client().await?.auth_client()).await?;
+    let plan = Plan {
+        current: &current,
+        wanted,
+        prunes,
+        own_user: None,
+        reporter: &Reporter::silent(),
+    };
+    if plan.changes(BTreeMap::new()).is_empty() {
+        return Ok(());
+    }
+    Err(Error::failed(
+        "the users and roles do not match the file: another client has changed them meanwhile",
+    ))
+}
+
 fn interrupted(error: Error, made: usize, total: usize) -> Error {
-    let rest = format!("changes made: {made} of {total}; run the command again to make the others");
+    let rest = format!("changes made: {made} of {total}; run the command again");
     let hint = match error.hint_text() {
         Some(advice) if error.kind() != Kind::OutcomeUnknown => format!("{advice}; {rest}"),
         _ => rest,

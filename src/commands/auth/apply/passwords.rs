@@ -5,13 +5,13 @@ use std::path::Path;
 
 use secrecy::{ExposeSecret, SecretString};
 
-use super::change::{Password, pending_role, random_password};
+use super::change::{Password, random_password};
 use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::{printable, prompt};
 use crate::client::{Connection, version_numbers};
 use crate::cluster::Survey;
 use crate::commands::auth::ROOT;
-use crate::commands::auth::definitions::{Definitions, PasswordSource};
+use crate::commands::auth::definitions::{Definitions, PasswordSource, pending_role};
 use crate::settings::context::Context;
 
 /// bcrypt ignores further bytes, and newer servers refuse them.
@@ -34,7 +34,7 @@ impl Passwords<'_> {
         current: &Definitions,
     ) -> Result<BTreeMap<String, Password>> {
         let (mut passwords, reporter) = (BTreeMap::new(), self.cx.reporter());
-        let mut kept_hashes = Vec::new();
+        let (mut kept_hashes, mut is_unchecked) = (Vec::new(), false);
         for (name, user) in &wanted.users {
             let shown = printable(name.as_bytes());
             let place = format!("line {}, user {shown}", user.line);
@@ -43,7 +43,7 @@ impl Passwords<'_> {
             let source = match &user.password {
                 None if is_new => return Err(no_source().about(&place)),
                 None if is_pending => {
-                    let reason = "an interrupted run has left it with a random password";
+                    let reason = "an interrupted run has left it with a random password: name its password in the file";
                     reporter.warn(&format!("{place}: {reason}"));
                     continue;
                 }
@@ -61,10 +61,17 @@ impl Passwords<'_> {
                 );
             }
             let is_set = is_new || is_pending || {
-                let differs = self.differs(name, password.as_ref(), &place).await;
-                differs.map_err(|error| error.about(&place))?
+                let differs = self.differs(name, password.as_ref()).await;
+                let differs = differs.map_err(|error| error.about(&place))?;
+                is_unchecked |= differs.is_none();
+                differs.unwrap_or(true)
             };
             passwords.extend(password.filter(|_| is_set).map(|it| (name.clone(), it)));
+        }
+        if is_unchecked {
+            reporter.warn(
+                "authentication is off, so passwords are not checked: etcd can neither remove a password, nor give one to a user that was added without one",
+            );
         }
         if !kept_hashes.is_empty() {
             let users = kept_hashes.join(", ");
@@ -113,32 +120,28 @@ impl Passwords<'_> {
         }
     }
 
-    /// Whether an existing user may have another password. Only a log-in shows that, and only while authentication is on.
-    async fn differs(&self, user: &str, wanted: Option<&Password>, place: &str) -> Result<bool> {
-        const REMEDY: &str = "delete the user, and apply the file again";
+    /// Whether an existing user may have another password; none while authentication is off, since only a log-in shows that.
+    /// Fails for a difference that etcd cannot remove.
+    async fn differs(&self, user: &str, wanted: Option<&Password>) -> Result<Option<bool>> {
         let tried = match wanted {
             Some(Password::Plain(password)) => password.clone(),
             _ => random_password()?,
         };
         let connection = self.connection.with_command_timeout();
-        let warn = |reason: &str| self.cx.reporter().warn(&format!("{place}: {reason}"));
-        match (connection.try_log_in(user, &tried).await, wanted) {
-            (Ok(true), _) => return Ok(false),
-            (Err(error), None) if error.is(ServerError::NoPassword) => {}
-            (Err(error), Some(_)) if error.is(ServerError::NoPassword) => {
-                let message = "etcd ignores a password for a user that was added without one";
-                return Err(Error::new(Kind::ConditionNotMet, message).hint(REMEDY));
-            }
-            (Err(error), _) if error.kind() != Kind::Refused => return Err(error),
-            (_, None) => warn(&format!(
-                "etcd cannot remove a password; if the user has one, {REMEDY}"
-            )),
-            (Ok(false), Some(_)) if user == ROOT => warn(
-                "authentication is off, so the new password is not checked: etcd ignores it if root was added without a password",
-            ),
-            _ => {}
-        }
-        Ok(true)
+        let has_password = match connection.try_log_in(user, &tried).await {
+            Ok(is_on) => return Ok(is_on.then_some(false)),
+            Err(error) if error.is(ServerError::NoPassword) => false,
+            Err(error) if error.kind() == Kind::Refused => true,
+            Err(error) => return Err(error),
+        };
+        let message = match (has_password, wanted) {
+            (false, Some(_)) => "etcd ignores a password for a user that was added without one",
+            (true, None) => "the user has a password, and etcd cannot remove a password",
+            _ => return Ok(Some(has_password)),
+        };
+        Err(Error::new(Kind::ConditionNotMet, message).hint(
+            "nothing was changed: correct the file, or delete the user and apply the file again",
+        ))
     }
 }
 

@@ -1,14 +1,17 @@
-//! The difference between a cluster and a file, as changes in a safe order.
+//! The difference between a cluster and a file, as changes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
 
-use super::change::{Change, Password, pending_role};
+use super::change::{Change, Password};
+use super::order::Order;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Reporter, printable};
 use crate::client::Identity;
 use crate::commands::auth::ROOT;
-use crate::commands::auth::definitions::{Access, Definitions, Keys, TEMPORARY};
+use crate::commands::auth::definitions::{
+    Access, Definitions, Keys, TEMPORARY, keeping_role, pending_role,
+};
 use crate::commands::auth::role::output::Scope;
 use crate::commands::auth::role::permission::PermissionOptions;
 
@@ -22,28 +25,46 @@ pub(super) struct Plan<'a> {
 }
 
 impl Plan<'_> {
-    /// All grants come before all revocations, so that an interruption takes no access that the file keeps. `passwords` has
-    /// those to set, and lacks new users without a password.
+    /// `passwords` has those to set, and lacks new users without a password. Those of existing users come last.
     pub(super) fn changes(&self, mut passwords: BTreeMap<String, Password>) -> Vec<Change> {
         let mut changes = Vec::new();
         self.grant_permissions(&mut changes);
-        let pending = self.add_users(&mut passwords, &mut changes);
+        let mut needed = self.add_users(&mut passwords, &mut changes);
         self.grant_roles(&mut changes);
-        // The grants above have restored the access that a temporary role of an interrupted run has kept.
-        let roles = self.current.roles.keys();
-        let left = roles.filter(|role| role.starts_with(TEMPORARY) && !pending.contains(*role));
-        changes.extend(left.cloned().map(Change::DeleteRole));
         self.revoke_roles(&mut changes);
+        // Only a file with the role can restore the permission that an interrupted run has left in a temporary role.
+        let roles = self.current.roles.keys();
+        let others = roles.filter(|role| !self.prunes && !self.wanted.roles.contains_key(*role));
+        needed.extend(others.map(|role| keeping_role(role)));
+        let roles = self.current.roles.keys();
+        let left = roles.filter(|role| role.starts_with(TEMPORARY) && !needed.contains(*role));
+        changes.extend(left.cloned().map(Change::DeleteRole));
         self.revoke_permissions(&mut changes);
         if self.prunes {
             self.prune(&mut changes);
         }
-        // The command cannot log in again after its own password has changed.
-        let own = self.own_user.as_ref();
-        let own = own.and_then(|user| passwords.remove_entry(user));
-        let passwords = passwords.into_iter().chain(own);
+        let order = Order {
+            current: self.current,
+            will_have: &|user, role| self.will_have(user, role),
+        };
+        let mut changes = order.sort(changes, self.reporter);
+        // The command cannot continue after its own password has changed. With a token, any user with the role root may be
+        // its user.
+        let mut passwords = Vec::from_iter(passwords);
+        passwords.sort_by_key(|(user, _)| {
+            let is_own = self.own_user.as_ref() == Some(user);
+            (is_own, self.current.has_role(user, ROOT))
+        });
+        let passwords = passwords.into_iter();
         changes.extend(passwords.map(|(user, password)| Change::SetPassword(user, password)));
         changes
+    }
+
+    fn will_have(&self, user: &str, role: &str) -> bool {
+        match self.wanted.users.get(user) {
+            Some(wanted) => wanted.roles.contains(role),
+            None => !self.is_pruned(user) && self.current.has_role(user, role),
+        }
     }
 
     fn grant_permissions(&self, changes: &mut Vec<Change>) {
@@ -103,7 +124,7 @@ impl Plan<'_> {
         let mut lacks_root = all.iter().all(|it| !it.roles.contains_key(ROOT));
         for (user, wanted) in &self.wanted.users {
             let roles = wanted.roles.iter();
-            for role in roles.filter(|role| !has_role(self.current, user, role)) {
+            for role in roles.filter(|role| !self.current.has_role(user, role)) {
                 if role == ROOT && std::mem::take(&mut lacks_root) {
                     changes.push(Change::AddRole(role.clone()));
                 }
@@ -120,7 +141,7 @@ impl Plan<'_> {
                 if user == ROOT && role == ROOT {
                     self.reporter
                         .warn("the user root keeps the role root, which the file does not give it");
-                } else if !role.starts_with(TEMPORARY) {
+                } else {
                     let (user, role) = (user.clone(), role.clone());
                     changes.push(Change::RevokeRole { user, role });
                 }
@@ -163,7 +184,7 @@ impl Plan<'_> {
     ) -> Result<()> {
         let has_token = matches!(identity, Some(Identity::Token(_)));
         let mut demoted = changes.iter().filter_map(|change| match change {
-            Change::DeleteUser(user) if has_role(self.current, user, ROOT) => Some(user),
+            Change::DeleteUser(user) if self.current.has_role(user, ROOT) => Some(user),
             Change::RevokeRole { user, role } if role == ROOT => Some(user),
             _ => None,
         });
@@ -186,11 +207,6 @@ impl Plan<'_> {
 
 fn access_in(definitions: &Definitions, role: &str, keys: &Keys) -> Option<Access> {
     definitions.roles.get(role)?.get(keys).copied()
-}
-
-fn has_role(definitions: &Definitions, user: &str, role: &str) -> bool {
-    let user = definitions.users.get(user);
-    user.is_some_and(|user| user.roles.contains(role))
 }
 
 /// The warning for keys that are probably fewer or more than was meant.

@@ -16,11 +16,29 @@ pub(super) use self::stored::read_permissions;
 /// Prefix of the roles that `auth apply` needs only while it runs.
 pub(super) const TEMPORARY: &str = "__etcdtool/apply/";
 
+/// The empty role that exists while a new user still has a random password. Without this role, a second run would keep that
+/// password like any existing one.
+pub(super) fn pending_role(user: &str) -> String {
+    format!("{TEMPORARY}password/{user}")
+}
+
+/// The role that has a permission of `role` while that permission is revoked and granted again.
+pub(super) fn keeping_role(role: &str) -> String {
+    format!("{TEMPORARY}permission/{role}")
+}
+
 #[derive(Debug, Default)]
 pub(super) struct Definitions {
     /// The role root has no permissions here: etcd ignores them.
     pub(super) roles: BTreeMap<String, Permissions>,
     pub(super) users: BTreeMap<String, User>,
+}
+
+impl Definitions {
+    pub(super) fn has_role(&self, user: &str, role: &str) -> bool {
+        let user = self.users.get(user);
+        user.is_some_and(|user| user.roles.contains(role))
+    }
 }
 
 pub(super) type Permissions = BTreeMap<Keys, Access>;

@@ -6,6 +6,7 @@ use futures_util::{StreamExt, TryStreamExt, stream};
 
 use super::{
     Access, Definitions, Keys, PasswordSource, Permissions, TEMPORARY, User, add_permission,
+    keeping_role,
 };
 use crate::base::error::{Error, Result};
 use crate::commands::auth::{CONCURRENT, ROOT, if_found, with_roles};
@@ -60,6 +61,14 @@ impl Definitions {
 
     /// Drops what a file cannot have: temporary roles, and roles of users that were deleted meanwhile.
     pub(in crate::commands::auth) fn for_file(mut self) -> Self {
+        // After an interrupted run, a permission of a role may be only in its temporary role.
+        for name in Vec::from_iter(self.roles.keys().cloned()) {
+            let kept = self.roles.get(&keeping_role(&name)).cloned();
+            let permissions = self.roles.entry(name).or_default();
+            for (keys, access) in kept.unwrap_or_default() {
+                add_permission(permissions, keys, access);
+            }
+        }
         self.roles.retain(|name, _| !name.starts_with(TEMPORARY));
         for user in self.users.values_mut() {
             let exists = |role: &String| role == ROOT || self.roles.contains_key(role);

@@ -28,7 +28,7 @@ Examples:
   etcdtool auth export auth.json
   etcdtool auth export --from backup.db --with-passwords auth.yaml
 
-Only its owner may read FILE. `etcdtool help auth` describes the format.")]
+Only the owner of FILE can read it. `etcdtool help auth` describes the format.")]
 pub struct ExportArgs {
     /// File to write: JSON for .json, else YAML [default: standard output]
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]

@@ -6,8 +6,8 @@ use std::time::Duration;
 use etcdtool::internal::base::Reporter;
 use etcdtool::internal::client::{AuthStatusResponse, Connection, Deadline, rpc};
 
-use super::{HASH, Setup, log_in};
-use crate::support::{Action, Proxy, block_on, connection_to, newest_since, versions};
+use super::{HASH, Setup, assert_error, log_in};
+use crate::support::{Action, Proxy, block_on, connection_to, newest, newest_since, versions};
 
 /// The prefix `k` has the start key of another permission, which etcd's grant does not replace.
 const BEFORE: &str = "
@@ -59,6 +59,61 @@ fn access_that_the_file_keeps_exists_after_each_request() {
         );
         assert_eq!(setup.apply(AFTER, "--prune").expect(0).stdout_text(), "");
     }
+}
+
+#[test]
+fn users_that_leave_or_join_a_role_get_none_of_its_other_permissions() {
+    let setup = Setup::new(&newest(), 1, &[]);
+    let before = "
+roles: {ops: {read: [{key: app}, {key: old}]}}
+users: {alice: {roles: [ops], no_password: true}, bob: {no_password: true}, eve: {roles: [ops], no_password: true}}
+";
+    let after = "
+roles: {ops: {read: [{key: app}, {key: secret}]}, dev: {read: [{key: app}]}}
+users: {alice: {roles: [dev]}, bob: {roles: [ops]}}
+";
+    setup.apply(before, "").expect(0);
+    let applied = setup.apply(after, "--prune").expect(0);
+    let expected = "\
++ role dev
++ role dev: read app
++ user alice: role dev
+- user alice: role ops
+- user eve
++ role ops: read secret
+- role ops: read old
++ user bob: role ops
+";
+    assert_eq!(applied.stdout_text(), expected);
+    assert!(!applied.stderr_text().contains("warning"), "{applied}");
+
+    let swapped = "
+roles: {ops: {read: [{key: x}, {key: secret}]}, dev: {read: [{key: y}]}}
+users: {alice: {roles: [ops]}, bob: {roles: [dev]}}
+";
+    assert_error(setup.apply(swapped, ""), 0, "both its old and its new");
+}
+
+#[test]
+fn permission_in_a_temporary_role_survives_an_export_and_another_file() {
+    let setup = Setup::new(&newest(), 1, &[]);
+    let file = "{roles: {a: }, users: {alice: {roles: [a], no_password: true}}}";
+    setup.apply(file, "").expect(0);
+    let temporary = "__etcdtool/apply/permission/a";
+    for line in [
+        format!("role add {temporary}"),
+        format!("role grant-permission {temporary} read k"),
+        format!("user grant-role alice {temporary}"),
+    ] {
+        setup.run(&line).expect(0);
+    }
+    let other = setup.apply("roles: {b: }", "").expect(0);
+    assert_eq!(other.stdout_text(), "+ role b\n");
+    let restored = setup.apply(setup.stdout("auth export"), "").expect(0);
+    assert_eq!(
+        restored.stdout_text(),
+        format!("+ role a: read k\n- user alice: role {temporary}\n- role {temporary}\n")
+    );
 }
 
 fn auth_revision(endpoint: &str) -> u64 {

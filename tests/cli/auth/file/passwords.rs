@@ -26,6 +26,19 @@ fn existing_password_changes_only_with_the_flag() {
 }
 
 #[test]
+fn password_of_a_possible_owner_of_the_token_changes_last() {
+    let setup = Setup::new(&newest(), 1, &[]);
+    let file =
+        "users: {admin: {roles: [root], password_env: PASSWORD}, zoe: {password_env: PASSWORD}}";
+    setup.apply(file, "").expect(0);
+    let updated = setup.apply(file, "--update-passwords");
+    assert_eq!(
+        assert_error(updated, 0, "passwords are not checked").stdout_text(),
+        "~ user zoe: password\n~ user admin: password\n"
+    );
+}
+
+#[test]
 fn password_that_etcd_would_ignore_is_refused() {
     let setup = Setup::new(&newest(), 1, &[]).with_auth();
     let apply = |file| setup.apply(file, "--update-passwords");
@@ -37,7 +50,7 @@ fn password_that_etcd_would_ignore_is_refused() {
     let ignored = apply("users: {node: {password_env: PASSWORD}}");
     assert_error(ignored, 5, "user node: etcd ignores a password");
     let kept = apply("users: {root: {roles: [root], no_password: true}}");
-    assert_error(kept, 0, "etcd cannot remove a password");
+    assert_error(kept, 5, "etcd cannot remove a password");
 }
 
 #[test]
@@ -45,6 +58,12 @@ fn passwords_move_through_a_private_file_and_the_empty_one_never_works() {
     let old = Setup::new(&versions()[0], 1, &[]).with_auth();
     old.apply(format!("{SHOP}  node: {{no_password: true}}"), "")
         .expect(0);
+    // etcd 3.4 stores this password, but never accepts it.
+    block_on(async {
+        let endpoint = &old.cluster.endpoints[0];
+        let mut root = log_in(endpoint, "root", "pw").await.unwrap();
+        root.user_change_password("node", "").await.unwrap();
+    });
     old.run("snapshot save backup.db").expect(0);
     let export = |rest: &str| old.run(&format!("auth export --from backup.db {rest}"));
     let has_no_hash = |finished: crate::support::Finished| {

@@ -27,6 +27,7 @@ pub(super) fn run(mut bytes: &[u8]) {
                 revision,
                 prev_kv: false,
                 progress_notify: false,
+                only: None,
             });
         }
         for response in responses.iter().cloned() {

@@ -16,7 +16,7 @@ const READING: &[&str] = &[
     "member list", "upgrade check", "downgrade status", "downgrade validate",
     "auth status", "auth can-i", "auth who-can", "user get", "user list", "role get", "role list",
     "health", "diagnose", "top", "ping", "endpoint health", "endpoint status", "endpoint hashkv", "alarm list", "space", "hashkv",
-    "snapshot status", "snapshot check", "backup list", "backup check", "backup status",
+    "check disk", "snapshot status", "snapshot check", "backup list", "backup check", "backup status",
     "kube get", "kube diff", "kube log", "kube encryption", "kube check", "kube du",
     "config get-contexts", "config view", "config explain", "completion", "options", "version", "help",
 ];

@@ -127,6 +127,7 @@ impl Command {
             Self::Config(command) => command.is_local(),
             Self::Playground(_)
             | Self::BoundToParent(_)
+            | Self::Check(CheckCommand::Disk(_))
             | Self::Completion(_)
             | Self::Hashkv(_)
             | Self::Migrate(_)

@@ -130,6 +130,7 @@ pub(super) const OURS_BELOW: &[(&str, &str)] = &[
     ("auth", "can-i"),
     ("auth", "forget"),
     ("auth", "who-can"),
+    ("check", "disk"),
     ("downgrade", "status"),
     ("member", "replace"),
     ("snapshot", "check"),

@@ -14,6 +14,7 @@ use super::respell::readings;
 use super::{Cli, Command};
 use crate::base::error::Error;
 use crate::base::mode::Mode;
+use crate::commands::kv::put::PutArgs;
 use crate::commands::shared::line::{
     explain, ignoring, is_superfluous, like_cobra, mark, nothing_after_separator, text, turned_off,
 };
@@ -27,7 +28,43 @@ pub enum Parsed {
 }
 
 /// Parses the words, the first of which is the program name.
-pub fn parse(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
+pub fn parse(words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
+    // In `put`, `--` starts a command only with --keep-alive, which the grammar cannot express.
+    let separator = words.iter().position(|word| word == "--");
+    let parts = separator.and_then(|place| words.split_at_checked(place));
+    let is_flag = |word: &OsString| word.as_encoded_bytes().starts_with(b"--keep-alive");
+    let Some((line, [_, command @ ..])) = parts.filter(|(line, _)| line.iter().any(is_flag)) else {
+        return parse_line(words, mode, color);
+    };
+    let mut before = parse_line(line.to_vec(), mode, color);
+    if let Some(put) = put_with_keep_alive(&mut before) {
+        if command.is_empty() {
+            return Parsed::Wrong(nothing_after_separator());
+        }
+        put.command = command.to_vec();
+        return before;
+    }
+    // The word can also be the value of another flag.
+    let mut whole = parse_line(words, mode, color);
+    let is_valid = matches!(whole, Parsed::Run(_)) && put_with_keep_alive(&mut whole).is_none();
+    if is_valid || matches!(before, Parsed::Run(_)) {
+        whole
+    } else {
+        before
+    }
+}
+
+fn put_with_keep_alive(parsed: &mut Parsed) -> Option<&mut PutArgs> {
+    let Parsed::Run(cli) = parsed else {
+        return None;
+    };
+    match &mut cli.command {
+        Command::Put(put) if put.keep_alive => Some(put),
+        _ => None,
+    }
+}
+
+fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
     // These lines need no parser, whose start takes longer than the answer.
     match words.get(1..) {
         None | Some([]) => return Parsed::Text(help_for(&words, mode, color)),

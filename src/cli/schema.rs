@@ -45,6 +45,7 @@ use crate::commands::lease::output::{
     LeaseGrantOutput, LeaseKeepAliveOutput, LeaseListOutput, LeaseRevokeOutput,
     LeaseTimetoliveOutput,
 };
+use crate::commands::lease::revoke_many::LeaseRevokeManyOutput;
 use crate::commands::local::config::output::{
     ConfigChangeOutput, ConfigContextsOutput, ConfigExplainOutput, ConfigViewOutput,
 };
@@ -57,6 +58,7 @@ use crate::commands::maintenance::backup::output::{
 use crate::commands::maintenance::backup::status::output::BackupStatusOutput;
 use crate::commands::maintenance::bench::output::BenchDocument;
 use crate::commands::maintenance::check::datascale::CheckDatascaleDocument;
+use crate::commands::maintenance::check::disk::CheckDiskDocument;
 use crate::commands::maintenance::check::perf::CheckPerfDocument;
 use crate::commands::maintenance::defrag::data_dir::DefragFileOutput;
 use crate::commands::maintenance::defrag::output::DefragOutput;
@@ -118,6 +120,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("lock-status", of::<LockStatusOutput>()),
         ("lease-grant", of::<LeaseGrantOutput>()),
         ("lease-revoke", of::<LeaseRevokeOutput>()),
+        ("lease-revoke-many", of::<LeaseRevokeManyOutput>()),
         ("lease-timetolive", of::<LeaseTimetoliveOutput>()),
         ("lease-list", of::<LeaseListOutput>()),
         ("lease-keep-alive", of::<LeaseKeepAliveOutput>()),
@@ -155,6 +158,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("snapshot-salvage", of::<SnapshotSalvageOutput>()),
         ("check-perf", of::<CheckPerfDocument<'_>>()),
         ("check-datascale", of::<CheckDatascaleDocument<'_>>()),
+        ("check-disk", of::<CheckDiskDocument>()),
         ("bench", of::<BenchDocument<'_>>()),
         ("space", of::<SpaceDocument<'_>>()),
         ("space-reclaim", of::<SpaceReclaimDocument<'_>>()),

@@ -6,6 +6,7 @@ pub mod alarms;
 pub mod causes;
 pub mod comparison;
 pub mod defragmentation;
+pub mod disk;
 pub mod downgrade;
 pub mod health;
 pub mod joining_member;

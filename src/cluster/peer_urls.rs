@@ -38,6 +38,23 @@ pub fn check_unused<'a>(
     )))
 }
 
+/// The first of the URLs that has the address of a member's client URL, and that member.
+pub fn find_client_url<'a>(
+    urls: &'a [String],
+    members: &[&'a PbMember],
+) -> Option<(&'a str, &'a PbMember)> {
+    // One port cannot serve both, whatever the scheme is.
+    let address = |url: &str| url.trim().rsplit("://").next().map(str::to_ascii_lowercase);
+    urls.iter().find_map(|url| {
+        let has_address = |it: &&PbMember| {
+            it.client_ur_ls
+                .iter()
+                .any(|own| address(own) == address(url))
+        };
+        Some((url.as_str(), members.iter().copied().find(has_address)?))
+    })
+}
+
 /// The error message of etcdctl, if the URL is invalid.
 pub fn mistake(url: &str) -> Option<String> {
     let quoted = quote(url.as_bytes());

@@ -36,6 +36,8 @@ pub const QUOTA_USED_PERCENT: Threshold = threshold(75.0, 85.0);
 pub const RAFT_LAG: Threshold = threshold(1000.0, 5000.0);
 /// 99th percentile, in seconds.
 pub const WAL_FSYNC: Threshold = threshold(0.5, 1.0);
+/// In seconds: what etcd recommends for the 99th percentile.
+pub const RECOMMENDED_WAL_FSYNC: f64 = 0.01;
 /// In seconds: twice what etcd recommends for the 99th percentile.
 pub const WAL_FSYNC_MEAN: Threshold = threshold(0.02, f64::INFINITY);
 /// 99th percentile, in seconds.

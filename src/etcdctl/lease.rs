@@ -26,12 +26,14 @@ pub async fn grant(args: &GrantArgs, cx: &Context) -> Result<LeaseGrantOutput> {
 }
 
 pub async fn revoke(args: &RevokeArgs, cx: &Context) -> Result<LeaseRevokeOutput> {
-    let revoked = client::revoke_lease(&cx.connection(), args.lease_id).await;
+    let id = args.single_id();
+    let id = id.ok_or_else(|| Failure::usage("lease revoke command needs 1 argument"))?;
+    let revoked = client::revoke_lease(&cx.connection(), id).await;
     let revoked = revoked.map_err(|error| {
         let reason = error.etcdctl_text();
         Failure::new(format!("failed to revoke lease ({reason})"))
     })?;
-    Ok(LeaseRevokeOutput::new(args.lease_id, &revoked))
+    Ok(LeaseRevokeOutput::new(id, &revoked))
 }
 
 /// An expired lease is an answer, too.

@@ -33,7 +33,7 @@ fn invalid_lease_ids_are_usage_errors() {
     for line in [
         "revoke zz",
         "revoke",
-        "revoke 1 2",
+        "revoke 1 zz",
         "timetolive ''",
         "keep-alive ''",
         "keep-alive 99999999999999999",

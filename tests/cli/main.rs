@@ -31,6 +31,7 @@ mod kine;
 mod kube;
 mod kv;
 mod lease;
+mod limited_access;
 mod local;
 mod maintenance;
 mod nohup;

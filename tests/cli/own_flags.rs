@@ -15,6 +15,7 @@ const CHANGES: &[(&str, &str)] = &[
     ("member promote", "m1"),
     ("member remove", "m1"),
     ("member update", "m1 --peer-urls http://127.0.0.1:1"),
+    ("put", "own/a 2"),
     ("role delete", "own"),
     ("user add", "other --no-password --readwrite own/"),
     ("user delete", "own"),

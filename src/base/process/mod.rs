@@ -2,11 +2,13 @@
 
 mod child;
 mod family;
+mod folder;
 mod job_control;
 mod program;
 mod signals;
 
 pub use child::{command, end, exit_code, kill_group, send, separate_group, signal_of, wait};
+pub use folder::TemporaryFolder;
 pub use job_control::JobControl;
 pub use program::{check_command, is_bare_name};
 pub use signals::{Signal, Signals, survive_full_files};

@@ -198,6 +198,7 @@ async fn wait_for_deletion(connection: &Connection, key: &[u8], revision: i64) -
         revision,
         prev_kv: false,
         progress_notify: false,
+        only: None,
     };
     let mut changes = connection.watch(&request, None).await?;
     let ended = Error::new(Kind::Unreachable, "the server ended the watch");

@@ -41,7 +41,9 @@ impl Session {
         })
     }
 
+    /// Grants the lease. After a loss it grants the same ID again, or renews the lease if that still exists.
     pub async fn open(&mut self, ttl: i64) -> Result<()> {
+        let is_new = matches!(self.state, State::New);
         self.connection.confirm("granting the lease").await?;
         self.state = State::Requested;
         let requested_at = Instant::now();
@@ -53,7 +55,7 @@ impl Session {
                 Keeper::keep(self.connection.clone(), self.id).await?
             }
             Err(error) => {
-                if error.kind() != Kind::OutcomeUnknown {
+                if is_new && error.kind() != Kind::OutcomeUnknown {
                     self.state = State::New;
                 }
                 return Err(error);

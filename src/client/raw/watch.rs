@@ -13,7 +13,7 @@ use super::key_value::KeyValue;
 use super::splitter::Splitter;
 use crate::client::call_error::CallError;
 use crate::client::connection::Connection;
-use crate::client::request::WatchRequest;
+use crate::client::request::{EventKind, WatchRequest};
 use crate::client::rpc;
 
 #[derive(Clone, PartialEq, Message)]
@@ -75,8 +75,21 @@ struct CreateRequest {
     start_revision: i64,
     #[prost(bool, tag = "4")]
     progress_notify: bool,
+    /// The types of events to leave out.
+    #[prost(int32, repeated, tag = "5")]
+    filters: Vec<i32>,
     #[prost(bool, tag = "6")]
     prev_kv: bool,
+}
+
+impl WatchRequest {
+    /// The type of the events that are left out. etcd's filters have the same numbers.
+    pub(in crate::client) fn excluded_type(&self) -> Option<i32> {
+        self.only.map(|only| match only {
+            EventKind::Put => DELETE,
+            EventKind::Delete => PUT,
+        })
+    }
 }
 
 impl StreamRequest {
@@ -87,6 +100,7 @@ impl StreamRequest {
             range_end: bytes(request.range.end().unwrap_or_default()),
             start_revision: request.revision,
             progress_notify: request.progress_notify,
+            filters: Vec::from_iter(request.excluded_type()),
             prev_kv: request.prev_kv,
         };
         Self {

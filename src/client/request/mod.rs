@@ -12,4 +12,4 @@ pub use kv::{
 };
 pub use range::HEALTH_KEY;
 pub(in crate::client) use range::RangeRequest;
-pub use watch::WatchRequest;
+pub use watch::{EventKind, WatchRequest};

@@ -1,5 +1,8 @@
 //! Requests of the Watch service.
 
+use clap::ValueEnum;
+use serde::{Deserialize, Serialize};
+
 use super::KeyRange;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -9,4 +12,13 @@ pub struct WatchRequest {
     pub revision: i64,
     pub prev_kv: bool,
     pub progress_notify: bool,
+    /// The server leaves out events of the other kind.
+    pub only: Option<EventKind>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ValueEnum)]
+#[serde(rename_all = "snake_case")]
+pub enum EventKind {
+    Put,
+    Delete,
 }

@@ -32,7 +32,7 @@ impl Watcher {
 }
 
 impl Watch {
-    /// The response that etcd would have sent; `None` if all events are of other keys.
+    /// The response that etcd would have sent; `None` if all events are left out.
     pub(super) fn response_of_kine(&self, mut response: WatchResponse) -> Option<WatchResponse> {
         let had_events = !response.events.is_empty();
         response.events.retain_mut(|event| {
@@ -46,7 +46,9 @@ impl Watch {
                 (kv.create_revision, kv.lease) = (0, 0);
                 kv.value.clear();
             }
+            // kine ignores filters.
             self.request.range.contains(&kv.key)
+                && self.request.excluded_type() != Some(event.r#type)
         });
         (!had_events || !response.events.is_empty()).then_some(response)
     }

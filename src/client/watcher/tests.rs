@@ -29,6 +29,7 @@ fn watcher(policy: RetryPolicy, revisions: &[i64]) -> Watcher {
             revision,
             prev_kv: false,
             progress_notify: false,
+            only: None,
         });
     }
     watcher

@@ -145,6 +145,7 @@ impl Waiting<'_> {
             revision: revision + 1,
             prev_kv: false,
             progress_notify: false,
+            only: None,
         });
         while !self.holders.is_empty() {
             self.show();

@@ -15,7 +15,8 @@ use crate::settings::context::Context;
 const EXAMPLES: &str = "\
 Examples:
   etcdtool lease list
-  etcdtool lease list -o jsonl | jq -r 'select(.keys == 0) | .id'";
+  etcdtool lease list --empty
+  etcdtool lease list --empty | etcdtool lease revoke -";
 
 /// Number of concurrent requests.
 const CONCURRENT: usize = 64;
@@ -25,9 +26,13 @@ const CONCURRENT: usize = 64;
 /// On a terminal, the table names the first keys of each lease.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
-pub struct ListArgs {}
+pub struct ListArgs {
+    /// List only leases without keys
+    #[arg(long)]
+    empty: bool,
+}
 
-pub async fn run(_: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let is_terminal = printer.is_terminal();
     let mut show = printer.list::<LeaseListOutput>()?;
     let only_ids = show.is_etcdctls();
@@ -36,6 +41,19 @@ pub async fn run(_: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Ou
     let mut response = listed.map_err(|error| error.etcdctl_code(exit::etcdctl::BAD_CONNECTION))?;
     if !only_ids {
         response.leases.sort_by_key(|lease| lease.id);
+    }
+    let is_wanted = |lease: &Lease| !args.empty || lease.keys == Some(0);
+    if only_ids && args.empty {
+        let (all, connection) = (std::mem::take(&mut response.leases), &connection);
+        let requests = all
+            .into_iter()
+            .map(async |it| (get(connection, it.id).await, it));
+        let mut answers = pin!(stream::iter(requests).buffered(CONCURRENT));
+        while let Some((answer, listed)) = answers.next().await {
+            if answer?.as_ref().is_some_and(is_wanted) {
+                response.leases.push(listed);
+            }
+        }
     }
     let mut leases = LeaseListOutput::from(response);
     leases.has_key_names = is_terminal;
@@ -50,7 +68,7 @@ pub async fn run(_: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Ou
         let mut answers = pin!(stream::iter(requests).buffered(CONCURRENT));
         while let Some(answer) = answers.next().await {
             progress.advance(1);
-            if let Some(lease) = answer? {
+            if let Some(lease) = answer?.filter(is_wanted) {
                 denied += usize::from(lease.keys.is_none());
                 show.item(&leases, &lease)?;
             }
@@ -66,7 +84,7 @@ pub async fn run(_: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Ou
 }
 
 /// Returns none for a lease that has expired meanwhile.
-async fn get(connection: &Connection, id: i64) -> Result<Option<Lease>> {
+pub(super) async fn get(connection: &Connection, id: i64) -> Result<Option<Lease>> {
     // Each request has a timeout of its own: all together may take longer.
     let read =
         async |keys| client::time_to_live(&connection.with_command_timeout(), id, keys).await;

@@ -7,6 +7,7 @@ pub mod list;
 pub mod lock;
 pub mod output;
 pub mod revoke;
+pub mod revoke_many;
 pub mod timetolive;
 
 use clap::Subcommand;

@@ -1,57 +1,67 @@
-//! `lease revoke`: revokes a lease.
+//! `lease revoke`: revokes leases.
 
 use clap::Args;
-use etcd_client::proto::PbLeaseRevokeResponse;
 
 use super::output::{LeaseRevokeOutput, LeaseTimetoliveOutput};
+use super::revoke_many::{self, revoke_lease};
 use crate::base::error::Result;
 use crate::base::{Outcome, counted};
-use crate::client::lease::{hex_id, lease_id, no_such_lease};
+use crate::client::lease::{hex_id, no_such_lease};
 use crate::client::{self, Connection};
-use crate::commands::shared::lost_response;
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, GuardOptions};
+use crate::settings::options::{Candidates, GuardOptions, LeaseArgument};
 
 const EXAMPLES: &str = "\
 Examples:
   etcdtool lease revoke 694d77aa9e38260f
-  etcdtool lease revoke 694d77aa9e38260f --dry-run   # show its keys";
+  etcdtool lease revoke 694d77aa9e38260f --dry-run   # show its keys
+  etcdtool lease list --empty | etcdtool lease revoke -
 
-/// Revoke a lease and delete its keys
+With several IDs or -, a lease that has keys is kept, and the exit code is 5; --with-keys revokes
+it, too. A lease that no longer exists is no error then.";
+
+/// Revoke leases and delete their keys
 ///
 /// Asks for confirmation on a terminal before it deletes more than one key.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct RevokeArgs {
-    /// Lease ID in hex
-    #[arg(value_parser = lease_id, add = Candidates::Leases)]
-    pub(crate) lease_id: i64,
+    /// Lease ID in hex; - reads IDs, or the lines of `lease list`, from standard input
+    #[arg(required = true, value_name = "LEASE_ID", value_parser = LeaseArgument::parse, add = Candidates::Leases)]
+    leases: Vec<LeaseArgument>,
+    /// Of several leases, also revoke those that have keys
+    #[arg(long)]
+    with_keys: bool,
     #[command(flatten)]
     guard: GuardOptions,
 }
 
-pub async fn run(args: &RevokeArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    if args.guard.dry_run {
-        return printer.run(dry_run(args.lease_id, cx)).await;
+impl RevokeArgs {
+    /// The ID, if it is the only argument.
+    pub(crate) fn single_id(&self) -> Option<i64> {
+        match self.leases.as_slice() {
+            [LeaseArgument::Id(id)] => Some(*id),
+            _ => None,
+        }
     }
-    printer.run(revoke(args, cx)).await
 }
 
-async fn revoke(args: &RevokeArgs, cx: &Context) -> Result<LeaseRevokeOutput> {
+pub async fn run(args: &RevokeArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    match args.single_id() {
+        Some(id) if args.guard.dry_run => printer.run(dry_run(id, cx)).await,
+        Some(id) => printer.run(revoke(id, args.guard, cx)).await,
+        None => revoke_many::run(&args.leases, args.with_keys, args.guard, cx, printer).await,
+    }
+}
+
+async fn revoke(id: i64, guard: GuardOptions, cx: &Context) -> Result<LeaseRevokeOutput> {
     let mut connection = cx.connection();
-    if cx.must_ask(args.guard) && ask(args.lease_id, &connection, cx).await? {
+    if cx.must_ask(guard) && ask(id, &connection, cx).await? {
         connection = cx.connection_after_question();
     }
-    let revoked = client::revoke_lease(&connection, args.lease_id).await;
-    let find_applied = async |reading: &Connection| {
-        let lease = client::time_to_live(reading, args.lease_id, false).await?;
-        Ok((lease.ttl < 0).then_some(PbLeaseRevokeResponse {
-            header: lease.header,
-        }))
-    };
-    let revoked = lost_response::recover(cx, &connection, revoked, find_applied).await?;
-    Ok(LeaseRevokeOutput::new(args.lease_id, &revoked))
+    let revoked = revoke_lease(id, &connection, cx).await?;
+    Ok(LeaseRevokeOutput::new(id, &revoked))
 }
 
 async fn dry_run(id: i64, cx: &Context) -> Result<LeaseTimetoliveOutput> {

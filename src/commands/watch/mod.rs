@@ -21,7 +21,7 @@ use self::watches::Watches;
 use crate::base::error::{Error, Result};
 use crate::base::golang::{duration, integer};
 use crate::base::{Outcome, process};
-use crate::client::request::{KeyRange, WatchRequest};
+use crate::client::request::{EventKind, KeyRange, WatchRequest};
 use crate::client::watcher::RetryPolicy;
 use crate::keys::watch::{CursorFile, Tracker};
 use crate::output::Printer;
@@ -35,6 +35,7 @@ const EXAMPLES: &str = "\
 Examples:
   etcdtool watch jobs/ --prefix
   etcdtool watch jobs/ --prefix --match 'jobs/*/state'
+  etcdtool watch services/ --prefix --only delete  # also expired keys
   etcdtool watch config --rev 4711 -o jsonl        # from that revision on
   etcdtool watch config -- sh -c 'systemctl reload app'
   etcdtool watch config/ --prefix --debounce 1s -- systemctl reload app
@@ -105,6 +106,14 @@ pub(crate) struct OneWatchArgs {
     /// Start at REVISION, which may be in the past
     #[arg(long, value_name = "REVISION", value_parser = integer::parse, default_value_t = 0, hide_default_value = true)]
     rev: i64,
+    /// Show only events of this TYPE
+    #[arg(
+        long,
+        value_name = "TYPE",
+        ignore_case = true,
+        conflicts_with = "interactive"
+    )]
+    only: Option<EventKind>,
     /// Show the previous value
     #[arg(long)]
     prev_kv: bool,
@@ -129,6 +138,7 @@ impl OneWatchArgs {
             revision: self.rev,
             prev_kv: self.prev_kv,
             progress_notify: self.progress_notify,
+            only: self.only,
         }
     }
 }
@@ -151,6 +161,11 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
         let message = "--resync needs all events of the range: remove --match and --grep";
         return Err(Error::usage(message));
     }
+    if watch.only.is_some() && args.resync {
+        return Err(Error::usage(
+            "--resync needs all events of the range: remove --only",
+        ));
+    }
     let mut requests = watch.requests(cx)?;
     if args.resync && matches!(printer.requested_format(), Format::Etcdctl(_)) {
         return Err(Error::usage(
@@ -169,7 +184,8 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
             let before = ranges.iter().filter(|it| it.key() < request.range.key());
             let number = before.count() + 1;
             let path = args.cursor.as_ref().map(|file| cursor_path(file, number));
-            let cursor = path.map(|path| CursorFile::open(&path, &request.range));
+            let cursor =
+                path.map(|path| CursorFile::open(&path, &request.range)?.for_events(request.only));
             cursor.transpose()
         });
         // All files are checked before anything is sent.

@@ -167,6 +167,7 @@ async fn follow(args: &WaitArgs, found: &mut WaitOutput, cx: &Context) -> Result
         revision: found.header.revision + 1,
         prev_kv: false,
         progress_notify: false,
+        only: None,
     });
     loop {
         let response = watcher.next().await?.response;

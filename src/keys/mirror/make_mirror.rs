@@ -52,6 +52,7 @@ impl MakeMirror<'_> {
             revision,
             prev_kv: false,
             progress_notify: false,
+            only: None,
         });
         loop {
             let message = watcher.next().await?;

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files::{Draft, Locked};
-use crate::client::request::KeyRange;
+use crate::client::request::{EventKind, KeyRange};
 
 const FORMAT: &str = "etcdtool watch cursor 1";
 
@@ -22,6 +22,9 @@ pub(super) struct Position {
     cluster_id: String,
     key: Bytes,
     range_end: Option<Bytes>,
+    /// The only kind of events that was delivered up to the position.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) only: Option<EventKind>,
     /// The latest raft term that was seen, or 0. The term restarts in a cluster that was restored from a snapshot.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub(super) raft_term: u64,
@@ -57,6 +60,7 @@ impl Position {
             cluster_id: format!("{cluster_id:x}"),
             key: range.key().into(),
             range_end: range.end().map(Bytes::from),
+            only: None,
             raft_term: 0,
             next_revision,
         }
@@ -91,6 +95,16 @@ impl CursorFile {
             .map_err(|error| unusable(path, &error.to_string()))?;
         let saved = bytes.map(|bytes| read(path, &bytes, range)).transpose()?;
         Ok(Self { file, saved })
+    }
+
+    /// Fails if the position has passed events that were left out then, and are wanted now.
+    pub fn for_events(self, only: Option<EventKind>) -> Result<Self> {
+        let saved = self.saved.as_ref().and_then(|position| position.only);
+        if saved.is_some() && saved != only {
+            let reason = "it belongs to a watch with another --only, which has skipped events";
+            return Err(unusable(self.file.path(), reason));
+        }
+        Ok(self)
     }
 
     pub(super) fn save(&self, position: &Position) -> Result<()> {

@@ -57,6 +57,7 @@ impl Tracker {
             }
         };
         position.raft_term = start.raft_term;
+        position.only = request.only;
         let next = position.next_revision;
         request.revision = next;
         let shows_progress = request.progress_notify;

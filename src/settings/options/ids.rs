@@ -1,5 +1,6 @@
 use crate::base::golang::integer;
 use crate::base::golang::quote::quote;
+use crate::client::lease::lease_id;
 
 /// A lease ID as etcdctl takes it: without 0x.
 pub fn etcdctls_lease_id(text: &str) -> Result<i64, String> {
@@ -21,4 +22,21 @@ pub fn member_id(text: &str) -> Result<u64, String> {
             quote(text.as_bytes())
         )
     })
+}
+
+/// An argument of `lease revoke`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LeaseArgument {
+    Id(i64),
+    /// `-`: the IDs are on standard input.
+    Stdin,
+}
+
+impl LeaseArgument {
+    pub fn parse(text: &str) -> Result<Self, String> {
+        match text {
+            "-" => Ok(Self::Stdin),
+            id => lease_id(id).map(Self::Id),
+        }
+    }
 }

@@ -1,5 +1,6 @@
 //! Key range arguments and flags.
 
+use std::collections::HashSet;
 use std::ffi::OsString;
 
 use clap::Args;
@@ -40,7 +41,7 @@ impl KeyRangeOptions {
 #[derive(Args, Clone, Debug)]
 pub struct ReadRangeOptions {
     /// Key, or first key of the range
-    #[arg(required_unless_present = "readable", add = Candidates::Keys)]
+    #[arg(required_unless_present_any = ["readable", "each"], add = Candidates::Keys)]
     key: Option<OsString>,
     /// End of the range, not included
     #[arg(conflicts_with_all = ["prefix", "from_key"], add = Candidates::Keys)]
@@ -54,11 +55,26 @@ pub struct ReadRangeOptions {
     /// Leave out keys that the user may not read
     #[arg(long, conflicts_with_all = ["from", "at", "limit", "order", "sort_by"])]
     pub readable: bool,
+    /// Read each KEY, all as of one revision
+    #[arg(long, value_name = "KEY", num_args = 1.., add = Candidates::Keys,
+        conflicts_with_all = ["key", "prefix", "from_key", "readable", "limit", "order", "sort_by"])]
+    each: Vec<OsString>,
 }
 
 impl ReadRangeOptions {
-    /// The keys that the flags ask for.
+    /// The keys of `--each` in their order, each once.
+    pub fn each(&self) -> Vec<Vec<u8>> {
+        let mut seen = HashSet::new();
+        let keys = self.each.iter().filter(|key| seen.insert(*key));
+        keys.map(bytes_of).collect()
+    }
+
+    /// The keys that the flags ask for; with `--each`, the smallest range that has them.
     pub fn range(&self) -> KeyRange {
+        let each = self.each();
+        if let (Some(first), Some(last)) = (each.iter().min(), each.iter().max()) {
+            return KeyRange::between(first.as_slice(), [last.as_slice(), b"\0"].concat());
+        }
         match &self.key {
             Some(key) => range(key, self.range_end.as_ref(), self.prefix, self.from_key),
             None => KeyRange::prefix(""),

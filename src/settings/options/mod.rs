@@ -25,7 +25,7 @@ pub use exported_range::ExportedRangeOptions;
 pub use filter::FilterOptions;
 pub use global::GlobalOptions;
 pub use guard::GuardOptions;
-pub use ids::{etcdctls_lease_id, member_id};
+pub use ids::{LeaseArgument, etcdctls_lease_id, member_id};
 pub use implied_prefix::ImpliedPrefix;
 pub use key_range::{KeyRangeOptions, ReadRangeOptions};
 pub use metrics::MetricsOptions;

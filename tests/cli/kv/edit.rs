@@ -1,5 +1,7 @@
 //! `edit`: an editor changes a value, also while other clients do.
 
+mod filter;
+
 use std::path::Path;
 
 use rustix::process::Signal;

@@ -2,9 +2,12 @@
 
 mod stream;
 
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+
 use super::formats::transcript;
 use crate::support::{
-    Servers, Terminal, drop_in, etcdctl, file, revision, run, stdout_of, tool, words,
+    Proxy, put, txn_from_stdin, Servers, Terminal, drop_in, etcdctl, file, revision, run, stdout_of, tool, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -267,4 +270,45 @@ fn listings_without_values_have_the_lease() {
 #[test]
 fn get_in_every_format() {
     insta::assert_snapshot!(transcript("get"));
+}
+
+#[test]
+fn get_each_reads_the_given_keys_in_their_order() {
+    SERVERS.each(|server| {
+        let first = put(server, "each/a", "1");
+        for line in ["put each/b 2", "put each/c 3", "put each/a 4"] {
+            run(server, line).expect(0);
+        }
+        let get = |line: &str| stdout_of(server, &format!("get {line}"));
+        assert_eq!(get("--each each/c each/none each/a each/c"), "each/c\n3\neach/a\n4\n");
+        assert_eq!(get(&format!("--each each/c each/a --rev {first}")), "each/a\n1\n");
+        assert_eq!(get("--each each/a each/c --count-only"), "2\n");
+        assert_eq!(get("each/a each/c --keys-only"), "each/a\neach/b\n");
+        let document = run(server, "get --each each/a each/c -o json").json();
+        crate::schema::check("get", &document);
+        assert_eq!(document["count"], 2);
+        run(server, "get --each each/a each/none --exit-code").expect(4);
+        run(server, "get each/a --each each/b").expect(2);
+        txn_from_stdin(server, "\nget --each a b\n\n\n").expect(2);
+    });
+}
+
+#[test]
+fn get_each_ignores_writes_between_its_reads() {
+    let server = SERVERS.newest();
+    for key in ["once/a", "once/b"] {
+        put(server, key, "0");
+    }
+    // Both keys change before each piece of a request or a response.
+    let writes = Arc::new(AtomicUsize::new(1));
+    let url = Proxy::gated(&server.endpoints[0], move |_| {
+        let number = writes.fetch_add(1, Ordering::SeqCst);
+        let text = format!("\nput once/a {number}\nput once/b {number}\n\n\n");
+        txn_from_stdin(server, &text);
+    })
+    .url();
+    let line = format!("get --each once/a once/b --print-value-only --command-timeout 1m --dial-timeout 1m --endpoints {url}");
+    let values = stdout_of(server, &line);
+    let (a, b) = values.trim().split_once('\n').unwrap();
+    assert_eq!(a, b);
 }

@@ -1,5 +1,7 @@
 //! `put`: sources of the value, leases, and conditions.
 
+mod keep_alive;
+
 use super::formats::transcript;
 use crate::support::{Cluster, Servers, Terminal, etcdctl, revision, run, stdout_of, tool};
 
@@ -148,4 +150,17 @@ fn put_says_on_a_terminal_that_it_reads_the_value() {
 #[test]
 fn put_in_every_format() {
     insta::assert_snapshot!(transcript("put"));
+}
+
+#[test]
+fn put_dry_run_shows_the_change_and_writes_nothing() {
+    let server = SERVERS.newest();
+    run(server, "put dry/a old").expect(0);
+    let shown = run(server, "put dry/a new --ttl 9 --keep-alive --dry-run -o json -- false");
+    let shown = shown.expect(0).json();
+    assert_eq!([&shown["old"]["value"], &shown["new"]["value"]], ["old", "new"]);
+    run(server, "put dry/a new --if-absent --dry-run").expect(5);
+    run(server, "put dry/b --ignore-value --dry-run").expect(4);
+    tool(server, ["txn"]).stdin("\nput dry/a new --dry-run\n\n\n").run().expect(2);
+    assert_eq!(stdout_of(server, "get dry/ --prefix"), "dry/a\nold\n");
 }

@@ -1,7 +1,7 @@
 //! `lease revoke`
 
 use super::{SERVERS, grant, grant_with_keys};
-use crate::support::{Cluster, Terminal, etcdctl, run, tool, versions, wait_for, words};
+use crate::support::{Cluster, Terminal, drop_in, stdout_of, newest, grant_leases, etcdctl, run, tool, versions, wait_for, words};
 
 #[test]
 fn revoked_lease_deletes_its_keys() {
@@ -80,4 +80,39 @@ fn lease_revoke_asks_for_confirmation_if_there_are_keys() {
     let other = grant_with_keys(server, "unasked/", 3);
     run(server, &format!("lease revoke {other} --yes")).expect(0);
     run(server, "lease revoke 1234 --dry-run").expect(4);
+}
+
+#[test]
+fn empty_leases_are_revoked_unless_they_have_got_keys() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    grant_leases(&server, 200, 1000);
+    let (used, late) = (grant_with_keys(&server, "used/", 1), grant(&server, "1000"));
+    let empty = stdout_of(&server, "lease list --empty");
+    assert_eq!(empty.lines().count(), 201);
+    assert!(stdout_of(&server, "lease list --empty -w simple").starts_with("found 201 "));
+    run(&server, &format!("put late v --lease {late}")).expect(0);
+    let revoke = |flags: &str, input: &str| {
+        tool(&server, words(&format!("lease revoke - {flags}"))).stdin(input).run()
+    };
+    revoke("", &format!("{empty}no ID\n")).expect(2);
+    revoke("--dry-run", &empty).expect(5);
+    assert_eq!(stdout_of(&server, "lease list").lines().count(), 202);
+    let revoked = revoke("-o json", &empty).expect(5).json();
+    crate::schema::check("lease-revoke-many", &revoked);
+    assert_eq!(stdout_of(&server, "lease list").lines().count(), 2);
+    run(&server, "get late --exit-code").expect(0);
+    revoke("", "").expect(0);
+    let line = format!("lease revoke {used} 1234 {late} {used} --with-keys");
+    let expected = format!("lease {used} revoked\nlease 0000000000001234 not found\nlease {late} revoked\n");
+    assert_eq!(stdout_of(&server, &line), expected);
+}
+
+#[test]
+fn etcdctl_revokes_only_one_lease() {
+    let server = SERVERS.newest();
+    for line in ["lease revoke 1 2", "lease revoke -", "lease revoke 1 zz"] {
+        let ours = drop_in(server, words(line)).run();
+        let theirs = etcdctl(&server.version, server, words(line)).run();
+        assert_eq!(ours.snapshot(), theirs.snapshot());
+    }
 }

@@ -216,6 +216,7 @@ fn abbreviations_outlive_new_commands() {
         ("snapshot sa -h", "snapshot save"),
         ("snapshot r -h", "snapshot restore"),
         ("snapshot re -h", "snapshot restore"),
+        ("check d -h", "check datascale"),
         ("h -h", "help"),
         ("mi -h", "mirror"),
         ("member re -h", "member remove"),

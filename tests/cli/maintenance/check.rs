@@ -1,5 +1,7 @@
 //! `check perf` and `check datascale`.
 
+mod disk;
+
 use rustix::process::Signal;
 
 use crate::support::{

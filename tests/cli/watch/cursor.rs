@@ -439,3 +439,29 @@ fn watch_continues_if_a_proxy_shares_it() {
         assert_eq!(lines(&mut both, 3), ["PUT", "shared/b/2", "2"]);
     });
 }
+
+#[test]
+fn only_selects_events_and_is_part_of_the_cursor() {
+    SERVERS.each_deployment(|server| {
+        let folder = folder();
+        let cursor = folder.path().join("at");
+        let first = put(server, "only/a", "1");
+        run(server, "del only/a").expect(0);
+        put(server, "only/b", "2");
+        let line = format!("watch only/ --prefix --rev {first} --only");
+        let mut puts = Running::start(tool(server, words(&format!("{line} put"))));
+        assert_eq!(lines(&mut puts, 6), ["PUT", "only/a", "1", "PUT", "only/b", "2"]);
+        let deletions = || Running::start(watch(server, &format!("{line} delete"), &cursor));
+        let mut running = deletions();
+        assert_eq!(lines(&mut running, 3), ["DELETE", "only/a", ""]);
+        assert_eq!(running.signal(Signal::TERM).1, "");
+        run(server, "del only/b").expect(0);
+        let mut running = deletions();
+        assert_eq!(lines(&mut running, 3), ["DELETE", "only/b", ""]);
+        assert_eq!(running.signal(Signal::TERM).1, "");
+        for flags in ["", "--only put", "--only delete --resync"] {
+            let other = watch(server, &format!("watch only/ --prefix {flags}"), &cursor);
+            assert!(other.run().expect(2).stderr_text().contains("--only"));
+        }
+    });
+}

@@ -4,19 +4,19 @@ use std::io::{self, Write};
 
 use clap::Args;
 use etcd_client::MemberAddOptions;
-use etcd_client::proto::{PbMember, PbMemberAddResponse};
+use etcd_client::proto::{PbMember, PbMemberAddResponse, PbResponseHeader};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::change::ChangeOptions;
 use super::output::Member;
 use super::waiting::{Waiting, is_unsettled};
-use crate::base::error::{Error, Result};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::golang::quote::quote;
 use crate::base::{Outcome, printable, unix_word};
-use crate::client::Connection;
+use crate::client::{Connection, list_members};
 use crate::cluster::plan::Plan;
-use crate::cluster::{Survey, peer_urls};
+use crate::cluster::{Survey, naming, peer_urls};
 use crate::commands::shared::lost_response;
 use crate::output::etcdctl::{self, json};
 use crate::output::{Header, Output, Printer, Table, Text, table};
@@ -27,6 +27,7 @@ const EXAMPLES: &str = "\
 Examples:
   etcdtool member add m4 --peer-urls http://10.0.0.4:2380 --learner
   etcdtool member add m4 --peer-urls http://10.0.0.4:2380 --dry-run
+  etcdtool member add m4 --peer-urls http://10.0.0.4:2380 --if-absent
   etcdtool member add m4 --peer-urls http://10.0.0.4:2380 > m4.env
   set -a; . ./m4.env             # on the new member's machine
   etcd --listen-peer-urls http://10.0.0.4:2380 ...
@@ -52,6 +53,9 @@ pub struct AddArgs {
     /// Add it as a learner, which has no vote until it is promoted
     #[arg(long)]
     pub(crate) learner: bool,
+    /// If a member has these peer URLs already, only print its variables
+    #[arg(long)]
+    if_absent: bool,
     #[command(flatten)]
     change: ChangeOptions,
 }
@@ -59,7 +63,20 @@ pub struct AddArgs {
 pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let urls = peer_urls::parse(&args.peer_urls)?;
     args.change.check_format::<MemberAddOutput>(printer)?;
-    let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
+    let survey = match Survey::before_change(cx.connector(), cx.connector().deadline()).await {
+        Ok(survey) => survey,
+        // A voter that was added and has not started can cost the quorum.
+        Err(error) if error.kind() == Kind::Unreachable => {
+            return show_if_listed(args, &urls, error, cx, printer).await;
+        }
+        Err(error) => return Err(error),
+    };
+    let members = survey.members.iter().map(|it| it.member.clone());
+    if args.if_absent
+        && let Some(existing) = find(&urls, survey.header, members.collect())
+    {
+        return show_existing(args, existing, cx, printer);
+    }
     let before = Vec::from_iter(survey.members.iter().map(|it| it.member.id));
     let plan = Plan::add(survey, &args.name, &urls, args.learner);
     let Some(deadline) = args.change.confirm(&plan, cx, printer)? else {
@@ -70,10 +87,79 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
         async |connection: &Connection| add(&urls, args.learner, &before, connection, cx).await;
     let response = Waiting::for_change(&plan, cx)
         .repeat(&connection, cx, is_unsettled, add)
-        .await?;
+        .await;
+    let response = match response {
+        Ok(response) => response,
+        // A concurrent run may have added the member.
+        Err(error) => return show_if_listed(args, &urls, error, cx, printer).await,
+    };
     let added = MemberAddOutput::new(&args.name, &args.peer_urls, response);
     cx.reporter().status(&added.sentence());
     printer.print(&added)?;
+    Ok(Outcome::DONE)
+}
+
+/// The member with exactly these peer URLs, as if it had just been added.
+fn find(
+    urls: &[String],
+    header: Option<PbResponseHeader>,
+    members: Vec<PbMember>,
+) -> Option<PbMemberAddResponse> {
+    let member = members.iter().find(|it| lost_response::is_at(it, urls))?;
+    Some(PbMemberAddResponse {
+        header,
+        member: Some(member.clone()),
+        members,
+    })
+}
+
+/// Returns the error, unless --if-absent is given and the list of the connected member has the new one.
+async fn show_if_listed(
+    args: &AddArgs,
+    urls: &[String],
+    error: Error,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    if args.if_absent
+        && let Ok(list) = list_members(&cx.connection().with_command_timeout(), false).await
+        && let Some(existing) = find(urls, list.header, list.members)
+    {
+        return show_existing(args, existing, cx, printer);
+    }
+    Err(error)
+}
+
+/// Prints the variables of a member that was added before. Fails if it has another name.
+fn show_existing(
+    args: &AddArgs,
+    existing: PbMemberAddResponse,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    let member = existing.member.clone().unwrap_or_default();
+    let name = naming::name(&member);
+    // A member gets its name at its first start.
+    let has_started = !member.name.is_empty();
+    if has_started && member.name != args.name {
+        let error = Error::usage(format!("--peer-urls: member {name} has the same URL"));
+        return Err(error.hint("use that name, or other peer URLs"));
+    }
+    cx.reporter().status(&format!(
+        "member {name} exists already: nothing was changed"
+    ));
+    if has_started {
+        cx.reporter().status("it has started before, and needs its data directory; without one, use 'member replace'");
+    }
+    if member.is_learner && !args.learner {
+        cx.reporter().warn(&format!(
+            "member {name} is a learner: 'member promote' makes it a voter"
+        ));
+    }
+    printer.print(&MemberAddOutput {
+        added: false,
+        ..MemberAddOutput::new(&args.name, &args.peer_urls, existing)
+    })?;
     Ok(Outcome::DONE)
 }
 
@@ -102,6 +188,8 @@ pub(super) async fn add(
 pub struct MemberAddOutput {
     /// Response header.
     header: Header,
+    /// Whether the member was added; false if `--if-absent` has found it.
+    added: bool,
     /// The new member; its name is empty until it starts.
     member: Option<Member>,
     /// All members, in etcd's order.
@@ -143,6 +231,7 @@ impl MemberAddOutput {
         };
         Self {
             header: response.header.into(),
+            added: true,
             member: response.member.map(Member::from),
             members: response.members.into_iter().map(Member::from).collect(),
             environment,

@@ -88,10 +88,16 @@ impl ChangeOptions {
     ) -> Result<Option<Deadline>> {
         let refusal = plan.refusal();
         let asks = !self.guard.dry_run && cx.must_ask(self.guard);
-        match plan.name_conflict() {
-            Some(warning) if asks => cx.reporter().warn_always(&warning),
-            Some(warning) => cx.reporter().warn(&warning),
-            None => {}
+        for warning in plan
+            .name_conflict()
+            .into_iter()
+            .chain(plan.client_url_conflict())
+        {
+            if asks {
+                cx.reporter().warn_always(&warning);
+            } else {
+                cx.reporter().warn(&warning);
+            }
         }
         if self.guard.dry_run {
             plan.check_peer_urls()?;

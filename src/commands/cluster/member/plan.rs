@@ -10,7 +10,7 @@ use crate::base::{counted, printable};
 use crate::client::MAJORITY;
 use crate::cluster::plan::Plan;
 use crate::cluster::quorum::{PlannedChange, Quorum, Refusal, Warning};
-use crate::cluster::{Presence, naming};
+use crate::cluster::{Presence, naming, peer_urls};
 use crate::output::{Cell, Id, Output, Table, Text, table};
 
 impl Plan {
@@ -19,6 +19,21 @@ impl Plan {
             let name = printable(self.member.name.as_bytes());
             format!("another member has the name {name}, so etcd will not start with the printed variables; choose another name, or use 'member replace' for a dead member")
         })
+    }
+
+    /// The warning for a new peer URL at which another member serves clients.
+    pub fn client_url_conflict(&self) -> Option<String> {
+        let urls = match self.change {
+            PlannedChange::AddVoter | PlannedChange::AddLearner => &self.member.peer_ur_ls,
+            _ => self.new_urls.as_ref()?,
+        };
+        let members = self.survey.members.iter().map(|it| &it.member);
+        let others = Vec::from_iter(members.filter(|it| it.id != self.member.id));
+        let (url, owner) = peer_urls::find_client_url(urls, &others)?;
+        let (url, owner) = (printable(url.as_bytes()), naming::name(owner));
+        Some(format!(
+            "{url} is a client URL of member {owner}: --peer-urls needs the address of the new member, usually with port 2380"
+        ))
     }
 
     /// Why the change needs `--force`.

@@ -49,6 +49,7 @@ impl Live {
                 revision,
                 prev_kv: false,
                 progress_notify: false,
+                only: None,
             });
         }
         Self {

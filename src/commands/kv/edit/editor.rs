@@ -5,11 +5,12 @@ use std::ffi::OsString;
 use std::fs;
 use std::io::Write;
 
-use super::folder::{Folder, PREFIX};
 use crate::base::error::{Error, Result, Stage};
 use crate::base::files::private;
-use crate::base::process;
+use crate::base::process::{self, TemporaryFolder};
 
+/// The start of the names of temporary files and folders.
+const PREFIX: &str = "etcdtool-edit-";
 /// The system has it.
 const DEFAULT: &str = if cfg!(windows) { "notepad" } else { "vi" };
 
@@ -54,7 +55,8 @@ impl Editor {
     /// Opens the text in the editor, and returns the saved text.
     pub(super) async fn edit(&mut self, text: &str) -> Result<String> {
         self.text.get_or_insert_with(|| text.to_owned());
-        let folder = Folder::create();
+        // Editors write swap and backup files beside the file.
+        let folder = TemporaryFolder::create(&env::temp_dir(), PREFIX);
         let folder = folder.map_err(|error| failed("cannot create a temporary folder", &error))?;
         let path = folder.path().join(format!("value{}", self.suffix));
         let unusable = |error| failed(&format!("cannot use {}", path.display()), &error);

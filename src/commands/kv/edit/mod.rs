@@ -1,7 +1,7 @@
-//! `edit`: changes a value in the user's editor.
+//! `edit`: changes a value in the user's editor, or with a filter.
 
 mod editor;
-mod folder;
+mod filter;
 mod merge;
 mod step;
 
@@ -12,8 +12,9 @@ use clap::Args;
 
 use super::put::output::PutOutput;
 use crate::base::Outcome;
-use crate::base::error::Result;
+use crate::base::error::{Error, Result};
 use crate::output::Printer;
+use crate::output::diff::DiffOutput;
 use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions, OutputChoice, bytes_of};
@@ -25,63 +26,93 @@ Examples:
   etcdtool edit config
   EDITOR='code --wait' etcdtool edit config
   EDITOR='sed -i s/debug/info/' etcdtool edit config --yes
+  etcdtool edit config -- jq '.port = 81'
+  etcdtool edit counter -- awk '{ print $1 + 1 }'
 
 VISUAL or EDITOR is the editor, by default vi, and notepad on Windows. The key keeps its lease.
 JSON in one line opens indented, except in scripts and with --yes, and is written back in one line.
-If another client changes the value meanwhile, the editor opens again with both versions.";
+If another client changes the value meanwhile, the editor opens again with both versions.
 
-/// Change a value in an editor
+FILTER gets the value on standard input and prints the new one. It runs again if another client
+changes the key meanwhile. Nothing is written if FILTER fails or prints nothing.";
+
+/// Change a value in an editor, or with a filter
 ///
 /// Shows the change and asks on a terminal before it writes the value.
 #[derive(Args, Clone, Debug)]
-#[command(after_help = EXAMPLES)]
+#[command(after_help = EXAMPLES, override_usage = "etcdtool edit [OPTIONS] <KEY> [-- <FILTER>...]")]
 pub struct EditArgs {
     /// Key
-    #[arg(add = Candidates::Keys)]
-    key: OsString,
-    /// Don't ask for confirmation
-    #[arg(short, long)]
-    yes: bool,
+    #[arg(required_unless_present = "filter", add = Candidates::Keys)]
+    key: Option<OsString>,
+    /// Pass the value through this command instead of an editor
+    #[arg(last = true, value_name = "FILTER")]
+    filter: Vec<OsString>,
+    #[command(flatten)]
+    guard: GuardOptions,
 }
 
 impl EditArgs {
     fn asks(&self, cx: &Context) -> bool {
-        cx.must_ask(GuardOptions {
-            yes: self.yes,
-            dry_run: false,
-        })
+        cx.must_ask(self.guard)
+    }
+
+    /// The key and the filter. A key that looks like a flag follows `--` itself.
+    fn key_and_filter(&self) -> Result<(Vec<u8>, &[OsString])> {
+        match (&self.key, self.filter.as_slice()) {
+            (Some(key), filter) => Ok((bytes_of(key), filter)),
+            (None, [key]) => Ok((bytes_of(key), &[])),
+            (None, [key, separator, filter @ ..]) if separator == "--" => {
+                Ok((bytes_of(key), filter))
+            }
+            (None, _) => Err(Error::usage("the key is missing").hint("write the key before --")),
+        }
     }
 }
 
 pub async fn run(args: &EditArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    printer.check::<PutOutput>()?;
-    let mut edit = Edit::open(&bytes_of(&args.key), &cx.connection()).await?;
+    if args.guard.dry_run {
+        printer.check::<DiffOutput>()?;
+    } else {
+        printer.check::<PutOutput>()?;
+    }
+    let (key, filter) = args.key_and_filter()?;
+    if !filter.is_empty() {
+        return filter::run(args, &key, filter, cx, printer).await;
+    }
+    let mut edit = Edit::open(&key, &cx.connection()).await?;
     // The editor of a script, such as sed, expects the stored text.
     if !args.asks(cx) {
         edit.keep_layout();
     }
     match write(args, &mut edit, cx, printer).await {
         Ok(Some(put)) => printer.print(&put).map(|()| Outcome::DONE),
-        Ok(None) => {
-            cx.reporter().status(SAME);
-            Ok(Outcome::DONE)
-        }
+        Ok(None) => Ok(Outcome::DONE),
         Err(error) => Err(edit.keep_text(error)),
     }
 }
 
-/// Returns none if the text was not changed.
+/// Returns none if nothing was written.
 async fn write(
     args: &EditArgs,
     edit: &mut Edit,
     cx: &Context,
-    printer: &Printer,
+    printer: &mut Printer,
 ) -> Result<Option<PutOutput>> {
     loop {
         let Some(value) = edit.change().await? else {
+            cx.reporter().status(SAME);
             return Ok(None);
         };
-        confirm(args, edit, &value, cx, printer)?;
+        if !confirm(
+            args,
+            &edit.difference(&value),
+            edit.mistake(&value),
+            cx,
+            printer,
+        )? {
+            return Ok(None);
+        }
         let connection = cx.connection_after_question();
         if let Some(put) = edit.write(&value, &connection).await? {
             return Ok(Some(put));
@@ -90,26 +121,28 @@ async fn write(
     }
 }
 
-/// Shows the change and asks on a terminal. Warns if the document has become invalid.
+/// Shows the change and asks on a terminal. Warns of a `mistake` in the document. Returns false with --dry-run.
 fn confirm(
     args: &EditArgs,
-    edit: &Edit,
-    value: &str,
+    difference: &DiffOutput,
+    mistake: Option<String>,
     cx: &Context,
-    printer: &Printer,
-) -> Result<()> {
-    let asks = args.asks(cx);
-    if asks {
+    printer: &mut Printer,
+) -> Result<bool> {
+    let asks = args.asks(cx) && !args.guard.dry_run;
+    if args.guard.dry_run {
+        printer.print(difference)?;
+    } else if asks {
         let plain = Format::Ours(OutputChoice::Plain);
         let color = printer.is_colorful();
         let mut printer = Printer::new(Box::new(io::stderr()), plain, false, color, true);
-        printer.print(&edit.difference(value))?;
+        printer.print(difference)?;
     }
-    if let Some(mistake) = edit.mistake(value) {
+    if let Some(mistake) = mistake {
         cx.reporter().warn_always(&mistake);
     }
     if asks {
         cx.agree(QUESTION)?;
     }
-    Ok(())
+    Ok(!args.guard.dry_run)
 }

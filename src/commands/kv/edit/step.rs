@@ -1,6 +1,6 @@
 //! The steps of an edit: open the value, change it in the editor, and write it unless another client has changed it.
 
-use etcd_client::proto::PbKeyValue;
+use etcd_client::proto::{PbKeyValue, PbResponseHeader};
 
 use super::editor::Editor;
 use super::merge::{has_markers, merge};
@@ -34,7 +34,7 @@ pub(crate) struct Edit {
 
 impl Edit {
     pub(crate) async fn open(key: &[u8], connection: &Connection) -> Result<Self> {
-        let current = read(key, connection).await?;
+        let (current, _) = read(key, connection).await?;
         let syntax = Syntax::of(text_of(&current)?);
         let extension = syntax.map_or_else(|| "txt".to_owned(), |it| it.name().to_lowercase());
         Ok(Self {
@@ -87,25 +87,12 @@ impl Edit {
     }
 
     pub(crate) fn difference(&self, value: &str) -> DiffOutput {
-        let new = PbKeyValue {
-            value: value.as_bytes().to_vec(),
-            ..self.current.clone()
-        };
-        DiffOutput {
-            difference: KeyDifference {
-                old: Some(self.current.clone()),
-                new: Some(new),
-            },
-            with_values: true,
-        }
+        difference(&self.current, value.as_bytes())
     }
 
     /// The first mistake in a document that was valid before.
     pub(crate) fn mistake(&self, value: &str) -> Option<String> {
-        let syntax = self.syntax?;
-        let mistake = syntax.check(value).err()?;
-        let name = syntax.name();
-        Some(format!("the value is no longer valid {name}: {mistake}"))
+        mistake(self.syntax?, value)
     }
 
     /// Writes the value. Returns none if another client has changed it: the editor then opens both versions.
@@ -114,15 +101,7 @@ impl Edit {
         value: &str,
         connection: &Connection,
     ) -> Result<Option<PutOutput>> {
-        let request = PutRequest {
-            key: self.current.key.clone(),
-            value: value.as_bytes().to_vec(),
-            ignore_lease: true,
-            ..PutRequest::default()
-        };
-        let unchanged = CompareTarget::ModRevision(self.current.mod_revision);
-        let conditions = [condition::equal(&self.current.key, unchanged)];
-        let put = put_if(connection, &request, &conditions, &FenceOptions::default()).await?;
+        let put = put_if_unchanged(&self.current, value.as_bytes(), connection).await?;
         if put.written {
             return Ok(Some(put));
         }
@@ -147,23 +126,71 @@ impl Edit {
     }
 }
 
-async fn read(key: &[u8], connection: &Connection) -> Result<PbKeyValue> {
+pub(super) fn difference(current: &PbKeyValue, value: &[u8]) -> DiffOutput {
+    let new = PbKeyValue {
+        value: value.to_vec(),
+        ..current.clone()
+    };
+    DiffOutput {
+        difference: KeyDifference {
+            old: Some(current.clone()),
+            new: Some(new),
+        },
+        with_values: true,
+    }
+}
+
+/// The first mistake in a document.
+pub(super) fn mistake(syntax: Syntax, value: &str) -> Option<String> {
+    let mistake = syntax.check(value).err()?;
+    let name = syntax.name();
+    Some(format!("the value is no longer valid {name}: {mistake}"))
+}
+
+/// Writes the value unless the key has changed. The key keeps its lease.
+pub(super) async fn put_if_unchanged(
+    current: &PbKeyValue,
+    value: &[u8],
+    connection: &Connection,
+) -> Result<PutOutput> {
+    let request = PutRequest {
+        key: current.key.clone(),
+        value: value.to_vec(),
+        ignore_lease: true,
+        ..PutRequest::default()
+    };
+    let unchanged = CompareTarget::ModRevision(current.mod_revision);
+    let conditions = [condition::equal(&current.key, unchanged)];
+    put_if(connection, &request, &conditions, &FenceOptions::default()).await
+}
+
+pub(super) async fn read(
+    key: &[u8],
+    connection: &Connection,
+) -> Result<(PbKeyValue, Option<PbResponseHeader>)> {
     let found = connection.kv().await?.get(key, None).await?.0;
     let missing = || {
         let message = format!("no such key: '{}'", printable(key));
         Error::new(Kind::NotFound, message).hint("`etcdtool put` creates keys")
     };
-    found.kvs.into_iter().next().ok_or_else(missing)
+    let current = found.kvs.into_iter().next().ok_or_else(missing)?;
+    Ok((current, found.header))
 }
 
-fn text_of(kv: &PbKeyValue) -> Result<&str> {
-    let key = printable(&kv.key);
+pub(super) fn refuse_object(kv: &PbKeyValue) -> Result<()> {
     if kv.key.starts_with(b"/") && is_object(&kv.value) {
+        let key = printable(&kv.key);
         let message =
             format!("'{key}' is a Kubernetes object, which only its API server may change");
         return Err(Error::usage(message).hint("use kubectl edit"));
     }
+    Ok(())
+}
+
+fn text_of(kv: &PbKeyValue) -> Result<&str> {
+    refuse_object(kv)?;
     std::str::from_utf8(&kv.value).map_err(|_| {
+        let key = printable(&kv.key);
         let message = format!("the value of '{key}' is binary");
         Error::usage(message).hint("get --raw and put --file copy it to a file and back")
     })

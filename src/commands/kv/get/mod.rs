@@ -7,11 +7,11 @@ use clap::Args;
 use self::output::{GetOutput, GetStyle};
 use super::shared::missing;
 use super::shared::readable::readable;
-use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::golang::{boolean, integer};
+use crate::base::{Outcome, counted};
 use crate::client::Pair;
-use crate::client::request::GetRequest;
+use crate::client::request::{GetRequest, KeyRange};
 use crate::keys::{Purpose, ReadMode, Scan, ScanOptions};
 use crate::output::{Printer, ShowList};
 use crate::settings::Format;
@@ -24,6 +24,7 @@ const EXAMPLES: &str = "\
 Examples:
   etcdtool get greeting
   etcdtool get config --raw > app.toml          # the value, byte for byte
+  etcdtool get --each db/host db/port mode      # these keys, as of one revision
   etcdtool get /registry/ --prefix --keys-only
   etcdtool get jobs/ --prefix -o jsonl | jq .key
   etcdtool get jobs/ --prefix --match 'jobs/**/state' --grep '^fail'
@@ -88,7 +89,7 @@ pub struct GetArgs {
     /// End keys and values with a NUL byte, not a newline
     #[arg(short = '0', long, conflicts_with = "count_only")]
     null: bool,
-    /// Exit with code 4 if no key was found
+    /// Exit with code 4 if no key was found, or if one of --each is missing
     #[arg(long)]
     exit_code: bool,
 }
@@ -148,7 +149,8 @@ impl GetArgs {
                 "--stream is for keys in their own order, without bounds on revisions",
             ));
         }
-        let is_short = request.range.is_single() || request.count_only;
+        let is_short =
+            request.range.is_single() || !self.keys.each().is_empty() || request.count_only;
         Ok(if self.stream {
             ReadMode::Stream
         } else if is_short || !request.is_streamable() {
@@ -176,6 +178,7 @@ impl GetArgs {
             (!self.filter.is_empty(), "--match and --grep"),
             (self.source.file().is_some(), "--from"),
             (self.keys.readable, "--readable"),
+            (!self.keys.each().is_empty(), "--each"),
             (self.source.when.time.at.is_some(), "--at"),
         ];
         flags
@@ -243,10 +246,17 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
         revision,
         ..request
     };
+    let each = args.keys.each();
     let mut parts = if args.keys.readable {
         readable(&request, cx).await?
-    } else {
+    } else if each.is_empty() {
         vec![request.clone()]
+    } else {
+        let single = |key: &Vec<u8>| GetRequest {
+            range: KeyRange::single(key.as_slice()),
+            ..request.clone()
+        };
+        each.iter().map(single).collect()
     };
     let rest = parts.split_off(1);
     let first = parts.into_iter().next().unwrap_or_default();
@@ -265,7 +275,19 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
             error
         }
     })?;
-    let none = found(&request, &scan) == 0;
+    let count = usize::try_from(found(&request, &scan)).unwrap_or(usize::MAX);
+    if count < each.len() {
+        let message = format!(
+            "found only {count} of {}",
+            counted(each.len(), "key", "keys")
+        );
+        if args.exit_code {
+            return Err(Error::new(Kind::NotFound, message));
+        }
+        cx.reporter().status(&message);
+        return Ok(Outcome::DONE);
+    }
+    let none = count == 0;
     if none && args.exit_code {
         return Err(Error::new(
             Kind::NotFound,

@@ -1,5 +1,6 @@
 //! `put`: writes a key.
 
+mod keep_alive;
 pub mod output;
 
 use std::ffi::OsString;
@@ -15,11 +16,13 @@ use super::shared::condition::{self, ConditionOptions, Conditional, run_if};
 use super::shared::fence::FenceOptions;
 use super::shared::kubernetes::connect_to_put;
 use crate::base::error::{Error, Kind, Result, Stage};
-use crate::base::{Outcome, files};
+use crate::base::{Outcome, files, printable, process};
 use crate::client::lease::lease_id;
 use crate::client::request::{self, CompareTarget, PutRequest};
 use crate::client::{self, Connection};
+use crate::keys::diff::KeyDifference;
 use crate::output::Printer;
+use crate::output::diff::DiffOutput;
 use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, Ttl, bytes_of};
@@ -32,7 +35,12 @@ Examples:
   etcdtool put tls/key \"$(cat key.pem)\"
   etcdtool put leader me --if-absent     # exit code 5 if the key exists
   etcdtool put maintenance on --ttl 30m  # deleted after half an hour
-  etcdtool put flags -- --verbose        # a value that looks like a flag";
+  etcdtool put flags -- --verbose        # a value that looks like a flag
+  etcdtool put services/web-1 10.0.0.5:80 --ttl 10s --keep-alive -- ./web
+
+With --keep-alive, the words after -- are a COMMAND. The key exists until COMMAND ends, or without
+one until a signal. The exit code is that of COMMAND. If the key disappears, it is written again.
+A key that another client has written meanwhile is neither overwritten nor deleted.";
 
 /// Write a key
 ///
@@ -55,6 +63,15 @@ pub struct PutArgs {
     /// Attach a new lease: delete the key after TTL, in seconds or as a duration
     #[arg(long, value_name = "TTL", conflicts_with_all = ["lease", "ignore_lease"])]
     pub ttl: Option<Ttl>,
+    /// Renew the lease of --ttl until a signal, or while `-- COMMAND` runs
+    #[arg(long, requires = "ttl", conflicts_with_all = ["ignore_value", "fence", "lease", "ignore_lease"])]
+    pub keep_alive: bool,
+    /// The words after `--`, with `--keep-alive`.
+    #[arg(skip)]
+    pub command: Vec<OsString>,
+    /// Show the change, without making it
+    #[arg(long)]
+    pub dry_run: bool,
     /// Show the previous value
     #[arg(long)]
     pub prev_kv: bool,
@@ -122,8 +139,12 @@ fn not_empty(value: Vec<u8>) -> Result<Vec<u8>> {
 }
 
 pub async fn run(args: &PutArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    let format = printer.format();
-    printer.check::<PutOutput>()?;
+    if args.dry_run {
+        printer.check::<DiffOutput>()?;
+    } else {
+        printer.check::<PutOutput>()?;
+    }
+    process::check_command(&args.command)?;
     let request = args.request(|| {
         cx.announce_stdin("the value");
         cx.read_stdin()
@@ -131,25 +152,69 @@ pub async fn run(args: &PutArgs, cx: &Context, printer: &mut Printer) -> Result<
     let fence = &args.conditions.fence;
     fence.check()?;
     let ttl = args.ttl.as_ref().map(Ttl::seconds).transpose()?;
+    if args.dry_run {
+        return printer.run(dry_run(args, request, cx)).await;
+    }
     let replacing = [&request].into_iter().filter(|_| !args.if_absent);
     let connection = connect_to_put(replacing, cx).await?;
     let put = match ttl {
+        Some(ttl) if args.keep_alive => {
+            return Box::pin(keep_alive::run(args, request, ttl, cx, printer)).await;
+        }
         Some(ttl) => put_with_ttl(&connection, request, &args.conditions(), fence, ttl).await?,
         None => put_if(&connection, &request, &args.conditions(), fence).await?,
     };
+    show(args, &put, printer)
+}
+
+/// Prints the result. Fails if a condition was not met.
+fn show(args: &PutArgs, put: &PutOutput, printer: &mut Printer) -> Result<Outcome> {
     if put.written {
-        printer.print(&put)?;
+        printer.print(put)?;
         return Ok(Outcome::DONE);
     }
     // etcdctl's formats have no form for this.
-    if matches!(format, Format::Ours(_)) {
-        printer.print(&put)?;
+    if matches!(printer.format(), Format::Ours(_)) {
+        printer.print(put)?;
     }
     Err(condition::not_met(
         &bytes_of(&args.key),
         put.present.as_ref().map(|kv| &kv.0),
         "written",
     ))
+}
+
+/// The change that the request would make. Fails as the write would if a condition does not hold.
+async fn dry_run(args: &PutArgs, request: PutRequest, cx: &Context) -> Result<DiffOutput> {
+    let (key, connection) = (request.key.as_slice(), cx.connection());
+    let (fence, conditions) = (&args.conditions.fence, args.conditions());
+    if !conditions.is_empty() || fence.is_given() {
+        let checked = run_if(&connection, fence, key, &conditions, None).await?;
+        if let Err(present) = checked.result {
+            return Err(condition::not_met(key, present.as_ref(), "written"));
+        }
+    }
+    let old = connection.kv().await?.get(key, None).await?.0.kvs.pop();
+    if old.is_none() && (request.ignore_value || request.ignore_lease) {
+        let message = format!("no such key: '{}'", printable(key));
+        return Err(Error::new(Kind::NotFound, message));
+    }
+    let mut new = old.clone().unwrap_or_default();
+    new.key = request.key;
+    if !request.ignore_value {
+        new.value = request.value;
+    }
+    if !request.ignore_lease {
+        new.lease = request.lease;
+    }
+    cx.reporter().status("dry run: nothing was written");
+    Ok(DiffOutput {
+        difference: KeyDifference {
+            old,
+            new: Some(new),
+        },
+        with_values: true,
+    })
 }
 
 pub(crate) async fn put(connection: &Connection, request: &PutRequest) -> Result<PutOutput> {

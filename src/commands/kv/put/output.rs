@@ -16,7 +16,7 @@ use crate::settings::options::WriteOut;
 pub struct PutOutput {
     /// Response header.
     pub header: Header,
-    /// Whether the key was written; false if a condition was not met.
+    /// Whether the key was written; false if a condition was not met, or if the filter of `edit` has not changed the value.
     pub written: bool,
     /// The previous key and value, with `--prev-kv`; null if the key did not exist.
     prev_kv: Option<OwnedKeyValue>,

@@ -151,6 +151,7 @@ impl Puts<'_> {
                 revision: revision.saturating_add(1),
                 prev_kv: false,
                 progress_notify: false,
+                only: None,
             };
             let stream = number % self.args.streams();
             if let Some(watcher) = streams.get_mut(stream) {

@@ -1,6 +1,7 @@
-//! `check`: writes keys under load, and judges the result.
+//! `check`: measures the cluster under load, or a disk, and judges the result.
 
 pub mod datascale;
+pub mod disk;
 pub mod perf;
 
 use clap::{Args, Subcommand, ValueEnum};
@@ -12,11 +13,14 @@ use crate::cluster::load::{Cleaned, Client, Keys, Load, Measured, Plan, Stop};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
-/// Check the performance of the cluster under load
+/// Check the performance of the cluster under load, or of a disk
 #[derive(Clone, Debug, Subcommand)]
 pub enum CheckCommand {
     Perf(perf::PerfArgs),
+    // This abbreviation is ambiguous without an alias.
+    #[command(alias = "d")]
     Datascale(datascale::DatascaleArgs),
+    Disk(disk::DiskArgs),
 }
 
 impl CheckCommand {
@@ -24,6 +28,7 @@ impl CheckCommand {
         match self {
             Self::Perf(args) => perf::run(args, cx, printer).await,
             Self::Datascale(args) => datascale::run(args, cx, printer).await,
+            Self::Disk(args) => printer.run(disk::run(args, cx)).await,
         }
     }
 }
@@ -44,7 +49,7 @@ enum Size {
     ExtraLarge,
 }
 
-/// The flags of both checks.
+/// The flags of `perf` and `datascale`.
 #[derive(Args, Clone, Debug)]
 pub(crate) struct LoadOptions {
     /// Size of the load: s, m, l or xl

@@ -79,6 +79,7 @@ impl<'c> WriteCounter<'c> {
             revision: 0,
             prev_kv: false,
             progress_notify: false,
+            only: None,
         });
         self.watcher = Some(watcher);
         self.problem = None;

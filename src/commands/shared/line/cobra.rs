@@ -8,7 +8,7 @@ use clap::{Arg, ArgAction, Command};
 use super::values;
 use crate::base::golang::{boolean, integer};
 use crate::base::mode::Mode;
-use crate::settings::options::etcdctls_lease_id;
+use crate::settings::options::{LeaseArgument, etcdctls_lease_id};
 
 /// Flags may be repeated (the last one counts) and take any next word as their value. `=false` turns a switch off. All this
 /// holds for subcommands, too.
@@ -24,6 +24,11 @@ fn argument(argument: Arg, mode: Mode) -> Arg {
     let argument = values::unmarking(argument);
     let argument = match argument.get_id().as_str() {
         "lease" | "lease_id" if mode.is_drop_in() => argument.value_parser(etcdctls_lease_id),
+        "leases" if mode.is_drop_in() => argument
+            .action(ArgAction::Set)
+            .num_args(1)
+            .help("Lease ID in hex")
+            .value_parser(|text: &str| etcdctls_lease_id(text).map(LeaseArgument::Id)),
         "lease_or_key" if mode.is_drop_in() => argument
             .value_name("LEASE_ID")
             .value_parser(|text: &str| etcdctls_lease_id(text).map(|_| OsString::from(text))),

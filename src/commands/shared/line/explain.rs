@@ -70,10 +70,10 @@ fn hint(error: &clap::Error, grammar: impl FnOnce() -> Grammar) -> Option<String
     match error.kind() {
         ErrorKind::UnknownArgument => {
             let argument = text(error, ContextKind::InvalidArg)?;
-            if !argument.starts_with('-') {
-                return None;
-            }
             let command = command(error);
+            if !argument.starts_with('-') {
+                return (command == "get").then(|| "--each reads several keys".to_owned());
+            }
             if let Some(advice) = suggestion(&command, &argument) {
                 return Some(advice.to_owned());
             }

@@ -63,6 +63,7 @@ impl<'a> Following<'a> {
             revision: position.revision.saturating_add(1),
             prev_kv: false,
             progress_notify: true,
+            only: None,
         });
         Self {
             watcher,

@@ -106,6 +106,7 @@ impl History {
             revision,
             prev_kv: self.prev_kv,
             progress_notify: false,
+            only: None,
         });
         self.next_revision = revision;
         self.batch = Batch::default();

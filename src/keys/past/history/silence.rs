@@ -121,5 +121,6 @@ async fn marker_in(
         revision: kv.mod_revision,
         prev_kv: false,
         progress_notify: false,
+        only: None,
     }))
 }

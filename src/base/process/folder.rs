@@ -1,27 +1,25 @@
-//! The folder for the editor's file, and for the swap and backup files that editors write beside it.
+//! A temporary folder that does not outlive the process.
 
 use std::io;
 use std::path::Path;
 
 use tempfile::TempDir;
 
-/// The start of the names of temporary files and folders.
-pub(super) const PREFIX: &str = "etcdtool-edit-";
-
 /// A folder that only its owner can read. It is removed when it is dropped, and on Unix also when the process is killed.
-pub(super) struct Folder {
+pub struct TemporaryFolder {
     folder: TempDir,
     /// Killed when it is dropped, after the folder. None on a system without `sh`.
     #[cfg(unix)]
     _remover: Option<tokio::process::Child>,
 }
 
-impl Folder {
-    pub(super) fn create() -> io::Result<Self> {
+impl TemporaryFolder {
+    /// Creates a folder in `parent` whose name begins with `prefix`.
+    pub fn create(parent: &Path, prefix: &str) -> io::Result<Self> {
         let mut builder = tempfile::Builder::new();
         #[cfg(unix)]
         builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
-        let folder = builder.prefix(PREFIX).tempdir()?;
+        let folder = builder.prefix(prefix).tempdir_in(parent)?;
         Ok(Self {
             #[cfg(unix)]
             _remover: start_remover(folder.path()).ok(),
@@ -29,7 +27,7 @@ impl Folder {
         })
     }
 
-    pub(super) fn path(&self) -> &Path {
+    pub fn path(&self) -> &Path {
         self.folder.path()
     }
 }
@@ -41,12 +39,12 @@ impl Folder {
 fn start_remover(folder: &Path) -> io::Result<tokio::process::Child> {
     use std::process::Stdio;
 
-    use crate::base::process;
+    use super::child;
 
     const SCRIPT: &str = r#"trap '' HUP INT TERM; read -r line; rm -rf -- "$0""#;
-    let mut command = process::command("sh".as_ref(), &["-c".into(), SCRIPT.into(), folder.into()]);
+    let mut command = child::command("sh".as_ref(), &["-c".into(), SCRIPT.into(), folder.into()]);
     // The signals of the terminal do not reach another group.
-    process::separate_group(&mut command);
+    child::separate_group(&mut command);
     command.stdout(Stdio::null()).stderr(Stdio::null());
     command.stdin(Stdio::piped()).spawn()
 }

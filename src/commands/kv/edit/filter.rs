@@ -1,0 +1,140 @@
+//! `edit KEY -- FILTER`: passes the value through a command, and writes the result unless the key has changed.
+
+use std::ffi::OsString;
+use std::io;
+use std::process::Stdio;
+use std::time::Duration;
+
+use etcd_client::proto::PbKeyValue;
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+
+use super::step::{SAME, difference, mistake, put_if_unchanged, read, refuse_object};
+use super::{EditArgs, confirm};
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::{Outcome, printable, process};
+use crate::commands::kv::put::output::PutOutput;
+use crate::keys::syntax::Syntax;
+use crate::output::Printer;
+use crate::output::json_text::OneLine;
+use crate::settings::Format;
+use crate::settings::context::Context;
+
+const MAX_ATTEMPTS: u64 = 200;
+/// The longest random delay after a conflict grows by this with each attempt, up to [`MAX_DELAY_MS`].
+const DELAY_MS: u64 = 10;
+const MAX_DELAY_MS: u64 = 250;
+/// Far more than etcd accepts by default. It ends a filter that prints without end.
+const MAX_OUTPUT: usize = 64 << 20;
+
+pub(super) async fn run(
+    args: &EditArgs,
+    key: &[u8],
+    filter: &[OsString],
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    process::check_command(filter)?;
+    let mut connection = cx.endless_connection();
+    for attempt in 1..=MAX_ATTEMPTS {
+        let (current, header) = read(key, &connection.with_command_timeout()).await?;
+        refuse_object(&current)?;
+        let value = in_form_of(&current.value, apply(filter, &current.value).await?);
+        if value == current.value {
+            cx.reporter().status(SAME);
+            if matches!(printer.format(), Format::Ours(_)) && !args.guard.dry_run {
+                printer.print(&PutOutput::refused(header, None))?;
+            }
+            return Ok(Outcome::DONE);
+        }
+        let change = difference(&current, &value);
+        if !confirm(args, &change, new_mistake(&current, &value), cx, printer)? {
+            return Ok(Outcome::DONE);
+        }
+        if args.asks(cx) {
+            connection = cx.connection_after_question();
+        }
+        // Only a failed condition proves that nothing was written. After a lost response, another run could apply the
+        // filter twice.
+        let put = put_if_unchanged(&current, &value, &connection.with_command_timeout()).await?;
+        if put.written {
+            return printer.print(&put).map(|()| Outcome::DONE);
+        }
+        let conflict = "another client has changed the key: running the filter again";
+        if args.asks(cx) {
+            cx.reporter().status(conflict);
+        } else {
+            cx.reporter().detail(conflict);
+        }
+        let delay = fastrand::u64(..=MAX_DELAY_MS.min(attempt * DELAY_MS));
+        tokio::time::sleep(Duration::from_millis(delay)).await;
+    }
+    let key = printable(key);
+    let message = format!(
+        "not written: other clients have changed '{key}' during each of {MAX_ATTEMPTS} attempts"
+    );
+    Err(Error::new(Kind::ConditionNotMet, message))
+}
+
+/// Runs the filter, and returns its output.
+async fn apply(filter: &[OsString], value: &[u8]) -> Result<Vec<u8>> {
+    let [program, arguments @ ..] = filter else {
+        return Err(Error::usage("no filter"));
+    };
+    let name = program.to_string_lossy();
+    let failed = |error: io::Error| {
+        Error::failed(format!("cannot run {name}")).cause(Stage::Local, None, error.to_string())
+    };
+    let unwritten = |reason: &str| Error::failed(format!("nothing was written: {name} {reason}"));
+    let mut command = process::command(program, arguments);
+    command.stdin(Stdio::piped()).stdout(Stdio::piped());
+    let mut child = command.spawn().map_err(failed)?;
+    let (stdin, stdout) = (child.stdin.take(), child.stdout.take());
+    let write = async {
+        if let Some(mut stdin) = stdin {
+            // A filter need not read its input.
+            let _ = stdin.write_all(value).await;
+        }
+        Ok(())
+    };
+    let read = async {
+        let mut output = Vec::new();
+        if let Some(stdout) = stdout {
+            let mut limited = stdout.take(MAX_OUTPUT as u64 + 1);
+            limited.read_to_end(&mut output).await.map_err(failed)?;
+        }
+        if output.len() > MAX_OUTPUT {
+            return Err(unwritten(&format!(
+                "printed more than {} MiB",
+                MAX_OUTPUT >> 20
+            )));
+        }
+        Ok(output)
+    };
+    let ((), output) = tokio::try_join!(write, read)?;
+    match process::exit_code(child.wait().await.map_err(failed)?) {
+        0 if output.trim_ascii().is_empty() => Err(unwritten("printed nothing")),
+        0 => Ok(output),
+        code => Err(unwritten(&format!("ended with exit code {code}"))),
+    }
+}
+
+/// Removes the line breaks that filters add: those in JSON that was in one line, and one at the end of a text that had none.
+fn in_form_of(before: &[u8], output: Vec<u8>) -> Vec<u8> {
+    let (Ok(before), Ok(text)) = (str::from_utf8(before), str::from_utf8(&output)) else {
+        return output;
+    };
+    if let Some(json) = OneLine::of(before).and_then(|form| form.compact(text)) {
+        return json.into_bytes();
+    }
+    match text.strip_suffix('\n').filter(|_| !before.ends_with('\n')) {
+        Some(line) if before.ends_with('\r') => line.into(),
+        Some(line) => line.strip_suffix('\r').unwrap_or(line).into(),
+        None => output,
+    }
+}
+
+/// The first mistake in a document that was valid before.
+fn new_mistake(current: &PbKeyValue, value: &[u8]) -> Option<String> {
+    let syntax = Syntax::of(str::from_utf8(&current.value).ok()?)?;
+    mistake(syntax, &String::from_utf8_lossy(value))
+}

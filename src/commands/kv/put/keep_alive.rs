@@ -1,0 +1,182 @@
+//! `put --keep-alive`: a key that exists while a command runs, or until a signal.
+//!
+//! Only the first write can replace a value: later ones need the key to be absent. The key is deleted only by revoking the
+//! lease. So a key that another client has taken stays as it is.
+
+use std::convert::Infallible;
+use std::io;
+use std::time::Duration;
+
+use tokio::time::sleep;
+
+use super::output::PutOutput;
+use super::{PutArgs, put_if, show};
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::process::{self, Signals};
+use crate::base::{Outcome, printable};
+use crate::client::concurrency::Session;
+use crate::client::request::{CompareTarget, PutRequest};
+use crate::commands::kv::shared::condition;
+use crate::commands::kv::shared::fence::FenceOptions;
+use crate::output::Printer;
+use crate::settings::context::Context;
+
+/// Maximum interval between two reads of the key; less for a short TTL.
+const MAX_INTERVAL: Duration = Duration::from_secs(5);
+
+pub(super) async fn run(
+    args: &PutArgs,
+    request: PutRequest,
+    ttl: i64,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    let mut signals = Signals::for_command()?;
+    let session = Session::new(cx.endless_connection())?;
+    let lease = session.id();
+    let mut registration = Registration {
+        cx,
+        session,
+        request: PutRequest { lease, ..request },
+        ttl,
+    };
+    let ended = registration.hold(args, &mut signals, printer).await;
+    let key = printable(&registration.request.key);
+    // Further signals do not interrupt the revocation: many senders send several.
+    let Err(unrevoked) = registration.session.close().await else {
+        return ended;
+    };
+    let unrevoked = unrevoked.about(&format!("'{key}' may stay for {ttl} s"));
+    if matches!(ended, Ok(Outcome::DONE)) {
+        return Err(unrevoked);
+    }
+    cx.reporter().warn(unrevoked.message());
+    ended
+}
+
+struct Registration<'a> {
+    cx: &'a Context,
+    /// Its lease keeps its ID after a loss, so that a key that has survived an outage is still recognized.
+    session: Session,
+    request: PutRequest,
+    /// In seconds.
+    ttl: i64,
+}
+
+/// The result of a check of the key.
+enum Found {
+    Ours,
+    Restored,
+    Taken,
+}
+
+impl Registration<'_> {
+    /// Writes the key, and keeps it until the command ends or a signal arrives.
+    async fn hold(
+        &mut self,
+        args: &PutArgs,
+        signals: &mut Signals,
+        printer: &mut Printer,
+    ) -> Result<Outcome> {
+        let put = signals.until_signal(self.register(args)).await?;
+        // Standard output belongs to the command.
+        if args.command.is_empty() || !put.written {
+            show(args, &put, printer)?;
+        }
+        let [program, arguments @ ..] = args.command.as_slice() else {
+            return tokio::select! {
+                signal = signals.next() => Err(signal.into()),
+                never = self.keep() => match never {},
+            };
+        };
+        let failed = |error: io::Error| {
+            let message = format!("cannot run {}", program.to_string_lossy());
+            Error::failed(message).cause(Stage::Local, None, error.to_string())
+        };
+        let mut child = process::command(program, arguments)
+            .spawn()
+            .map_err(failed)?;
+        tokio::select! {
+            code = process::wait(&mut child, signals) => code.map(Outcome::exit_code).map_err(failed),
+            never = self.keep() => match never {},
+        }
+    }
+
+    async fn register(&mut self, args: &PutArgs) -> Result<PutOutput> {
+        self.session.connection().require_one_cluster().await?;
+        self.session.open(self.ttl).await?;
+        let connection = self.session.connection().with_command_timeout();
+        let fence = FenceOptions::default();
+        put_if(&connection, &self.request, &args.conditions(), &fence).await
+    }
+
+    /// Writes the key again whenever it is absent. Reports each problem once.
+    async fn keep(&mut self) -> Infallible {
+        let interval = MAX_INTERVAL.min(Duration::from_secs(self.ttl.unsigned_abs()) / 3);
+        let key = printable(&self.request.key).into_owned();
+        let reporter = self.cx.reporter();
+        let (mut is_lost, mut reported) = (false, None);
+        loop {
+            tokio::select! {
+                why = self.session.lost(), if !is_lost => {
+                    reporter.warn(&format!("the lease of '{key}' was lost: {}", why.message()));
+                    is_lost = true;
+                }
+                () = sleep(interval) => {}
+            }
+            let found = async {
+                if is_lost {
+                    self.session.open(self.ttl).await?;
+                    is_lost = false;
+                }
+                self.restore().await
+            };
+            let problem = match found.await {
+                Ok(Found::Ours) => None,
+                Ok(Found::Restored) => {
+                    reporter.status(&format!("'{key}' was absent, and is written again"));
+                    None
+                }
+                Ok(Found::Taken) => Some(format!(
+                    "another client has written '{key}': waiting until that key is deleted"
+                )),
+                Err(error) => {
+                    // The lease is gone, which the next renewal would show only later.
+                    is_lost |= error.kind() == Kind::NotFound;
+                    Some(format!(
+                        "cannot check or restore '{key}': {}",
+                        error.message()
+                    ))
+                }
+            };
+            if let Some(problem) = problem.as_ref().filter(|_| problem != reported) {
+                reporter.warn(problem);
+            }
+            reported = problem;
+        }
+    }
+
+    /// Writes the key if it is absent.
+    async fn restore(&self) -> Result<Found> {
+        let connection = self.session.connection().with_command_timeout();
+        let key = self.request.key.as_slice();
+        // A read comes first, since a transaction with a write would go to the log of each member every time.
+        let mut present = connection.kv().await?.get(key, None).await?.0.kvs.pop();
+        if present.is_none() {
+            let absent = [condition::equal(key, CompareTarget::CreateRevision(0))];
+            let put = put_if(
+                &connection,
+                &self.request,
+                &absent,
+                &FenceOptions::default(),
+            )
+            .await?;
+            present = put.present.map(|kv| kv.0);
+        }
+        Ok(match present {
+            None => Found::Restored,
+            Some(kv) if kv.lease == self.request.lease => Found::Ours,
+            Some(_) => Found::Taken,
+        })
+    }
+}

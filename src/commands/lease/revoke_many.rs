@@ -1,0 +1,267 @@
+//! `lease revoke` with several IDs.
+
+use std::cell::Cell;
+use std::collections::HashSet;
+use std::future::ready;
+use std::io::{self, Write};
+
+use etcd_client::proto::PbLeaseRevokeResponse;
+use futures_util::{StreamExt, stream};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::list;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::{Outcome, Unit, counted, files};
+use crate::client::lease::lease_id;
+use crate::client::{self, Connection};
+use crate::commands::shared::lost_response;
+use crate::output::{Auto, LeaseId, Lines, Output, Printer, Table, Text, table};
+use crate::settings::context::Context;
+use crate::settings::options::{GuardOptions, LeaseArgument};
+
+/// Number of concurrent requests.
+const CONCURRENT: usize = 32;
+
+pub(super) async fn run(
+    arguments: &[LeaseArgument],
+    with_keys: bool,
+    guard: GuardOptions,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    printer.check::<LeaseRevokeManyOutput>()?;
+    let ids = ids(arguments, cx)?;
+    let connection = cx.endless_connection();
+    if !guard.dry_run && !ids.is_empty() {
+        if with_keys && cx.must_ask(guard) {
+            let leases = counted(ids.len(), "lease", "leases");
+            cx.agree(&format!("Revoke {leases} and delete the attached keys?"))?;
+        }
+        // A prompt must not come between the check of a lease and its revocation.
+        connection.confirm("revoking the leases").await?;
+    }
+    let progress = cx
+        .reporter()
+        .progress("revoking", Some(ids.len() as u64), Unit::Items);
+    let has_failed = Cell::new(false);
+    let revoke = async |id: i64| {
+        let result = check_and_revoke(id, with_keys, guard.dry_run, &connection, cx).await;
+        // A refusal concerns one lease. After other errors, each further lease would wait for its timeout.
+        if result
+            .as_ref()
+            .is_err_and(|error| error.kind() != Kind::Refused)
+        {
+            has_failed.set(true);
+        }
+        progress.advance(1);
+        (id, result)
+    };
+    // Nothing is printed meanwhile: a slow reader would delay a revocation after its check.
+    let pending = stream::iter(ids.iter().copied()).take_while(|_| ready(!has_failed.get()));
+    let results: Vec<_> = pending.map(revoke).buffered(CONCURRENT).collect().await;
+    drop(progress);
+    let (mut leases, mut failure) = (Vec::new(), None::<Error>);
+    for (id, result) in results {
+        let (result, keys) = result.unwrap_or_else(|error| {
+            let is_unknown = error.kind() == Kind::OutcomeUnknown;
+            if is_unknown || failure.is_none() {
+                failure = Some(error);
+            }
+            (
+                if is_unknown {
+                    Revocation::Unknown
+                } else {
+                    Revocation::Failed
+                },
+                None,
+            )
+        });
+        leases.push(RevokedLease {
+            id: LeaseId(id),
+            result,
+            keys,
+        });
+    }
+    let untried = ids.iter().skip(leases.len()).map(|id| RevokedLease {
+        id: LeaseId(*id),
+        result: Revocation::NotTried,
+        keys: None,
+    });
+    leases.extend(untried);
+    let kept = leases
+        .iter()
+        .filter(|it| it.result == Revocation::Kept)
+        .count();
+    let shown = printer.print(&LeaseRevokeManyOutput { leases });
+    if let Some(error) = failure {
+        // Other leases may be revoked, so the exit code must not state that nothing has changed.
+        let kind = match error.kind() {
+            Kind::Unreachable => Kind::Failed,
+            kind => kind,
+        };
+        let message = format!("not all leases were revoked: {}", error.message());
+        let hint = error.hint_text().unwrap_or("run the command again");
+        return Err(Error::new(kind, message).because(&error).hint(hint));
+    }
+    if kept > 0 {
+        let message = format!(
+            "not revoked: {} keys",
+            counted(kept, "lease has", "leases have")
+        );
+        return Err(
+            Error::new(Kind::ConditionNotMet, message).hint("--with-keys deletes the keys, too")
+        );
+    }
+    shown.map(|()| Outcome::DONE)
+}
+
+/// The IDs in their order, each once.
+fn ids(arguments: &[LeaseArgument], cx: &Context) -> Result<Vec<i64>> {
+    let mut ids = Vec::new();
+    for argument in arguments {
+        match argument {
+            LeaseArgument::Id(id) => ids.push(*id),
+            LeaseArgument::Stdin => {
+                cx.announce_stdin("the lease IDs");
+                let bytes = cx.read_stdin()?;
+                let text = files::decode(&bytes)
+                    .map_err(|not_text| Error::usage(format!("standard input: {not_text}")))?;
+                for (line, number) in text.lines().zip(1_u64..) {
+                    let invalid =
+                        |why| Error::usage(format!("line {number} of standard input: {why}"));
+                    ids.extend(id_in(line).transpose().map_err(invalid)?);
+                }
+            }
+        }
+    }
+    let mut seen = HashSet::new();
+    ids.retain(|id| seen.insert(*id));
+    Ok(ids)
+}
+
+/// The ID that stands alone in the line, or is in a line of `lease list`.
+fn id_in(line: &str) -> Option<std::result::Result<i64, String>> {
+    match Vec::from_iter(line.split_whitespace()).as_slice() {
+        [] | ["found", _, "leases"] => None,
+        [id] | ["lease", id, "granted", ..] => Some(lease_id(id)),
+        _ => Some(Err("expected one lease ID in hex".to_owned())),
+    }
+}
+
+/// Returns the result, and the number of keys. etcd has no conditional revocation, so the keys are read right before it.
+async fn check_and_revoke(
+    id: i64,
+    with_keys: bool,
+    is_dry_run: bool,
+    connection: &Connection,
+    cx: &Context,
+) -> Result<(Revocation, Option<usize>)> {
+    let Some(lease) = list::get(connection, id).await? else {
+        return Ok((Revocation::NotFound, None));
+    };
+    let result = if lease.keys != Some(0) && !with_keys {
+        Revocation::Kept
+    } else if is_dry_run {
+        Revocation::WouldRevoke
+    } else {
+        match revoke_lease(id, &connection.with_command_timeout(), cx).await {
+            Ok(_) => Revocation::Revoked,
+            Err(error) if error.kind() == Kind::NotFound => Revocation::NotFound,
+            Err(error) => return Err(error),
+        }
+    };
+    Ok((result, lease.keys))
+}
+
+/// Revokes a lease. After a lost response, it succeeds if the lease is gone.
+pub(super) async fn revoke_lease(
+    id: i64,
+    connection: &Connection,
+    cx: &Context,
+) -> Result<PbLeaseRevokeResponse> {
+    let revoked = client::revoke_lease(connection, id).await;
+    let find_applied = async |reading: &Connection| {
+        let lease = client::time_to_live(reading, id, false).await?;
+        Ok((lease.ttl < 0).then_some(PbLeaseRevokeResponse {
+            header: lease.header,
+        }))
+    };
+    lost_response::recover(cx, connection, revoked, find_applied).await
+}
+
+/// The output of `lease revoke` with several IDs or `-`. With jsonl each lease is a line.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct LeaseRevokeManyOutput {
+    /// The leases, in the given order.
+    leases: Vec<RevokedLease>,
+}
+
+/// A lease that was to be revoked.
+#[derive(Debug, Serialize, JsonSchema)]
+struct RevokedLease {
+    /// Lease ID in hex.
+    id: LeaseId,
+    /// The result for this lease.
+    result: Revocation,
+    /// Number of attached keys before the revocation; null if it is not known.
+    keys: Option<usize>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+enum Revocation {
+    /// The lease was revoked.
+    Revoked,
+    /// The lease would be revoked without `--dry-run`.
+    WouldRevoke,
+    /// The lease has keys, and `--with-keys` is not given.
+    Kept,
+    /// The lease has expired, or never existed.
+    NotFound,
+    /// A request failed; the lease was not revoked.
+    Failed,
+    /// The response was lost; the lease may be revoked.
+    Unknown,
+    /// The command stopped earlier, after a failure.
+    NotTried,
+}
+
+impl Revocation {
+    fn text(self) -> &'static str {
+        match self {
+            Self::Revoked => "revoked",
+            Self::WouldRevoke => "would be revoked",
+            Self::Kept => "kept: it has keys",
+            Self::NotFound => "not found",
+            Self::Failed => "failed",
+            Self::Unknown => "may be revoked",
+            Self::NotTried => "not tried",
+        }
+    }
+}
+
+impl Output for LeaseRevokeManyOutput {
+    const AUTO: Auto = Auto::Table;
+
+    fn view(&self) -> &Self {
+        self
+    }
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let mut leases = self.leases.iter();
+        leases.try_for_each(|lease| writeln!(out, "lease {} {}", lease.id, lease.result.text()))
+    }
+
+    fn table(&self) -> Table {
+        table!(&self.leases, |lease| {
+            "LEASE" => lease.id,
+            "RESULT" => lease.result.text(),
+            "KEYS" => lease.keys.map(|keys| keys.to_string()).unwrap_or_default(),
+        })
+    }
+
+    fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
+        out.all(&self.leases)
+    }
+}

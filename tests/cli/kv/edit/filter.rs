@@ -1,0 +1,88 @@
+//! `edit KEY -- FILTER`
+
+use super::{SERVERS, value};
+use crate::support::{Finished, Proxy, put, revision, run, tool, wait_for, words};
+
+const ADD_ONE: [&str; 2] = ["awk", "{ print $1 + 1 }"];
+
+fn filter(line: &str, script: &str) -> Finished {
+    let script = ["--", "sh", "-c", script, env!("CARGO_BIN_EXE_etcdtool")];
+    tool(SERVERS.newest(), words(line).chain(script)).run()
+}
+
+#[test]
+fn filter_keeps_the_lease_and_adds_no_line_break() {
+    let server = SERVERS.newest();
+    run(server, "lease grant 600 --id f117").expect(0);
+    for (before, script, after) in [
+        ("1", "echo 2", "2"),
+        ("1\n", "echo 2", "2\n"),
+        (r#"{"a":1}"#, r#"printf '{\n  "a": 2\n}\n'"#, r#"{"a":2}"#),
+    ] {
+        tool(server, ["put", "filter/a", before, "--lease", "f117"]).run().expect(0);
+        let done = filter("edit filter/a -o json", script).expect(0).json();
+        crate::schema::check("edit", &done);
+        assert_eq!(value("filter/a"), after);
+        let now = run(server, "get filter/a -o json").json();
+        assert_eq!(now["kvs"][0]["lease"], "000000000000f117");
+    }
+}
+
+#[test]
+fn failed_or_silent_filter_and_dry_run_write_nothing() {
+    let written = put(SERVERS.newest(), "filter/b", "1");
+    for (script, code) in [("echo 2; exit 3", 1), ("true", 1), ("echo", 1), ("yes", 1), ("cat", 0)] {
+        filter("edit filter/b", script).expect(code);
+    }
+    let shown = filter("edit filter/b --dry-run -o json", "echo 2").expect(0);
+    assert_eq!(shown.json()["new"]["value"], "2");
+    let editor = tool(SERVERS.newest(), words("edit filter/b --dry-run")).env("VISUAL", "sed -i s/1/2/");
+    editor.run().expect(0);
+    assert_eq!(revision(SERVERS.newest(), "filter/b"), written);
+    filter("edit filter/missing", "echo 2").expect(4);
+}
+
+#[test]
+fn filter_runs_again_after_a_conflict() {
+    put(SERVERS.newest(), "filter/c", "1");
+    let script = r#"n=$(cat); [ $n = 1 ] && "$0" put filter/c 10 >&2; echo $((n + 1))"#;
+    filter("edit filter/c", script).expect(0);
+    assert_eq!(value("filter/c"), "11");
+    filter("edit filter/c", r#""$0" del filter/c"#).expect(4);
+}
+
+#[test]
+fn filter_is_not_applied_twice_after_a_lost_response() {
+    let server = SERVERS.newest();
+    put(server, "filter/d", "77777770");
+    let url = Proxy::losing_response_to(&server.endpoints[0], "77777771").url();
+    let line = format!("edit filter/d --endpoints {url} -- sed s/0/1/;t;s/1/2/");
+    run(server, &line).expect(8);
+    wait_for("the write", || value("filter/d") != "77777770");
+    assert_eq!(value("filter/d"), "77777771");
+}
+
+#[test]
+fn key_can_follow_the_separator() {
+    let server = SERVERS.newest();
+    run(server, "put -- -filter 1").expect(0);
+    let editor = tool(server, words("edit -- -filter")).env("VISUAL", "sed -i s/1/2/");
+    editor.run().expect(0);
+    filter("edit -- -filter", "echo $(($(cat) + 1))").expect(0);
+    assert_eq!(run(server, "get --raw -- -filter").stdout_text(), "3");
+    run(server, "edit filter/e true").expect(2);
+}
+
+#[test]
+#[ignore = "slow: runs 800 commands"]
+fn concurrent_filters_lose_no_increment() {
+    let server = SERVERS.newest();
+    put(server, "filter/counter", "0");
+    let add = || tool(server, words("edit filter/counter --").chain(ADD_ONE)).run().expect(0);
+    std::thread::scope(|scope| {
+        for _ in 0..8 {
+            scope.spawn(|| (0..100).for_each(|_| drop(add())));
+        }
+    });
+    assert_eq!(value("filter/counter"), "800");
+}

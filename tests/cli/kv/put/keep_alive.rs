@@ -1,0 +1,116 @@
+//! `put --keep-alive`: the key exists as long as the command, and never replaces that of another client.
+
+use rustix::process::Signal;
+
+use super::SERVERS;
+use crate::support::{Cluster, Members, Running, drop_in, newest, run, stdout_of, tool, wait_for, words};
+
+fn value(server: &Cluster, key: &str) -> String {
+    stdout_of(server, &format!("get {key} --raw"))
+}
+
+fn lease(server: &Cluster, key: &str) -> String {
+    let found = run(server, &format!("get {key} -o json")).json();
+    found["kvs"][0]["lease"].as_str().unwrap().to_owned()
+}
+
+fn register(server: &Cluster, key: &str) -> Running {
+    let line = format!("put {key} mine --ttl 3s --keep-alive");
+    let mut running = Running::start(tool(server, words(&line)));
+    assert_eq!(running.line(), "OK");
+    running
+}
+
+#[test]
+fn key_exists_while_the_command_runs() {
+    SERVERS.each(|server| {
+        let line = "put alive/a --ttl 10m --keep-alive -- sh -c";
+        let script = ["\"$0\" get alive/a --raw; exit 42", env!("CARGO_BIN_EXE_etcdtool")];
+        let ended = tool(server, words(line).chain(script)).stdin("piped").run();
+        assert_eq!(ended.expect(42).stdout_text(), "piped");
+        run(server, "get alive/a --exit-code").expect(4);
+    });
+}
+
+#[test]
+fn signal_reaches_the_command_and_deletes_the_key() {
+    let server = SERVERS.newest();
+    let line = "put alive/b v --ttl 10m --keep-alive -- sh -c";
+    let script = ["echo started; exec sleep 600"];
+    let mut running = Running::start(tool(server, words(line).chain(script)));
+    assert_eq!(running.line(), "started");
+    assert_eq!(running.signal(Signal::TERM).0, 143);
+    run(server, "get alive/b --exit-code").expect(4);
+}
+
+#[test]
+fn key_comes_back_after_its_lease_was_revoked() {
+    SERVERS.each(|server| {
+        let mut running = register(server, "alive/c");
+        run(server, &format!("lease revoke {}", lease(server, "alive/c"))).expect(0);
+        running.wait_for_stderr("is written again");
+        assert_eq!(value(server, "alive/c"), "mine");
+        assert_eq!(running.signal(Signal::INT).0, 130);
+        run(server, "get alive/c --exit-code").expect(4);
+    });
+}
+
+#[test]
+fn key_of_another_client_is_neither_overwritten_nor_deleted() {
+    let server = SERVERS.newest();
+    let mut running = register(server, "alive/d");
+    let ours = lease(server, "alive/d");
+    run(server, "put alive/d theirs").expect(0);
+    running.wait_for_stderr("another client has written");
+    run(server, &format!("lease revoke {ours}")).expect(0);
+    wait_for("the new lease", || run(server, &format!("lease timetolive {ours}")).code == 0);
+    assert_eq!(value(server, "alive/d"), "theirs");
+    run(server, "del alive/d").expect(0);
+    running.wait_for_stderr("is written again");
+    run(server, "put alive/d theirs").expect(0);
+    assert_eq!(running.signal(Signal::TERM).0, 143);
+    assert_eq!(value(server, "alive/d"), "theirs");
+    let line = "put alive/d mine --ttl 9 --keep-alive --if-absent -- echo started";
+    assert!(!run(server, line).expect(5).stdout_text().contains("started"));
+    assert_eq!(value(server, "alive/d"), "theirs");
+}
+
+#[test]
+#[ignore = "slow: waits for the end of a TTL"]
+fn key_outlives_an_outage() {
+    let mut members = Members::start(&newest(), 1, &[]);
+    let mut running = Running::start(members.tool(words("put k v --ttl 2 --keep-alive")));
+    assert_eq!(running.line(), "OK");
+    members.kill(0);
+    running.wait_for_stderr("was lost");
+    members.start_one(0, &newest(), &[]);
+    wait_for("the deletion", || members.tool(words("del k")).run().code == 0);
+    running.wait_for_stderr("is written again");
+    assert_eq!(running.signal(Signal::TERM).0, 143);
+    members.tool(words("get k --exit-code")).run().expect(4);
+}
+
+#[test]
+fn separator_starts_a_command_only_with_keep_alive() {
+    let server = SERVERS.newest();
+    for line in [
+        "put alive/e -- --keep-alive",
+        "put alive/e --if-value --keep-alive -- --keep-alive",
+        "put alive/e --ttl 10m --keep-alive=false -- --keep-alive",
+    ] {
+        run(server, line).expect(0);
+        assert_eq!(value(server, "alive/e"), "--keep-alive");
+    }
+    for line in [
+        "put alive/f v --ttl 9 -- true",
+        "put alive/f v --keep-alive -- true",
+        "put alive/f v --ttl 9 --keep-alive --",
+        "put alive/f v --ttl 9 --keep-alive -- no-such-program",
+        "put --ttl 9 --keep-alive -- alive/f true",
+    ] {
+        run(server, line).expect(2);
+    }
+    run(server, "get alive/f --exit-code").expect(4);
+    drop_in(server, words("put alive/f -- v ignored")).run().expect(0);
+    assert_eq!(value(server, "alive/f"), "v");
+}

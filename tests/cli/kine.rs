@@ -266,6 +266,7 @@ fn kine_is_healthy_and_other_commands_name_it() {
         for line in [
             "del /k",
             "put /k w --if-value v",
+            "put /k w --ttl 9 --keep-alive -- true",
             "lease list",
             "lock /l -- true",
             "alarm list",

@@ -11,7 +11,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::list;
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::{Outcome, Unit, counted, files};
 use crate::client::lease::lease_id;
 use crate::client::{self, Connection};
@@ -47,10 +47,10 @@ pub(super) async fn run(
     let has_failed = Cell::new(false);
     let revoke = async |id: i64| {
         let result = check_and_revoke(id, with_keys, guard.dry_run, &connection, cx).await;
-        // A refusal concerns one lease. After other errors, each further lease would wait for its timeout.
+        // A missing permission concerns one lease. Other errors would repeat for each further lease.
         if result
             .as_ref()
-            .is_err_and(|error| error.kind() != Kind::Refused)
+            .is_err_and(|error| !error.is(ServerError::PermissionDenied))
         {
             has_failed.set(true);
         }
@@ -93,11 +93,12 @@ pub(super) async fn run(
         .iter()
         .filter(|it| it.result == Revocation::Kept)
         .count();
+    let has_revoked = leases.iter().any(|it| it.result == Revocation::Revoked);
     let shown = printer.print(&LeaseRevokeManyOutput { leases });
     if let Some(error) = failure {
-        // Other leases may be revoked, so the exit code must not state that nothing has changed.
+        // The exit code for unreachable members states that nothing has changed.
         let kind = match error.kind() {
-            Kind::Unreachable => Kind::Failed,
+            Kind::Unreachable if has_revoked => Kind::Failed,
             kind => kind,
         };
         let message = format!("not all leases were revoked: {}", error.message());

@@ -7,7 +7,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::formats::transcript;
 use crate::support::{
-    Proxy, put, txn_from_stdin, Servers, Terminal, drop_in, etcdctl, file, revision, run, stdout_of, tool, words,
+    Proxy, Servers, Terminal, drop_in, etcdctl, file, put, revision, run, stdout_of, tool,
+    txn_from_stdin, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -280,8 +281,14 @@ fn get_each_reads_the_given_keys_in_their_order() {
             run(server, line).expect(0);
         }
         let get = |line: &str| stdout_of(server, &format!("get {line}"));
-        assert_eq!(get("--each each/c each/none each/a each/c"), "each/c\n3\neach/a\n4\n");
-        assert_eq!(get(&format!("--each each/c each/a --rev {first}")), "each/a\n1\n");
+        assert_eq!(
+            get("--each each/c each/none each/a each/c"),
+            "each/c\n3\neach/a\n4\n"
+        );
+        assert_eq!(
+            get(&format!("--each each/c each/a --rev {first}")),
+            "each/a\n1\n"
+        );
         assert_eq!(get("--each each/a each/c --count-only"), "2\n");
         assert_eq!(get("each/a each/c --keys-only"), "each/a\neach/b\n");
         let document = run(server, "get --each each/a each/c -o json").json();
@@ -307,7 +314,9 @@ fn get_each_ignores_writes_between_its_reads() {
         txn_from_stdin(server, &text);
     })
     .url();
-    let line = format!("get --each once/a once/b --print-value-only --command-timeout 1m --dial-timeout 1m --endpoints {url}");
+    let line = format!(
+        "get --each once/a once/b --print-value-only --command-timeout 1m --dial-timeout 1m --endpoints {url}"
+    );
     let values = stdout_of(server, &line);
     let (a, b) = values.trim().split_once('\n').unwrap();
     assert_eq!(a, b);

@@ -156,11 +156,20 @@ fn put_in_every_format() {
 fn put_dry_run_shows_the_change_and_writes_nothing() {
     let server = SERVERS.newest();
     run(server, "put dry/a old").expect(0);
-    let shown = run(server, "put dry/a new --ttl 9 --keep-alive --dry-run -o json -- false");
+    let shown = run(
+        server,
+        "put dry/a new --ttl 9 --keep-alive --dry-run -o json -- false",
+    );
     let shown = shown.expect(0).json();
-    assert_eq!([&shown["old"]["value"], &shown["new"]["value"]], ["old", "new"]);
+    assert_eq!(
+        [&shown["old"]["value"], &shown["new"]["value"]],
+        ["old", "new"]
+    );
     run(server, "put dry/a new --if-absent --dry-run").expect(5);
     run(server, "put dry/b --ignore-value --dry-run").expect(4);
-    tool(server, ["txn"]).stdin("\nput dry/a new --dry-run\n\n\n").run().expect(2);
+    tool(server, ["txn"])
+        .stdin("\nput dry/a new --dry-run\n\n\n")
+        .run()
+        .expect(2);
     assert_eq!(stdout_of(server, "get dry/ --prefix"), "dry/a\nold\n");
 }

@@ -1,7 +1,10 @@
 //! `lease revoke`
 
 use super::{SERVERS, grant, grant_with_keys};
-use crate::support::{Cluster, Terminal, drop_in, stdout_of, newest, grant_leases, etcdctl, run, tool, versions, wait_for, words};
+use crate::support::{
+    Cluster, Terminal, drop_in, etcdctl, free_url, grant_leases, newest, run, stdout_of, tool,
+    versions, wait_for, words,
+};
 
 #[test]
 fn revoked_lease_deletes_its_keys() {
@@ -92,7 +95,9 @@ fn empty_leases_are_revoked_unless_they_have_got_keys() {
     assert!(stdout_of(&server, "lease list --empty -w simple").starts_with("found 201 "));
     run(&server, &format!("put late v --lease {late}")).expect(0);
     let revoke = |flags: &str, input: &str| {
-        tool(&server, words(&format!("lease revoke - {flags}"))).stdin(input).run()
+        tool(&server, words(&format!("lease revoke - {flags}")))
+            .stdin(input)
+            .run()
     };
     revoke("", &format!("{empty}no ID\n")).expect(2);
     revoke("--dry-run", &empty).expect(5);
@@ -102,8 +107,10 @@ fn empty_leases_are_revoked_unless_they_have_got_keys() {
     assert_eq!(stdout_of(&server, "lease list").lines().count(), 2);
     run(&server, "get late --exit-code").expect(0);
     revoke("", "").expect(0);
+    revoke(&format!("--endpoints {}", free_url()), &empty).expect(3);
     let line = format!("lease revoke {used} 1234 {late} {used} --with-keys");
-    let expected = format!("lease {used} revoked\nlease 0000000000001234 not found\nlease {late} revoked\n");
+    let expected =
+        format!("lease {used} revoked\nlease 0000000000001234 not found\nlease {late} revoked\n");
     assert_eq!(stdout_of(&server, &line), expected);
 }
 

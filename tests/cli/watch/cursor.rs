@@ -450,7 +450,10 @@ fn only_selects_events_and_is_part_of_the_cursor() {
         put(server, "only/b", "2");
         let line = format!("watch only/ --prefix --rev {first} --only");
         let mut puts = Running::start(tool(server, words(&format!("{line} put"))));
-        assert_eq!(lines(&mut puts, 6), ["PUT", "only/a", "1", "PUT", "only/b", "2"]);
+        assert_eq!(
+            lines(&mut puts, 6),
+            ["PUT", "only/a", "1", "PUT", "only/b", "2"]
+        );
         let deletions = || Running::start(watch(server, &format!("{line} delete"), &cursor));
         let mut running = deletions();
         assert_eq!(lines(&mut running, 3), ["DELETE", "only/a", ""]);

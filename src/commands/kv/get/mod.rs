@@ -25,8 +25,7 @@ Examples:
   etcdtool get greeting
   etcdtool get config --raw > app.toml          # the value, byte for byte
   etcdtool get --each db/host db/port mode      # these keys, as of one revision
-  etcdtool get /registry/ --prefix --keys-only
-  etcdtool get jobs/ --prefix -o jsonl | jq .key
+  etcdtool get jobs/ --prefix --keys-only -o jsonl | jq .key
   etcdtool get jobs/ --prefix --match 'jobs/**/state' --grep '^fail'
   etcdtool get greeting --from backup.db        # needs no server
   etcdtool get greeting --at '2 hours ago' --backups /var/backups/etcd";
@@ -75,7 +74,7 @@ pub struct GetArgs {
     /// Require the streaming call of etcd 3.7
     #[arg(long, conflicts_with = "from")]
     pub(crate) stream: bool,
-    /// Read all keys as of one revision; =false continues after a compaction
+    /// With =false, continue after a compaction
     #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_value = "true",
         default_missing_value = "true", hide_default_value = true, action = clap::ArgAction::Set,
         value_parser = boolean::switch)]
@@ -89,7 +88,7 @@ pub struct GetArgs {
     /// End keys and values with a NUL byte, not a newline
     #[arg(short = '0', long, conflicts_with = "count_only")]
     null: bool,
-    /// Exit with code 4 if no key was found, or if one of --each is missing
+    /// Exit with code 4 if no key was found
     #[arg(long)]
     exit_code: bool,
 }

@@ -11,10 +11,11 @@ use tokio::time::sleep;
 
 use super::output::PutOutput;
 use super::{PutArgs, put_if, show};
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Error, Kind, Result, ServerError, Stage};
 use crate::base::process::{self, Signals};
 use crate::base::{Outcome, printable};
 use crate::client::concurrency::Session;
+use crate::client::missing_in_kine;
 use crate::client::request::{CompareTarget, PutRequest};
 use crate::commands::kv::shared::condition;
 use crate::commands::kv::shared::fence::FenceOptions;
@@ -41,6 +42,13 @@ pub(super) async fn run(
         ttl,
     };
     let ended = registration.hold(args, &mut signals, printer).await;
+    // Nothing was written, and kine's leases are only numbers.
+    if ended
+        .as_ref()
+        .is_err_and(|error| error.is(ServerError::Kine))
+    {
+        return ended;
+    }
     let key = printable(&registration.request.key);
     // Further signals do not interrupt the revocation: many senders send several.
     let Err(unrevoked) = registration.session.close().await else {
@@ -106,6 +114,9 @@ impl Registration<'_> {
         self.session.connection().require_one_cluster().await?;
         self.session.open(self.ttl).await?;
         let connection = self.session.connection().with_command_timeout();
+        if connection.is_kine().await {
+            return Err(missing_in_kine("renewing a lease", connection.endpoint()));
+        }
         let fence = FenceOptions::default();
         put_if(&connection, &self.request, &args.conditions(), &fence).await
     }

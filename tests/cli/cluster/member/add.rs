@@ -59,7 +59,10 @@ fn peer_urls_of_other_members_are_refused() {
 #[test]
 fn if_absent_prints_the_same_variables_again() {
     let cluster = Cluster::start(&newest(), 1, &[]);
-    let line = format!("member add m2 --if-absent --learner --peer-urls {}", free_url());
+    let line = format!(
+        "member add m2 --if-absent --learner --peer-urls {}",
+        free_url()
+    );
     let first = run(&cluster, &line).expect(0);
     for flags in ["", "--dry-run"] {
         let again = run(&cluster, &format!("{line} {flags}")).expect(0);
@@ -72,23 +75,43 @@ fn if_absent_prints_the_same_variables_again() {
     let listed = document["members"].as_array().unwrap();
     let started = listed.iter().find(|it| it["name"] == "m1").unwrap();
     let url = started["peer_urls"][0].as_str().unwrap();
-    run(&cluster, &format!("member add m1 --if-absent --peer-urls {url}")).expect(0);
-    run(&cluster, &format!("member add m3 --if-absent --peer-urls {url}")).expect(2);
+    run(
+        &cluster,
+        &format!("member add m1 --if-absent --peer-urls {url}"),
+    )
+    .expect(0);
+    run(
+        &cluster,
+        &format!("member add m3 --if-absent --peer-urls {url}"),
+    )
+    .expect(2);
 }
 
 #[test]
 #[ignore = "slow: waits for a timeout"]
 fn if_absent_works_when_the_new_voter_has_cost_the_quorum() {
     let cluster = Cluster::start(&newest(), 1, &[]);
-    let line = format!("member add m2 --if-absent --force --peer-urls {}", free_url());
-    let (first, again) = (run(&cluster, &line).expect(0), run(&cluster, &line).expect(0));
+    let line = format!(
+        "member add m2 --if-absent --force --peer-urls {}",
+        free_url()
+    );
+    let (first, again) = (
+        run(&cluster, &line).expect(0),
+        run(&cluster, &line).expect(0),
+    );
     assert_eq!(again.stdout_text(), first.stdout_text());
 }
 
 #[test]
 fn client_url_of_another_member_warns() {
     let cluster = Cluster::start(&newest(), 1, &[]);
-    let line = format!("member add m2 --learner --dry-run --peer-urls {}", cluster.endpoints[0]);
+    let line = format!(
+        "member add m2 --learner --dry-run --peer-urls {}",
+        cluster.endpoints[0]
+    );
     let shown = run(&cluster, &line).expect(0);
-    assert!(shown.stderr_text().contains("is a client URL of member m1"), "{shown}");
+    assert!(
+        shown.stderr_text().contains("is a client URL of member m1"),
+        "{shown}"
+    );
 }

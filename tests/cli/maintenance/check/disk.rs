@@ -7,7 +7,11 @@ use rustix::process::Signal;
 use crate::support::{Program, Running, offline, tool_as, wait_for, words};
 
 fn check(directory: &Path, flags: &str) -> Program {
-    offline(["check", "disk", directory.to_str().unwrap()].into_iter().chain(words(flags)))
+    offline(
+        ["check", "disk", directory.to_str().unwrap()]
+            .into_iter()
+            .chain(words(flags)),
+    )
 }
 
 fn is_empty(directory: &Path) -> bool {
@@ -33,8 +37,14 @@ fn check_disk_passes_or_fails_by_its_figures() {
 fn directory_in_memory_does_not_pass() {
     let folder = tempfile::tempdir_in("/dev/shm").unwrap();
     let finished = check(folder.path(), "--duration 1ms").run().expect(6);
-    assert!(finished.stderr_text().contains("is in memory"), "{finished}");
-    assert!(finished.stdout_text().ends_with("FAIL: in memory\n"), "{finished}");
+    assert!(
+        finished.stderr_text().contains("is in memory"),
+        "{finished}"
+    );
+    assert!(
+        finished.stdout_text().ends_with("FAIL: in memory\n"),
+        "{finished}"
+    );
 }
 
 #[test]

@@ -132,6 +132,7 @@ pub(super) const OURS_BELOW: &[(&str, &str)] = &[
     ("auth", "export"),
     ("auth", "forget"),
     ("auth", "who-can"),
+    ("check", "disk"),
     ("downgrade", "status"),
     ("member", "replace"),
     ("member", "set-aside"),

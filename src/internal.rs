@@ -3,6 +3,7 @@
 //! The other modules are private, so that the compiler reports unused items.
 
 pub mod backups {
+    pub use crate::backups::changes::{ChangeFile, Content};
     pub use crate::backups::store::{Bucket, StoreSettings, Upload};
 }
 

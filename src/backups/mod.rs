@@ -2,6 +2,7 @@
 
 mod address;
 pub mod catalog;
+pub mod changes;
 pub mod save;
 pub mod snapshot;
 mod storage;

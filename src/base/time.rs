@@ -53,6 +53,8 @@ pub fn parse(text: &str) -> Result<i64, String> {
     } else if let Some((_, name)) = text.rsplit_once("etcd-") {
         // The name of a backup.
         name.split('-').next().and_then(absolute)
+    } else if let Some(time) = time_of_day(text, now()) {
+        Some(time)
     } else {
         let text = text.replace("today", &date(now()));
         absolute(&text.replace("yesterday", &date(now() - 86_400)))
@@ -62,6 +64,12 @@ pub fn parse(text: &str) -> Result<i64, String> {
          or 2027-01-31T13:00:00+01:00"
             .to_owned()
     })
+}
+
+/// The last occurrence of a time such as `14:02` or `14:02:30+01:00`.
+fn time_of_day(text: &str, now: i64) -> Option<i64> {
+    let today = absolute(&format!("{} {text}", date(now))).filter(|_| text.contains(':'))?;
+    Some(now - (now - today).rem_euclid(86_400))
 }
 
 /// The seconds of `10 minutes` or `1h30m`.
@@ -141,6 +149,10 @@ mod tests {
         let yesterday = parse("yesterday 14:00").unwrap();
         assert_eq!(yesterday % 86_400, 14 * 3600);
         assert!((10 * 3600..35 * 3600).contains(&(now() - yesterday)));
+        let noon = 1_801_396_800;
+        assert_eq!(time_of_day("12:00", noon), Some(noon));
+        assert_eq!(time_of_day("12:00:01", noon), Some(noon + 1 - 86_400));
+        assert_eq!(time_of_day("12:30+01:00", noon), Some(noon - 1800));
         for text in [
             "@",
             "@1.x",
@@ -150,7 +162,7 @@ mod tests {
             "10 ago",
             "x minutes ago",
             "-1h ago",
-            "12:00",
+            "25:00",
             "2027-13-01",
             "2027-01-31 25:00",
         ] {

@@ -55,6 +55,10 @@ impl ExpectedCluster {
         self.lock().first.as_ref().map(|(id, _)| *id)
     }
 
+    pub(super) fn forget(&self) {
+        self.lock().first = None;
+    }
+
     /// Whether no warning about another cluster has been printed yet.
     pub(super) fn warns_first_time(&self) -> bool {
         !std::mem::replace(&mut self.lock().has_warned, true)

@@ -56,6 +56,11 @@ impl Connector {
         self.connection_to(self.settings.endpoints.clone(), deadline)
     }
 
+    /// Accepts the next cluster that responds, whatever its ID is.
+    pub fn forget_cluster(&self) {
+        self.home.forget();
+    }
+
     /// Logs in again for the next connection.
     pub fn renew_log_in(&self) {
         if let Some(log_in) = self.log_in.get() {

@@ -7,8 +7,10 @@ use serde_json::Value;
 use super::{ObjectRange, ObjectReader, StoredObject};
 use crate::backups::Address;
 use crate::backups::catalog::{Catalog, Location};
+use crate::backups::changes::{Changes, Lineage};
 use crate::base::Unit;
 use crate::base::error::{Error, Result, Stage};
+use crate::client::request::KeyRange;
 use crate::client::{DELETE, Event, Pair};
 use crate::keys::past::Access;
 use crate::keys::past::time::{BEFORE_RESTORE, CurrentCluster, warn_of_left_out};
@@ -122,8 +124,13 @@ pub async fn each_change(
     Ok(())
 }
 
-/// The snapshots in a location that can be of the cluster's present history. Warns of those that are left out.
-pub async fn backups(location: &Address, access: &Access<'_>) -> Result<Vec<Address>> {
+/// The snapshots in a location that can be of the cluster's present history, and the saved changes of a key. Warns of those that
+/// are left out.
+pub async fn backups(
+    location: &Address,
+    key: String,
+    access: &Access<'_>,
+) -> Result<(Vec<Address>, Lineage)> {
     let catalog = Catalog::read(&Location::new(location, &access.storage)?)?;
     let cluster = CurrentCluster::ask(&access.connector.connection()).await?;
     let found = catalog.snapshots(cluster.id, &access.storage);
@@ -138,5 +145,24 @@ pub async fn backups(location: &Address, access: &Access<'_>) -> Result<Vec<Addr
     if found.addresses.is_empty() {
         reporter.warn(&format!("{location} has no snapshots"));
     }
-    Ok(found.addresses)
+    let (changes, connection) = (
+        Changes::read(&catalog, cluster.id)?,
+        access.connector.endless_connection(),
+    );
+    let lineage = changes
+        .lineage(&KeyRange::single(key), &connection, &access.storage)
+        .await?;
+    Ok((found.addresses, lineage))
+}
+
+/// Adds the versions in saved events.
+pub fn add_events(history: &mut History, events: &[Event], reader: &ObjectReader) -> Result<()> {
+    for event in events {
+        match &event.kv {
+            Some(kv) if event.r#type == DELETE => drop(history.insert(kv.mod_revision, None)),
+            Some(kv) => add(history, reader.object(&kv.into()))?,
+            None => {}
+        }
+    }
+    Ok(())
 }

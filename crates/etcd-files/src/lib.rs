@@ -10,6 +10,7 @@ mod database;
 mod defragment;
 mod edit;
 mod error;
+mod extension;
 #[cfg(unix)]
 mod fault;
 mod file;
@@ -52,6 +53,7 @@ pub use database::{Bucket, Database};
 pub use defragment::defragment;
 pub use edit::Edit;
 pub use error::{Error, FileError};
+pub use extension::Extension;
 pub use file::MappedFile;
 pub use index::Index;
 pub use latest::Latest;

@@ -150,7 +150,7 @@ impl Location {
     }
 
     /// Writes a small file, which appears at once and complete.
-    pub(super) fn write(&self, file: &str, bytes: Vec<u8>) -> Result<()> {
+    pub(in crate::backups) fn write(&self, file: &str, bytes: Vec<u8>) -> Result<()> {
         match self {
             Self::Directory(directory) => {
                 let path = directory.join(file);
@@ -178,7 +178,7 @@ impl Location {
     }
 
     /// A missing file is no error.
-    pub(super) fn remove_file(&self, file: &str) -> Result<()> {
+    pub(in crate::backups) fn remove_file(&self, file: &str) -> Result<()> {
         let path = match self {
             Self::Directory(directory) => directory.join(file),
             Self::Bucket(bucket) => return bucket.join(file).remove(),

@@ -11,7 +11,7 @@ use tonic::Streaming;
 
 use self::checksum::{Checksum, Damage};
 pub use self::encoded::{Check, Destination, Encoded, Stored, damaged_database, encode};
-pub use self::spool::{Spool, spooled};
+pub use self::spool::{Spool, check_room, spooled};
 use self::writer::Writer;
 use crate::base::error::{Error, Result, Stage};
 use crate::base::files::Draft;

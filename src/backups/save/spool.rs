@@ -158,7 +158,7 @@ fn nonce(position: u64) -> Nonce {
 
 /// Leaves a tenth of the file system free, or 1 GiB if that is less: the member may have its data there, too.
 #[cfg(unix)]
-fn check_room(file: &File) -> io::Result<()> {
+pub fn check_room(file: &File) -> io::Result<()> {
     let disk = rustix::fs::fstatvfs(file)?;
     let bytes = |blocks: u64| blocks.saturating_mul(disk.f_frsize);
     if bytes(disk.f_bavail) < (bytes(disk.f_blocks) / 10).min(1 << 30) {
@@ -168,7 +168,7 @@ fn check_room(file: &File) -> io::Result<()> {
 }
 
 #[cfg(not(unix))]
-fn check_room(_: &File) -> io::Result<()> {
+pub fn check_room(_: &File) -> io::Result<()> {
     Ok(())
 }
 

@@ -189,7 +189,7 @@ pub struct LoggedChange {
     pub object: ObjectNames,
     /// Kind of the change.
     pub change: Logged,
-    /// Time of the write, as in `metadata.managedFields`; null if it is unknown.
+    /// Time of the write, as in `metadata.managedFields` or as `backup follow` has received it; null if it is unknown.
     pub time: Option<String>,
     /// Program that has written the object; null if it is unknown.
     pub manager: Option<String>,

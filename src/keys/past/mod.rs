@@ -13,6 +13,7 @@ use etcd_files::Backend;
 
 use self::wal::{Doubts, KeyRules, LoggedHistory};
 use super::{KeyFile, KeySource, Purpose};
+use crate::backups::changes::Route;
 use crate::backups::snapshot::{Snapshot, Verify};
 use crate::backups::{Address, Storage};
 use crate::base::error::Result;
@@ -34,6 +35,8 @@ pub enum When {
         at: i64,
         backups: Address,
     },
+    /// A snapshot with the changes of `backup follow`.
+    Changes(Arc<Route>),
     /// The state after the entry with this index. The log is open, since commands search it for their default.
     Wal {
         log: Arc<LoggedHistory>,
@@ -89,7 +92,7 @@ impl When {
         Self::Wal { log, index, rules }
     }
 
-    /// The state may lack the keys outside of `range`. Neither a snapshot nor the cluster is read yet.
+    /// The state may lack the keys outside of `range`. Neither a single snapshot nor the cluster is read yet.
     pub async fn open(
         &self,
         range: &KeyRange,
@@ -108,6 +111,10 @@ impl When {
             Self::Time { at, backups } => {
                 let known = Box::pin(time::resolve(*at, backups, purpose, access)).await?;
                 return Box::pin(known.open(range, purpose, access)).await;
+            }
+            Self::Changes(route) => {
+                let snapshot = route.open(u64::MAX, &access.storage)?;
+                (KeyFile::new(snapshot, purpose).into(), 0, None)
             }
             Self::Wal { log, index, rules } => {
                 let (keys, doubts) = log.keys_at(range, *index, rules.as_deref())?;

@@ -1,10 +1,12 @@
-//! The state of keys at a time: that of the last backup before it.
+//! The state of keys at a time: that of the last backup before it, with the saved changes since then.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use super::{Access, When};
 use crate::backups::Address;
 use crate::backups::catalog::{Catalog, KnownTime, Location, Timeline};
+use crate::backups::changes::{Changes, Route, Target};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Reporter, counted, shell_word, time};
 use crate::client::{self, Connection};
@@ -48,6 +50,10 @@ impl OwnBackups {
 
     fn own(&self) -> Catalog {
         self.catalog.clone().of_cluster(Some(self.cluster))
+    }
+
+    pub fn changes(&self) -> Result<Changes> {
+        Changes::read(&self.catalog, self.cluster)
     }
 
     /// Warns of the backups that cannot be used, for commands that read all of them.
@@ -106,6 +112,14 @@ impl OwnBackups {
     }
 }
 
+/// The way to a time; none if a snapshot alone has it. Fails for a time in a gap.
+pub fn route_to(at: i64, changes: &Changes) -> Result<Option<Route>> {
+    changes.route(Target {
+        at: Some(at),
+        ..Target::default()
+    })
+}
+
 /// Names the last snapshot before the time. A restore changes the ID of a cluster, so that can be the one that the user needs.
 fn mention_last(error: Error, catalog: &Catalog, at: Option<i64>) -> Error {
     let Some(last) = at.and_then(|at| catalog.last_snapshot(at)) else {
@@ -125,8 +139,17 @@ pub(super) async fn resolve(
 ) -> Result<When> {
     let backups = OwnBackups::read(location, Some(at), access).await?;
     let (connector, reporter) = (access.connector, access.storage.reporter());
-    let known = backups.before(at, reporter)?;
-    let Some(address) = known.snapshot.clone() else {
+    let route = route_to(at, &backups.changes()?)?;
+    let mut times = backups.timeline.times().iter();
+    let base = route
+        .as_ref()
+        .and_then(|route| times.rfind(|it| it.name <= route.base.name));
+    let known = match base {
+        Some(base) => base,
+        None => backups.before(at, reporter)?,
+    };
+    let changed = route.map(|route| When::Changes(Arc::new(route)));
+    let Some(when) = changed.or_else(|| known.snapshot.clone().map(When::snapshot)) else {
         let current = CurrentCluster::ask(&connector.connection()).await?;
         let checked = backups.check_history(known, &current);
         checked.map_err(|error| error.hint("fetch its snapshot, and read that with --from"))?;
@@ -148,10 +171,7 @@ pub(super) async fn resolve(
             Purpose::Show | Purpose::History => reporter.warn(other.message()),
         }
     }
-    Ok(When::Snapshot {
-        address,
-        revision: 0,
-    })
+    Ok(when)
 }
 
 pub const BEFORE_RESTORE: &str = "from before a restore of the cluster";

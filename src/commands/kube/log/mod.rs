@@ -2,7 +2,7 @@
 
 mod overview;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use clap::Args;
 use kube_objects::{ObjectName, author, changes, managers};
@@ -13,6 +13,7 @@ use super::changes::{KubeLogOutput, Logged, LoggedChange, ObjectNames};
 use super::options::{FilterOptions, ReaderOptions};
 use super::problems::Problems;
 use crate::backups::Address;
+use crate::backups::changes::Receipt;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, counted, time};
 use crate::client::request::KeyRange;
@@ -52,7 +53,7 @@ pub struct KubeLogArgs {
     /// Show only changes since TIME, such as 1h or '2027-01-31 12:00' in UTC
     #[arg(long, value_name = "TIME", value_parser = time::parse)]
     since: Option<i64>,
-    /// Add the versions of one object in the snapshots of this directory
+    /// Add the versions of one object in the backups of this directory
     #[arg(long, value_name = "DIR", conflicts_with = "from", value_parser = location(), value_hint = clap::ValueHint::DirPath)]
     backups: Option<Address>,
     /// Include changes of the status
@@ -151,6 +152,22 @@ fn add_indexes(logged: &mut [LoggedChange], entries: &Entries, has_base: bool, c
     }
 }
 
+/// An object has no time for its deletion, and none for writes that keep the managed fields.
+fn add_times(logged: &mut [LoggedChange], receipts: &BTreeMap<i64, Receipt>, cx: &Context) {
+    for change in logged {
+        let Some((revision, receipt)) = change.revision.and_then(|it| receipts.get_key_value(&it))
+        else {
+            continue;
+        };
+        if !receipt.is_late {
+            change.time = Some(receipt.timestamp());
+        } else if change.time.is_none() {
+            change.time = Some(receipt.timestamp());
+            cx.reporter().warn(&format!("the time of revision {revision} is an upper bound: the change was received after an outage"));
+        }
+    }
+}
+
 fn not_found(named: &str) -> Error {
     let message = format!("there is no {named}, and no earlier version of it");
     Error::new(Kind::NotFound, message)
@@ -182,8 +199,13 @@ impl KubeLogArgs {
     ) -> Result<Vec<LoggedChange>> {
         let key = &object.range.key;
         let mut versions = History::new();
+        let mut receipts = BTreeMap::new();
         if let Some(directory) = &self.backups {
-            for file in history::backups(directory, &cx.access()).await? {
+            let (files, lineage) =
+                history::backups(directory, reader.full_key(key), &cx.access()).await?;
+            history::add_events(&mut versions, &lineage.events, reader)?;
+            receipts = lineage.receipts;
+            for file in files {
                 let source = cx.access().file(&file, Purpose::History);
                 if let Some(object) = self.open(source, cx).await?.get(key).await? {
                     history::add(&mut versions, object)?;
@@ -196,7 +218,9 @@ impl KubeLogArgs {
         }
         let last = versions.values().rev().flatten().next();
         let name = last.map_or_else(|| ObjectName::of_key(key), ObjectName::of);
-        Ok(self.logged(&name.into(), &versions))
+        let mut logged = self.logged(&name.into(), &versions);
+        add_times(&mut logged, &receipts, cx);
+        Ok(logged)
     }
 
     fn logged(&self, object: &ObjectNames, versions: &History) -> Vec<LoggedChange> {

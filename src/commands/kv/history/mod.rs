@@ -10,11 +10,14 @@ use clap::{ArgGroup, Args};
 use self::output::HistoryOutput;
 use super::shared::missing;
 use crate::backups::Address;
+use crate::backups::changes::Lineage;
 use crate::backups::snapshot::Snapshot;
 use crate::base::error::Result;
 use crate::base::{Outcome, Unit, time};
 use crate::client::request::KeyRange;
-use crate::keys::past::time::{BEFORE_RESTORE, CurrentCluster, OwnBackups, warn_of_left_out};
+use crate::keys::past::time::{
+    BEFORE_RESTORE, CurrentCluster, OwnBackups, route_to, warn_of_left_out,
+};
 use crate::keys::{History, SavedHistory};
 use crate::output::{Printer, ShowList};
 use crate::settings::context::Context;
@@ -32,8 +35,8 @@ Examples:
 After a compaction, only the last earlier write of each key is left. The member reads all its
 revisions since then, and delays writes meanwhile: in a large database, begin at a later --rev.
 
-The files of `backup create` have earlier changes, and times. With --backups, all changes are kept
-in memory.
+The files of `backup create` have earlier changes, and times. Those of `backup follow` have each
+change, with its time of receipt. With --backups, all changes are kept in memory.
 
 With --wal, the number of each change is the index of its entry in the log, not a revision. The log
 has requests, not results: those that were not applied, or may not have been, are marked. With a
@@ -149,7 +152,14 @@ async fn with_backups(
     let mut known = OwnBackups::read(directory, None, &cx.access()).await?;
     known.check_cluster(&CurrentCluster::ask(&cx.connection()).await?)?;
     known.warn_of_problems(cx.reporter());
-    let mut history = History::start(cx.endless_connection(), range.clone(), 0, false).await?;
+    let (followed, cluster) = (known.changes()?, cx.endless_connection());
+    let route = args
+        .at
+        .map(|at| route_to(at, &followed))
+        .transpose()?
+        .flatten();
+    let mut lineage = followed.lineage(&range, &cluster, &cx.storage()).await?;
+    let mut history = History::start(cluster, range.clone(), 0, false).await?;
     let mut saved = SavedHistory::of_cluster(&mut history).await?;
     let all = known.timeline.times().len();
     known.timeline = known
@@ -163,7 +173,18 @@ async fn with_backups(
         BEFORE_RESTORE,
         cx.reporter(),
     );
+    if !saved.add_events(std::mem::take(&mut lineage.events)) {
+        cx.reporter().warn(&format!(
+            "leaving out the saved changes: they are {BEFORE_RESTORE}"
+        ));
+        lineage = Lineage::default();
+    }
     let first = match args.at {
+        Some(at) if route.is_some() && lineage.last > 0 => {
+            cx.reporter()
+                .status(&format!("changes since {}", time::date_and_time(at)));
+            lineage.first_since(at)
+        }
         Some(at) => known.before(at, cx.reporter())?.revision + 1,
         None => args.rev,
     };
@@ -171,6 +192,7 @@ async fn with_backups(
     let times = times.map(|time| (time.revision, time.name.timestamp()));
     let mut list = HistoryOutput::new(history.header(), args.diff, times.collect());
     list.compact_revision = history.compact_revision();
+    list.receipts = lineage.receipts;
     if list.compact_revision > first {
         cx.reporter().warn(&format!(
             "changes before revision {} were compacted, except for those in the backups",

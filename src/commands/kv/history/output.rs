@@ -1,11 +1,13 @@
 //! The output of `history`.
 
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use etcd_client::proto::PbResponseHeader;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::backups::changes::Receipt;
 use crate::base::printable;
 use crate::client::{DELETE, Event, Pair};
 use crate::keys::diff::KeyDifference;
@@ -31,6 +33,9 @@ pub struct HistoryOutput {
     /// Revisions with their times, the oldest one first.
     #[serde(skip)]
     times: Vec<(i64, String)>,
+    /// The times of the revisions that `backup follow` has saved.
+    #[serde(skip)]
+    pub receipts: BTreeMap<i64, Receipt>,
 }
 
 #[derive(Clone, Copy, Debug, Serialize, JsonSchema)]
@@ -52,6 +57,10 @@ struct Change<'a> {
     after: Option<String>,
     /// The first known time after the change, with `--backups`; null if there is none.
     before: Option<String>,
+    /// The time at which `backup follow` has received the change, with `--backups`; null if it is unknown.
+    time: Option<String>,
+    /// Whether the change was received after an outage, so that `time` is only an upper bound.
+    late: bool,
 }
 
 impl ChangeType {
@@ -92,6 +101,7 @@ impl HistoryOutput {
             warnings: Vec::new(),
             with_diff,
             times,
+            receipts: BTreeMap::new(),
         }
     }
 
@@ -104,6 +114,10 @@ impl HistoryOutput {
 
     /// When this revision was made; empty without `--backups`.
     fn time(&self, revision: i64) -> String {
+        if let Some(receipt) = self.receipts.get(&revision) {
+            let bound = if receipt.is_late { "at or before " } else { "" };
+            return format!("{bound}{}", receipt.timestamp());
+        }
         match self.times_around(revision) {
             (Some(after), Some(before)) => format!("between {after} and {before}"),
             (Some(after), None) => format!("after {after}"),
@@ -119,7 +133,10 @@ impl List for HistoryOutput {
 
     fn view(&self, event: Self::Item<'_>) -> impl Serialize {
         let (after, before) = self.times_around(pair(event).mod_revision);
+        let receipt = self.receipts.get(&pair(event).mod_revision);
         Change {
+            time: receipt.map(Receipt::timestamp),
+            late: receipt.is_some_and(|it| it.is_late),
             r#type: ChangeType::of(event),
             kv: KeyValue::new(pair(event), event.r#type != DELETE),
             prev_kv: event

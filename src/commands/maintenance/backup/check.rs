@@ -1,6 +1,7 @@
 //! `backup check`: reads backups completely.
 
 use std::collections::HashSet;
+use std::iter::repeat;
 
 use clap::Args;
 
@@ -8,6 +9,7 @@ use super::SelectionArgs;
 use super::output::BackupListOutput;
 use crate::backups::Address;
 use crate::backups::catalog::{Backup, Catalog, Location, Verdict};
+use crate::backups::changes::Changes;
 use crate::backups::snapshot::Snapshot;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::files::Form;
@@ -26,7 +28,10 @@ Examples:
 Checks each snapshot as 'snapshot check' does. With --boot, etcd runs on a restored copy in a
 temporary directory until all keys have been read from it. Exit code 6 if there is a problem, or
 no snapshot. LOCATION can also be one snapshot. Of an encrypted one, only the checksum can be
-verified without --identity FILE: the exit code is then not 0.";
+verified without --identity FILE: the exit code is then not 0.
+
+After 'backup follow', the snapshot before it and the changes between them must give each checked
+snapshot. Later changes are read completely.";
 
 /// Check the newest backup of each cluster for damage
 #[derive(Args, Clone, Debug)]
@@ -44,9 +49,10 @@ pub struct CheckArgs {
 pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<BackupListOutput>()?;
     let address = &args.selection.location;
+    let mut whole = None;
     let (location, mut backups) = match split_snapshot(address, cx) {
         None => {
-            let catalog = args.selection.catalog(cx)?;
+            let catalog = whole.insert(args.selection.catalog(cx)?);
             (catalog.location().clone(), catalog.backups().to_vec())
         }
         Some((directory, file)) => {
@@ -91,9 +97,32 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
             "`etcdtool backup create {directory}` saves one; with --pipe, snapshots are stored elsewhere"
         )));
     }
-    let is_good = backups
+    let mut is_good = backups
         .iter()
         .all(|it| it.problem.is_none() || it.failure.is_some());
+    for (cluster, catalog) in whole
+        .iter()
+        .flat_map(|it| it.clusters().into_iter().zip(repeat(it)))
+    {
+        let own = Vec::from_iter(
+            backups
+                .iter()
+                .filter(|it| it.name.cluster == cluster)
+                .cloned(),
+        );
+        // The reason, such as a missing key, is that of the snapshot.
+        let newest = own.last().map(|it| it.name);
+        let Some(name) = newest.filter(|it| unchecked.iter().all(|(name, _)| name != it)) else {
+            continue;
+        };
+        match Changes::read(catalog, cluster).and_then(|it| it.check(&own, &cx.storage())) {
+            Ok(problems) => {
+                is_good &= problems.is_empty();
+                problems.iter().for_each(|it| cx.reporter().warn_always(it));
+            }
+            Err(error) => unchecked.push((name, error.about("checking the changes"))),
+        }
+    }
     let result = if is_good { unchecked.pop() } else { None };
     for (name, error) in &unchecked {
         cx.reporter()

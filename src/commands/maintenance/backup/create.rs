@@ -10,7 +10,8 @@ use super::prune::{KeepOptions, removable, remove_all, warn_of_unchecked};
 use super::reserved_name::ReservedName;
 use super::sender::Sender;
 use crate::backups::Address;
-use crate::backups::catalog::{BackupName, BackupRecord, Catalog, Location, RetentionPolicy};
+use crate::backups::catalog::{BackupName, BackupRecord, Catalog, Location};
+use crate::backups::changes::Changes;
 use crate::backups::save::{self, Destination};
 use crate::backups::snapshot::{damage_of, summarize};
 use crate::base::error::{Error, Kind, Result, Stage};
@@ -75,7 +76,36 @@ pub(super) async fn run(args: &CreateArgs, cx: &Context, printer: &mut Printer) 
     Ok(Outcome::DONE)
 }
 
+impl CreateArgs {
+    pub(super) fn new(location: &Address, encoding: &EncodingOptions, keep: &KeepOptions) -> Self {
+        Self {
+            location: Some(location.clone()),
+            pipe: None,
+            encoding: encoding.clone(),
+            keep: keep.clone(),
+        }
+    }
+}
+
 async fn create(args: &CreateArgs, cx: &Context) -> Result<BackupCreateOutput> {
+    let (location, name, record) = save_backup(args, cx).await?;
+    let removed = match &location {
+        Some(location) => retain(args, location, name, cx).await,
+        None => Ok(Vec::new()),
+    };
+    let removed = removed.map_err(|error| error.about("the backup is complete"))?;
+    Ok(BackupCreateOutput::new(
+        name,
+        location.as_ref(),
+        record,
+        &removed,
+    ))
+}
+
+pub(super) async fn save_backup(
+    args: &CreateArgs,
+    cx: &Context,
+) -> Result<(Option<Location>, BackupName, BackupRecord)> {
     let encoding = match args.pipe {
         Some(_) => Encoding::default(),
         None => args.encoding.encoding(cx.environment())?,
@@ -91,24 +121,24 @@ async fn create(args: &CreateArgs, cx: &Context) -> Result<BackupCreateOutput> {
             made => break made?,
         }
     };
-    let removed = match (&location, args.keep.policy()) {
-        (Some(location), policy) if !policy.is_empty() => {
-            let reporter = cx.reporter().clone();
-            let removed =
-                in_thread(location, move |it| remove_old(it, name, &policy, &reporter)).await;
-            removed.map_err(|error| error.about("the backup is complete"))?
-        }
-        _ => Vec::new(),
-    };
-    Ok(BackupCreateOutput::new(
-        name,
-        location.as_ref(),
-        record,
-        &removed,
-    ))
+    Ok((location, name, record))
 }
 
-fn open(address: &Address, cx: &Context) -> Result<Location> {
+/// Applies the --keep options after a new backup, and returns the names of the removed ones.
+pub(super) async fn retain(
+    args: &CreateArgs,
+    location: &Location,
+    new: BackupName,
+    cx: &Context,
+) -> Result<Vec<BackupName>> {
+    let (keep, reporter) = (args.keep.clone(), cx.reporter().clone());
+    if keep.policy().is_empty() {
+        return Ok(Vec::new());
+    }
+    in_thread(location, move |it| remove_old(it, new, &keep, &reporter)).await
+}
+
+pub(super) fn open(address: &Address, cx: &Context) -> Result<Location> {
     let path = address.as_written();
     let location = Location::new(address, &cx.storage())?;
     let abandoned = location.remove_abandoned().map_err(|error| {
@@ -216,7 +246,7 @@ async fn store(
 fn remove_old(
     location: &Location,
     new: BackupName,
-    policy: &RetentionPolicy,
+    keep: &KeepOptions,
     reporter: &Reporter,
 ) -> Result<Vec<BackupName>> {
     let catalog = Catalog::read(location)?.of_cluster(Some(new.cluster));
@@ -228,12 +258,13 @@ fn remove_old(
         let message = "no old backup was removed, because the new one cannot be read back";
         return Err(Error::failed(message).hint("`etcdtool backup list` shows the problem"));
     }
-    let plan = policy.apply(catalog.backups().to_vec());
+    let mut plan = keep.policy().apply(catalog.backups().to_vec());
+    let changes = Changes::retain(&catalog, &mut plan, keep.keep_changes)?;
     warn_of_unchecked(&plan, reporter);
     let mut old = removable(&plan);
     // The new one is not the newest if the clock was set back.
     old.retain(|it| it.name != new);
-    remove_all(&plan, &old, location)?;
+    remove_all(&plan, &old, &changes, location)?;
     Ok(old.iter().map(|it| it.name).collect())
 }
 

@@ -2,6 +2,7 @@
 
 mod check;
 mod create;
+mod follow;
 mod list;
 pub mod output;
 mod pipe;
@@ -26,6 +27,7 @@ use crate::settings::options::{location, member_id};
 #[derive(Clone, Debug, Subcommand)]
 pub enum BackupCommand {
     Create(create::CreateArgs),
+    Follow(follow::FollowArgs),
     List(list::ListArgs),
     #[command(alias = "verify")]
     Check(check::CheckArgs),
@@ -100,12 +102,13 @@ async fn in_thread<T: Send + 'static>(
 impl BackupCommand {
     /// Whether it works without a cluster.
     pub fn is_local(&self) -> bool {
-        !matches!(self, Self::Create(_))
+        !matches!(self, Self::Create(_) | Self::Follow(_))
     }
 
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
         match self {
             Self::Create(args) => create::run(args, cx, printer).await,
+            Self::Follow(args) => Box::pin(follow::run(args, cx)).await,
             Self::List(args) => list::run(args, cx, printer),
             Self::Check(args) => check::run(args, cx, printer).await,
             Self::Status(args) => status::run(args, cx, printer),

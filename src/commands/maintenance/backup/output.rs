@@ -196,6 +196,8 @@ pub struct BackupPruneOutput {
     dry_run: bool,
     /// All backups, the oldest first.
     backups: Vec<PrunedBackup>,
+    /// Number of files of `backup follow` that are removed.
+    removed_changes: usize,
 }
 
 /// A backup that is kept or removed.
@@ -210,7 +212,7 @@ struct PrunedBackup {
 }
 
 impl BackupPruneOutput {
-    pub fn new(dry_run: bool, backups: Vec<Kept>) -> Self {
+    pub fn new(dry_run: bool, backups: Vec<Kept>, removed_changes: usize) -> Self {
         let backups = backups.into_iter().map(|it| PrunedBackup {
             name: it.backup.name.to_string(),
             keep: !it.reasons.is_empty(),
@@ -218,6 +220,7 @@ impl BackupPruneOutput {
         });
         Self {
             dry_run,
+            removed_changes,
             backups: backups.collect(),
         }
     }

@@ -10,6 +10,7 @@ use super::output::BackupPruneOutput;
 use crate::backups::catalog::{
     Backup, BackupName, Kept, Location, RetentionPolicy, UNCHECKED, Verdict,
 };
+use crate::backups::changes::{ChangeFile, ChangeFolder, Changes};
 use crate::base::error::{Error, Result};
 use crate::base::{Outcome, Reporter, counted};
 use crate::output::Printer;
@@ -66,11 +67,14 @@ pub(super) struct KeepOptions {
     /// Keep all backups made within DURATION before the newest one
     #[arg(long, value_name = "DURATION", value_parser = positive)]
     keep_within: Option<Duration>,
+    /// Keep the changes of `backup follow` only for the last DURATION
+    #[arg(long, value_name = "DURATION", value_parser = positive)]
+    pub(super) keep_changes: Option<Duration>,
 }
 
 impl KeepOptions {
     pub(super) fn policy(&self) -> RetentionPolicy {
-        RetentionPolicy {
+        let mut policy = RetentionPolicy {
             last: self.keep_last,
             hourly: self.keep_hourly,
             daily: self.keep_daily,
@@ -78,7 +82,12 @@ impl KeepOptions {
             monthly: self.keep_monthly,
             yearly: self.keep_yearly,
             within: self.keep_within,
+        };
+        // Alone, the limit for changes removes no snapshot.
+        if policy.is_empty() && self.keep_changes.is_some() {
+            policy.last = u32::MAX;
         }
+        policy
     }
 }
 
@@ -93,23 +102,40 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
     let catalog = args.selection.catalog(cx)?;
     let (location, backups) = (catalog.location(), catalog.backups().to_vec());
-    let backups = verified_plan(args, &policy, location, backups, cx)?;
+    let mut backups = verified_plan(args, &policy, location, backups, cx)?;
+    let changes = Changes::retain(&catalog, &mut backups, args.keep.keep_changes)?;
+    let files = counted(changes.len(), "file", "files");
     warn_of_unchecked(&backups, cx.reporter());
     if let Some(problems) = catalog.problems() {
         cx.reporter().warn(&problems);
     }
     let old = removable(&backups);
-    if !args.guard.dry_run && !old.is_empty() {
+    if !args.guard.dry_run && !(old.is_empty() && changes.is_empty()) {
         if cx.must_ask(args.guard) {
             for Backup { name, .. } in &old {
                 cx.reporter().line(&format!("  {name}"));
             }
             let count = counted(old.len(), "backup", "backups");
-            cx.agree(&format!("Remove {count} of {}?", backups.len()))?;
+            let more = (!changes.is_empty()).then(|| format!(", and {files} of changes"));
+            let more = more.unwrap_or_default();
+            cx.agree(&format!("Remove {count} of {}{more}?", backups.len()))?;
         }
-        remove_all(&backups, &old, location)?;
+        remove_all(&backups, &old, &changes, location)?;
     }
-    printer.print(&BackupPruneOutput::new(args.guard.dry_run, backups))?;
+    if !changes.is_empty() {
+        let action = if args.guard.dry_run {
+            "would remove"
+        } else {
+            "removed"
+        };
+        cx.reporter()
+            .status(&format!("{action} {files} of changes"));
+    }
+    printer.print(&BackupPruneOutput::new(
+        args.guard.dry_run,
+        backups,
+        changes.len(),
+    ))?;
     Ok(Outcome::DONE)
 }
 
@@ -180,15 +206,21 @@ pub(super) fn warn_of_unchecked(plan: &[Kept], reporter: &Reporter) {
     }
 }
 
-/// Removes these backups of a plan. If one cannot be removed, such as a locked one, the others still are.
-pub(super) fn remove_all(plan: &[Kept], old: &[Backup], location: &Location) -> Result<()> {
+/// Removes these backups of a plan, and these changes. If one cannot be removed, such as a locked one, the others still are.
+pub(super) fn remove_all(
+    plan: &[Kept],
+    old: &[Backup],
+    changes: &[ChangeFile],
+    location: &Location,
+) -> Result<()> {
     // The removed backups may be the only ones that show a restore of the cluster.
     for Kept { backup, reasons } in plan.iter().filter(|_| !old.is_empty()) {
         if backup.problem.is_none() && !reasons.is_empty() {
             location.record_history(backup)?;
         }
     }
+    let failure = ChangeFolder::of(location).remove(changes).err();
     let errors = old.iter().filter_map(|it| location.remove(it).err());
     let errors = Vec::from_iter(errors.take(MAX_FAILED_REMOVALS));
-    errors.into_iter().next().map_or(Ok(()), Err)
+    errors.into_iter().next().or(failure).map_or(Ok(()), Err)
 }

@@ -4,11 +4,13 @@ use clap::Args;
 
 use super::SelectionArgs;
 use crate::backups::catalog::{Backup, Verdict};
+use crate::backups::changes::{Changes, Route, Target};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, shell_word, time};
 use crate::commands::maintenance::snapshot::restore::{RestoreOptions, restore};
 use crate::output::Printer;
 use crate::settings::context::Context;
+use crate::settings::options::revision;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -22,7 +24,10 @@ Examples:
 
 The options and the output are those of 'snapshot restore'. Exit code 4 if there
 is no good backup, and 6 if the chosen one turns out to be damaged. An
-encrypted backup needs --identity FILE.";
+encrypted backup needs --identity FILE.
+
+With the changes of 'backup follow', it restores the latest saved state, or that
+of --at or --rev. Exit code 4 if that is in a gap.";
 
 /// Make the data directories of a new cluster from the newest good backup
 #[derive(Args, Clone, Debug)]
@@ -30,11 +35,24 @@ encrypted backup needs --identity FILE.";
 pub struct RestoreArgs {
     #[command(flatten)]
     selection: SelectionArgs,
-    /// Use the last good backup before TIME, in UTC by default
+    /// Restore the last saved state before TIME, in UTC by default
     #[arg(long, value_name = "TIME", value_parser = time::parse)]
     at: Option<i64>,
+    /// Restore REVISION, with the changes of `backup follow`
+    #[arg(long, value_name = "REVISION", value_parser = revision, conflicts_with = "at")]
+    rev: Option<i64>,
+    /// Use the changes up to the file with this ID, which hints and --members name
+    #[arg(long, value_name = "ID", value_parser = file_id)]
+    changes: Option<u64>,
     #[command(flatten)]
     options: RestoreOptions,
+}
+
+/// Half of etcd's default quota. A larger database with appended changes is compacted.
+const MAX_SIZE: u64 = 1 << 30;
+
+fn file_id(text: &str) -> std::result::Result<u64, String> {
+    u64::from_str_radix(text, 16).map_err(|_| "expected an ID in hex".to_owned())
 }
 
 pub(super) async fn run(
@@ -54,18 +72,35 @@ pub(super) async fn run(
     let backup = catalog.backups().iter().find(is_chosen);
     let (choice, backup) = choice.zip(backup).ok_or_else(|| nothing_to_restore(args))?;
     let (name, reporter) = (choice.chosen.name, cx.reporter());
+    let changes = Changes::read(&catalog, name.cluster)?;
+    let target = Target {
+        at: args.at,
+        revision: args.rev.filter(|it| *it > 0),
+        file: args.changes,
+    };
+    let route = changes.route(target)?;
     for warning in catalog.skipped(name, args.at) {
         reporter.warn_always(&warning);
     }
-    if let Some(before) = choice.last_before_restore() {
+    let is_latest = target.at.or(target.revision).is_none() && target.file.is_none();
+    if let Some(problem) = changes.problem().filter(|_| is_latest) {
+        reporter.warn_always(&problem);
+    }
+    if let Some(before) = choice
+        .last_before_restore()
+        .filter(|_| target.revision.is_none())
+    {
         reporter.warn_always(&format!(
             "the cluster was restored or has started empty before this backup; --at {} selects the last one before that",
             before.name.timestamp()
         ));
     }
+    if let Some(route) = route {
+        return restore_changes(args, &route, cx, printer).await;
+    }
     reporter.status(&format!("using the backup of {}", name.timestamp()));
     let snapshot = backup.snapshot(catalog.location(), &cx.storage());
-    let error = match restore(&snapshot, &args.options, cx, printer).await {
+    let error = match restore(&snapshot, None, &args.options, cx, printer).await {
         Err(error) => backup.explain(error, catalog.location()),
         restored => return restored,
     };
@@ -82,6 +117,32 @@ pub(super) async fn run(
         }
         None => error,
     })
+}
+
+async fn restore_changes(
+    args: &RestoreArgs,
+    route: &Route,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    args.options.check_early(printer)?;
+    let snapshot = route.open(MAX_SIZE, &cx.storage())?;
+    // All machines must get the same state, although the follower continues.
+    let mut command = ["backup", "restore"].map(str::to_owned).to_vec();
+    command.push(args.selection.location.to_string());
+    let flags = [
+        ("--cluster-id", Some(format!("{:x}", route.end.cluster))),
+        ("--changes", Some(format!("{:016x}", route.end.id))),
+        ("--at", args.at.map(time::date_and_time)),
+        ("--rev", args.rev.map(|it| it.to_string())),
+    ];
+    command.extend(
+        flags
+            .into_iter()
+            .filter_map(|(flag, value)| Some([flag.to_owned(), value?]))
+            .flatten(),
+    );
+    restore(&snapshot, Some(&command), &args.options, cx, printer).await
 }
 
 fn nothing_to_restore(args: &RestoreArgs) -> Error {

@@ -3,7 +3,8 @@
 //! A snapshot has the changes since its last compaction, so several of them have more than the cluster. A deletion that was
 //! compacted before the next snapshot is found because the key is missing there; it gets the revision of that snapshot.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 
 use bytes::Bytes;
 use etcd_files::Backend;
@@ -21,6 +22,8 @@ pub struct SavedHistory {
     range: KeyRange,
     /// By revision and key.
     changes: BTreeMap<(i64, Bytes), Event>,
+    /// The revisions of which the cluster has all changes.
+    uncompacted: RangeInclusive<i64>,
     /// The source that was added last.
     oldest: Period,
 }
@@ -45,6 +48,7 @@ impl SavedHistory {
         Ok(Self {
             range: history.range.clone(),
             changes: by_revision(changes.iter().cloned()).collect(),
+            uncompacted: history.compact_revision() + 1..=history.header().revision,
             oldest: Period {
                 changes,
                 revision: history.header().revision,
@@ -74,14 +78,32 @@ impl SavedHistory {
         Ok(true)
     }
 
+    /// Adds the events that `backup follow` has saved. Returns false, and adds nothing, if one contradicts a known change.
+    pub fn add_events(&mut self, events: Vec<Event>) -> bool {
+        let events = Vec::from_iter(by_revision(events.into_iter()));
+        let written = |event: &Event| event.kv.clone().filter(|_| event.r#type == PUT);
+        let contradicts = |(place, event): &((i64, Bytes), Event)| match self.changes.get(place) {
+            Some(known) => written(known) != written(event),
+            None => self.uncompacted.contains(&place.0),
+        };
+        let is_same_history = !events.iter().any(contradicts);
+        self.changes
+            .extend(events.into_iter().filter(|_| is_same_history));
+        is_same_history
+    }
+
     /// The changes from a revision on, each with the previous value.
     pub fn since(self, first: i64) -> impl Iterator<Item = Event> {
-        let mut previous = BTreeMap::new();
+        let (mut previous, mut deleted) = (BTreeMap::new(), BTreeSet::new());
         let changes = self.changes.into_iter();
         changes.filter_map(move |((revision, key), mut event)| {
             event.prev_kv = previous.remove(&key);
             if event.r#type == PUT {
+                deleted.remove(&key);
                 previous.extend(event.kv.clone().map(|kv| (key, kv)));
+            } else if !deleted.insert(key) {
+                // A snapshot only shows that the key is gone, and the saved events have its deletion.
+                return None;
             }
             (revision >= first).then_some(event)
         })

@@ -1,6 +1,7 @@
 //! `backup status`: whether the newest backup is young enough, for monitoring.
 
 pub mod output;
+mod periods;
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -8,7 +9,9 @@ use std::time::Duration;
 use clap::Args;
 
 use self::output::{BackupStatusOutput, NewestBackup};
+use self::periods::SavedChanges;
 use super::SelectionArgs;
+use crate::backups::changes::Changes;
 use crate::base::Outcome;
 use crate::base::error::{Kind, Result};
 use crate::output::Printer;
@@ -23,7 +26,10 @@ Examples:
   etcdtool backup status /var/backups/etcd -o metrics > etcd-backup.prom
 
 Exit code 6 if a cluster has no good backup that is young enough. A good backup was complete and
-checked, and has not changed since then. With backups of several clusters, each needs one.";
+checked, and has not changed since then. With backups of several clusters, each needs one.
+
+After 'backup follow', it shows the periods in which any second can be restored. Exit code 6 also
+if the last one has ended more than --max-lag ago.";
 
 /// Check that the newest backup is young enough, for monitoring
 #[derive(Args, Clone, Debug)]
@@ -34,6 +40,9 @@ pub struct StatusArgs {
     /// Maximum age of the newest good backup
     #[arg(long, value_name = "DURATION", default_value = "26h", value_parser = positive)]
     max_age: Duration,
+    /// Maximum age of the newest changes of `backup follow`, if there are any
+    #[arg(long, value_name = "DURATION", default_value = "10m", value_parser = positive)]
+    max_lag: Duration,
 }
 
 pub(super) fn run(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
@@ -46,9 +55,20 @@ pub(super) fn run(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Res
     let clusters = BTreeSet::from_iter(clusters.chain(args.selection.cluster));
     let newest = |cluster| {
         let backups = backups.iter().filter(|it| it.name.cluster == cluster);
-        NewestBackup::new(cluster, &Vec::from_iter(backups), args.max_age)
+        let changes = Changes::read(&catalog, cluster)?;
+        changes
+            .problem()
+            .inspect(|problem| cx.reporter().warn(problem));
+        let changes =
+            (!changes.is_empty()).then(|| SavedChanges::new(&changes.periods(), args.max_lag));
+        Ok(NewestBackup::new(
+            cluster,
+            &Vec::from_iter(backups),
+            args.max_age,
+            changes,
+        ))
     };
-    let clusters = clusters.into_iter().map(newest).collect();
+    let clusters = clusters.into_iter().map(newest).collect::<Result<_>>()?;
     let status = BackupStatusOutput::new(args.max_age, clusters);
     let failure = (!status.ok).then_some(Kind::Unhealthy);
     let shown = printer.print(&status);

@@ -6,6 +6,7 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::periods::SavedChanges;
 use crate::backups::catalog::Backup;
 use crate::base::{go_duration, time};
 use crate::commands::maintenance::backup::output::ListedBackup;
@@ -19,7 +20,7 @@ type Gauge = (
 );
 
 #[rustfmt::skip]
-const GAUGES: [Gauge; 7] = [
+const GAUGES: [Gauge; 12] = [
     ("ok", "Whether the cluster has a good backup that is young enough.", |it| Some(it.ok.into())),
     ("last_good", "Whether the newest of all backups is a good one.", |it| Some(it.is_last_good.into())),
     ("problems", "Number of backups with a problem.", |it| it.problems.try_into().ok()),
@@ -27,12 +28,17 @@ const GAUGES: [Gauge; 7] = [
     ("size_bytes", "Size of the file of the newest good backup.", |it| Some(it.backup.as_ref()?.size?.into())),
     ("time_seconds", "Unix time of the newest good backup.", |it| Some(it.backup.as_ref()?.name.time.as_second().into())),
     ("checked_seconds", "Unix time of the last check of its pages.", |it| Some(it.backup.as_ref()?.checked?.into())),
+    ("changes_ok", "Whether the newest changes of backup follow are young enough.", |it| Some(it.changes.as_ref()?.ok.into())),
+    ("lag_seconds", "Age of the newest state that the changes can restore.", |it| Some(it.changes.as_ref()?.lag_seconds?.into())),
+    ("gaps", "Number of gaps between the periods that can be restored.", |it| it.changes.as_ref()?.gaps().try_into().ok()),
+    ("restorable_from_seconds", "Unix time of the start of the last period.", |it| Some(it.changes.as_ref()?.last_seconds?.0.into())),
+    ("restorable_to_seconds", "Unix time of the end of the last period.", |it| Some(it.changes.as_ref()?.last_seconds?.1.into())),
 ];
 
 /// The output of `backup status`.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct BackupStatusOutput {
-    /// Whether there is a cluster, and each one has a good backup that is young enough.
+    /// Whether there is a cluster, and each one has a good backup that is young enough, and no changes that lag.
     pub ok: bool,
     /// Maximum age in seconds.
     max_age_seconds: u64,
@@ -51,6 +57,8 @@ pub struct NewestBackup {
     age_seconds: Option<u64>,
     /// The backup; null if there is no good one.
     newest: Option<ListedBackup>,
+    /// The changes of `backup follow`; null if there are none.
+    changes: Option<SavedChanges>,
     /// The verdict in words.
     #[serde(skip)]
     verdict: String,
@@ -67,7 +75,12 @@ pub struct NewestBackup {
 
 impl NewestBackup {
     /// `backups` are those of the cluster, the newest first.
-    pub fn new(cluster: u64, backups: &[&Backup], max_age: Duration) -> Self {
+    pub fn new(
+        cluster: u64,
+        backups: &[&Backup],
+        max_age: Duration,
+        changes: Option<SavedChanges>,
+    ) -> Self {
         let problems = Vec::from_iter(backups.iter().filter_map(|it| it.problem.as_ref()));
         let backup = backups.iter().copied().find(|it| it.problem.is_none());
         let age = backup.as_ref().map(|backup| backup.name.age());
@@ -97,14 +110,25 @@ impl NewestBackup {
             is_last_good: backups.first().is_some_and(|it| it.problem.is_none()),
             problems: problems.len(),
             verdict,
+            changes,
         }
+    }
+
+    /// Each line of the output, and whether it is good news.
+    fn lines(&self) -> impl Iterator<Item = (Id, String, bool)> {
+        let changes = self.changes.iter().flat_map(SavedChanges::lines);
+        let lines = [(self.verdict.clone(), self.ok)].into_iter().chain(changes);
+        lines.map(|(line, ok)| (self.cluster_id, line, ok))
     }
 }
 
 impl BackupStatusOutput {
     pub fn new(max_age: Duration, clusters: Vec<NewestBackup>) -> Self {
         Self {
-            ok: !clusters.is_empty() && clusters.iter().all(|it| it.ok),
+            ok: !clusters.is_empty()
+                && clusters
+                    .iter()
+                    .all(|it| it.ok && it.changes.as_ref().is_none_or(|it| it.ok)),
             max_age_seconds: max_age.as_secs(),
             clusters,
         }
@@ -136,8 +160,8 @@ impl Output for BackupStatusOutput {
         if self.clusters.is_empty() {
             return writeln!(out, "no backup");
         }
-        let mut clusters = self.clusters.iter();
-        clusters.try_for_each(|it| writeln!(out, "{}: {}", it.cluster_id, it.verdict))
+        let mut lines = self.clusters.iter().flat_map(NewestBackup::lines);
+        lines.try_for_each(|(cluster, line, _)| writeln!(out, "{cluster}: {line}"))
     }
 
     fn metrics(&self, out: &mut Text<'_>) -> io::Result<()> {
@@ -165,9 +189,10 @@ impl Output for BackupStatusOutput {
     }
 
     fn table(&self) -> Table {
-        table!(&self.clusters, |it| {
-            "CLUSTER" => it.cluster_id,
-            "STATUS" => Cell::verdict(&it.verdict, it.ok),
+        let lines = Vec::from_iter(self.clusters.iter().flat_map(NewestBackup::lines));
+        table!(&lines, |it| {
+            "CLUSTER" => it.0,
+            "STATUS" => Cell::verdict(&it.1, it.2),
         })
     }
 }

@@ -9,7 +9,6 @@ use etcd_files::{Backend, Checksum, EarlyCopy, MappedFile, Member, NewCluster, S
 
 use super::bump::{Bump, BumpKind};
 use super::output::RestoredMember;
-use crate::backups::Address;
 use crate::backups::snapshot::error::{damaged, in_use};
 use crate::backups::snapshot::summarize_with;
 use crate::backups::snapshot::{Snapshot, Verify};
@@ -95,7 +94,7 @@ impl Backup {
 
 /// What the user has to know before the members are started.
 pub(super) fn notes(
-    address: &Address,
+    is_file: bool,
     backup: &Backup,
     bump: Bump,
     cluster: &NewCluster,
@@ -129,8 +128,7 @@ pub(super) fn notes(
             ));
         }
     }
-    if restored.len() > 1 && restored.iter().any(|it| it.restore.is_some()) && !address.is_object()
-    {
+    if restored.len() > 1 && restored.iter().any(|it| it.restore.is_some()) && is_file {
         notes.push("copy this file to each machine".to_owned());
     }
     if restored.len() > 1 && !is_rising {

@@ -112,6 +112,7 @@ pub(super) async fn run(
     let address = &args.file.file;
     let restored = restore(
         &Snapshot::new(address, &cx.storage()),
+        None,
         &args.options,
         cx,
         printer,
@@ -133,8 +134,10 @@ fn has_backups(address: &Address, cx: &Context) -> bool {
     files.is_ok_and(|files| files.keys().any(|file| BackupName::of_file(file).is_some()))
 }
 
+/// `built_by` has the arguments of the command that has built `source` from checked files, and builds it again on other machines.
 pub(in crate::commands) async fn restore(
     source: &Snapshot,
+    built_by: Option<&[String]>,
     args: &RestoreOptions,
     cx: &Context,
     printer: &mut Printer,
@@ -149,7 +152,10 @@ pub(in crate::commands) async fn restore(
     };
     let (reporter, storage) = (cx.reporter(), cx.storage());
     let file = source.path().to_owned();
-    let (mut backup, snapshot) = Backup::read(source, directory.as_deref(), args.skip_hash_check)?;
+    let skip_hash_check = args.skip_hash_check || built_by.is_some();
+    let (mut backup, snapshot) = Backup::read(source, directory.as_deref(), skip_hash_check)?;
+    let own = ["snapshot", "restore", &file.display().to_string()].map(str::to_owned);
+    let arguments = built_by.unwrap_or(&own);
     LogCheck::warn_of_loss(&file, reporter);
     let bump = match args.bump_revision {
         Some(revisions) => Bump::of(revisions),
@@ -183,7 +189,7 @@ pub(in crate::commands) async fn restore(
         restored.push(RestoredMember {
             restore: is_plan.then(|| {
                 args.restore_command(
-                    (&file, storage.identity_file()),
+                    (arguments, storage.identity_file()),
                     &cluster,
                     &token,
                     member,
@@ -203,8 +209,9 @@ pub(in crate::commands) async fn restore(
         });
     }
     restored.sort_by(|a, b| a.member.name.cmp(&b.member.name));
+    let is_file = built_by.is_none() && !source.address().is_object();
     let restored = SnapshotRestoreOutput {
-        notes: notes(source.address(), &backup, bump, &cluster, &restored),
+        notes: notes(is_file, &backup, bump, &cluster, &restored),
         revision,
         keys: backup.summary.latest.len(),
         cluster_id: cluster.id(),
@@ -229,6 +236,16 @@ pub(in crate::commands) async fn restore(
 }
 
 impl RestoreOptions {
+    /// Finds mistakes in the flags before a source is built, which can take a while.
+    pub(in crate::commands) fn check_early(&self, printer: &mut Printer) -> Result<()> {
+        printer.check::<SnapshotRestoreOutput>()?;
+        self.members()?;
+        if self.members.is_none() || self.into.is_some() {
+            self.check_directories()?;
+        }
+        Ok(())
+    }
+
     /// The text on which the ID of the new cluster depends. `hash` is that of the backup.
     fn token(&self, hash: u32, bump: Bump, reporter: &Reporter) -> String {
         // The same on each machine, and another one than that of the old cluster.
@@ -316,7 +333,7 @@ impl RestoreOptions {
     /// The command that restores the member on its own machine.
     fn restore_command(
         &self,
-        (file, identity): (&Path, Option<&Path>),
+        (arguments, identity): (&[String], Option<&Path>),
         cluster: &NewCluster,
         token: &str,
         member: &Member,
@@ -341,10 +358,8 @@ impl RestoreOptions {
             ("initial-cluster-token", Some(token.to_owned())),
             ("bump-revision", bump.map(|bump| bump.to_string())),
         ];
-        let mut command = ["etcdtool", "snapshot", "restore"]
-            .map(str::to_owned)
-            .to_vec();
-        command.push(path(file));
+        let mut command = vec!["etcdtool".to_owned()];
+        command.extend_from_slice(arguments);
         for (name, value) in flags {
             command.extend(
                 value

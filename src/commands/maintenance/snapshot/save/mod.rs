@@ -215,7 +215,7 @@ pub(in crate::commands) async fn choose(cx: &Context) -> Result<(Endpoint, PbSta
     let ask = async |connection: Connection| client::status(&connection).await;
     let answers = cx
         .connector()
-        .ask_each_within(cx.connector().deadline(), endpoints, ask)
+        .ask_each_within(cx.connector().fresh_deadline(), endpoints, ask)
         .await;
     client::check_one_cluster(client::headers(&answers))?;
     let statuses = answers.iter().zip(endpoints);

@@ -1,0 +1,173 @@
+//! Appends the events of a watch to a snapshot, with their original revisions.
+
+use std::collections::{BTreeMap, HashMap};
+use std::fs::File;
+use std::io::{self, BufWriter, Write};
+
+use crate::backend::COMPACTION_KEYS;
+use crate::defragment::write_database;
+use crate::leaf::EntryKind;
+use crate::protobuf::Message;
+use crate::tree_writer::TreeWriter;
+use crate::{Backend, Error, MappedFile, Record, Revision};
+
+const BUFFER: usize = 1 << 20;
+
+type Entries = BTreeMap<Vec<u8>, Vec<u8>>;
+
+/// Changes of keys that follow those of a database. They wait in a temporary file without a name.
+#[derive(Debug)]
+pub struct Extension {
+    /// The key and the value of each entry, each after its length.
+    entries: BufWriter<File>,
+    last: Revision,
+    /// The current lease of each changed key that has one.
+    leases: HashMap<Vec<u8>, i64>,
+    message: Vec<u8>,
+}
+
+impl Extension {
+    /// Starts after the last revision of the database.
+    pub fn new(base: &Backend<'_>) -> Result<Self, Error> {
+        Ok(Self {
+            entries: BufWriter::with_capacity(BUFFER, tempfile::tempfile()?),
+            last: Revision {
+                main: base.revision()?,
+                sub: i64::MAX,
+            },
+            leases: HashMap::new(),
+            message: Vec::new(),
+        })
+    }
+
+    /// The last revision so far.
+    pub fn revision(&self) -> i64 {
+        self.last.main
+    }
+
+    /// Adds the next change. Fails with `InvalidData` if a change before it is missing.
+    pub fn add(&mut self, record: &Record<'_>) -> io::Result<()> {
+        let Revision { main, sub } = record.revision;
+        let is_next = match sub {
+            0 => self.last.main.checked_add(1) == Some(main),
+            _ => self.last.main == main && self.last.sub.checked_add(1) == Some(sub),
+        };
+        if !is_next {
+            let message = format!("revision {main} does not follow {}", self.last.main);
+            return Err(io::Error::new(io::ErrorKind::InvalidData, message));
+        }
+        self.last = record.revision;
+        let mut key = record.revision.encode();
+        self.message.clear();
+        let mut message = Message(std::mem::take(&mut self.message)).bytes(1, record.key);
+        // The hash of a member covers these bytes, so empty fields are left out as in etcd.
+        if record.is_deletion {
+            key.push(b't');
+        } else {
+            message = message
+                .number(2, record.create_revision.cast_unsigned())
+                .number(3, main.cast_unsigned())
+                .number(4, record.version.cast_unsigned());
+            if !record.value.is_empty() {
+                message = message.bytes(5, record.value);
+            }
+            if record.lease != 0 {
+                message = message.number(6, record.lease.cast_unsigned());
+            }
+        }
+        if record.lease != 0 && !record.is_deletion {
+            self.leases.insert(record.key.to_vec(), record.lease);
+        } else if !self.leases.is_empty() {
+            self.leases.remove(record.key);
+        }
+        self.message = message.0;
+        for bytes in [&key, &self.message] {
+            let length = u32::try_from(bytes.len()).map_err(io::Error::other)?;
+            self.entries.write_all(&length.to_ne_bytes())?;
+            self.entries.write_all(bytes)?;
+        }
+        Ok(())
+    }
+
+    /// Writes `base` with the changes to a temporary file without a checksum. `ttl` returns the time to live of each lease that
+    /// a key has at the end and `base` lacks: without its lease, a key would never expire.
+    pub fn finish(self, base: &Backend<'_>, ttl: impl Fn(i64) -> i64) -> Result<MappedFile, Error> {
+        let entries = self.entries.into_inner().map_err(io::Error::from)?;
+        let entries = MappedFile::of_temporary(entries)?;
+        let mut leases = base.entries_of("lease")?;
+        for id in self.leases.into_values() {
+            leases.entry(id.to_be_bytes().into()).or_insert_with(|| {
+                let lease = Message::default().number(1, id.cast_unsigned());
+                lease.number(2, ttl(id).cast_unsigned()).0
+            });
+        }
+        let file = base.rewrite(|_| true, &entries, ("lease", &leases))?;
+        entries.check_complete()?;
+        Ok(file)
+    }
+}
+
+impl Backend<'_> {
+    /// Writes the database to a temporary file, as it is after a compaction at its last revision and a defragmentation.
+    pub fn compacted(&self) -> Result<MappedFile, Error> {
+        let main = self.revision()?;
+        let (latest, mut meta) = (self.latest_at(main)?, self.entries_of("meta")?);
+        for key in COMPACTION_KEYS {
+            meta.insert(key.into(), Revision { main, sub: 0 }.encode());
+        }
+        // A restore raises the revision of the last record, so that one stays even if it is a deletion.
+        let last = (0..).zip(self.records()).last().map(|(number, _)| number);
+        let is_kept = |number| latest.contains(number) || Some(number) == last;
+        self.rewrite(is_kept, &[], ("meta", &meta))
+    }
+
+    fn entries_of(&self, bucket: &str) -> Result<Entries, Error> {
+        let entries = self.decode(bucket, |key, value| Some((key.to_vec(), value.to_vec())));
+        Ok(entries.collect::<Result<_, _>>()?)
+    }
+
+    /// Copies the database with only some of its records, with further ones, and with other entries in one bucket.
+    fn rewrite(
+        &self,
+        is_kept: impl Fn(u64) -> bool,
+        mut appended: &[u8],
+        (replaced, entries): (&str, &Entries),
+    ) -> Result<MappedFile, Error> {
+        let mut file = tempfile::tempfile()?;
+        write_database(&mut file, self.database().page_size(), |pages| {
+            let mut roots = BTreeMap::new();
+            for bucket in self.database().buckets()? {
+                if bucket.name() == replaced.as_bytes() {
+                    continue;
+                }
+                let has_records = bucket.name() == b"key";
+                let mut tree = TreeWriter::new(EntryKind::Value);
+                for (number, entry) in (0..).zip(bucket.entries()) {
+                    let (key, value) = entry?;
+                    if !has_records || is_kept(number) {
+                        tree.add(key, value, pages)?;
+                    }
+                }
+                while has_records
+                    && let Some((key, value)) = take(&mut appended).zip(take(&mut appended))
+                {
+                    tree.add(key, value, pages)?;
+                }
+                roots.insert(bucket.name(), tree.finish_bucket(pages)?);
+            }
+            let mut tree = TreeWriter::new(EntryKind::Value);
+            for (key, value) in entries {
+                tree.add(key, value, pages)?;
+            }
+            roots.insert(replaced.as_bytes(), tree.finish_bucket(pages)?);
+            Ok(roots.into_iter().collect())
+        })?;
+        Ok(MappedFile::of_temporary(file)?)
+    }
+}
+
+/// Removes the bytes that follow their length.
+fn take<'a>(bytes: &mut &'a [u8]) -> Option<&'a [u8]> {
+    let length = u32::from_ne_bytes(*bytes.split_off(..4)?.first_chunk()?);
+    bytes.split_off(..length as usize)
+}

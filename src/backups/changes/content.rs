@@ -1,0 +1,143 @@
+//! The content of a file of changes: a line with the version, and a protobuf message.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use prost::Message;
+use ring::digest::{self, SHA256};
+
+use super::name::ChangeFile;
+use crate::base::error::Result;
+use crate::base::files::{Encoder, Encoding};
+use crate::client::Event;
+
+const FORMAT: &[u8] = b"etcdtool-changes ";
+/// With the end of the line. It is increased when an older version would misread a file.
+const VERSION: &[u8] = b"1\n";
+
+/// The first fields repeat the name, which encryption does not protect.
+#[derive(Clone, PartialEq, Message)]
+pub struct Content {
+    #[prost(uint64, tag = "1")]
+    cluster: u64,
+    #[prost(uint64, tag = "2")]
+    parent: u64,
+    #[prost(int64, tag = "3")]
+    after: i64,
+    #[prost(int64, tag = "4")]
+    until: i64,
+    /// Unix seconds; 0 for none.
+    #[prost(int64, tag = "5")]
+    snapshot: i64,
+    #[prost(message, repeated, tag = "6")]
+    pub revisions: Vec<ReceivedRevision>,
+    /// The granted time to live of the leases in the events, as far as they still existed.
+    #[prost(btree_map = "int64, int64", tag = "7")]
+    pub ttls: BTreeMap<i64, i64>,
+}
+
+/// All events of a revision. Times are Unix milliseconds.
+#[derive(Clone, PartialEq, Message)]
+pub struct ReceivedRevision {
+    #[prost(int64, tag = "1")]
+    pub revision: i64,
+    /// The time of receipt.
+    #[prost(int64, tag = "2")]
+    pub time: i64,
+    /// The earliest time at which it can have been made, if it was received late; 0 otherwise.
+    #[prost(int64, tag = "3")]
+    pub late_since: i64,
+    #[prost(message, repeated, tag = "4")]
+    pub events: Vec<Event>,
+}
+
+impl Content {
+    fn head(file: &ChangeFile) -> Self {
+        Self {
+            cluster: file.cluster,
+            parent: file.parent,
+            after: file.after,
+            until: file.until,
+            snapshot: file.snapshot.map_or(0, |it| it.time.as_second()),
+            ..Self::default()
+        }
+    }
+
+    /// None if a later version has written the file, and the reason if it is damaged.
+    pub fn parse(
+        file: &ChangeFile,
+        bytes: Bytes,
+    ) -> Option<std::result::Result<Self, &'static str>> {
+        let Some(rest) = bytes.strip_prefix(FORMAT) else {
+            return Some(Err("it is not a file of changes"));
+        };
+        let message = bytes.slice_ref(rest.strip_prefix(VERSION)?);
+        Some(match Self::decode(message) {
+            Ok(content) if content.fits(file) => Ok(content),
+            Ok(_) => Err("its content differs from its name"),
+            Err(_) => Err("it cannot be decoded"),
+        })
+    }
+
+    fn fits(&self, file: &ChangeFile) -> bool {
+        let head = |it: &Self| (it.cluster, it.parent, it.after, it.until, it.snapshot);
+        let is_whole = |it: &ReceivedRevision| {
+            let has_revision = |event: &Event| {
+                event
+                    .kv
+                    .as_ref()
+                    .is_some_and(|kv| kv.mod_revision == it.revision)
+            };
+            !it.events.is_empty() && it.events.iter().all(has_revision)
+        };
+        let revisions = self.revisions.iter().map(|it| it.revision);
+        head(self) == head(&Self::head(file))
+            && revisions.eq((file.after..=file.last).skip(1))
+            && self.revisions.iter().all(is_whole)
+    }
+}
+
+/// The revisions for the next file. They are encoded at once, which frees the buffers of the connection.
+#[derive(Default)]
+pub struct Batch(Vec<u8>);
+
+impl Batch {
+    pub fn add(&mut self, revision: &ReceivedRevision) {
+        prost::encoding::message::encode(6, revision, &mut self.0);
+    }
+
+    pub fn size(&self) -> usize {
+        self.0.len()
+    }
+
+    /// Returns the bytes to store, and completes the name.
+    pub fn seal(
+        self,
+        file: &mut ChangeFile,
+        ttls: BTreeMap<i64, i64>,
+        encoding: &Encoding,
+    ) -> Result<Vec<u8>> {
+        let head = Content {
+            ttls,
+            ..Content::head(file)
+        };
+        let head = [FORMAT, VERSION, &head.encode_to_vec()].concat();
+        let mut encoder = Encoder::new(encoding)?;
+        let mut bytes = encoder.add(head).map_err(anyhow::Error::from)?;
+        bytes.extend(encoder.add(self.0).map_err(anyhow::Error::from)?);
+        bytes.extend(encoder.finish().map_err(anyhow::Error::from)?);
+        (file.id, file.form) = (id_of(&bytes), encoding.form());
+        Ok(bytes)
+    }
+}
+
+pub(super) fn id_of(bytes: &[u8]) -> u64 {
+    let hash = digest::digest(&SHA256, bytes);
+    u64::from_be_bytes(hash.as_ref().first_chunk().copied().unwrap_or_default())
+}
+
+/// The [`ChangeFile::mark`] of the events of a revision.
+pub fn mark_of(events: &[Event]) -> u32 {
+    let bytes = events.iter().map(Message::encode_length_delimited_to_vec);
+    ((id_of(&Vec::from_iter(bytes).concat()) >> 32) as u32).max(1)
+}

@@ -1,0 +1,195 @@
+//! Lists, reads and writes the files of changes. They have a folder of their own, which earlier releases do not read.
+
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Read};
+use std::ops::ControlFlow;
+use std::thread;
+
+use super::content::{Content, id_of};
+use super::name::ChangeFile;
+use crate::backups::catalog::{Catalog, Location};
+use crate::backups::snapshot::error::cannot_read;
+use crate::backups::{Address, Storage};
+use crate::base::error::{Error, Kind, Result, Stage, system_reason};
+use crate::base::files::Compression;
+use crate::base::{Unit, time};
+
+const FOLDER: &str = "changes";
+/// Shows in the listing of a bucket that the folder exists.
+const SIGN: &str = "changes.json";
+/// The number of files that are read or removed at the same time.
+const AT_ONCE: usize = 8;
+/// More than a protobuf message can have.
+const MAX_SIZE: u64 = 2 << 30;
+/// In seconds, between the machines that write and read the files.
+const MAX_CLOCK_DIFFERENCE: i64 = 600;
+
+#[derive(Clone)]
+pub struct ChangeFolder {
+    backups: Location,
+    changes: Location,
+}
+
+impl ChangeFolder {
+    pub fn of(backups: &Location) -> Self {
+        let changes = match backups {
+            Location::Directory(directory) => Location::Directory(directory.join(FOLDER)),
+            Location::Bucket(bucket) => Location::Bucket(Box::new(bucket.join(FOLDER))),
+        };
+        let backups = backups.clone();
+        Self { backups, changes }
+    }
+
+    pub(super) fn exists_in(catalog: &Catalog) -> bool {
+        catalog.has_file(SIGN) || catalog.has_file(FOLDER)
+    }
+
+    pub(super) fn backups(&self) -> &Location {
+        &self.backups
+    }
+
+    pub(super) fn address(&self) -> Address {
+        self.backups.address_of(FOLDER)
+    }
+
+    /// Prepares the folder for a follower.
+    pub fn create(&self) -> Result<()> {
+        if self.backups.files()?.contains_key(SIGN) && !self.is_missing() {
+            return Ok(());
+        }
+        if let Location::Directory(directory) = &self.changes
+            && let Err(error) = fs::create_dir(directory)
+            && error.kind() != ErrorKind::AlreadyExists
+        {
+            let message = format!("cannot create the directory {}", directory.display());
+            return Err(Error::usage(message).cause(Stage::Local, None, system_reason(&error)));
+        }
+        let sign = b"{\"format\": \"etcdtool-changes\"}\n";
+        self.backups.write(SIGN, sign.to_vec())
+    }
+
+    fn is_missing(&self) -> bool {
+        let Location::Directory(directory) = &self.changes else {
+            return false;
+        };
+        match directory.metadata() {
+            Ok(metadata) => !metadata.is_dir(),
+            Err(error) => error.kind() == ErrorKind::NotFound,
+        }
+    }
+
+    /// The files of a cluster, the oldest first. Files from the future are left out: they would hide that a follower has stopped.
+    pub fn list(&self, cluster: u64) -> Result<Vec<ChangeFile>> {
+        if self.is_missing() {
+            return Ok(Vec::new());
+        }
+        let latest = (time::now() + MAX_CLOCK_DIFFERENCE) * 1000;
+        // The names begin with the time.
+        let names = self.changes.files()?.into_keys();
+        let files = names.filter_map(|name| ChangeFile::parse(&name));
+        Ok(Vec::from_iter(
+            files.filter(|it| it.cluster == cluster && it.until <= latest),
+        ))
+    }
+
+    /// The name has the checksum, so a repeated write changes nothing.
+    pub fn write(&self, file: &ChangeFile, bytes: Vec<u8>) -> Result<()> {
+        self.changes.write(&file.to_string(), bytes)
+    }
+
+    /// Removes the newest file first, so that the rest can still be restored after a failure.
+    pub fn remove(&self, files: &[ChangeFile]) -> Result<()> {
+        files.rchunks(AT_ONCE).try_for_each(|files| {
+            let removed = at_once(files, |file| self.changes.remove_file(&file.to_string()));
+            removed.into_iter().collect()
+        })
+    }
+
+    /// Passes the content of each file to `handle`, in their order, until that breaks.
+    pub(super) fn read_each(
+        &self,
+        files: &[ChangeFile],
+        storage: &Storage,
+        mut handle: impl FnMut(Content) -> Result<ControlFlow<()>>,
+    ) -> Result<()> {
+        let total = Some(files.len() as u64);
+        let progress = storage
+            .reporter()
+            .progress("reading changes", total, Unit::Items);
+        for files in files.chunks(AT_ONCE) {
+            for content in at_once(files, |file| self.read(file, storage)) {
+                progress.advance(1);
+                if handle(content?)?.is_break() {
+                    return Ok(());
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// The kind of the error is `Unhealthy` for damage.
+    pub(super) fn read(&self, file: &ChangeFile, storage: &Storage) -> Result<Content> {
+        let address = self.changes.address_of(&file.to_string());
+        let damaged = |reason: &str| {
+            Error::new(Kind::Unhealthy, format!("{address} is damaged"))
+                .cause(Stage::Local, None, reason)
+                .hint("select an earlier time with --at, or one after the next snapshot")
+        };
+        let mut bytes = match &self.changes {
+            Location::Directory(_) => File::open(address.as_written())
+                .and_then(read_all)
+                .map_err(|error| cannot_read(address.as_written(), &error))?,
+            Location::Bucket(bucket) => {
+                let mut download = bucket.join(&file.to_string()).download()?;
+                let bytes = read_all(&mut download);
+                download.check()?;
+                bytes.map_err(anyhow::Error::from)?
+            }
+        };
+        if id_of(&bytes) != file.id {
+            return Err(damaged("the checksum is wrong"));
+        }
+        let undecodable = |error: io::Error| damaged(&system_reason(&error));
+        if file.form.is_encrypted {
+            let no_key = || {
+                let hint =
+                    "--identity needs a private key for one of the public keys of --encrypt-to";
+                Error::usage(format!("no key decrypts {address}")).hint(hint)
+            };
+            let plain = storage
+                .identities()?
+                .ok_or_else(no_key)?
+                .decrypt(bytes.as_slice());
+            let plain = read_all(plain.map_err(undecodable)?.ok_or_else(no_key)?);
+            bytes = plain.map_err(undecodable)?;
+        }
+        if file.form.is_compressed {
+            let plain = Compression::Zstd
+                .decoder(bytes.as_slice(), |_| true)
+                .and_then(read_all);
+            bytes = plain.map_err(undecodable)?;
+        }
+        let content = Content::parse(file, bytes.into()).ok_or_else(|| {
+            Error::failed(format!("{address} has a later format")).hint("use a newer etcdtool")
+        });
+        content?.map_err(damaged)
+    }
+}
+
+fn read_all(input: impl Read) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    input.take(MAX_SIZE).read_to_end(&mut bytes)?;
+    Ok(bytes)
+}
+
+/// Works on each file in a thread of its own.
+fn at_once<T: Send>(
+    files: &[ChangeFile],
+    work: impl Fn(&ChangeFile) -> Result<T> + Sync,
+) -> Vec<Result<T>> {
+    thread::scope(|scope| {
+        let threads = Vec::from_iter(files.iter().map(|file| scope.spawn(|| work(file))));
+        let lost = |_| Err(Error::failed("a thread ended without a result"));
+        Vec::from_iter(threads.into_iter().map(|it| it.join().unwrap_or_else(lost)))
+    })
+}

@@ -1,0 +1,97 @@
+//! The name of a file of changes. It has all that is needed to choose files and to resume, so that neither needs a private key.
+
+use std::fmt;
+
+use jiff::Timestamp;
+
+use crate::backups::catalog::BackupName;
+use crate::base::files::Form;
+
+const EXTENSION: &str = ".changes";
+const NO_SNAPSHOT: &str = "none";
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ChangeFile {
+    /// Unix milliseconds. All revisions that were made before then are in this file or in earlier ones.
+    pub until: i64,
+    pub cluster: u64,
+    /// The file has the revisions after `after` up to `last`. The two are equal in a sign of life.
+    pub after: i64,
+    pub last: i64,
+    /// The `id` of the file before it; 0 at the start of a history.
+    pub parent: u64,
+    /// The start of the SHA-256 of the stored bytes.
+    pub id: u64,
+    /// A short hash of the revision `last`; 0 if that is unknown.
+    pub mark: u32,
+    /// A lower bound of the raft index minus the revision.
+    pub surplus: i64,
+    /// A snapshot of the same history that was complete before `until`.
+    pub snapshot: Option<BackupName>,
+    pub form: Form,
+}
+
+impl ChangeFile {
+    /// None for all other names, also for other spellings.
+    pub fn parse(name: &str) -> Option<Self> {
+        let (fields, suffix) = name.split_once(EXTENSION)?;
+        let fields = Vec::from_iter(fields.split('_'));
+        let [
+            until,
+            cluster,
+            after,
+            last,
+            parent,
+            id,
+            mark,
+            surplus,
+            snapshot,
+        ] = *fields
+        else {
+            return None;
+        };
+        let hex = |text| u64::from_str_radix(text, 16).ok();
+        let file = Self {
+            until: until.parse::<Timestamp>().ok()?.as_millisecond(),
+            cluster: hex(cluster)?,
+            after: after.parse().ok()?,
+            last: last.parse().ok()?,
+            parent: hex(parent)?,
+            id: hex(id)?,
+            mark: hex(mark)?.try_into().ok()?,
+            surplus: surplus.parse().ok()?,
+            snapshot: format!("etcd-{snapshot}-{cluster}").parse().ok(),
+            form: Form::ALL.into_iter().find(|it| it.suffix() == suffix)?,
+        };
+        let is_possible = file.until > 0 && (1..=file.last).contains(&file.after);
+        (is_possible && file.to_string() == name).then_some(file)
+    }
+}
+
+impl fmt::Display for ChangeFile {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self {
+            cluster,
+            after,
+            last,
+            parent,
+            id,
+            mark,
+            surplus,
+            ..
+        } = self;
+        let until = Timestamp::from_millisecond(self.until).unwrap_or_default();
+        let until = format!("{until:.3}").replace(['-', ':'], "");
+        let snapshot = self
+            .snapshot
+            .map(|it| it.timestamp().replace(['-', ':'], ""));
+        let (snapshot, suffix) = (
+            snapshot.as_deref().unwrap_or(NO_SNAPSHOT),
+            self.form.suffix(),
+        );
+        write!(
+            f,
+            "{until}_{cluster:x}_{after}_{last}_{parent:016x}_{id:016x}_{mark:08x}_{surplus}_{snapshot}{EXTENSION}{suffix}"
+        )
+    }
+}

@@ -1,0 +1,108 @@
+//! Checks files of changes: each one by itself, and all between two snapshots against the later one.
+
+use std::collections::HashSet;
+use std::ops::ControlFlow;
+
+use etcd_files::Backend;
+
+use super::{Changes, Node, Target};
+use crate::backups::Storage;
+use crate::backups::catalog::Backup;
+use crate::backups::snapshot::Verify;
+use crate::base::counted;
+use crate::base::error::{Error, Kind, Result};
+
+impl Changes {
+    /// Checks the changes that lead to these backups, and all later ones. Returns the problems; an error means that there is no
+    /// result.
+    pub fn check(&self, backups: &[Backup], storage: &Storage) -> Result<Vec<String>> {
+        let mut problems = Vec::new();
+        let mut note = |result: Result<()>| match result {
+            Err(error) if error.kind() == Kind::Unhealthy => {
+                problems.push(error.to_string());
+                Ok(())
+            }
+            result => result,
+        };
+        let is_good = |backup: &Backup| {
+            let mut checked = backups.iter();
+            checked.any(|it| it.name == backup.name && it.problem.is_none())
+        };
+        let mut read = HashSet::new();
+        for (place, node) in self.nodes.iter().enumerate() {
+            if let Some(next) = self.snapshot_of(node).filter(|it| is_good(it)) {
+                note(self.prove(place, next, &mut read, storage))?;
+            }
+        }
+        let since = backups.iter().map(|it| it.name.time.as_millisecond()).min();
+        let later = Vec::from_iter(self.nodes.iter().filter(|it| Some(it.file.until) >= since));
+        let files = later.iter().map(|it| it.file);
+        let files = Vec::from_iter(files.filter(|it| !read.contains(&it.id)));
+        let ignore = |_| Ok(ControlFlow::Continue(()));
+        note(self.folder.read_each(&files, storage, ignore))?;
+        for node in later.iter().filter(|it| self.has_lost_parent(it)) {
+            problems.push(format!("the file before {} is missing", node.file));
+        }
+        if problems.is_empty() && !later.is_empty() {
+            let files = counted(later.len(), "file", "files");
+            storage
+                .reporter()
+                .status(&format!("{files} of changes: no damage"));
+        }
+        problems.dedup();
+        Ok(problems)
+    }
+
+    /// Compares a snapshot with the one before it and the changes between them, if those exist.
+    fn prove(
+        &self,
+        end: usize,
+        next: &Backup,
+        read: &mut HashSet<u64>,
+        storage: &Storage,
+    ) -> Result<()> {
+        let mut earlier = self
+            .back_from(Some(end))
+            .filter_map(|(_, it)| self.snapshot_of(it));
+        let base = earlier.find(|it| it.name != next.name && it.revision <= next.revision);
+        let target = Target {
+            revision: next.revision,
+            ..Target::default()
+        };
+        let Some(route) = base.and_then(|base| self.route_from(base, end, target)) else {
+            return Ok(());
+        };
+        let (built, ..) = route.build(storage)?;
+        read.extend(route.files_up_to_target());
+        let built = Backend::parse(&built).map_err(|it| route.failed(it.into()))?;
+        let snapshot = next.snapshot(self.folder.backups(), storage);
+        let difference = snapshot.read(Verify::PagesRead, |it: &Backend<'_>| {
+            it.first_difference(&built)
+        })?;
+        let (base, next) = (route.base.name, next.name);
+        if let Some(revision) = difference {
+            let message =
+                format!("{base} with its changes differs from {next} in revision {revision}");
+            return Err(Error::new(Kind::Unhealthy, message));
+        }
+        storage
+            .reporter()
+            .status(&format!("{base} with its changes gives {next}"));
+        Ok(())
+    }
+
+    /// Retention removes only the oldest files of a history, so an earlier file without a successor shows a loss.
+    fn has_lost_parent(&self, node: &Node) -> bool {
+        if node.parent.is_some() || node.file.parent == 0 {
+            return false;
+        }
+        let parents = HashSet::<usize>::from_iter(self.nodes.iter().filter_map(|it| it.parent));
+        let is_cut_off = |(place, it): (usize, &Node)| {
+            !parents.contains(&place)
+                && it.file.until < node.file.until
+                && it.file.last <= node.file.after
+                && self.history_of(&it.file) == self.history_of(&node.file)
+        };
+        self.nodes.iter().enumerate().any(is_cut_off)
+    }
+}

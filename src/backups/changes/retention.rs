@@ -1,0 +1,114 @@
+//! Which files of changes to keep, and which snapshots they need.
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+use std::time::Duration;
+
+use super::{ChangeFile, Changes};
+use crate::backups::catalog::{Catalog, Kept};
+use crate::base::error::Result;
+
+const NEEDED: &str = "kept changes begin with it";
+/// In milliseconds. The last file of a follower stays longer, since the next one needs it.
+const GRACE: i64 = 600_000;
+
+impl Changes {
+    /// Adds the snapshots that kept changes need to the plan, and returns the files to remove. Changes are kept from the oldest
+    /// kept snapshot of their history on. With a `limit`, they are kept from the last snapshot before that.
+    pub fn retain(
+        catalog: &Catalog,
+        plan: &mut [Kept],
+        limit: Option<Duration>,
+    ) -> Result<Vec<ChangeFile>> {
+        // The plan has the results of verifications.
+        let backups = Vec::from_iter(plan.iter().map(|it| it.backup.clone()));
+        let mut old = Vec::new();
+        for cluster in catalog.clusters() {
+            let changes = Self::with_backups(catalog, &backups, cluster)?;
+            old.extend(changes.removable(cluster, plan, limit));
+        }
+        Ok(old)
+    }
+
+    fn removable(
+        &self,
+        cluster: u64,
+        plan: &mut [Kept],
+        limit: Option<Duration>,
+    ) -> Vec<ChangeFile> {
+        let Some(newest) = self.nodes.last() else {
+            return Vec::new();
+        };
+        let mut plan = Vec::from_iter(
+            plan.iter_mut()
+                .filter(|it| it.backup.name.cluster == cluster),
+        );
+        // A snapshot that the store does not return may be the only start of some changes.
+        let is_unclear = self.backups.iter().any(|it| it.failure.is_some());
+        let starts = self.starts(&plan);
+        let limit = limit.and_then(|it| {
+            newest
+                .file
+                .until
+                .checked_sub(it.as_millis().try_into().ok()?)
+        });
+        let parents = HashSet::<usize>::from_iter(self.nodes.iter().filter_map(|it| it.parent));
+        let is_wanted = |place: usize, file: &ChangeFile| {
+            let grace = if parents.contains(&place) { 0 } else { GRACE };
+            let start = self.history_of(file).and_then(|it| starts.get(&it));
+            let start = start.or(starts.values().min()).copied();
+            is_unclear || Some(file.until + grace) >= start.max(limit)
+        };
+        let (mut kept, mut restorable) = (HashSet::new(), HashSet::new());
+        for (place, node) in self
+            .nodes
+            .iter()
+            .enumerate()
+            .filter(|(place, it)| is_wanted(*place, &it.file))
+        {
+            kept.insert(place);
+            let Some(base) = node.base else { continue };
+            restorable.insert(place);
+            if node.previous.is_some_and(|it| restorable.contains(&it)) {
+                continue;
+            }
+            let Some(snapshot) = self.node(base).and_then(|it| self.snapshot_of(it)) else {
+                continue;
+            };
+            let path = self.back_from(Some(place));
+            let path =
+                path.take_while(|(at, it)| *at >= base || Some(it.file.last) > snapshot.revision);
+            kept.extend(path.map(|(at, _)| at));
+            let mut entries = plan.iter_mut();
+            if let Some(entry) =
+                entries.find(|it| it.backup.name == snapshot.name && it.reasons.is_empty())
+            {
+                entry.reasons.push(NEEDED.to_owned());
+            }
+        }
+        let nodes = self.nodes.iter().enumerate();
+        Vec::from_iter(
+            nodes
+                .filter(|(place, _)| !kept.contains(place))
+                .map(|(_, it)| it.file),
+        )
+    }
+
+    /// For each history, the time from which its oldest kept snapshot can be continued.
+    fn starts(&self, plan: &[&mut Kept]) -> HashMap<u32, i64> {
+        let named = self
+            .nodes
+            .iter()
+            .filter_map(|it| Some((it.file.snapshot?, it.file.until)));
+        let named = BTreeMap::from_iter(named);
+        let mut starts = HashMap::new();
+        for Kept { backup, reasons } in plan.iter().map(|it| &**it) {
+            if !reasons.is_empty() && backup.problem.is_none() && !backup.is_piped {
+                let time = named.get(&backup.name).copied();
+                starts
+                    .entry(backup.history)
+                    .or_insert(time.unwrap_or(backup.name.time.as_millisecond()));
+            }
+        }
+        starts
+    }
+}

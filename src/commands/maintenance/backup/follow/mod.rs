@@ -1,0 +1,250 @@
+//! `backup follow`: saves snapshots and all changes between them.
+//!
+//! Three loops run side by side, so that neither a snapshot nor a slow store delays the watch: `recorder.rs` makes files of the
+//! events, `outbox.rs` stores them, and [`run_jobs`] saves snapshots and applies the retention.
+
+mod leases;
+mod outbox;
+mod recorder;
+mod session;
+
+use std::cell::Cell;
+use std::time::Duration;
+
+use clap::Args;
+use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
+use tokio::time::{sleep, timeout};
+
+use self::outbox::Outbox;
+use self::recorder::Recorder;
+use super::create::{self, CreateArgs};
+use super::in_thread;
+use super::prune::KeepOptions;
+use crate::backups::Address;
+use crate::backups::catalog::{BackupName, Location};
+use crate::backups::changes::ChangeFolder;
+use crate::base::error::{Error, Kind, Result};
+use crate::base::process::Signals;
+use crate::base::{Outcome, counted};
+use crate::commands::maintenance::snapshot::save::EncodingOptions;
+use crate::settings::context::Context;
+use crate::settings::options::{location, positive};
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdtool backup follow /var/backups/etcd --keep-daily 7
+  etcdtool backup follow s3://backups/etcd --keep-daily 7 --compress \\
+    --encrypt-to \"$(age-keygen -y key.txt)\"
+  etcdtool backup follow s3://backups/etcd --keep-weekly 8 --keep-changes 168h
+
+It runs until a signal, and waits for an unreachable cluster or store without a limit. Then
+'backup restore' and all commands with --at have any second of the periods that 'backup status'
+shows. A start, a gap and a change of users each begin with a snapshot.";
+
+/// The time to store the last changes after a signal.
+const LAST_WRITES: Duration = Duration::from_secs(10);
+const FIRST_PAUSE: Duration = Duration::from_millis(250);
+/// The longest pause after a failed snapshot, which is work for a member.
+const SNAPSHOT_PAUSE: Duration = Duration::from_secs(300);
+/// The longest pause after other failures.
+const PAUSE: Duration = Duration::from_secs(4);
+
+/// Save snapshots and all changes continuously, to restore any second
+#[derive(Args, Clone, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct FollowArgs {
+    /// Directory for the backups, s3://BUCKET/PATH or az://CONTAINER/PATH
+    #[arg(value_name = "LOCATION", value_parser = location(), value_hint = clap::ValueHint::AnyPath)]
+    location: Address,
+    /// Save the changes every DURATION
+    #[arg(long, value_name = "DURATION", default_value = "10s", value_parser = interval)]
+    interval: Duration,
+    /// Save a snapshot every DURATION
+    #[arg(long, value_name = "DURATION", default_value = "1h", value_parser = positive)]
+    snapshot_interval: Duration,
+    #[command(flatten)]
+    encoding: EncodingOptions,
+    #[command(flatten)]
+    keep: KeepOptions,
+}
+
+fn interval(text: &str) -> std::result::Result<Duration, String> {
+    let allowed = Duration::from_millis(100)..=Duration::from_secs(60);
+    let interval = Some(positive(text)?).filter(|it| allowed.contains(it));
+    interval.ok_or_else(|| "expected a duration from 100ms to 1m".to_owned())
+}
+
+/// Work that takes long.
+enum Job {
+    /// With the number of the recorder's period.
+    Snapshot(u64),
+    /// After a stored file has named this snapshot.
+    Retention(BackupName),
+}
+
+/// A complete snapshot.
+#[derive(Clone, Copy)]
+struct Saved {
+    period: u64,
+    name: BackupName,
+    revision: i64,
+}
+
+/// What the loops share.
+struct Follower<'a> {
+    args: &'a FollowArgs,
+    cx: &'a Context,
+    jobs: UnboundedSender<Job>,
+    /// Whether a snapshot and a file that names it were stored.
+    has_worked: Cell<bool>,
+}
+
+pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
+    let encoding = args.encoding.encoding(cx.environment())?;
+    let mut signals = Signals::for_command()?;
+    let location = create::open(&args.location, cx)?;
+    let ((jobs, waiting), (saved, snapshots)) = (unbounded_channel(), unbounded_channel());
+    let has_worked = Cell::new(false);
+    let (follower, outbox) = (
+        Follower {
+            args,
+            cx,
+            jobs,
+            has_worked,
+        },
+        Outbox::default(),
+    );
+    let mut recorder = Recorder::new(&follower, &outbox, encoding, snapshots);
+    let mut storing = Box::pin(outbox.store_all(&follower, location));
+    let signal = tokio::select! {
+        error = Box::pin(recorder.run()) => return Err(error),
+        error = Box::pin(run_jobs(&follower, waiting, saved)) => return Err(error),
+        error = &mut storing => return Err(error),
+        signal = signals.next() => signal,
+    };
+    recorder.save_rest()?;
+    tokio::select! {
+        _ = timeout(LAST_WRITES, outbox.emptied()) => {}
+        _ = storing => {}
+        _ = signals.next() => {}
+    }
+    if outbox.waiting() > 0 {
+        let files = counted(outbox.waiting(), "file", "files");
+        cx.reporter().warn_always(&format!(
+            "{files} of changes could not be stored; the next start reads the changes again, unless they are compacted by then"
+        ));
+    }
+    Err(signal.into())
+}
+
+/// Ends only with an error that a retry cannot help.
+async fn run_jobs(
+    follower: &Follower<'_>,
+    mut jobs: UnboundedReceiver<Job>,
+    saved: UnboundedSender<Saved>,
+) -> Error {
+    let (Follower { args, cx, .. }, reporter) = (follower, follower.cx.reporter());
+    let args = CreateArgs::new(&args.location, &args.encoding, &args.keep);
+    while let Some(job) = jobs.recv().await {
+        match job {
+            Job::Snapshot(period) => {
+                let mut failures = Failures::new("saving a snapshot", SNAPSHOT_PAUSE, follower);
+                let (name, revision) = loop {
+                    match Box::pin(create::save_backup(&args, cx)).await {
+                        Ok((_, name, record)) => break (name, record.revision),
+                        Err(error) => {
+                            if let Err(error) = failures.pause_after(error).await {
+                                return error;
+                            }
+                        }
+                    }
+                };
+                reporter.status(&format!("saved {name}: revision {revision}"));
+                // The recorder outlives this loop.
+                let _ = saved.send(Saved {
+                    period,
+                    name,
+                    revision,
+                });
+            }
+            Job::Retention(name) => {
+                let removed =
+                    async { create::retain(&args, &follower.location()?, name, cx).await };
+                match removed.await {
+                    Ok(names) => names
+                        .iter()
+                        .for_each(|name| reporter.status(&format!("removed {name}"))),
+                    Err(error) => {
+                        reporter.warn_always(&format!("removing old backups failed: {error}"))
+                    }
+                }
+            }
+        }
+    }
+    std::future::pending().await
+}
+
+impl Follower<'_> {
+    /// A new client, which reads the credentials again.
+    fn location(&self) -> Result<Location> {
+        Location::new(&self.args.location, &self.cx.storage())
+    }
+
+    async fn in_folder<T: Send + 'static>(
+        location: &Location,
+        work: impl FnOnce(ChangeFolder) -> Result<T> + Send + 'static,
+    ) -> Result<T> {
+        in_thread(location, |location| work(ChangeFolder::of(location))).await
+    }
+
+    fn request(&self, job: Job) {
+        // After a signal, no job is started.
+        let _ = self.jobs.send(job);
+    }
+}
+
+/// The failures of one kind of work since its last success.
+struct Failures<'a> {
+    work: &'static str,
+    pause: Duration,
+    longest_pause: Duration,
+    last_reason: Option<String>,
+    follower: &'a Follower<'a>,
+}
+
+impl<'a> Failures<'a> {
+    fn new(work: &'static str, longest_pause: Duration, follower: &'a Follower<'a>) -> Self {
+        Self {
+            work,
+            pause: FIRST_PAUSE,
+            longest_pause,
+            last_reason: None,
+            follower,
+        }
+    }
+
+    /// Warns and waits. Before the first success, wrong settings and refusals end the command; later, credentials may be
+    /// about to be renewed.
+    async fn pause_after(&mut self, error: Error) -> Result<()> {
+        if !self.follower.has_worked.get() && matches!(error.kind(), Kind::Usage | Kind::Refused) {
+            return Err(error);
+        }
+        if self.last_reason.replace(error.reason()) != Some(error.reason()) {
+            let warning = format!("{} failed, and is retried: {error}", self.work);
+            self.follower.cx.reporter().warn_always(&warning);
+        }
+        sleep(self.pause).await;
+        self.pause = (self.pause * 2).min(self.longest_pause);
+        Ok(())
+    }
+
+    fn end(&mut self) {
+        self.pause = FIRST_PAUSE;
+        if self.last_reason.take().is_some() {
+            self.follower
+                .cx
+                .reporter()
+                .status(&format!("{} works again", self.work));
+        }
+    }
+}

@@ -1,0 +1,157 @@
+//! Files that wait for the store. They are already encrypted, so those beyond a limit can wait in a temporary file.
+
+use std::cell::RefCell;
+use std::collections::VecDeque;
+use std::fs::File;
+use std::io::{self, Read, Seek, SeekFrom, Write};
+use std::time::Duration;
+
+use tokio::sync::Notify;
+use tokio::time::sleep;
+
+use super::{Failures, Follower, Job, PAUSE};
+use crate::backups::catalog::Location;
+use crate::backups::changes::ChangeFile;
+use crate::backups::save::check_room;
+use crate::base::error::{Error, Result};
+
+const IN_MEMORY: usize = 8 << 20;
+const IN_FILE: u64 = 1 << 30;
+/// Also limits the names in memory: more than a week of a quiet cluster.
+const MAX_FILES: usize = 20_000;
+const POLL: Duration = Duration::from_millis(20);
+
+#[derive(Default)]
+pub(super) struct Outbox {
+    queue: RefCell<Queue>,
+    added: Notify,
+}
+
+#[derive(Default)]
+struct Queue {
+    files: VecDeque<(ChangeFile, Place)>,
+    in_memory: usize,
+    /// A file without a name, until the queue is empty.
+    overflow: Option<File>,
+    /// Whether a file is in memory beyond the limit.
+    is_full: bool,
+}
+
+enum Place {
+    Memory(Vec<u8>),
+    /// The position and the length.
+    Overflow(u64, usize),
+}
+
+impl Outbox {
+    pub(super) fn add(&self, file: ChangeFile, bytes: Vec<u8>) {
+        let queue = &mut *self.queue.borrow_mut();
+        let fits = queue.files.is_empty() || queue.in_memory + bytes.len() <= IN_MEMORY;
+        let place = match (!fits).then(|| queue.put_in_file(&bytes)) {
+            Some(Ok(position)) => Place::Overflow(position, bytes.len()),
+            failed => {
+                queue.is_full |= failed.is_some();
+                queue.in_memory += bytes.len();
+                Place::Memory(bytes)
+            }
+        };
+        queue.files.push_back((file, place));
+        queue.is_full |= queue.files.len() >= MAX_FILES;
+        self.added.notify_one();
+    }
+
+    /// It stays full until it is empty.
+    pub(super) fn is_full(&self) -> bool {
+        self.queue.borrow().is_full
+    }
+
+    /// The number of files.
+    pub(super) fn waiting(&self) -> usize {
+        self.queue.borrow().files.len()
+    }
+
+    pub(super) async fn emptied(&self) {
+        while self.waiting() > 0 {
+            sleep(POLL).await;
+        }
+    }
+
+    /// Stores the files in their order, so that each one has its parent. Ends only with an error that a retry cannot help.
+    pub(super) async fn store_all(&self, follower: &Follower<'_>, mut location: Location) -> Error {
+        let mut failures = Failures::new("storing changes", PAUSE, follower);
+        let mut is_prepared = false;
+        loop {
+            let first = self.queue.borrow_mut().first();
+            let (file, bytes) = match first {
+                Ok(Some(first)) => first,
+                Ok(None) => {
+                    self.added.notified().await;
+                    continue;
+                }
+                Err(error) => {
+                    return anyhow::Error::from(error)
+                        .context("reading a temporary file failed")
+                        .into();
+                }
+            };
+            let stored: Result<()> = Follower::in_folder(&location, move |folder| {
+                if !is_prepared {
+                    folder.create()?;
+                }
+                folder.write(&file, bytes)
+            })
+            .await;
+            is_prepared = stored.is_ok();
+            if let Err(error) = stored {
+                if let Err(error) = failures.pause_after(error).await {
+                    return error;
+                }
+                location = follower.location().unwrap_or(location);
+                continue;
+            }
+            failures.end();
+            self.queue.borrow_mut().remove_first();
+            if let Some(snapshot) = file.snapshot {
+                follower.has_worked.set(true);
+                follower.request(Job::Retention(snapshot));
+            }
+        }
+    }
+}
+
+impl Queue {
+    fn put_in_file(&mut self, bytes: &[u8]) -> io::Result<u64> {
+        let file = match &mut self.overflow {
+            Some(file) => file,
+            None => self.overflow.insert(tempfile::tempfile()?),
+        };
+        check_room(file)?;
+        let position = file.seek(SeekFrom::End(0))?;
+        if position > IN_FILE {
+            return Err(io::ErrorKind::FileTooLarge.into());
+        }
+        file.write_all(bytes).map(|()| position)
+    }
+
+    fn first(&mut self) -> io::Result<Option<(ChangeFile, Vec<u8>)>> {
+        Ok(match (self.files.front(), &mut self.overflow) {
+            (Some((file, Place::Memory(bytes))), _) => Some((*file, bytes.clone())),
+            (Some((file, Place::Overflow(position, length))), Some(overflow)) => {
+                let mut bytes = vec![0; *length];
+                overflow.seek(SeekFrom::Start(*position))?;
+                overflow.read_exact(&mut bytes)?;
+                Some((*file, bytes))
+            }
+            _ => None,
+        })
+    }
+
+    fn remove_first(&mut self) {
+        if let Some((_, Place::Memory(bytes))) = self.files.pop_front() {
+            self.in_memory -= bytes.len();
+        }
+        if self.files.is_empty() {
+            *self = Self::default();
+        }
+    }
+}

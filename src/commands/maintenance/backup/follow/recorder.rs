@@ -1,0 +1,358 @@
+//! Makes files of the events of a watch, and decides when a snapshot is due.
+
+use std::time::Duration;
+
+use jiff::Timestamp;
+use tokio::sync::mpsc::UnboundedReceiver;
+use tokio::time::{Instant, MissedTickBehavior, interval, sleep};
+
+use super::leases::Leases;
+use super::outbox::Outbox;
+use super::session::{Received, Session, Start, revision_of};
+use super::{FIRST_PAUSE, Failures, Follower, Job, PAUSE, Saved};
+use crate::backups::changes::{Batch, ChangeFile, Position, ReceivedRevision, mark_of};
+use crate::base::error::{Error, Result};
+use crate::base::files::Encoding;
+use crate::base::time::date_and_time;
+use crate::client::{Connection, Event, auth_status};
+
+/// The size of the events from which on a file is stored before its time.
+const MAX_BATCH: usize = 4 << 20;
+/// A quiet cluster gets a file after this number of intervals.
+const QUIET_INTERVALS: u32 = 6;
+/// A lease is looked up soon, since it may be revoked.
+const LEASE_LOOKUPS: Duration = Duration::from_millis(100);
+/// In milliseconds beyond two intervals. Without a confirmation for so long, the watch has fallen behind.
+const LATE: i64 = 2000;
+
+pub(super) struct Recorder<'a> {
+    follower: &'a Follower<'a>,
+    outbox: &'a Outbox,
+    encoding: Encoding,
+    /// The last file, which may still be in the outbox.
+    tip: Option<ChangeFile>,
+    /// The next file so far. Its `until` is the time of the last confirmation.
+    next: ChangeFile,
+    batch: Batch,
+    leases: Leases,
+    /// The last time of receipt. A clock can go back.
+    time: i64,
+    snapshots: Snapshots,
+}
+
+struct Snapshots {
+    saved: UnboundedReceiver<Saved>,
+    /// The number of gaps so far. A snapshot continues only the files of the period in which it was requested.
+    period: u64,
+    /// The revision after which this period has all changes.
+    start: i64,
+    /// The time of the last request; none if a snapshot is due.
+    requested: Option<Instant>,
+    is_running: bool,
+    /// A snapshot that no file names yet.
+    complete: Option<Saved>,
+    /// Whether authentication is on, and its revision.
+    auth: Option<(bool, u64)>,
+}
+
+impl<'a> Recorder<'a> {
+    pub(super) fn new(
+        follower: &'a Follower<'a>,
+        outbox: &'a Outbox,
+        encoding: Encoding,
+        saved: UnboundedReceiver<Saved>,
+    ) -> Self {
+        Self {
+            follower,
+            outbox,
+            encoding,
+            tip: None,
+            next: ChangeFile::default(),
+            batch: Batch::default(),
+            leases: Leases::default(),
+            time: 0,
+            snapshots: Snapshots {
+                saved,
+                period: 0,
+                start: 0,
+                requested: None,
+                is_running: false,
+                complete: None,
+                auth: None,
+            },
+        }
+    }
+
+    /// Ends only with an error that a retry cannot help.
+    pub(super) async fn run(&mut self) -> Error {
+        let mut failures = Failures::new("following the cluster", PAUSE, self.follower);
+        loop {
+            let ended = self.follow(&mut failures).await;
+            if let Err(error) = self.save_rest() {
+                return error;
+            }
+            match ended {
+                Ok(()) => sleep(FIRST_PAUSE).await,
+                Err(error) => {
+                    if let Err(error) = failures.pause_after(error).await {
+                        return error;
+                    }
+                }
+            }
+            // A watch that is not read is work for its member.
+            if self.outbox.is_full() {
+                self.warn(
+                    "there is no room for more changes: the watch pauses until they are stored",
+                );
+                self.outbox.emptied().await;
+            }
+        }
+    }
+
+    pub(super) fn save_rest(&mut self) -> Result<()> {
+        if self.batch.size() > 0 {
+            self.seal()
+        } else {
+            Ok(())
+        }
+    }
+
+    fn warn(&self, message: &str) {
+        self.follower.cx.reporter().warn_always(message);
+    }
+
+    /// Runs one session.
+    async fn follow(&mut self, failures: &mut Failures<'_>) -> Result<()> {
+        let cx = self.follower.cx;
+        // A restore gives the cluster another ID.
+        cx.connector().forget_cluster();
+        let cluster = cx.endless_connection();
+        let Some((mut session, known)) = Box::pin(self.begin(&cluster)).await? else {
+            return Ok(());
+        };
+        failures.end();
+        let (mut ticks, mut lookups) = (
+            interval(self.follower.args.interval),
+            interval(LEASE_LOOKUPS),
+        );
+        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        lookups.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        // A position that the watch has to reach, and a snapshot that was complete before it was asked for.
+        let mut awaited: Option<(Position, Option<Saved>)> = None;
+        while !self.outbox.is_full() {
+            tokio::select! {
+                received = session.next() => match received? {
+                    Received::Events(events) => self.receive(events, known, &cluster).await?,
+                    Received::Compacted | Received::Reconnected => return Ok(()),
+                },
+                _ = lookups.tick(), if self.leases.has_unknown() => self.leases.look_up(&cluster).await?,
+                Some(saved) = self.snapshots.saved.recv() => {
+                    (self.snapshots.is_running, self.snapshots.complete) = (false, Some(saved));
+                    ticks.reset_immediately();
+                }
+                _ = ticks.tick() => if awaited.is_some() {
+                    self.save_rest()?;
+                } else {
+                    let snapshot = self.snapshots.complete;
+                    let position = Position::ask(&cluster).await?;
+                    if !position.can_follow(&self.next) {
+                        return Ok(());
+                    }
+                    self.snapshots.request_if_due(&cluster, self.follower).await;
+                    awaited = Some((position, snapshot));
+                },
+            }
+            if session.has_reconnected() {
+                break;
+            }
+            if let Some((position, snapshot)) =
+                awaited.take_if(|(it, _)| it.revision <= self.next.last)
+            {
+                self.leases.look_up(&cluster).await?;
+                self.confirm(&position, snapshot)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Starts a session and the next file. Also returns the last revision that was made before.
+    async fn begin(&mut self, cluster: &Connection) -> Result<Option<(Session, i64)>> {
+        let reporter = self.follower.cx.reporter();
+        let mut position = Position::ask(cluster).await?;
+        if self.tip.is_none_or(|it| it.cluster != position.cluster) {
+            let (id, location) = (position.cluster, self.follower.location()?);
+            let files = Follower::in_folder(&location, move |it| it.list(id)).await?;
+            self.tip = files.last().copied();
+            self.start_period(self.tip.map_or(0, |it| it.last));
+            // Another follower may have been further than the first position.
+            position = Position::ask(cluster).await?;
+        }
+        let started = Session::start(cluster, self.tip.as_ref(), &position, reporter).await?;
+        let Some((session, start)) = started else {
+            return Ok(None);
+        };
+        let (tip, revision) = (self.tip.unwrap_or_default(), position.revision);
+        if start == Start::Continued {
+            self.next = successor(&tip);
+            reporter.status(&format!("following after revision {}", tip.last));
+            return Ok(Some((session, revision)));
+        }
+        // Without missing revisions, a parent would mean that the history is verified.
+        let is_compacted = start == Start::Compacted && revision > tip.last;
+        if self.tip.is_some() {
+            let reason = if is_compacted {
+                "the changes since then were compacted"
+            } else {
+                "the cluster does not have the same revision, as after a restore"
+            };
+            let time = date_and_time(tip.until / 1000);
+            self.warn(&format!(
+                "there is a gap after {time} (revision {}): {reason}; a new snapshot follows",
+                tip.last
+            ));
+        }
+        self.start_period(revision);
+        self.next = ChangeFile {
+            until: position.time,
+            cluster: position.cluster,
+            after: revision,
+            last: revision,
+            parent: if is_compacted { tip.id } else { 0 },
+            surplus: position.surplus,
+            ..ChangeFile::default()
+        };
+        reporter.status(&format!("following after revision {revision}"));
+        Ok(Some((session, revision)))
+    }
+
+    fn start_period(&mut self, revision: i64) {
+        self.leases = Leases::default();
+        self.snapshots.period += 1;
+        (self.snapshots.start, self.snapshots.requested) = (revision, None);
+    }
+
+    /// The revisions up to `known` were made before the session.
+    async fn receive(
+        &mut self,
+        events: Vec<Event>,
+        known: i64,
+        cluster: &Connection,
+    ) -> Result<()> {
+        self.time = self.time.max(Timestamp::now().as_millisecond());
+        let is_behind = self.time - self.next.until > self.intervals(2) + LATE;
+        let mut events = events.into_iter().peekable();
+        while let Some(revision) = events.peek().map(revision_of) {
+            let of_revision =
+                std::iter::from_fn(|| events.next_if(|it| revision_of(it) == revision));
+            let received = ReceivedRevision {
+                revision,
+                time: self.time,
+                late_since: if is_behind || revision <= known {
+                    self.next.until
+                } else {
+                    0
+                },
+                events: of_revision.collect(),
+            };
+            // A session begins with the last revision of the file before.
+            if revision != self.next.last {
+                if revision - 1 != self.next.last {
+                    let last = self.next.last;
+                    return Err(Error::failed(format!(
+                        "the member has sent revision {revision} after {last}"
+                    )));
+                }
+                let keys = received.events.iter().filter_map(|it| it.kv.as_ref());
+                keys.for_each(|kv| self.leases.add(kv.lease));
+                self.batch.add(&received);
+                self.next.last = revision;
+            }
+            let is_full = self.batch.size() >= MAX_BATCH;
+            // Only the last mark of a file is needed.
+            if is_full
+                || events
+                    .peek()
+                    .is_none_or(|it| revision_of(it) - 1 != revision)
+            {
+                self.next.mark = mark_of(&received.events);
+            }
+            if is_full {
+                self.leases.look_up(cluster).await?;
+                self.seal()?;
+            }
+        }
+        Ok(())
+    }
+
+    /// In milliseconds.
+    fn intervals(&self, count: u32) -> i64 {
+        (self.follower.args.interval * count).as_millis() as i64
+    }
+
+    /// The watch has delivered all revisions that were made before the position, so the cluster had this history then.
+    fn confirm(&mut self, position: &Position, snapshot: Option<Saved>) -> Result<()> {
+        self.next.until = self.next.until.max(position.time);
+        self.next.surplus = self.next.surplus.max(position.surplus);
+        if let Some(saved) = snapshot {
+            let snapshots = &mut self.snapshots;
+            snapshots.complete = None;
+            if saved.period == snapshots.period
+                && saved.name.cluster == self.next.cluster
+                && (snapshots.start..=position.revision).contains(&saved.revision)
+            {
+                self.next.snapshot = Some(saved.name);
+            } else {
+                snapshots.requested = None;
+            }
+        }
+        let is_news = self.tip.is_none_or(|tip| {
+            (tip.id, tip.last, tip.mark) != (self.next.parent, self.next.last, self.next.mark)
+                || self.next.until - tip.until >= self.intervals(QUIET_INTERVALS)
+        });
+        if is_news || self.next.snapshot.is_some() {
+            self.seal()
+        } else {
+            Ok(())
+        }
+    }
+
+    fn seal(&mut self) -> Result<()> {
+        let mut file = self.next;
+        // Readers rely on the order of the names.
+        file.until = file.until.max(self.tip.map_or(0, |tip| tip.until + 1));
+        let bytes =
+            std::mem::take(&mut self.batch).seal(&mut file, self.leases.take(), &self.encoding)?;
+        self.outbox.add(file, bytes);
+        (self.tip, self.next) = (Some(file), successor(&file));
+        Ok(())
+    }
+}
+
+/// The next file, so far without revisions.
+fn successor(file: &ChangeFile) -> ChangeFile {
+    ChangeFile {
+        after: file.last,
+        parent: file.id,
+        snapshot: None,
+        ..*file
+    }
+}
+
+impl Snapshots {
+    async fn request_if_due(&mut self, cluster: &Connection, follower: &Follower<'_>) {
+        // Events lack users and roles. etcd 3.4 does not have this call.
+        if let Ok(status) = auth_status(&cluster.with_command_timeout()).await {
+            let auth = Some((status.enabled, status.auth_revision));
+            if std::mem::replace(&mut self.auth, auth) != auth {
+                self.requested = None;
+            }
+        }
+        let is_due = self
+            .requested
+            .is_none_or(|it| it.elapsed() >= follower.args.snapshot_interval);
+        if is_due && !self.is_running && self.complete.is_none() {
+            (self.requested, self.is_running) = (Some(Instant::now()), true);
+            follower.request(Job::Snapshot(self.period));
+        }
+    }
+}

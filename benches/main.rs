@@ -12,6 +12,7 @@
 mod bucket;
 mod diff;
 mod failing;
+mod follow;
 mod formats;
 mod history;
 mod keyspace;
@@ -45,10 +46,11 @@ mod faults {
 #[path = "../tests/cli/support/mod.rs"]
 mod support;
 
-const BENCHMARKS: [(&str, fn()); 14] = [
+const BENCHMARKS: [(&str, fn()); 15] = [
     ("bucket", bucket::main),
     ("diff", diff::main),
     ("failing", failing::main),
+    ("follow", follow::main),
     ("formats", formats::main),
     ("history", history::main),
     ("keyspace", keyspace::main),

@@ -7,6 +7,7 @@ mod answer;
 mod archive;
 mod backend;
 mod certificate;
+mod changes;
 mod command_line;
 mod config_file;
 mod diagnosed_log;
@@ -42,6 +43,7 @@ pub(crate) const TARGETS: &[Target] = &[
     ("archive", archive::run),
     ("backend", backend::run),
     ("certificate", certificate::run),
+    ("changes", changes::run),
     ("command_line", command_line::run),
     ("config_file", config_file::run),
     ("diagnosed_log", diagnosed_log::run),

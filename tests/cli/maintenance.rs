@@ -1,7 +1,7 @@
 //! The commands for maintenance.
 
 mod alarm;
-mod backup;
+pub(crate) mod backup;
 mod bench;
 mod check;
 mod defrag;

@@ -7,9 +7,9 @@ use std::thread;
 
 use super::content::{Content, id_of};
 use super::name::ChangeFile;
+use crate::backups::Storage;
 use crate::backups::catalog::{Catalog, Location};
 use crate::backups::snapshot::error::cannot_read;
-use crate::backups::{Address, Storage};
 use crate::base::error::{Error, Kind, Result, Stage, system_reason};
 use crate::base::files::Compression;
 use crate::base::{Unit, time};
@@ -46,10 +46,6 @@ impl ChangeFolder {
 
     pub(super) fn backups(&self) -> &Location {
         &self.backups
-    }
-
-    pub(super) fn address(&self) -> Address {
-        self.backups.address_of(FOLDER)
     }
 
     /// Prepares the folder for a follower.

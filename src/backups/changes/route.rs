@@ -155,8 +155,10 @@ impl Changes {
             let message = format!("revision {revision} is in a gap: no saved changes lead to it");
             return Err(gap(message, flags));
         };
-        // Followers of one history receive a revision at the same time.
-        let Some(other) = found.iter().find(|(_, it)| it.to < last.from) else {
+        // Followers of one history have a common file, or receive a revision at the same time.
+        let root = |place| std::iter::successors(Some(place), |it| self.node(*it)?.parent).last();
+        let is_other = |(at, it): &&(usize, Period)| it.to < last.from && root(*at) != root(place);
+        let Some(other) = found.iter().find(is_other) else {
             return Ok(place);
         };
         let choices = [other, &(place, last)].map(|(place, span)| {
@@ -218,11 +220,9 @@ impl Route {
             let backend = Backend::parse(&file).map_err(|it| self.failed(it.into()))?;
             file = backend.compacted().map_err(|it| self.failed(it))?;
         }
-        Ok(Snapshot::of_file(
-            self.folder.address().as_written(),
-            file,
-            reporter,
-        ))
+        let base = self.folder.backups().address_of(&self.base.file());
+        let name = format!("{base} with changes");
+        Ok(Snapshot::of_file(name.as_ref(), file, reporter))
     }
 
     /// The database, its revision, and the next revision if the files have that.

@@ -5,7 +5,8 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::{KEYS, Kubernetes, owned_by};
-use crate::support::{SlowProxy, Terminal, compressed, offline, run, tool, words, write_keys};
+use crate::maintenance::backup::follow::while_followed;
+use crate::support::{SlowProxy, Terminal, compressed, offline, put, run, tool, words, write_keys};
 
 /// Stores a config map. Its managers are pairs of a name and a second.
 fn paint(kubernetes: &Kubernetes, namespace: &str, color: &str, managers: &[(&str, u8)]) {
@@ -118,6 +119,31 @@ fn a_log_reads_backups_and_names_of_all_namespaces() {
         );
         std::fs::remove_file(file).unwrap();
     }
+}
+
+#[test]
+fn saved_changes_have_compacted_versions_and_the_time_of_a_deletion() {
+    let (kubernetes, backups) = (Kubernetes::start(), tempfile::tempdir().unwrap());
+    let server = &kubernetes.server;
+    while_followed(server, backups.path(), || {
+        paint(&kubernetes, "shop", "red", &[("one", 1)]);
+        paint(&kubernetes, "shop", "blue", &[("one", 2)]);
+        run(server, "del /registry/configmaps/shop/colors").expect(0);
+        put(server, "last", "1")
+    });
+    let last = put(server, "last", "2");
+    run(server, &format!("compaction {last} --yes")).expect(0);
+    let line = format!(
+        "log cm/colors -n shop --backups {} -o json",
+        backups.path().display()
+    );
+    let log = kubernetes.kube(&line).expect(0).json();
+    let changes = log["changes"].as_array().unwrap();
+    assert_eq!(changes[1]["fields"][0]["new"], "blue", "{log}");
+    assert!(
+        changes[2]["change"] == "deleted" && changes[2]["time"].is_string(),
+        "{log}"
+    );
 }
 
 #[test]

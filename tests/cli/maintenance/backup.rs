@@ -6,6 +6,7 @@ mod credentials;
 mod documented;
 mod encrypted;
 mod faults;
+pub(crate) mod follow;
 mod laws;
 mod pipe;
 mod profiles;

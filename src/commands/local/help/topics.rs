@@ -15,6 +15,7 @@ const PAGES: &[(&str, &str)] = pages! {
     "commands"
     "connecting"
     "contexts"
+    "continuous-backup"
     "diagnose"
     "diagnosis"
     "diff"

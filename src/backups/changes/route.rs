@@ -164,7 +164,7 @@ impl Changes {
         let choices = [other, &(place, last)].map(|(place, span)| {
             let id = self.node(*place).map_or(0, |it| it.file.id);
             format!(
-                "--changes {id:016x} selects that of {}",
+                "--last-file {id:016x} selects that of {}",
                 date_and_time(span.to / 1000)
             )
         });

@@ -56,7 +56,7 @@ pub struct TimeOptions {
     /// Read the last state before TIME, in UTC by default
     #[arg(long, value_name = "TIME", value_parser = time::parse, requires = "backups")]
     pub at: Option<i64>,
-    /// Directory of `backup create` or `backup follow`, for --at
+    /// Directory or bucket with backups, for --at
     #[arg(long, value_name = "DIR", value_parser = location(), value_hint = clap::ValueHint::DirPath, requires = "at")]
     pub backups: Option<Address>,
 }

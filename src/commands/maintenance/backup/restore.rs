@@ -41,9 +41,9 @@ pub struct RestoreArgs {
     /// Restore REVISION, with the changes of `backup follow`
     #[arg(long, value_name = "REVISION", value_parser = revision, conflicts_with = "at")]
     rev: Option<i64>,
-    /// Use the changes up to the file with this ID, which hints and --members name
+    /// Use the changes up to the file with this ID, as a hint names it
     #[arg(long, value_name = "ID", value_parser = file_id)]
-    changes: Option<u64>,
+    last_file: Option<u64>,
     #[command(flatten)]
     options: RestoreOptions,
 }
@@ -76,7 +76,7 @@ pub(super) async fn run(
     let target = Target {
         at: args.at,
         revision: args.rev.filter(|it| *it > 0),
-        file: args.changes,
+        file: args.last_file,
     };
     let route = changes.route(target)?;
     for warning in catalog.skipped(name, args.at) {
@@ -132,7 +132,7 @@ async fn restore_changes(
     command.push(args.selection.location.to_string());
     let flags = [
         ("--cluster-id", Some(format!("{:x}", route.end.cluster))),
-        ("--changes", Some(format!("{:016x}", route.end.id))),
+        ("--last-file", Some(format!("{:016x}", route.end.id))),
         ("--at", args.at.map(time::date_and_time)),
         ("--rev", args.rev.map(|it| it.to_string())),
     ];

@@ -273,7 +273,7 @@ fn changes_of_a_replaced_cluster_do_not_continue_the_old_ones() {
     follower.wait_for_stderr("as after a restore");
     assert_eq!(it.periods().len(), 2);
     assert_eq!(it.restored("k", ""), "new");
-    assert_eq!(it.restored("third", &format!("--changes {old:x}")), "");
+    assert_eq!(it.restored("third", &format!("--last-file {old:x}")), "");
     let history = it.run("history k --backups b").expect(0);
     assert!(!history.stdout_text().contains("old"), "{history}");
 
@@ -284,7 +284,7 @@ fn changes_of_a_replaced_cluster_do_not_continue_the_old_ones() {
     it.write("put k newest");
     it.next_second();
     assert_eq!(it.restored("k", ""), "newest");
-    assert_ends(it.run("backup restore b --rev 2"), 2, &["--changes "]);
+    assert_ends(it.run("backup restore b --rev 2"), 2, &["--last-file "]);
 
     let before = it.files()[0].cluster;
     it.member.restart_as_other_cluster();

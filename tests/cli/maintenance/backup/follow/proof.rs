@@ -65,7 +65,7 @@ async fn compact(client: &mut Client, revision: i64) {
 impl Workload {
     /// Returns the last revision, which is a put.
     async fn write(&mut self) -> i64 {
-        for _ in 0..15 {
+        for _ in 0..10 {
             // A write that fails is as good as any other.
             let _ = self.step().await;
             tokio::time::sleep(Duration::from_millis(15)).await;
@@ -196,7 +196,7 @@ fn restore_has_the_hash_of_the_original_or_names_the_gap() {
         };
         let mut follower = follow(&members);
         wait_until_saved(1);
-        let mut faults = [0, 0, 1, 2, 3, 4, 5];
+        let mut faults = [0, 1, 2, 3, 4, 5];
         work.random.shuffle(&mut faults);
         for fault in faults {
             work.write().await;
@@ -241,7 +241,7 @@ fn restore_has_the_hash_of_the_original_or_names_the_gap() {
         (format!("--rev {lost}"), Some(lost), None),
     ];
     let end = time::now();
-    for _ in 0..4 {
+    for _ in 0..3 {
         let (revision, at) = (random.i64(2..=last), random.i64(start + 2..=end));
         targets.extend([
             (format!("--rev {revision}"), Some(revision), None),

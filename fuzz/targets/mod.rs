@@ -8,6 +8,7 @@ mod archive;
 mod auth_file;
 mod backend;
 mod certificate;
+mod changes;
 mod command_line;
 mod config_file;
 mod diagnosed_log;
@@ -44,6 +45,7 @@ pub(crate) const TARGETS: &[Target] = &[
     ("auth_file", auth_file::run),
     ("backend", backend::run),
     ("certificate", certificate::run),
+    ("changes", changes::run),
     ("command_line", command_line::run),
     ("config_file", config_file::run),
     ("diagnosed_log", diagnosed_log::run),

@@ -85,6 +85,7 @@ impl Session {
             revision,
             prev_kv: false,
             progress_notify: false,
+            only: None,
         });
         let mut session = Self {
             watcher,

@@ -54,8 +54,8 @@ impl Change {
     pub(super) async fn make(&self, connection: &Connection) -> Result<()> {
         let auth = &mut connection.client().await?.auth_client();
         match self {
-            Self::AddRole(role) => drop(auth.role_add(role.as_str()).await?),
-            Self::DeleteRole(role) => drop(auth.role_delete(role.as_str()).await?),
+            Self::AddRole(role) => _ = auth.role_add(role.as_str()).await?,
+            Self::DeleteRole(role) => _ = auth.role_delete(role.as_str()).await?,
             Self::Grant {
                 role, keys, result, ..
             } => grant(role, keys, *result, auth).await?,
@@ -65,14 +65,14 @@ impl Change {
                 Some(result) => Box::pin(reduce(role, keys, *result, auth)).await?,
                 None => revoke(role, keys, auth).await?,
             },
-            Self::AddUser(user, None) => drop(create(user, None, auth).await?),
+            Self::AddUser(user, None) => _ = create(user, None, auth).await?,
             Self::AddUser(user, Some(Password::Plain(password))) => {
                 create(user, Some(password.clone()), auth).await?;
             }
             Self::AddUser(user, Some(Password::Hash(hash))) => {
                 Box::pin(add_with_hash(user, hash, auth, connection)).await?;
             }
-            Self::DeleteUser(user) => drop(auth.user_delete(user.as_str()).await?),
+            Self::DeleteUser(user) => _ = auth.user_delete(user.as_str()).await?,
             Self::SetPassword(user, Password::Plain(password)) => {
                 change_password(user, password, connection).await?;
             }

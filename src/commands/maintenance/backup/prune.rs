@@ -110,7 +110,8 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
         cx.reporter().warn(&problems);
     }
     let old = removable(&backups);
-    if !args.guard.dry_run && !(old.is_empty() && changes.is_empty()) {
+    let has_old = !old.is_empty() || !changes.is_empty();
+    if !args.guard.dry_run && has_old {
         if cx.must_ask(args.guard) {
             for Backup { name, .. } in &old {
                 cx.reporter().line(&format!("  {name}"));

@@ -96,7 +96,7 @@ impl Workload {
         let lease = *random.choice(&self.leases).unwrap();
         match random.u8(0..10) {
             0 => self.leases.push(client.lease_grant(3600, None).await?.id()),
-            1 => drop(client.lease_revoke(lease).await?),
+            1 => _ = client.lease_revoke(lease).await?,
             2 => drop(
                 client
                     .delete(

@@ -135,9 +135,8 @@ fn refused_client_is_named_with_the_side_that_must_change() {
 #[ignore = "slow: incident"]
 fn restart_loop_is_named_with_its_signal() {
     for version in versions() {
-        let ends: [(fn(&mut Members, usize), _); 2] =
-            [(Members::stop, "by a signal"), (Members::kill, "killed")];
-        for (end, words) in ends {
+        let stop: fn(&mut Members, usize) = Members::stop;
+        for (end, words) in [(stop, "by a signal"), (Members::kill, "killed")] {
             let mut members = Members::start(&version, 1, &[]);
             for starts in 2..=4 {
                 end(&mut members, 0);

@@ -19,7 +19,8 @@ Examples:
   etcdtool lease list --empty | etcdtool lease revoke -
 
 With several IDs or -, a lease that has keys is kept, and the exit code is 5; --with-keys revokes
-it, too. A lease that no longer exists is no error then.";
+it, too. A lease that no longer exists is no error then. A running client can also own an empty
+lease, and then needs a new one.";
 
 /// Revoke leases and delete their keys
 ///

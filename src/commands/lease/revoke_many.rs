@@ -20,8 +20,9 @@ use crate::output::{Auto, LeaseId, Lines, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, LeaseArgument};
 
-/// Number of concurrent requests.
-const CONCURRENT: usize = 32;
+/// Number of concurrent requests. etcd applies revocations one by one, and can sync its database after each. The requests of
+/// all other clients wait behind them, and so does a revocation after its check.
+const CONCURRENT: usize = 4;
 
 pub(super) async fn run(
     arguments: &[LeaseArgument],

@@ -88,11 +88,11 @@ fn lease_revoke_asks_for_confirmation_if_there_are_keys() {
 #[test]
 fn empty_leases_are_revoked_unless_they_have_got_keys() {
     let server = Cluster::start(&newest(), 1, &[]);
-    grant_leases(&server, 200, 1000);
+    grant_leases(&server, 20, 1000);
     let (used, late) = (grant_with_keys(&server, "used/", 1), grant(&server, "1000"));
     let empty = stdout_of(&server, "lease list --empty");
-    assert_eq!(empty.lines().count(), 201);
-    assert!(stdout_of(&server, "lease list --empty -w simple").starts_with("found 201 "));
+    assert_eq!(empty.lines().count(), 21);
+    assert!(stdout_of(&server, "lease list --empty -w simple").starts_with("found 21 "));
     run(&server, &format!("put late v --lease {late}")).expect(0);
     let revoke = |flags: &str, input: &str| {
         tool(&server, words(&format!("lease revoke - {flags}")))
@@ -101,13 +101,16 @@ fn empty_leases_are_revoked_unless_they_have_got_keys() {
     };
     revoke("", &format!("{empty}no ID\n")).expect(2);
     revoke("--dry-run", &empty).expect(5);
-    assert_eq!(stdout_of(&server, "lease list").lines().count(), 202);
+    assert_eq!(stdout_of(&server, "lease list").lines().count(), 22);
     let revoked = revoke("-o json", &empty).expect(5).json();
     crate::schema::check("lease-revoke-many", &revoked);
     assert_eq!(stdout_of(&server, "lease list").lines().count(), 2);
     run(&server, "get late --exit-code").expect(0);
     revoke("", "").expect(0);
-    revoke(&format!("--endpoints {}", free_url()), &empty).expect(3);
+    // Only four requests are in flight, and none follows a failure.
+    let unreached = revoke(&format!("--endpoints {}", free_url()), &empty).expect(3);
+    let untried = unreached.stdout_text().matches("not tried").count();
+    assert!(untried >= 17, "{unreached}");
     let line = format!("lease revoke {used} 1234 {late} {used} --with-keys");
     let expected =
         format!("lease {used} revoked\nlease 0000000000001234 not found\nlease {late} revoked\n");

@@ -27,7 +27,6 @@ fn argument(argument: Arg, mode: Mode) -> Arg {
         "leases" if mode.is_drop_in() => argument
             .action(ArgAction::Set)
             .num_args(1)
-            .help("Lease ID in hex")
             .value_parser(|text: &str| etcdctls_lease_id(text).map(LeaseArgument::Id)),
         "lease_or_key" if mode.is_drop_in() => argument
             .value_name("LEASE_ID")

@@ -294,7 +294,9 @@ fn get_each_reads_the_given_keys_in_their_order() {
         let document = run(server, "get --each each/a each/c -o json").json();
         crate::schema::check("get", &document);
         assert_eq!(document["count"], 2);
-        run(server, "get --each each/a each/none --exit-code").expect(4);
+        for flag in ["--exit-code", "--print-value-only", "--raw"] {
+            run(server, &format!("get --each each/none each/a {flag}")).expect(4);
+        }
         run(server, "get each/a --each each/b").expect(2);
         txn_from_stdin(server, "\nget --each a b\n\n\n").expect(2);
     });

@@ -1,9 +1,10 @@
 //! `edit KEY -- FILTER`: passes the value through a command, and writes the result unless the key has changed.
 
+use std::collections::{HashMap, HashSet};
 use std::ffi::OsString;
 use std::io;
 use std::process::Stdio;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use etcd_client::proto::PbKeyValue;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -15,14 +16,13 @@ use crate::base::{Outcome, printable, process};
 use crate::commands::kv::put::output::PutOutput;
 use crate::keys::syntax::Syntax;
 use crate::output::Printer;
-use crate::output::json_text::OneLine;
+use crate::output::json_text::{OneLine, Token, tokens};
 use crate::settings::Format;
 use crate::settings::context::Context;
 
-const MAX_ATTEMPTS: u64 = 200;
-/// The longest random delay after a conflict grows by this with each attempt, up to [`MAX_DELAY_MS`].
-const DELAY_MS: u64 = 10;
-const MAX_DELAY_MS: u64 = 250;
+const MAX_ATTEMPTS: u32 = 200;
+/// Maximum delay after a conflict.
+const MAX_DELAY: Duration = Duration::from_secs(1);
 /// Far more than etcd accepts by default. It ends a filter that prints without end.
 const MAX_OUTPUT: usize = 64 << 20;
 
@@ -36,6 +36,7 @@ pub(super) async fn run(
     process::check_command(filter)?;
     let mut connection = cx.endless_connection();
     for attempt in 1..=MAX_ATTEMPTS {
+        let start = Instant::now();
         let (current, header) = read(key, &connection.with_command_timeout()).await?;
         refuse_object(&current)?;
         let value = in_form_of(&current.value, apply(filter, &current.value).await?);
@@ -46,8 +47,15 @@ pub(super) async fn run(
             }
             return Ok(Outcome::DONE);
         }
-        let change = difference(&current, &value);
-        if !confirm(args, &change, new_mistake(&current, &value), cx, printer)? {
+        let damage = json_damage(&current.value, &value);
+        if let Some(damage) = &damage
+            && !(args.asks(cx) || args.guard.yes || args.guard.dry_run)
+        {
+            let error = Error::failed(format!("nothing was written: {damage}"));
+            return Err(error.hint("--dry-run shows the change, and --yes writes it"));
+        }
+        let mistake = damage.or_else(|| new_mistake(&current, &value));
+        if !confirm(args, &difference(&current, &value), mistake, cx, printer)? {
             return Ok(Outcome::DONE);
         }
         if args.asks(cx) {
@@ -65,8 +73,9 @@ pub(super) async fn run(
         } else {
             cx.reporter().detail(conflict);
         }
-        let delay = fastrand::u64(..=MAX_DELAY_MS.min(attempt * DELAY_MS));
-        tokio::time::sleep(Duration::from_millis(delay)).await;
+        // Attempts conflict while they overlap, so the delay is a multiple of their duration.
+        let longest = MAX_DELAY.min(start.elapsed().saturating_mul(4 * attempt));
+        tokio::time::sleep(longest.mul_f64(fastrand::f64())).await;
     }
     let key = printable(key);
     let message = format!(
@@ -123,6 +132,10 @@ fn in_form_of(before: &[u8], output: Vec<u8>) -> Vec<u8> {
     let (Ok(before), Ok(text)) = (str::from_utf8(before), str::from_utf8(&output)) else {
         return output;
     };
+    // In binary data, the byte of a line break can be a number.
+    if before.contains(|it: char| it.is_control() && !it.is_whitespace()) {
+        return output;
+    }
     if let Some(json) = OneLine::of(before).and_then(|form| form.compact(text)) {
         return json.into_bytes();
     }
@@ -137,4 +150,39 @@ fn in_form_of(before: &[u8], output: Vec<u8>) -> Vec<u8> {
 fn new_mistake(current: &PbKeyValue, value: &[u8]) -> Option<String> {
     let syntax = Syntax::of(str::from_utf8(&current.value).ok()?)?;
     mistake(syntax, &String::from_utf8_lossy(value))
+}
+
+/// Describes how the filter has probably damaged a JSON object or array: `jq .port` prints only one field, and many
+/// programs round large numbers.
+fn json_damage(before: &[u8], after: &[u8]) -> Option<String> {
+    let document = |value| {
+        let text = str::from_utf8(value).ok()?;
+        (Syntax::of(text) == Some(Syntax::Json)).then_some(text)
+    };
+    let before = document(before)?;
+    let Some(after) = document(after) else {
+        return Some("the value is no longer a JSON object or array".to_owned());
+    };
+    let (old, new) = (literals(before), literals(after));
+    // Smaller integers are exact in floating point.
+    let large = |literal: &str| {
+        let number = literal.parse::<f64>().ok()?;
+        (number.abs() >= 2_f64.powi(53)).then(|| number.to_bits())
+    };
+    let added = new.difference(&old);
+    let added: HashMap<_, _> = added.filter_map(|it| Some((large(it)?, it))).collect();
+    let mut integers = old
+        .difference(&new)
+        .filter(|it| !it.contains(['.', 'e', 'E']));
+    integers.find_map(|integer| {
+        let rounded = added.get(&large(integer)?)?;
+        Some(format!(
+            "the filter has probably rounded {integer} to {rounded}"
+        ))
+    })
+}
+
+fn literals(json: &str) -> HashSet<&str> {
+    let literals = tokens(json).filter(|(token, _)| *token == Token::Literal);
+    literals.map(|(_, text)| text).collect()
 }

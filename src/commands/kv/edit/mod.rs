@@ -27,14 +27,15 @@ Examples:
   EDITOR='code --wait' etcdtool edit config
   EDITOR='sed -i s/debug/info/' etcdtool edit config --yes
   etcdtool edit config -- jq '.port = 81'
-  etcdtool edit counter -- awk '{ print $1 + 1 }'
+  etcdtool edit counter -- jq '. + 1'
 
 VISUAL or EDITOR is the editor, by default vi, and notepad on Windows. The key keeps its lease.
 JSON in one line opens indented, except in scripts and with --yes, and is written back in one line.
 If another client changes the value meanwhile, the editor opens again with both versions.
 
 FILTER gets the value on standard input and prints the new one. It runs again if another client
-changes the key meanwhile. Nothing is written if FILTER fails or prints nothing.";
+changes the key meanwhile. Nothing is written if FILTER fails or prints nothing, and without --yes
+if it breaks a JSON document.";
 
 /// Change a value in an editor, or with a filter
 ///

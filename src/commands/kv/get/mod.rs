@@ -280,7 +280,8 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
             "found only {count} of {}",
             counted(each.len(), "key", "keys")
         );
-        if args.exit_code {
+        // Without the keys, a script would take a value for that of the missing key.
+        if args.exit_code || args.print_value_only || args.raw {
             return Err(Error::new(Kind::NotFound, message));
         }
         cx.reporter().status(&message);

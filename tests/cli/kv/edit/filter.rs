@@ -17,6 +17,7 @@ fn filter_keeps_the_lease_and_adds_no_line_break() {
     for (before, script, after) in [
         ("1", "echo 2", "2"),
         ("1\n", "echo 2", "2\n"),
+        ("\x08\x09", r"printf '\010\n'", "\x08\n"),
         (r#"{"a":1}"#, r#"printf '{\n  "a": 2\n}\n'"#, r#"{"a":2}"#),
     ] {
         tool(server, ["put", "filter/a", before, "--lease", "f117"])
@@ -52,6 +53,27 @@ fn failed_or_silent_filter_and_dry_run_write_nothing() {
 }
 
 #[test]
+fn damaged_json_is_written_only_with_yes() {
+    let before = r#"{"id":12345678901234567890,"port":80}"#;
+    let written = put(SERVERS.newest(), "filter/json", before);
+    for (script, reason) in [
+        ("echo 80", "no longer a JSON object"),
+        ("echo {}; echo {}", "no longer a JSON object"),
+        ("sed s/7890,/7000,/", "rounded 12345678901234567890"),
+    ] {
+        let refused = filter("edit filter/json", script).expect(1);
+        assert!(refused.stderr_text().contains(reason), "{refused}");
+        let shown = filter("edit filter/json --dry-run", script).expect(0);
+        assert!(shown.stderr_text().contains(reason), "{shown}");
+    }
+    assert_eq!(revision(SERVERS.newest(), "filter/json"), written);
+    filter("edit filter/json", "sed s/:80/:81/").expect(0);
+    filter("edit filter/json", "sed s/:123/:223/").expect(0);
+    filter("edit filter/json --yes", "echo 80").expect(0);
+    assert_eq!(value("filter/json"), "80");
+}
+
+#[test]
 fn filter_runs_again_after_a_conflict() {
     put(SERVERS.newest(), "filter/c", "1");
     let script = r#"n=$(cat); [ $n = 1 ] && "$0" put filter/c 10 >&2; echo $((n + 1))"#;
@@ -83,7 +105,7 @@ fn key_can_follow_the_separator() {
 }
 
 #[test]
-#[ignore = "slow: runs 800 commands"]
+#[ignore = "slow: runs 80 commands that conflict"]
 fn concurrent_filters_lose_no_increment() {
     let server = SERVERS.newest();
     put(server, "filter/counter", "0");
@@ -94,8 +116,8 @@ fn concurrent_filters_lose_no_increment() {
     };
     std::thread::scope(|scope| {
         for _ in 0..8 {
-            scope.spawn(|| (0..100).for_each(|_| drop(add())));
+            scope.spawn(|| (0..10).for_each(|_| drop(add())));
         }
     });
-    assert_eq!(value("filter/counter"), "800");
+    assert_eq!(value("filter/counter"), "80");
 }

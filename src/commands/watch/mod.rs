@@ -157,14 +157,14 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
         let watches = Watches::new(cx, printer.stream::<WatchOutput>()?, retry_policy);
         return interactive::run(watches, &watch.command, cx).await;
     }
-    if !args.filter.is_empty() && args.resync {
-        let message = "--resync needs all events of the range: remove --match and --grep";
+    let is_filtered = !args.filter.is_empty() || watch.only.is_some();
+    if is_filtered && args.resync {
+        let message = "--resync needs all events of the range: remove --match, --grep and --only";
         return Err(Error::usage(message));
     }
-    if watch.only.is_some() && args.resync {
-        return Err(Error::usage(
-            "--resync needs all events of the range: remove --only",
-        ));
+    if watch.only == Some(EventKind::Delete) && args.filter.needs_values() {
+        let error = Error::usage("--grep cannot select deletions, which have no value");
+        return Err(error.hint("--match selects keys by their name"));
     }
     let mut requests = watch.requests(cx)?;
     if args.resync && matches!(printer.requested_format(), Format::Etcdctl(_)) {
@@ -174,6 +174,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     }
     let mut watches = Watches::new(cx, printer.stream::<WatchOutput>()?, retry_policy);
     watches.filter = args.filter.patterns();
+    watches.is_filtered = is_filtered;
     watches.burst = args.debounce.map(Burst::new);
     if args.cursor.is_some() || args.resync {
         // The order of the words does not matter for the files.

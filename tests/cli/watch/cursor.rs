@@ -468,3 +468,21 @@ fn only_selects_events_and_is_part_of_the_cursor() {
         }
     });
 }
+
+#[test]
+fn only_is_not_combined_with_flags_that_need_the_other_events() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    for value in ["1", "2", "3"] {
+        put(&server, "k", value);
+    }
+    run(&server, "watch k --only delete --grep 1").expect(2);
+    run(&server, "compaction --latest").expect(0);
+    for (flags, can_resync) in [("", true), ("--only put", false), ("--match k", false)] {
+        let ended = run(&server, &format!("watch k --rev 1 {flags}")).expect(1);
+        assert_eq!(
+            ended.stderr_text().contains("--resync"),
+            can_resync,
+            "{ended}"
+        );
+    }
+}

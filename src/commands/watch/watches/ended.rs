@@ -92,11 +92,14 @@ impl Watches<'_> {
         } else {
             format!("start with --rev {oldest}")
         };
+        let hint = if self.is_filtered {
+            restart
+        } else {
+            format!("--resync lists the keys, reports the changes, and continues; or {restart}")
+        };
         Error::failed("the watch ended")
             .cause(Stage::ServerRefusal, self.watcher.endpoint(), cause)
-            .hint(format!(
-                "--resync lists the keys, reports the changes, and continues; or {restart}"
-            ))
+            .hint(hint)
     }
 
     fn refused(&self, number: WatchNumber, reason: &str) -> Error {

@@ -47,6 +47,8 @@ pub(crate) struct Watches<'a> {
     trackers: Vec<Tracker>,
     /// The events to show.
     pub(super) filter: KeyFilter,
+    /// Whether this filter or the server leaves out events, which rules out `--resync`.
+    pub(super) is_filtered: bool,
     /// With `--debounce`, the events that wait for the command. All watches use the first queue then.
     pub(super) burst: Option<Burst>,
     save_interval: Interval,
@@ -103,6 +105,7 @@ impl<'a> Watches<'a> {
             retry_policy,
             trackers: Vec::new(),
             filter: KeyFilter::default(),
+            is_filtered: false,
             burst: None,
             save_interval,
             missing: VecDeque::new(),

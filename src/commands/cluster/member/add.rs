@@ -10,6 +10,7 @@ use serde::Serialize;
 
 use super::change::ChangeOptions;
 use super::output::Member;
+use super::plan::name_conflict;
 use super::waiting::{Waiting, is_unsettled};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::golang::quote::quote;
@@ -150,6 +151,10 @@ fn show_existing(
     ));
     if has_started {
         cx.reporter().status("it has started before, and needs its data directory; without one, use 'member replace'");
+    }
+    let mut others = existing.members.iter().filter(|it| it.id != member.id);
+    if !has_started && others.any(|it| it.name == args.name) {
+        cx.reporter().warn(&name_conflict(&args.name));
     }
     if member.is_learner && !args.learner {
         cx.reporter().warn(&format!(

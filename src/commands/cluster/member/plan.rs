@@ -13,12 +13,18 @@ use crate::cluster::quorum::{PlannedChange, Quorum, Refusal, Warning};
 use crate::cluster::{Presence, naming, peer_urls};
 use crate::output::{Cell, Id, Output, Table, Text, table};
 
+/// The warning for a new member with the name of another one.
+pub(super) fn name_conflict(name: &str) -> String {
+    let name = printable(name.as_bytes());
+    format!(
+        "another member has the name {name}, so etcd will not start with the printed variables; choose another name, or use 'member replace' for a dead member"
+    )
+}
+
 impl Plan {
     pub fn name_conflict(&self) -> Option<String> {
-        self.has_name_in_use().then(|| {
-            let name = printable(self.member.name.as_bytes());
-            format!("another member has the name {name}, so etcd will not start with the printed variables; choose another name, or use 'member replace' for a dead member")
-        })
+        self.has_name_in_use()
+            .then(|| name_conflict(&self.member.name))
     }
 
     /// The warning for a new peer URL at which another member serves clients.

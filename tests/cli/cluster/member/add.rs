@@ -68,6 +68,12 @@ fn if_absent_prints_the_same_variables_again() {
         let again = run(&cluster, &format!("{line} {flags}")).expect(0);
         assert_eq!(again.stdout_text(), first.stdout_text());
     }
+    let twin = run(&cluster, &line.replace("add m2", "add m1")).expect(0);
+    assert!(
+        twin.stderr_text()
+            .contains("another member has the name m1"),
+        "{twin}"
+    );
     let document = run(&cluster, &format!("{line} -o json")).json();
     crate::schema::check("member-add", &document);
     assert_eq!(document["added"], false);

@@ -119,6 +119,25 @@ impl MemberFiles {
         self.wal_dir.clone().unwrap_or_else(inside)
     }
 
+    /// A path that contradicts etcd's layout, so that `member/` or the directory of the write-ahead log can be something else.
+    pub fn stray_path(&self) -> Option<PathBuf> {
+        let member = self.data_dir.join("member");
+        let is_member = ["snap", "wal"].iter().any(|it| member.join(it).is_dir());
+        let in_member = paths(&member).next().filter(|_| !is_member);
+        in_member.or_else(|| {
+            let (wal, inside) = (self.wal_dir.as_ref()?, member.join("wal"));
+            let is_of_log = |path: &PathBuf| {
+                let extension = path.extension().and_then(|it| it.to_str());
+                path.ends_with("lost+found")
+                    || (path.is_file() && matches!(extension, Some("wal" | "tmp" | "broken")))
+            };
+            // A second log has the ID and the writes that would not be checked.
+            let second =
+                paths(&inside).filter(|_| !inside.canonicalize().is_ok_and(|it| it == *wal));
+            paths(wal).filter(|it| !is_of_log(it)).chain(second).next()
+        })
+    }
+
     /// A database that is missing or empty is no error: etcd can fill it from the write-ahead log.
     fn read_database(&mut self) -> std::result::Result<(), State> {
         let path = self.database();

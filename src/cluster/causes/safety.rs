@@ -110,7 +110,13 @@ pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Obstacle> {
             format!("{path} is the temporary copy of k3s or RKE2"),
             "give the directory etcd beside it as --data-dir",
         ),
-        _ => return Ok(()),
+        _ => match files.stray_path() {
+            Some(stray) => Obstacle::new(
+                format!("{} does not fit the given directories", stray.display()),
+                "give --data-dir and --wal-dir as the member has them, and keep other files out of its log's directory",
+            ),
+            None => return Ok(()),
+        },
     })
 }
 

@@ -139,7 +139,15 @@ fn rename_all(moves: &[(PathBuf, PathBuf)]) -> Result<()> {
                     message = format!("{message}; {} is now {}", shown(from), shown(to));
                 }
             }
-            return Err(Error::failed(message));
+            let is_mount_point = error.kind() == io::ErrorKind::ResourceBusy;
+            let error = Error::failed(message);
+            return Err(if is_mount_point {
+                error.hint(
+                    "a mount point cannot be renamed: unmount it, and mount an empty volume there",
+                )
+            } else {
+                error
+            });
         }
     }
     Ok(())

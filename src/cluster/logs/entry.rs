@@ -40,6 +40,9 @@ static CONSOLE: Pattern = LazyLock::new(|| {
     ))
     .ok()
 });
+/// `DATE TIME etcdmain: text`, before etcd had levels.
+static NO_LEVEL: Pattern =
+    LazyLock::new(|| Regex::new(r"^([0-9/]{10} [0-9:]{8} )?etcd(?:main)?: ").ok());
 /// The forms of Kubernetes, and of containerd, k3s and RKE2.
 static OTHER_FORMS: Pattern = LazyLock::new(|| {
     Regex::new(r"[IWEF][0-9]{4} [0-9:]{8}\.|level=([a-z]+) msg=|(FATA|ERRO|WARN|INFO)\[|^Error: ")
@@ -197,7 +200,10 @@ impl<'a> Entry<'a> {
             let level = found.iter().skip(1).flatten().next()?.as_str();
             return Self::of_host(line.get(found.get(0)?.end()..)?, level);
         }
+        let package = NO_LEVEL.as_ref()?.captures(line);
         let origin = match program {
+            _ if package.as_ref().is_some_and(|it| it.get(1).is_some()) => Origin::Package,
+            None if package.is_some() => Origin::Name,
             Some("systemd" | "kernel")
                 if line.starts_with("etcd.service") || line.contains("(etcd)") =>
             {

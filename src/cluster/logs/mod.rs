@@ -44,6 +44,12 @@ const MAX_OFFSET: i64 = 14 * 3600;
 const MAX_EXCERPT: u64 = 60;
 /// A response of this size can be slow on any disk.
 const LARGE_RESPONSE: f64 = 1e6;
+/// The words of a request that has waited in vain.
+const TIMEOUTS: [&str; 3] = [
+    "request timed out",
+    "timed out waiting for read index",
+    "ReadIndex response took too long",
+];
 /// The programs in which etcd runs.
 const HOSTS: [&str; 3] = ["etcd", "k3s", "rke2"];
 
@@ -143,7 +149,7 @@ impl MemberLog {
         let is_retried = |tally: &Tally| !tally.is_older(retry, end);
         self.signs.retain(|sign, it| match sign {
             Sign::SlowSync | Sign::LateHeartbeat | Sign::WalRepaired => is_recent(it),
-            Sign::Delay | Sign::LowSpace | Sign::NoDescriptors => is_recent(it),
+            Sign::Delay | Sign::Timeout | Sign::LowSpace | Sign::NoDescriptors => is_recent(it),
             Sign::ForeignRequest | Sign::Handshake | Sign::Campaign => is_current(it),
             // From 3.6 on, etcd does not log the end of an alarm.
             Sign::Quota | Sign::HashMismatch => is_recent(it),
@@ -184,6 +190,16 @@ impl MemberLog {
     /// Whether it is a few lines that a person has selected. A single warning in them is no accident.
     pub fn is_excerpt(&self) -> bool {
         self.lines <= MAX_EXCERPT && !self.has(Sign::Start)
+    }
+
+    /// Whether it is an excerpt that was selected for these messages. etcd logs up to three further lines for one event.
+    pub fn is_mostly(&self, tally: &Tally) -> bool {
+        self.is_excerpt() && tally.count * 4 >= self.lines
+    }
+
+    /// Whether the last of these messages is at the end of the log.
+    pub fn ends_with(&self, tally: &Tally) -> bool {
+        !tally.is_older(CURRENT, self.end)
     }
 
     pub fn get(&self, sign: Sign) -> Option<&Tally> {
@@ -351,7 +367,10 @@ impl MemberLog {
                 }
                 let is_request = matches!(sign, Some(Sign::SlowRequest | Sign::RequestStats));
                 let is_refusal = !is_request && self.refusals.add(entry, self.end).is_some();
-                if matches!(sign, None | Some(Sign::Handshake)) && !is_refusal {
+                let is_warning = matches!(entry.level, Level::Warning | Level::Unknown);
+                if sign.is_none() && is_warning && has_any(&entry.message, &TIMEOUTS) {
+                    self.note(Sign::Timeout, entry);
+                } else if matches!(sign, None | Some(Sign::Handshake)) && !is_refusal {
                     self.unexplained.add(entry);
                 }
                 sign.and_then(|sign| self.add_sign(sign, entry));
@@ -414,6 +433,9 @@ impl MemberLog {
             // The message can have the request.
             let tally = self.signs.entry(Sign::Quota).or_default();
             tally.add(self.end, 0.0, NO_SPACE);
+        } else if has_failed && entry.mentions("etcdserver: request timed out") {
+            let tally = self.signs.entry(Sign::Timeout).or_default();
+            tally.add(self.end, 0.0, "etcdserver: request timed out");
         } else if !has_failed && size.unwrap_or(0.0) < LARGE_RESPONSE {
             self.add_delay(seconds(entry, "took", ("took too long (", ")")));
         }
@@ -441,13 +463,16 @@ impl MemberLog {
         match sign {
             Sign::SlowRequest => self.add_request(entry),
             Sign::LateHeartbeat => {
-                self.add_delay(
-                    seconds(entry, "exceeded-duration", ("timeout for ", ",")).max(1e-3),
-                );
+                self.add_delay(seconds(entry, "exceeded-duration", (" for ", ",")).max(1e-3));
             }
             Sign::Ready => {
                 self.forget_peer_faults();
-                let solved = [Sign::BadFlags, Sign::Discovery, Sign::Campaign];
+                let solved = [
+                    Sign::BadFlags,
+                    Sign::Discovery,
+                    Sign::Campaign,
+                    Sign::Timeout,
+                ];
                 (self.signs).retain(|it, _| !it.is_failure() && !solved.contains(it));
             }
             Sign::PeerActive => self.forget_peer_faults(),
@@ -472,7 +497,9 @@ impl MemberLog {
                 }
             }
             Sign::Delay => self.add_delay(seconds(entry, "took", ("too long [", " "))),
-            Sign::Elected => drop(self.signs.remove(&Sign::Campaign)),
+            Sign::Elected => {
+                (self.signs).retain(|it, _| !matches!(it, Sign::Campaign | Sign::Timeout))
+            }
             // Without levels, the last complaint is the reason.
             Sign::Exited if !self.has_failed() && !self.has(Sign::Waits) => {
                 let last = self.unexplained.last_without_level.take();
@@ -571,6 +598,6 @@ impl MemberLog {
 fn seconds(entry: &Entry<'_>, field: &str, (start, end): (&str, &str)) -> f64 {
     let value: Option<String> = entry.field(field);
     let text = value.as_deref().or_else(|| entry.between(start, end));
-    let nanoseconds = text.and_then(|text| duration::parse(text).ok());
+    let nanoseconds = text.and_then(|text| duration::parse(text.trim_end_matches(')')).ok());
     nanoseconds.unwrap_or(0) as f64 / 1e9
 }

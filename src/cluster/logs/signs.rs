@@ -98,6 +98,8 @@ pub enum Sign {
     RequestStats,
     /// A small request or a heartbeat was late.
     Delay,
+    /// A request has waited in vain. The message has no reason.
+    Timeout,
 }
 
 const PHRASES: &[(&str, Sign)] = &[
@@ -114,6 +116,7 @@ const PHRASES: &[(&str, Sign)] = &[
     ("starting local member", Sign::Identity),
     ("starting member ", Sign::Identity),
     ("ready to serve client requests", Sign::Ready),
+    ("serving client traffic", Sign::Ready),
     ("signal; shutting down", Sign::Stop),
     ("signal, shutting down", Sign::Stop),
     ("failed to publish local member", Sign::Waits),
@@ -233,6 +236,7 @@ const PHRASES: &[(&str, Sign)] = &[
     (": server misbehaving", Sign::Unresolved),
     ("Temporary failure in name resolution", Sign::Unresolved),
     ("too many open files", Sign::NoDescriptors),
+    ("limit of etcd process is too low", Sign::NoDescriptors),
     ("80% of file descriptors", Sign::NoDescriptors),
     ("80% of the file descriptor limit", Sign::NoDescriptors),
     (
@@ -322,7 +326,7 @@ const STEPS: &[(&str, Sign)] = &[
 ];
 
 /// What any warning, error or fatal line has, also without a level, and a slow request of etcd 3.4 whose quotes Docker has escaped.
-const OTHER_MARKS: [&str; 13] = [
+const OTHER_MARKS: [&str; 14] = [
     "fatal",
     "FATA",
     "panic",
@@ -335,6 +339,7 @@ const OTHER_MARKS: [&str; 13] = [
     "cannot",
     "could not",
     "invalid",
+    "timed out",
     ") to execute",
 ];
 

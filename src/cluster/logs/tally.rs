@@ -11,6 +11,8 @@ pub struct Tally {
     pub largest: f64,
     /// Unix time of the last message.
     pub time: Option<i64>,
+    /// Unix time of the first message.
+    first: Option<i64>,
     /// The last message, or the part of it that may be shown.
     pub text: String,
 }
@@ -22,8 +24,14 @@ impl Tally {
         }
         self.count += 1;
         self.largest = self.largest.max(amount);
-        self.time = time;
+        (self.first, self.time) = (self.first.or(time), time);
         text.clone_into(&mut self.text);
+    }
+
+    /// The seconds from the first message to the last one.
+    pub fn span(&self) -> i64 {
+        let times = self.first.zip(self.time);
+        times.map_or(0, |(first, last)| last - first)
     }
 
     /// Whether the last message precedes this time by more than `seconds`.

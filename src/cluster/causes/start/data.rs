@@ -191,7 +191,7 @@ pub(super) fn wiped(case: &Case<'_>) -> Option<Cause> {
 
 pub(super) fn rolled_back(case: &Case<'_>) -> Option<Cause> {
     let summary = format!(
-        "{} lacks entries that it had confirmed, as after an old copy was put back",
+        "{} lacks entries that it had confirmed, as after a start without its data, or on an old copy",
         case.who()
     );
     let cause = case.cause("data-rolled-back", summary, [case.line(Sign::LogTooShort)])?;

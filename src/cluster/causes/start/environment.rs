@@ -74,11 +74,17 @@ pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
     )?;
     cause.now.push(match foreign.zip(case.files) {
         Some((((user, group), _), files)) => {
-            let paths = [&files.data_dir].into_iter().chain(&files.wal_dir);
+            // The given directories can hold the files of other users. The slash follows a link.
+            let member = files.data_dir.join("member/");
+            let wal = files
+                .wal_dir
+                .iter()
+                .filter(|_| files.stray_path().is_none());
+            let paths = [&member].into_iter().chain(wal);
             let paths = Vec::from_iter(paths.map(|it| shell_path(it))).join(" ");
             Step::Shell(format!("chown -R {user}:{group} {paths}"))
         }
-        None => Step::advice("give that file to the user of etcd"),
+        None => Step::advice("give the user of etcd access to that path"),
     });
     Some(cause.now(Step::advice("start etcd again")))
 }
@@ -139,7 +145,9 @@ pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
         let name = if name.is_empty() { case.who() } else { name };
         urls.split(' ').map(move |url| format!("{name}={url}"))
     });
-    Some(cause.now(Step::advice(if is_listed {
+    Some(cause.now(Step::advice(if members.is_empty() {
+        "compare its --initial-cluster with `etcdtool member list`".to_owned()
+    } else if is_listed {
         format!(
             "start it with --initial-cluster {}",
             Vec::from_iter(pairs).join(",")

@@ -8,6 +8,8 @@ use crate::cluster::logs::{Fault, Refusal, Side, Sign, Tally};
 
 /// In a cluster that works, fewer refusals are a mistake at a terminal.
 const MIN_REFUSALS: u64 = 3;
+/// A scanner leaves within this number of seconds. A client with wrong settings keeps trying.
+const MAX_SCAN: i64 = 60;
 
 /// The ID for a client, the ID for a peer, the summary and the remedy.
 #[rustfmt::skip]
@@ -33,7 +35,7 @@ fn texts(fault: Fault) -> [&'static str; 4] {
             "give OTHER a certificate and a key of the authority in the --FLAGtrusted-ca-file of MEMBER"],
         Fault::Own => ["server-cert-refused", "peer-cert-refused",
             "OTHER refuses the certificate of MEMBER",
-            "give OTHER the authority of the --FLAGcert-file of MEMBER; if it has that, check the dates, names and key usage of this file"],
+            "read the reason in the log of OTHER: for an unknown authority, correct the CA file there; else renew the --FLAGcert-file of MEMBER with the right names and key usage"],
         Fault::Plain => ["tls-mismatch", "tls-mismatch",
             "one of MEMBER and OTHER uses plain HTTP, and the other one TLS",
             "use the same scheme on both sides; the list of members keeps the peer URLs of the first start until `etcdtool member update`"],
@@ -98,14 +100,20 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) -> Option<()> {
     let log = case.log.filter(|it| !it.has_failed())?;
     let is_of_peers = |it: &Cause| it.id.starts_with("peer-cert-") || it.id == "tls-mismatch";
     let has_peer_cause = causes.iter().any(is_of_peers);
-    let is_enough = |tally: &Tally| tally.count >= MIN_REFUSALS || !case.works();
+    let serves = case.works() || case.has(Sign::Ready);
+    let is_starting = case.has(Sign::Start) || case.has(Sign::Waits);
+    let is_enough = |refusal: &Refusal, tally: &Tally| {
+        let can_be_scan = refusal.fault >= Fault::Missing;
+        let is_repeated = tally.count >= MIN_REFUSALS && (!can_be_scan || tally.span() >= MAX_SCAN);
+        is_repeated || (!serves && (!can_be_scan || is_starting || log.is_mostly(tally)))
+    };
     // Scanners and probes send these, too, so they are no further cause.
     let is_noise =
         |it: &Refusal| it.fault >= Fault::Missing && causes.iter().any(|it| it.id != UNREACHABLE);
     let (refusal, tally, host) = log.refusals.iter().find(|(it, tally, _)| {
         // The probes of a peer repeat their last error after it is back. The rules for peers allow for that.
         let is_probe = it.side == Side::Dialed && log.has(Sign::Ready);
-        is_enough(tally)
+        is_enough(it, tally)
             && !is_probe
             && !is_noise(it)
             && (it.side == Side::Client || !has_peer_cause)

@@ -26,6 +26,13 @@ pub(super) const INCOMPATIBLE: Row = (
     "run the minor version of the cluster, or the next one; see `etcdtool help upgrades`",
 );
 
+const INCONSISTENT: Row = (
+    Sign::Inconsistent,
+    "data-inconsistent",
+    "the keys of {} differ from those of a peer: one of the databases is damaged, and the log does not show which",
+    "keep the files of all members, and compare the others with `etcdtool endpoint hashkv --compare --cluster`",
+);
+
 /// The reasons outside of the data for which etcd ends.
 #[rustfmt::skip]
 const FAILURES: &[Row] = &[
@@ -46,7 +53,7 @@ const FAILURES: &[Row] = &[
     (Sign::NoMemory, "out-of-memory", "{} has run out of memory",
         "raise its memory limit, or free memory on its host, and start etcd again"),
     (Sign::Locked, "data-in-use", "another process has locked the files of {}",
-        "end the other etcd that uses this data directory, and start etcd again"),
+        "check --data-dir and --wal-dir; if the other process is a member that works, leave it running"),
     (Sign::OldStore, "v2-data", "{} has keys of API v2, which its version of etcd refuses",
         "start the previous etcd again, and migrate those keys before the upgrade"),
 ];
@@ -100,12 +107,11 @@ pub(super) fn obstacle(case: &Case<'_>) -> Option<Cause> {
     OBSTACLES.iter().find_map(|row| cause(case, row))
 }
 
-/// etcd has compared its keys with those of its peers at its start.
+/// etcd has compared its keys with those of its peers at its start. It also ends if its own keys are the right ones.
 pub(super) fn inconsistent(case: &Case<'_>) -> Option<Cause> {
-    let summary = format!(
-        "the database of {} is damaged: its keys differ from those of its peers",
-        case.who()
-    );
-    let cause = case.cause("db-corrupt", summary, [case.line(Sign::Inconsistent)])?;
-    Some(case.replace(cause))
+    cause(case, &INCONSISTENT).map(|cause| {
+        cause.then(Step::advice(
+            "only if the others agree and have the right keys, use `etcdtool member set-aside` and `etcdtool member replace`",
+        ))
+    })
 }

@@ -104,6 +104,7 @@ impl Diagnosis {
         }
         if self.causes.is_empty() {
             self.causes.extend(open::connection(sources));
+            self.gaps.extend(cases.iter().flat_map(open::symptoms));
         }
         self.gaps
             .extend(unexplained.into_iter().flat_map(gaps::of_case));

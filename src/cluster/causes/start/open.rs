@@ -2,11 +2,11 @@
 
 use std::cmp::Reverse;
 
-use super::case::{Sources, quote};
+use super::case::{Case, Sources, quote};
 use crate::base::{counted, time};
 use crate::cluster::causes::{Cause, Gap, Step};
 use crate::cluster::health::ProblemKind;
-use crate::cluster::logs::{MemberLog, Precision};
+use crate::cluster::logs::{MemberLog, Precision, Side, Sign};
 
 const MIN_WARNINGS: u64 = 3;
 const MAX_MESSAGES: usize = 5;
@@ -22,6 +22,49 @@ pub(super) fn of_log(log: &MemberLog) -> impl Iterator<Item = Gap> {
         is_essential: true,
     });
     messages(log).chain(earlier).chain(age(log))
+}
+
+/// The timeouts, delays and refusals that are too few for a cause, or have no reason. For a diagnosis without any cause.
+pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
+    let Some(log) = case.log else {
+        return Vec::new();
+    };
+    let is_shown = |count| count >= MIN_WARNINGS || log.is_excerpt();
+    let measure = "run this command with --endpoints while that happens";
+    let timeouts = log.get(Sign::Timeout).filter(|it| is_shown(it.count));
+    let timeouts = timeouts.map(|it| Gap {
+        subject: format!(
+            "the reason of {} in {}",
+            counted(it.count, "timeout", "timeouts"),
+            quote(log, it)
+        ),
+        needs: measure.to_owned(),
+        is_essential: !case.works() && (log.is_excerpt() || log.ends_with(it)),
+    });
+    let delays = log.get(Sign::Delay).filter(|it| is_shown(it.count));
+    let delays = delays.map(|it| Gap {
+        subject: format!(
+            "the reason of {} in {}",
+            counted(it.count, "short delay", "short delays"),
+            log.source
+        ),
+        needs: measure.to_owned(),
+        is_essential: false,
+    });
+    let refusals = log.refusals.iter();
+    let refusals =
+        refusals.filter(|(it, tally, _)| it.side != Side::Dialed && is_shown(tally.count));
+    let refusals = refusals.map(|(_, tally, host)| Gap {
+        subject: format!(
+            "{}, the last from {}, in {}",
+            counted(tally.count, "refused connection", "refused connections"),
+            host.unwrap_or("an unknown address"),
+            quote(log, tally)
+        ),
+        needs: "unless that is a scanner, correct the TLS settings there".to_owned(),
+        is_essential: false,
+    });
+    timeouts.into_iter().chain(delays).chain(refusals).collect()
 }
 
 /// The errors first, then the most frequent warnings.

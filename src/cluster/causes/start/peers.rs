@@ -157,7 +157,7 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
         [Some(urls), case.line(Sign::Waits)],
     )?;
     let member = match case.check_change() {
-        Ok(_) => case.argument(case.listed?),
+        Ok(_) => &case.listed?.id,
         Err(obstacle) => {
             let later = "give it the new URL with `etcdtool member update`";
             return Some(case.keep(cause, obstacle).then(Step::advice(later)));
@@ -214,7 +214,7 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
         None => cause
             .now(keep)
             .now(Step::advice(format!(
-                "start {names} with the data that they have, or open their peer ports"
+                "start {names} with the existing data, or open the peer ports"
             )))
             .then(Step::advice(
                 "if they are lost for good, see `etcdtool help lost-majority`",

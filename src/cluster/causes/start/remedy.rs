@@ -7,7 +7,6 @@ use super::deployment::{Deployment, real_data_dir};
 use crate::base::{shell_bytes, shell_word};
 use crate::cluster::causes::safety::{self, Obstacle};
 use crate::cluster::causes::{Cause, Step};
-use crate::cluster::health::Member;
 use crate::cluster::member_files::History;
 
 const AGAIN: &str = "run this command again";
@@ -185,10 +184,11 @@ impl Case<'_> {
         ];
         match self.listed {
             Some(listed) if listed.name.is_empty() => steps.push(Step::Advice(start)),
+            // An hour later, the name would select the new member.
             Some(listed) => steps.extend([
                 Step::Tool(format!(
                     "member replace {} --peer-urls {}",
-                    self.argument(listed),
+                    listed.id,
                     shell_word(&listed.peer_urls.join(","))
                 )),
                 Step::Advice(format!("while that command waits, {start}")),
@@ -236,18 +236,6 @@ impl Case<'_> {
                 .map(move |url| format!("{name}={url}"))
         });
         Vec::from_iter(pairs).join(",")
-    }
-
-    /// The member in a command: its name, if that selects it.
-    pub(super) fn argument(&self, member: &Member) -> String {
-        let namesakes = self.members.iter().filter(|it| it.name == member.name);
-        let is_unique = namesakes.count() == 1 && !member.name.starts_with('-');
-        shell_word(if is_unique {
-            member.shown_name()
-        } else {
-            &member.id
-        })
-        .into_owned()
     }
 }
 

@@ -9,8 +9,10 @@ use crate::base::{counted, rounded};
 use crate::cluster::causes::{Cause, NO_QUORUM, Step};
 use crate::cluster::logs::Sign;
 
-/// Fewer restarts are maintenance.
-const MIN_RESTARTS: u64 = 3;
+/// Fewer restarts are maintenance: a new certificate authority takes three.
+const MIN_RESTARTS: u64 = 4;
+/// A signal after more than this number of seconds is an ordinary stop.
+const SHORT_RUN: i64 = 600;
 /// This number of delays in a row is a cause.
 const MANY_DELAYS: u64 = 20;
 /// So is this number, if one of them takes `LONG_DELAY` seconds.
@@ -22,7 +24,7 @@ const ALARM_TYPES: [i32; 2] = [1, 2];
 #[rustfmt::skip]
 const ALARMS: [Row; 2] = [
     (Sign::Quota, "alarm", "the database of {} has exceeded its quota: the alarm NOSPACE refuses writes",
-        "start the member if it is down, with a higher --quota-backend-bytes if need be, and see `etcdtool space reclaim`"),
+        "start the member if it is down, with a higher --quota-backend-bytes if need be, and see `etcdtool space reclaim --dry-run`"),
     (Sign::HashMismatch, "alarm", "the data of the members differs, as the log of {} shows: a database is corrupt",
         "keep all files, and run this command with the --endpoints of all members"),
 ];
@@ -102,11 +104,8 @@ pub(super) fn last_resort(case: &Case<'_>, known: &[Cause]) -> Option<Cause> {
 
 fn slow_disk(case: &Case<'_>) -> Option<Cause> {
     let (log, delays) = (case.log?, case.sign(Sign::Delay)?);
-    // etcd logs up to three further lines for a slow request.
-    let is_dense = delays.count * 4 >= log.lines || delays.count >= FEW_DELAYS;
-    let is_dense = is_dense && log.is_excerpt() && !case.works();
-    let is_long = delays.count >= FEW_DELAYS && delays.largest >= LONG_DELAY;
-    if delays.count < MANY_DELAYS && !is_long && !is_dense {
+    let is_repeated = delays.count >= FEW_DELAYS || (log.is_mostly(delays) && !case.works());
+    if delays.count < MANY_DELAYS && !(is_repeated && delays.largest >= LONG_DELAY) {
         return None;
     }
     let longest = rounded(Duration::try_from_secs_f64(delays.largest).unwrap_or_default());
@@ -117,16 +116,19 @@ fn slow_disk(case: &Case<'_>) -> Option<Cause> {
     );
     let evidence = [
         format!("{}: {count} late, by up to {longest:?}", log.source),
-        "a lack of CPU, or a slow leader, leaves the same lines".to_owned(),
+        "the log does not show which; a slow leader also leaves these lines".to_owned(),
     ];
-    let summary = format!("{} is slow, most likely because of its disk", case.who());
+    let summary = format!(
+        "{} is slow: its disk or its CPU does not keep up",
+        case.who()
+    );
     let cause = case.cause("disk-slow", summary, evidence.map(Some))?;
     Some(
         cause
             .now(Step::advice(
                 "run this command with --endpoints while it is slow: that measures the disks and the CPUs",
             ))
-            .then(Step::advice("give etcd a faster disk, or one of its own")),
+            .then(Step::advice("if its syncs are slow, give etcd a faster disk, or one of its own")),
     )
 }
 
@@ -159,11 +161,13 @@ fn restart_loop(case: &Case<'_>) -> Option<Cause> {
 /// The log of a pod has a single run, so it shows only one turn of a loop.
 fn stopped(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
-    if case.listed.is_some() || !(log.is_of_pod || log.is_excerpt()) {
+    let start = case.sign(Sign::Ready).or(case.sign(Sign::Start))?.time?;
+    let is_short = case.sign(Sign::Stop)?.time? - start <= SHORT_RUN;
+    if case.listed.is_some() || !is_short || !(log.is_of_pod || log.is_excerpt()) {
         return None;
     }
     let summary = format!(
-        "{} was stopped from outside by a signal, and not by an error of its own",
+        "{} was stopped by a signal soon after its start, and not by an error of its own",
         case.who()
     );
     let cause = case.cause("stopped-by-signal", summary, [case.line(Sign::Stop)])?;

@@ -157,7 +157,9 @@ fn wrong_permissions() {
         it.log_shows("wrong-permissions");
         it.files_show("wrong-permissions");
         let found = it.all_show("wrong-permissions");
+        it.run("touch m3/other");
         it.run(found["remedy"]["now"][0]["text"].as_str().unwrap());
+        it.run("test -O m3/other");
         it.start_by(&user, M3, &[]);
         it.assert_recovered();
     });

@@ -256,3 +256,34 @@ fn messages_without_a_rule_are_quoted() {
     }
     assert!(!with("warn", 1).expect(0).stdout_text().contains("odd"));
 }
+
+#[test]
+fn timeouts_are_unknown_and_short_delays_are_no_cause() {
+    let lines = |text: &str| format!("Jan 31 12:00:00 host etcd[812]: {text}\n").repeat(3);
+    let timeouts = lines("timed out waiting for read index response");
+    let finished = of_log(timeouts.clone()).expect(6);
+    assert_eq!(finished.json()["result"], "unknown");
+    assert!(finished.stdout_text().contains("3 timeouts"), "{finished}");
+    of_log(timeouts + &lines("raft.node: a elected leader b at term 3")).expect(0);
+
+    let late = |by| {
+        of_log(lines(&format!(
+            "failed to send out heartbeat on time (exceeded the 100ms timeout for {by})"
+        )))
+    };
+    assert!(
+        late("20ms")
+            .expect(0)
+            .stdout_text()
+            .contains("3 short delays")
+    );
+    let evidence = only_cause(late("700ms"), "disk-slow")["evidence"].to_string();
+    assert!(evidence.contains("700ms"), "{evidence}");
+}
+
+#[test]
+fn package_identifies_a_line_without_a_level() {
+    let text = "etcdmain: member a0153cc00de95ea0 has already been bootstrapped";
+    let log = format!("Jan 31 12:00:00 host podman[812]: 2027/01/31 12:00:00 {text}\n");
+    only_cause(of_log(log), "data-wiped");
+}

@@ -7,7 +7,7 @@ use std::net::TcpStream;
 use rcgen::{ExtendedKeyUsagePurpose, date_time_ymd};
 use serde_json::Value;
 
-use super::{diagnose, each, only_cause, recording, text};
+use super::{assert_only_stalls, diagnose, each, only_cause, recording, text};
 use crate::support::{
     Authority, Members, NAMES, Running, SlowDisk, certificate, newest, offline, offline_etcdctl,
     versions, wait_for,
@@ -139,7 +139,9 @@ fn restart_loop_is_named_with_its_signal() {
             [(Members::stop, "by a signal"), (Members::kill, "killed")];
         for (end, words) in ends {
             let mut members = Members::start(&version, 1, &[]);
-            for starts in 2..=4 {
+            for starts in 2..=5 {
+                let earlier = diagnose([&*text(&members.log(0))]).run();
+                assert!(!earlier.stdout_text().contains("restart-loop"), "{earlier}");
                 end(&mut members, 0);
                 members.start_one(0, &version, &[]);
                 let get = members.tool(["get", "k", "--wait-for-server", "100s"]);
@@ -170,8 +172,12 @@ fn exceeded_quota_is_in_the_log_and_in_the_database() {
         }
         members.stop(0);
         for path in [members.log(0), members.folder().join("m1")] {
-            let summary = find(&[&text(&path)], "alarm")["summary"].to_string();
-            assert!(summary.contains("quota"), "{summary}");
+            let found = find(&[&text(&path)], "alarm").to_string();
+            // A shell runs the command between the backticks of a pasted line.
+            assert!(
+                found.contains("quota") && found.contains("reclaim --dry-run`"),
+                "{found}"
+            );
         }
     }
 }
@@ -194,4 +200,154 @@ fn syncs_below_a_second_are_a_slow_disk() {
     let found = diagnose([&*text(&members.log(0))]).run().expect(6).json();
     let cause = found["causes"][0]["cause"].as_str().unwrap();
     assert!(["disk-slow", "disk-stalled"].contains(&cause), "{found}");
+}
+
+#[test]
+fn scanner_is_no_cause_unless_it_keeps_trying() {
+    let mut members = Members::planned(1);
+    members.client_urls[0] = members.client_urls[0].replace("http:", "https:");
+    let authority = Authority::new(&members.folder().join("tls"), "ca");
+    let pair = authority.sign("server", &certificate(NAMES, "server"));
+    let cert = format!("--cert-file={}", text(&pair.cert));
+    let key = format!("--key-file={}", text(&pair.key));
+    members.start_one(0, &newest(), &[&cert, &key]);
+    wait_for_lines(&members, 1, "serving client traffic");
+    for count in 1..=3 {
+        let address = members.client_urls[0].trim_start_matches("https://");
+        drop(TcpStream::connect(address).unwrap());
+        let mut plain = TcpStream::connect(address).unwrap();
+        plain.write_all(b"GET / HTTP/1.0\r\n\r\n").unwrap();
+        wait_for_lines(&members, count, "look like a TLS");
+    }
+    let log = fs::read_to_string(members.log(0)).unwrap();
+    let line = log
+        .lines()
+        .find(|it| it.contains("look like a TLS"))
+        .unwrap();
+    let (start, _) = log.split_once(line).unwrap();
+    let at = |seconds: [i64; 3]| {
+        let mut line: Value = serde_json::from_str(line).unwrap();
+        let lines = seconds.map(|it| {
+            line["ts"] = (4_000_000_000 + it).into();
+            format!("{line}\n")
+        });
+        diagnose(["-"])
+            .stdin(start.to_owned() + &lines.concat())
+            .run()
+    };
+    let scan = at([0, 1, 2]).expect(0);
+    assert!(
+        scan.stdout_text().contains("3 refused connections"),
+        "{scan}"
+    );
+    only_cause(at([0, 40, 80]), "tls-mismatch");
+}
+
+#[test]
+fn peer_whose_certificate_lacks_its_address_is_named() {
+    let mut members = Members::planned(2);
+    for url in &mut members.peer_urls {
+        *url = url.replace("http:", "https:");
+    }
+    let authority = Authority::new(&members.folder().join("tls"), "ca");
+    // m2 trusts m1, and so sends its own certificate.
+    for (place, names) in [NAMES, &["192.0.2.1"]].into_iter().enumerate() {
+        let pair = authority.sign(&format!("m{place}"), &certificate(names, "peer"));
+        let flags = format!(
+            "--peer-client-cert-auth --peer-cert-file={} --peer-key-file={} --peer-trusted-ca-file={}",
+            text(&pair.cert),
+            text(&pair.key),
+            text(&authority.file("ca.pem"))
+        );
+        members.start_one(place, &newest(), &Vec::from_iter(flags.split(' ')));
+    }
+    wait_for_lines(&members, 1, "rejected connection");
+    find(&[&text(&members.log(0))], "peer-cert-wrong-address");
+}
+
+#[test]
+fn name_that_does_not_resolve_is_named() {
+    let mut members = Members::planned(1);
+    members.start_one(
+        0,
+        &newest(),
+        &["--initial-cluster=m1=http://etcd.invalid:1"],
+    );
+    wait_for_lines(&members, 1, "failed to resolve");
+    find(&[&text(&members.log(0))], "name-not-resolved");
+}
+
+#[test]
+fn low_limit_of_open_files_is_named() {
+    let mut members = Members::planned(1);
+    let limited = ["sh", "-c", "ulimit -n 64; exec \"$@\"", "sh"];
+    members.start_by(&limited, 0, &newest(), &[]);
+    members.wait_for_end(0);
+    only_cause(diagnose([&*text(&members.log(0))]).run(), "too-many-files");
+}
+
+#[test]
+fn files_of_a_running_member_are_named_and_it_keeps_running() {
+    let mut members = Members::planned(2);
+    members.start_one(0, &newest(), &[]);
+    wait_for_lines(&members, 1, "starting local member");
+    let wal = format!(
+        "--wal-dir={}",
+        text(&members.folder().join("m1/member/wal"))
+    );
+    members.start_one(1, &newest(), &[&wal]);
+    members.wait_for_end(1);
+    let found = only_cause(diagnose([&*text(&members.log(1))]).run(), "data-in-use");
+    assert!(found["remedy"].to_string().contains("leave it running"));
+}
+
+#[test]
+fn elections_without_a_leader_are_no_quorum() {
+    let mut members = Members::planned(3);
+    members.start_one(
+        0,
+        &newest(),
+        &["--heartbeat-interval=10", "--election-timeout=50"],
+    );
+    wait_for_lines(&members, 4, "is starting a new election");
+    // The later probes of the peers would show more.
+    let log = fs::read_to_string(members.log(0)).unwrap();
+    let lines = log
+        .split_inclusive('\n')
+        .filter(|it| it.contains("\"raft\""));
+    only_cause(
+        diagnose(["-"]).stdin(String::from_iter(lines)).run(),
+        "no-quorum",
+    );
+}
+
+#[test]
+fn signal_to_a_pod_is_a_cause_only_soon_after_its_start() {
+    let mut members = Members::planned(1);
+    let data = format!(
+        "--data-dir={}",
+        text(&members.folder().join("bitnami/etcd"))
+    );
+    members.start_one(0, &newest(), &[&data]);
+    wait_for_lines(&members, 1, "serving client traffic");
+    members
+        .tool(["get", "k", "--wait-for-server", "100s"])
+        .run()
+        .expect(0);
+    // etcd handles signals only after this line.
+    wait_for_lines(&members, 1, "notifying init daemon");
+    members.stop(0);
+    let log = fs::read_to_string(members.log(0)).unwrap();
+    let stop = log.find("received signal").unwrap();
+    let (run, stop) = log.split_at(log[..stop].rfind('\n').unwrap());
+    let later = stop.replace("\"ts\":\"2", "\"ts\":\"3");
+    assert_only_stalls(&diagnose(["-"]).stdin(format!("{run}{later}")).run());
+    // A stalled disk would be the cause.
+    let lines = log
+        .split_inclusive('\n')
+        .filter(|it| !it.contains("\"warn\""));
+    only_cause(
+        diagnose(["-"]).stdin(String::from_iter(lines)).run(),
+        "stopped-by-signal",
+    );
 }

@@ -70,6 +70,12 @@ fn set_aside_moves_only_the_data_of_that_stopped_member() {
     it.assert_refused(&m3, ". --force", "has no data of etcd");
     it.run("mkdir db; cp -a --sparse=always m3 db/etcd-tmp");
     it.assert_refused(&m3, "db/etcd-tmp", "temporary copy");
+    it.run("mkdir -p empty site/member; touch site/member/list");
+    for directories in ["m3 --wal-dir m1", "m3 --wal-dir empty", "site"] {
+        it.assert_refused(&m3, &format!("{directories} --force"), "does not fit");
+    }
+    it.set_aside(&m3, "m3 --wal-dir m3/member/wal --dry-run")
+        .expect(0);
     stderr_of(it.shell("etcdtool member set-aside m3 --data-dir m3"), 2);
 
     let planned = it.set_aside(&m3, "m3 --dry-run -o json").expect(0).json();
@@ -107,6 +113,7 @@ fn remedy_that_is_pasted_on_another_machine_changes_nothing() {
         "now",
         &format!("member set-aside {m3} --data-dir /"),
     );
+    assert_has(&found, "now", &format!("member replace {m3} "));
 
     it.members.stop(0);
     it.assert_refused(&m3, "m1 --force", &format!("belongs to the member {m1}"));
@@ -231,6 +238,24 @@ fn copy_of_another_member_is_named() {
     ));
     let found = it.all_show("data-of-other-member");
     assert_keeps_data(&found);
+}
+
+#[test]
+#[ignore = "slow: incident"]
+fn member_whose_keys_differ_keeps_its_data() {
+    let mut it = Incident::start(Members::planned(3), &newest(), &[]);
+    it.repeat("etcdtool put old original");
+    it.write(KEYS);
+    it.members.stop(M3);
+    it.repeat("etcdtool get k");
+    it.run("LC_ALL=C sed -i s/original/modified/g m3/member/snap/db");
+    it.fail(&[if it.version.at_least(&[3, 6]) {
+        "--feature-gates=InitialCorruptCheck=true"
+    } else {
+        "--experimental-initial-corrupt-check"
+    }]);
+    it.log_shows("data-inconsistent");
+    assert_keeps_data(&it.all_show("data-inconsistent"));
 }
 
 #[test]

@@ -18,7 +18,7 @@ use crate::settings::context::Context;
 
 #[derive(Args, Clone, Debug)]
 pub(super) struct FileOptions {
-    /// Log files, '-' for standard input, or a data directory: the same as --log and --data-dir
+    /// Log files, '-' for standard input, or a data directory
     #[arg(value_name = "PATH")]
     paths: Vec<PathBuf>,
     /// Read the log of a member from FILE, or '-' for standard input; can be repeated

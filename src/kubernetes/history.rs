@@ -1,17 +1,16 @@
 //! The versions of an object that etcd and backups still have.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap, VecDeque};
 
 use serde_json::Value;
 
 use super::{ObjectRange, ObjectReader, StoredObject};
-use crate::backups::Address;
 use crate::backups::catalog::{Catalog, Location};
-use crate::backups::changes::{Changes, Lineage};
+use crate::backups::changes::{Changes, Lineage, Receipt};
+use crate::backups::{Address, Storage};
 use crate::base::Unit;
 use crate::base::error::{Error, Result, Stage};
-use crate::client::request::KeyRange;
-use crate::client::{DELETE, Event, Pair};
+use crate::client::{DELETE, Event, KeyValue, Pair};
 use crate::keys::past::Access;
 use crate::keys::past::time::{BEFORE_RESTORE, CurrentCluster, warn_of_left_out};
 use crate::keys::{self, KeySource};
@@ -88,29 +87,92 @@ pub async fn each_change(
     range: &ObjectRange,
     mut handle: impl FnMut(ObjectWrite) -> Result<()>,
 ) -> Result<()> {
+    each_event(reader, range, |event| {
+        write_of(event, reader, range).map_or(Ok(()), &mut handle)
+    })
+    .await
+}
+
+/// Like [`each_change`], with the saved changes and their times. `start` reads the objects from before them. Changes that were
+/// received before the Unix second `since` are left out.
+pub async fn each_saved_change(
+    [reader, start]: [&ObjectReader; 2],
+    range: &ObjectRange,
+    (lineage, storage): (&Lineage, &Storage),
+    since: Option<i64>,
+    mut handle: impl FnMut(ObjectWrite, Option<Receipt>) -> Result<()>,
+) -> Result<()> {
+    let revision = |event: &Event| event.kv.as_ref().map_or(0, |kv| kv.mod_revision);
+    let keys = reader.key_range(range);
+    // Saved events lack the previous version, so the latest one of each object is kept.
+    let mut latest = HashMap::new();
+    let read = start.scan(keys.clone(), |pair| {
+        if range.may_contain(pair.key) {
+            let kv = KeyValue::from(pair);
+            latest.insert(kv.key.clone(), kv);
+        }
+        Ok(())
+    });
+    read.await?;
+    let mut unsaved = VecDeque::new();
+    let read = each_event(reader, range, |event| {
+        unsaved.extend(Some(event).filter(|it| !lineage.has(revision(it))));
+        Ok(())
+    });
+    read.await?;
+    let mut add = |mut event: Event, receipt: Option<Receipt>| {
+        let Some(kv) = event.kv.as_ref().filter(|kv| range.may_contain(&kv.key)) else {
+            return Ok(());
+        };
+        let previous = if event.r#type == DELETE {
+            latest.remove(&kv.key)
+        } else {
+            latest.insert(kv.key.clone(), kv.clone())
+        };
+        // The snapshot can be later than the first changes, and a deletion can be in a gap.
+        let previous = previous.filter(|it| it.mod_revision < kv.mod_revision && kv.version != 1);
+        event.prev_kv = event.prev_kv.take().or(previous);
+        if receipt.is_some_and(|it| Some(it.time / 1000) < since) {
+            return Ok(());
+        }
+        write_of(event, reader, range).map_or(Ok(()), |write| handle(write, receipt))
+    };
+    lineage.each(&keys, storage, |event, receipt| {
+        let count = unsaved.partition_point(|it| revision(it) < revision(&event));
+        unsaved.drain(..count).try_for_each(|it| add(it, None))?;
+        add(event, Some(receipt))
+    })?;
+    unsaved.into_iter().try_for_each(|it| add(it, None))
+}
+
+/// None if the range does not have the object.
+fn write_of(event: Event, reader: &ObjectReader, range: &ObjectRange) -> Option<ObjectWrite> {
+    let kv = event.kv.filter(|kv| range.may_contain(&kv.key))?;
+    let pair = Pair::from(&kv);
+    let is_write = event.r#type != DELETE;
+    let is_known = event.prev_kv.is_some() || is_write;
+    let selected =
+        |pair: &Pair<'_>| Some(reader.object(pair)).filter(|object| range.contains(object));
+    let write = ObjectWrite {
+        key: reader.key_of(&pair).into_owned(),
+        old: event.prev_kv.and_then(|kv| selected(&(&kv).into())),
+        new: is_write.then(|| selected(&pair)).flatten(),
+        revision: kv.mod_revision,
+    };
+    (write.old.is_some() || write.new.is_some() || !is_known).then_some(write)
+}
+
+async fn each_event(
+    reader: &ObjectReader,
+    range: &ObjectRange,
+    mut handle: impl FnMut(Event) -> Result<()>,
+) -> Result<()> {
     let progress = reader
         .reporter
         .progress("reading the history", None, Unit::Items);
     let mut handle_event = |event: Event| {
         progress.advance(1);
-        let Some(kv) = event.kv.filter(|kv| range.may_contain(&kv.key)) else {
-            return Ok(());
-        };
-        let pair = Pair::from(&kv);
-        let is_write = event.r#type != DELETE;
-        let is_known = event.prev_kv.is_some() || is_write;
-        let selected =
-            |pair: &Pair<'_>| Some(reader.object(pair)).filter(|object| range.contains(object));
-        let change = ObjectWrite {
-            key: reader.key_of(&pair).into_owned(),
-            old: event.prev_kv.and_then(|kv| selected(&(&kv).into())),
-            new: is_write.then(|| selected(&pair)).flatten(),
-            revision: kv.mod_revision,
-        };
-        if change.old.is_some() || change.new.is_some() || !is_known {
-            handle(change)?;
-        }
-        Ok(())
+        handle(event)
     };
     let keys = reader.key_range(range);
     let connection = match reader.source() {
@@ -124,13 +186,9 @@ pub async fn each_change(
     Ok(())
 }
 
-/// The snapshots in a location that can be of the cluster's present history, and the saved changes of a key. Warns of those that
+/// The snapshots in a location that can be of the cluster's present history, and the saved changes. Warns of those that
 /// are left out.
-pub async fn backups(
-    location: &Address,
-    key: String,
-    access: &Access<'_>,
-) -> Result<(Vec<Address>, Lineage)> {
+pub async fn backups(location: &Address, access: &Access<'_>) -> Result<(Vec<Address>, Lineage)> {
     let catalog = Catalog::read(&Location::new(location, &access.storage)?)?;
     let cluster = CurrentCluster::ask(&access.connector.connection()).await?;
     let found = catalog.snapshots(cluster.id, &access.storage);
@@ -145,13 +203,9 @@ pub async fn backups(
     if found.addresses.is_empty() {
         reporter.warn(&format!("{location} has no snapshots"));
     }
-    let (changes, connection) = (
-        Changes::read(&catalog, cluster.id)?,
-        access.connector.endless_connection(),
-    );
-    let lineage = changes
-        .lineage(&KeyRange::single(key), &connection, &access.storage)
-        .await?;
+    let changes = Changes::read(&catalog, cluster.id)?;
+    let connection = access.connector.endless_connection();
+    let lineage = changes.lineage(&connection, reporter).await;
     Ok((found.addresses, lineage))
 }
 

@@ -17,7 +17,7 @@ use std::collections::HashMap;
 
 pub use self::content::{Batch, Content, ReceivedRevision, mark_of};
 pub use self::folder::ChangeFolder;
-pub use self::lineage::{Lineage, Receipt};
+pub use self::lineage::{Lineage, Receipt, SavedEvents};
 pub use self::name::ChangeFile;
 pub use self::position::Position;
 pub use self::route::{Route, Target};

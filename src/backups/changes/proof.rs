@@ -34,14 +34,16 @@ impl Changes {
                 note(self.prove(place, next, &mut read, storage))?;
             }
         }
-        let since = backups.iter().map(|it| it.name.time.as_millisecond()).min();
-        let later = Vec::from_iter(self.nodes.iter().filter(|it| Some(it.file.until) >= since));
+        let later = self.nodes_since(backups);
         let files = later.iter().map(|it| it.file);
         let files = Vec::from_iter(files.filter(|it| !read.contains(&it.id)));
         let ignore = |_| Ok(ControlFlow::Continue(()));
         note(self.folder.read_each(&files, storage, ignore))?;
-        for node in later.iter().filter(|it| self.has_lost_parent(it)) {
+        for node in later.iter().filter(|it| self.before_loss(it).is_some()) {
             problems.push(format!("the file before {} is missing", node.file));
+        }
+        if problems.is_empty() && !later.is_empty() {
+            problems.extend(self.problem().filter(|_| !self.is_abandoned()));
         }
         if problems.is_empty() && !later.is_empty() {
             let files = counted(later.len(), "file", "files");
@@ -51,6 +53,19 @@ impl Changes {
         }
         problems.dedup();
         Ok(problems)
+    }
+
+    /// The files from the last named snapshot before these backups on; none if they end before the backups.
+    fn nodes_since(&self, backups: &[Backup]) -> Vec<&Node> {
+        let oldest = backups.iter().map(|it| it.name).min().unwrap_or_default();
+        let newest = self.nodes.last();
+        if newest.is_none_or(|it| it.file.until < oldest.time.as_millisecond()) {
+            return Vec::new();
+        }
+        let named = self.nodes.iter().filter_map(|it| self.snapshot_of(it));
+        let start = named.map(|it| it.name).filter(|it| *it < oldest).max();
+        let start = start.unwrap_or(oldest).time.as_millisecond();
+        Vec::from_iter(self.nodes.iter().filter(|it| it.file.until >= start))
     }
 
     /// Compares a snapshot with the one before it and the changes between them, if those exist.
@@ -70,6 +85,10 @@ impl Changes {
             ..Target::default()
         };
         let Some(route) = base.and_then(|base| self.route_from(base, end, target)) else {
+            storage.reporter().status(&format!(
+                "{} is not compared: no saved changes lead to it from an earlier snapshot",
+                next.name
+            ));
             return Ok(());
         };
         let (built, ..) = route.build(storage)?;
@@ -91,18 +110,19 @@ impl Changes {
         Ok(())
     }
 
-    /// Retention removes only the oldest files of a history, so an earlier file without a successor shows a loss.
-    fn has_lost_parent(&self, node: &Node) -> bool {
+    /// The file before the missing parent of a node. Retention removes only the oldest files of a history, so an earlier file
+    /// without a successor shows a loss.
+    pub(super) fn before_loss(&self, node: &Node) -> Option<&Node> {
         if node.parent.is_some() || node.file.parent == 0 {
-            return false;
+            return None;
         }
         let parents = HashSet::<usize>::from_iter(self.nodes.iter().filter_map(|it| it.parent));
-        let is_cut_off = |(place, it): (usize, &Node)| {
-            !parents.contains(&place)
+        let is_cut_off = |(place, it): &(usize, &Node)| {
+            !parents.contains(place)
                 && it.file.until < node.file.until
                 && it.file.last <= node.file.after
                 && self.history_of(&it.file) == self.history_of(&node.file)
         };
-        self.nodes.iter().enumerate().any(is_cut_off)
+        Some(self.nodes.iter().enumerate().rfind(is_cut_off)?.1)
     }
 }

@@ -2,22 +2,25 @@
 
 use std::collections::HashMap;
 use std::ops::ControlFlow;
+use std::sync::Arc;
 
 use etcd_files::{Backend, Extension, MappedFile, Record, Revision};
 
 use super::content::ReceivedRevision;
-use super::{ChangeFile, ChangeFolder, Changes, Period};
+use super::{ChangeFile, ChangeFolder, Changes, Node, Period};
 use crate::backups::Storage;
-use crate::backups::catalog::Backup;
+use crate::backups::catalog::{Backup, BackupName, Catalog};
 use crate::backups::snapshot::error::damaged;
 use crate::backups::snapshot::{Snapshot, Verify, check_complete};
-use crate::base::counted;
 use crate::base::error::{Error, Kind, Result, Stage, system_reason};
 use crate::base::time::date_and_time;
+use crate::base::{Reporter, counted};
 use crate::client::DELETE;
 
 /// In seconds, for a lease that had ended before the follower asked for its time to live.
 const UNKNOWN_TTL: i64 = 60;
+/// In seconds. A follower writes a file long before that, also if it is killed right after its snapshot.
+const ABANDONED_AFTER: i64 = 600;
 
 /// The state that is asked for; the latest one by default.
 #[derive(Clone, Copy, Debug, Default)]
@@ -36,6 +39,10 @@ pub struct Route {
     files: Vec<ChangeFile>,
     pub end: ChangeFile,
     target: Target,
+    /// The way from the snapshot before `base`, in case that one is damaged.
+    detour: Option<Box<Route>>,
+    /// The snapshots after `base` up to the target's time. In an outage, one of them is nearer than the changes.
+    later: Vec<Backup>,
 }
 
 impl Changes {
@@ -58,16 +65,21 @@ impl Changes {
 
     /// Begins with the last snapshot that is not beyond the target.
     fn route_to(&self, end: usize, target: Target) -> Option<Route> {
-        let base = self.back_from(Some(end)).find_map(|(_, node)| {
-            let is_early = target
-                .at
-                .is_none_or(|at| node.file.until <= at.saturating_mul(1000));
+        let time = target.at.map(|at| at.saturating_mul(1000));
+        if time > Some(self.node(end)?.file.until) {
+            return None;
+        }
+        let bases = self.back_from(Some(end)).filter_map(|(_, node)| {
+            let is_early = time.is_none_or(|time| node.file.until <= time);
             let is_before =
                 |it: &&Backup| target.revision.is_none() || it.revision <= target.revision;
             self.snapshot_of(node)
                 .filter(|it| is_early && is_before(it))
-        })?;
-        self.route_from(base, end, target)
+        });
+        let mut routes = bases.map(|base| self.route_from(base, end, target));
+        let mut route = routes.next()??;
+        route.detour = routes.next().flatten().map(Box::new);
+        Some(route)
     }
 
     pub(super) fn route_from(&self, base: &Backup, end: usize, target: Target) -> Option<Route> {
@@ -76,12 +88,16 @@ impl Changes {
         let mut files = Vec::from_iter(files.filter(|it| it.last > it.after));
         files.reverse();
         let end = self.node(end)?.file;
+        let later = self.snapshots();
+        let later = later.filter(|(second, it)| it.name > base.name && Some(*second) <= target.at);
         (target.revision <= Some(end.last)).then(|| Route {
             folder: self.folder.clone(),
             base: base.clone(),
             files,
             end,
             target,
+            detour: None,
+            later: later.map(|(_, it)| it.clone()).collect(),
         })
     }
 
@@ -91,14 +107,54 @@ impl Changes {
         good.map(|it| (it.name.time.as_second(), it))
     }
 
-    /// None if a snapshot is newer.
+    /// The file with the highest revision that continues the newest named snapshot up to this history, and that snapshot. The
+    /// order of the names is not enough: the last file of a follower has revisions from after its `until`.
+    fn furthest(&self, history: u32) -> Option<(usize, &Node, &Backup)> {
+        let restorable = || {
+            let nodes = self.nodes.iter().enumerate();
+            nodes.filter_map(|(place, node)| {
+                let base = self.node(node.base?)?;
+                let snapshot = self.snapshot_of(base).filter(|it| it.history <= history)?;
+                Some((base.file.until, (place, node, snapshot)))
+            })
+        };
+        let (since, _) = restorable().next_back()?;
+        let files = restorable().map(|(_, file)| file);
+        let files = files.filter(|(_, node, _)| node.file.until >= since);
+        files.max_by_key(|(_, node, _)| node.file.last)
+    }
+
+    /// None if a snapshot is newer. One with the same revision can have newer users.
     fn newest_file(&self) -> Option<usize> {
-        let (place, span) = self.spans().next_back()?;
         let (second, snapshot) = self.snapshots().next_back()?;
-        // The name of a snapshot has only whole seconds.
-        let is_newer = second * 1000 > span.to
-            || second == span.to / 1000 && snapshot.revision > Some(span.last_revision);
-        (!is_newer).then_some(place)
+        let (place, node, base) = self.furthest(snapshot.history)?;
+        let is_newer = second * 1000 > node.file.until || snapshot.revision >= Some(node.file.last);
+        (!is_newer || snapshot.name == base.name).then_some(place)
+    }
+
+    /// The last file of a snapshot's history, unless the snapshot has further revisions.
+    pub fn last_file_after(&self, snapshot: BackupName) -> Option<ChangeFile> {
+        let snapshot = self.backups.iter().find(|it| it.name == snapshot)?;
+        let (_, node, base) = self.furthest(snapshot.history)?;
+        let is_after =
+            base.history == snapshot.history && Some(node.file.last) >= snapshot.revision;
+        is_after.then_some(node.file)
+    }
+
+    /// Whether snapshots were saved long after the last file: the location is used without a follower.
+    pub fn is_abandoned(&self) -> bool {
+        let times = self.nodes.last().zip(self.snapshots().next_back());
+        times.is_some_and(|(node, (second, _))| second > node.file.until / 1000 + ABANDONED_AFTER)
+    }
+
+    /// A warning if the latest state can lack saved changes.
+    pub fn loss(&self, catalog: &Catalog) -> Option<String> {
+        if self.is_empty() && ChangeFolder::exists_in(catalog) {
+            let message =
+                "`backup follow` has used this location, but changes/ has no file of this cluster";
+            return Some(message.to_owned());
+        }
+        self.problem().filter(|_| !self.is_abandoned())
     }
 
     fn file_with_time(&self, at: i64) -> Result<Option<usize>> {
@@ -130,10 +186,12 @@ impl Changes {
         let after = times.iter().filter(|it| **it > at).min();
         let flags = before.into_iter().chain(after);
         let flags = flags.map(|it| format!("--at {}", date_and_time(*it)));
-        let message = format!(
-            "{} is in a gap: the changes of that time are not saved",
-            date_and_time(at)
-        );
+        let reason = if time > newest.file.until {
+            "the saved changes end before that time"
+        } else {
+            "the changes of that time are not saved"
+        };
+        let message = format!("{} is in a gap: {reason}", date_and_time(at));
         Err(gap(message, flags))
     }
 
@@ -186,14 +244,58 @@ fn gap(message: String, nearest: impl Iterator<Item = String>) -> Error {
     }
 }
 
+/// Whether a snapshot has a late revision, and was started in a whole second of its outage.
+fn is_in_outage(snapshot: &Backup, late: &ReceivedRevision) -> bool {
+    let start = snapshot.name.time.as_millisecond();
+    snapshot.revision >= Some(late.revision) && late.late_since < start && start + 1000 <= late.time
+}
+
+/// `known` is the second up to which the state for `at` is complete.
+fn warn_of_outage(late: &ReceivedRevision, at: i64, known: i64, reporter: &Reporter) {
+    let [from, to, at, known] =
+        [late.late_since / 1000, late.time / 1000, at, known].map(date_and_time);
+    reporter.warn_always(&format!(
+        "the times of the changes in the outage from {from} to {to} are upper bounds: this state can lack changes from {known} to {at}"
+    ));
+}
+
+type Built = (MappedFile, i64, Option<ReceivedRevision>);
+
 impl Route {
     /// Builds the database in a temporary file, and reports which state it has. Above `max_size` bytes it is compacted.
     pub fn open(&self, max_size: u64, storage: &Storage) -> Result<Snapshot> {
         let reporter = storage.reporter();
-        let (mut file, revision, next) = self.build(storage)?;
-        let time = match (self.target.at, self.target.revision) {
-            (_, Some(_)) => String::new(),
-            (at, None) => format!(" of {}", date_and_time(at.unwrap_or(self.end.until / 1000))),
+        let base = match (self.read_base(storage), &self.detour) {
+            (Err(error), Some(detour)) if error.kind() == Kind::Unhealthy => {
+                reporter.warn_always(&format!(
+                    "{}; the keys are built from the snapshot before it, whose users and roles can be older",
+                    error.message()
+                ));
+                return detour.open(max_size, storage);
+            }
+            (base, _) => base?,
+        };
+        let (mut file, revision, next) = self.extend(&base, storage)?;
+        let time = self.target.at.unwrap_or(self.end.until / 1000);
+        let late = next.filter(|it| (1..time.saturating_mul(1000)).contains(&it.late_since));
+        if let Some(late) = late.filter(|_| self.target.at.is_some()) {
+            if let Some(snapshot) = self.later.iter().rfind(|it| is_in_outage(it, &late)) {
+                let route = Self {
+                    folder: self.folder.clone(),
+                    base: snapshot.clone(),
+                    files: Vec::new(),
+                    detour: None,
+                    later: Vec::new(),
+                    ..*self
+                };
+                warn_of_outage(&late, time, snapshot.name.time.as_second(), reporter);
+                return route.open(max_size, storage);
+            }
+            warn_of_outage(&late, time, late.late_since / 1000, reporter);
+        }
+        let time = match self.target.revision {
+            Some(_) => String::new(),
+            None => format!(" of {}", date_and_time(time)),
         };
         let added = counted(
             revision - self.base.revision.unwrap_or(revision),
@@ -204,17 +306,6 @@ impl Route {
             "state{time} (revision {revision}): the snapshot of {} and {added} after it",
             self.base.name.timestamp()
         ));
-        if let Some((next, at)) = next.zip(self.target.at)
-            && (1..at.saturating_mul(1000)).contains(&next.late_since)
-        {
-            reporter.warn_always(&format!(
-                "the changes from revision {} on were received late, after an outage from {} to {}: their times are upper bounds, so this state can lack some that were made before {}",
-                next.revision,
-                date_and_time(next.late_since / 1000),
-                date_and_time(next.time / 1000),
-                date_and_time(at),
-            ));
-        }
         if file.len() as u64 > max_size {
             reporter.status(&format!("compacting the history before revision {revision}, so that the database fits into etcd's quota"));
             let backend = Backend::parse(&file).map_err(|it| self.failed(it.into()))?;
@@ -226,16 +317,25 @@ impl Route {
     }
 
     /// The database, its revision, and the next revision if the files have that.
-    pub(super) fn build(
-        &self,
-        storage: &Storage,
-    ) -> Result<(MappedFile, i64, Option<ReceivedRevision>)> {
+    pub(super) fn build(&self, storage: &Storage) -> Result<Built> {
+        self.extend(&self.read_base(storage)?, storage)
+    }
+
+    fn read_base(&self, storage: &Storage) -> Result<(Snapshot, Arc<MappedFile>)> {
         let location = self.folder.backups();
         let snapshot = self.base.snapshot(location, storage);
         let checked = snapshot.inspect(Verify::Checksum, |_: &Backend<'_>| Ok(()));
         let checked = checked.and_then(|it| it.sound());
         let (file, ()) = checked.map_err(|error| self.base.explain(error, location))?;
-        let base = Backend::parse(&file).map_err(|it| self.failed(it.into()))?;
+        Ok((snapshot, file))
+    }
+
+    fn extend(
+        &self,
+        (snapshot, file): &(Snapshot, Arc<MappedFile>),
+        storage: &Storage,
+    ) -> Result<Built> {
+        let base = Backend::parse(file).map_err(|it| self.failed(it.into()))?;
         let mut extension = Extension::new(&base).map_err(|it| self.failed(it))?;
         if Some(extension.revision()) != self.base.revision {
             return Err(damaged(
@@ -244,7 +344,7 @@ impl Route {
             ));
         }
         let (mut ttls, mut next) = (HashMap::new(), None);
-        self.folder.read_each(&self.files, storage, |content| {
+        let read = self.folder.read_each(&self.files, storage, |content| {
             ttls.extend(content.ttls);
             for revision in content.revisions {
                 if revision.revision <= extension.revision() {
@@ -257,12 +357,26 @@ impl Route {
                 append(&revision, &mut extension).map_err(|it| self.failed(it.into()))?;
             }
             Ok(ControlFlow::Continue(()))
-        })?;
+        });
         let revision = extension.revision();
+        read.map_err(|error| self.name_last_state(error, revision))?;
         let ttl = |lease| ttls.get(&lease).copied().unwrap_or(UNKNOWN_TTL);
         let built = extension.finish(&base, ttl).map_err(|it| self.failed(it))?;
-        check_complete(snapshot.path(), &file)?;
+        check_complete(snapshot.path(), file)?;
         Ok((built, revision, next))
+    }
+
+    /// Adds to the error of a damaged file how to get `revision`, the last one before it.
+    fn name_last_state(&self, error: Error, revision: i64) -> Error {
+        if error.kind() != Kind::Unhealthy {
+            return error;
+        }
+        let intact = self.files.iter().rfind(|it| it.last <= revision);
+        let time = intact.map_or(self.base.name.time.as_second(), |it| it.until / 1000);
+        error.hint(format!(
+            "--at {} selects a state before this file, and --rev {revision} of 'backup restore' the last one",
+            date_and_time(time)
+        ))
     }
 
     /// The IDs of the files that [`Route::build`] reads for a revision.

@@ -107,7 +107,10 @@ impl OwnBackups {
         }
         let next = choice.next.map_or_else(|| "now".to_owned(), describe);
         let chosen = describe(choice.chosen);
-        reporter.status(&format!("state of {chosen}; the next known time is {next}"));
+        let at = time::date_and_time(at);
+        reporter.status(&format!(
+            "state of {chosen}; the next known time is {next}; the requested time is {at}"
+        ));
         Ok(choice.chosen)
     }
 }

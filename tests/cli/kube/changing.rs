@@ -125,10 +125,12 @@ fn a_log_reads_backups_and_names_of_all_namespaces() {
 fn saved_changes_have_compacted_versions_and_the_time_of_a_deletion() {
     let (kubernetes, backups) = (Kubernetes::start(), tempfile::tempdir().unwrap());
     let server = &kubernetes.server;
+    paint(&kubernetes, "old", "white", &[("one", 1)]);
     while_followed(server, backups.path(), || {
         paint(&kubernetes, "shop", "red", &[("one", 1)]);
         paint(&kubernetes, "shop", "blue", &[("one", 2)]);
         run(server, "del /registry/configmaps/shop/colors").expect(0);
+        paint(&kubernetes, "old", "black", &[("one", 3)]);
         put(server, "last", "1")
     });
     let last = put(server, "last", "2");
@@ -144,6 +146,25 @@ fn saved_changes_have_compacted_versions_and_the_time_of_a_deletion() {
         changes[2]["change"] == "deleted" && changes[2]["time"].is_string(),
         "{log}"
     );
+
+    // Only the cluster has this change.
+    run(server, "del /registry/configmaps/old/colors").expect(0);
+    let line = format!("log cm -A --backups {} -o json", backups.path().display());
+    let log = kubernetes.kube(&line).expect(0).json();
+    let rows = log["changes"].as_array().unwrap().iter();
+    let rows = rows.filter(|it| it["name"] == "colors").map(|it| {
+        let (field, has_time) = (&it["fields"][0], it["time"].is_string());
+        json!([it["namespace"], it["change"], field["old"], has_time])
+    });
+    let expected = json!([
+        ["old", "set", null, true],
+        ["shop", "set", null, true],
+        ["shop", "changed", "red", true],
+        ["shop", "deleted", null, true],
+        ["old", "changed", "white", true],
+        ["old", "deleted", null, false],
+    ]);
+    assert_eq!(Value::from_iter(rows), expected, "{log}");
 }
 
 #[test]

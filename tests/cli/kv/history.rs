@@ -204,7 +204,7 @@ fn backups_have_earlier_changes_and_times() {
         assert!(
             listed
                 .stderr_text()
-                .ends_with("the next known time is now\n"),
+                .ends_with("is now; the requested time is 2026-01-02T11:00:00Z\n"),
             "{listed}"
         );
         let changed = at("diff", "2026-01-01 12:00").expect(5);

@@ -31,12 +31,14 @@ Examples:
   etcdtool kube log deploy/web -n shop --backups /var/backups/etcd
   etcdtool kube log cm/settings -A --from backup.db
   etcdtool kube log -n shop --from /var/lib/etcd --wal -o table   # compacted
+  etcdtool kube log -n shop --since 1d --backups s3://backups/etcd
   etcdtool kube log -A --since 1h            # who has changed what?
 
 etcd keeps old versions until a compaction, which API servers request every 5 minutes. Backups
 have earlier ones. Programs that wrote the object before are shown with the fields that they set.
 
 Of several objects, earlier writes are shown only if no later one of the same program has followed.
+With the changes of 'backup follow', --backups shows all of them, and the times of deletions.
 Objects that the cluster makes itself are left out, unless their kind is named.";
 
 /// Show what has changed in Kubernetes objects, when, and by which program
@@ -53,7 +55,7 @@ pub struct KubeLogArgs {
     /// Show only changes since TIME, such as 1h or '2027-01-31 12:00' in UTC
     #[arg(long, value_name = "TIME", value_parser = time::parse)]
     since: Option<i64>,
-    /// Add the versions of one object in the backups of this directory
+    /// Add the versions in the backups of DIR
     #[arg(long, value_name = "DIR", conflicts_with = "from", value_parser = location(), value_hint = clap::ValueHint::DirPath)]
     backups: Option<Address>,
     /// Include changes of the status
@@ -111,6 +113,8 @@ pub(super) async fn run(
         });
         if had_changes && logged.is_empty() {
             cx.reporter().status(&format!("no changes since {start}"));
+        } else if !logged.is_empty() {
+            cx.reporter().status(&format!("changes since {start}"));
         }
     }
     if let Some(entries) = &entries {
@@ -152,18 +156,29 @@ fn add_indexes(logged: &mut [LoggedChange], entries: &Entries, has_base: bool, c
     }
 }
 
-/// An object has no time for its deletion, and none for writes that keep the managed fields.
-fn add_times(logged: &mut [LoggedChange], receipts: &BTreeMap<i64, Receipt>, cx: &Context) {
-    for change in logged {
-        let Some((revision, receipt)) = change.revision.and_then(|it| receipts.get_key_value(&it))
-        else {
-            continue;
+/// Gives changes their times of receipt. An object has no time for its deletion, and none for writes that keep the managed fields.
+#[derive(Default)]
+struct Times {
+    /// The revisions whose times are upper bounds.
+    late: BTreeSet<i64>,
+}
+
+impl Times {
+    fn add(&mut self, change: &mut LoggedChange, receipt: Option<Receipt>) {
+        let Some(receipt) = receipt.filter(|it| !it.is_late || change.time.is_none()) else {
+            return;
         };
-        if !receipt.is_late {
-            change.time = Some(receipt.timestamp());
-        } else if change.time.is_none() {
-            change.time = Some(receipt.timestamp());
-            cx.reporter().warn(&format!("the time of revision {revision} is an upper bound: the change was received after an outage"));
+        change.time = Some(receipt.timestamp());
+        self.late
+            .extend(change.revision.filter(|_| receipt.is_late));
+    }
+
+    fn warn_of_late(&self, cx: &Context) {
+        if let Some((first, last)) = self.late.first().zip(self.late.last()) {
+            cx.reporter().warn(&format!(
+                "times are upper bounds for {} received after an outage, from revision {first} to {last}",
+                counted(self.late.len(), "change", "changes")
+            ));
         }
     }
 }
@@ -201,10 +216,10 @@ impl KubeLogArgs {
         let mut versions = History::new();
         let mut receipts = BTreeMap::new();
         if let Some(directory) = &self.backups {
-            let (files, lineage) =
-                history::backups(directory, reader.full_key(key), &cx.access()).await?;
-            history::add_events(&mut versions, &lineage.events, reader)?;
-            receipts = lineage.receipts;
+            let (files, lineage) = history::backups(directory, &cx.access()).await?;
+            let saved = lineage.read(&reader.key_range(&object.range), &cx.storage())?;
+            history::add_events(&mut versions, &saved.events, reader)?;
+            receipts = saved.receipts;
             for file in files {
                 let source = cx.access().file(&file, Purpose::History);
                 if let Some(object) = self.open(source, cx).await?.get(key).await? {
@@ -219,7 +234,12 @@ impl KubeLogArgs {
         let last = versions.values().rev().flatten().next();
         let name = last.map_or_else(|| ObjectName::of_key(key), ObjectName::of);
         let mut logged = self.logged(&name.into(), &versions);
-        add_times(&mut logged, &receipts, cx);
+        let mut times = Times::default();
+        for change in &mut logged {
+            let receipt = change.revision.and_then(|it| receipts.get(&it)).copied();
+            times.add(change, receipt);
+        }
+        times.warn_of_late(cx);
         Ok(logged)
     }
 

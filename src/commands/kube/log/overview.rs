@@ -1,14 +1,16 @@
-//! `kube log` of several objects: the changes that etcd still has, and before them the last write of each program.
+//! `kube log` of several objects: the changes that etcd or `backup follow` has, and before them the last write of each program.
 
 use std::collections::HashSet;
 
 use kube_objects::{LeftOut, ObjectName, managers};
 use serde_json::Value;
 
-use super::{KubeLogArgs, not_found};
+use super::{KubeLogArgs, Times, not_found};
+use crate::backups::changes::{Lineage, Receipt};
 use crate::base::error::{Error, Result};
 use crate::commands::kube::changes::{LoggedChange, ObjectNames};
 use crate::commands::kube::problems::Problems;
+use crate::keys::Purpose;
 use crate::kubernetes::history::{self, ObjectWrite};
 use crate::kubernetes::{ObjectReader, Selected, StoredObject};
 use crate::settings::context::Context;
@@ -18,23 +20,26 @@ use crate::settings::context::Context;
 struct Log {
     changes: Vec<(Option<String>, LoggedChange)>,
     latest: Option<String>,
+    times: Times,
 }
 
 impl Log {
     /// Adds the next change. Without a time of its own, it is as old as the one before it.
-    fn add(&mut self, change: LoggedChange) {
+    fn add(&mut self, mut change: LoggedChange, receipt: Option<Receipt>) {
+        self.times.add(&mut change, receipt);
         self.latest = self.latest.take().max(change.time.clone());
         let time = change.time.clone().or_else(|| self.latest.clone());
         self.changes.push((time, change));
     }
 
-    /// Adds what programs have written last.
+    /// Adds what programs have written last. `receipt` is that of the object's creation.
     fn add_writes(
         &mut self,
         object: &ObjectNames,
         content: &Value,
         with_status: bool,
         entry: Option<i64>,
+        receipt: Option<Receipt>,
     ) {
         let mut managers = managers(content);
         managers.retain_mut(|manager| {
@@ -45,7 +50,11 @@ impl Log {
             !manager.fields.is_empty()
         });
         for change in LoggedChange::first(object, managers, entry) {
-            self.changes.push((change.time.clone(), change));
+            if receipt.is_some() {
+                self.add(change, receipt);
+            } else {
+                self.changes.push((change.time.clone(), change));
+            }
         }
     }
 
@@ -55,6 +64,24 @@ impl Log {
     }
 }
 
+/// The saved changes of `--backups`, and a reader of the objects from before them.
+async fn saved_changes(
+    args: &KubeLogArgs,
+    cx: &Context,
+) -> Result<Option<(Lineage, ObjectReader)>> {
+    let Some(location) = &args.backups else {
+        return Ok(None);
+    };
+    let (_, lineage) = history::backups(location, &cx.access()).await?;
+    let Some(snapshot) = &lineage.first_snapshot else {
+        let error = Error::usage("--backups needs one object, or the changes of `backup follow`");
+        return Err(error.hint("for example: cm/settings -n shop"));
+    };
+    let source = cx.access().file(snapshot, Purpose::History);
+    let start = args.open(source, cx).await?;
+    Ok(Some((lineage, start)))
+}
+
 pub(super) async fn overview(
     args: &KubeLogArgs,
     reader: &ObjectReader,
@@ -62,17 +89,14 @@ pub(super) async fn overview(
     problems: &mut Problems<'_>,
     cx: &Context,
 ) -> Result<Vec<LoggedChange>> {
-    if args.backups.is_some() {
-        let error = Error::usage("--backups needs one object");
-        return Err(error.hint("for example: cm/settings -n shop"));
-    }
+    let (saved, storage) = (saved_changes(args, cx).await?, cx.storage());
     let is_shown = |object: &StoredObject| {
         !args.objects.is_empty() || !object.content.as_ref().is_ok_and(LeftOut::is_derived)
     };
     let mut log = Log::default();
     let (mut changed, mut objects) = (HashSet::new(), 0);
     for selected in parts {
-        let read = history::each_change(reader, &selected.range, |change| {
+        let mut add = |change: ObjectWrite, receipt: Option<Receipt>| -> Result<()> {
             let ObjectWrite { key, old, new, .. } = change;
             if !old.iter().chain(&new).any(is_shown) && (old.is_some() || new.is_some()) {
                 return Ok(());
@@ -80,6 +104,7 @@ pub(super) async fn overview(
             let known = new.as_ref().or(old.as_ref());
             let name = known.map_or_else(|| ObjectName::of_key(&key), |it| it.name.clone());
             let name = ObjectNames::from(name);
+            let creation = receipt.filter(|_| new.as_ref().is_some_and(|it| it.writes == 1));
             let content = |object: Option<StoredObject>| object.map(|it| it.content).transpose();
             // Objects that cannot be decoded are reported below.
             let (Ok(old), Ok(new)) = (content(old), content(new)) else {
@@ -88,21 +113,31 @@ pub(super) async fn overview(
             if changed.insert(key)
                 && let Some(first) = &old
             {
-                log.add_writes(&name, first, args.status, None);
+                log.add_writes(&name, first, args.status, None, None);
             }
             match (&old, &new) {
                 (None, Some(new)) => {
-                    log.add_writes(&name, new, args.status, args.entry(change.revision));
+                    let entry =
+                        creation.map_or(args.entry(change.revision), |_| Some(change.revision));
+                    log.add_writes(&name, new, args.status, entry, creation);
                 }
                 (Some(old), Some(new)) => {
                     let change = args.change(&name, [old, new], change.revision, false);
-                    change.into_iter().for_each(|change| log.add(change));
+                    change
+                        .into_iter()
+                        .for_each(|change| log.add(change, receipt));
                 }
-                (_, None) => log.add(LoggedChange::deletion(name, Some(change.revision))),
+                (_, None) => log.add(LoggedChange::deletion(name, Some(change.revision)), receipt),
             }
             Ok(())
-        });
-        read.await?;
+        };
+        let range = &selected.range;
+        if let Some((lineage, start)) = &saved {
+            let saved = (lineage, &storage);
+            history::each_saved_change([reader, start], range, saved, args.since, add).await?;
+        } else {
+            history::each_change(reader, range, |change| add(change, None)).await?;
+        }
         let read = reader.each(&selected.range, |object| {
             objects += 1;
             problems.check(&object);
@@ -110,7 +145,7 @@ pub(super) async fn overview(
                 && is_shown(&object)
                 && let Ok(content) = &object.content
             {
-                log.add_writes(&object.name.into(), content, args.status, None);
+                log.add_writes(&object.name.into(), content, args.status, None, None);
             }
             Ok(())
         });
@@ -129,5 +164,6 @@ pub(super) async fn overview(
         cx.reporter()
             .status("no such objects; -n selects another namespace, -A all of them");
     }
+    log.times.warn_of_late(cx);
     Ok(log.sorted())
 }

@@ -10,7 +10,7 @@ use clap::{ArgGroup, Args};
 use self::output::HistoryOutput;
 use super::shared::missing;
 use crate::backups::Address;
-use crate::backups::changes::Lineage;
+use crate::backups::changes::SavedEvents;
 use crate::backups::snapshot::Snapshot;
 use crate::base::error::Result;
 use crate::base::{Outcome, Unit, time};
@@ -158,7 +158,9 @@ async fn with_backups(
         .map(|at| route_to(at, &followed))
         .transpose()?
         .flatten();
-    let mut lineage = followed.lineage(&range, &cluster, &cx.storage()).await?;
+    let lineage = followed.lineage(&cluster, cx.reporter()).await;
+    let mut route = route.filter(|_| args.at.is_some_and(|at| lineage.reaches(at)));
+    let mut events = lineage.read(&range, &cx.storage())?;
     let mut history = History::start(cluster, range.clone(), 0, false).await?;
     let mut saved = SavedHistory::of_cluster(&mut history).await?;
     let all = known.timeline.times().len();
@@ -173,26 +175,26 @@ async fn with_backups(
         BEFORE_RESTORE,
         cx.reporter(),
     );
-    if !saved.add_events(std::mem::take(&mut lineage.events)) {
+    if !saved.add_events(std::mem::take(&mut events.events)) {
         cx.reporter().warn(&format!(
             "leaving out the saved changes: they are {BEFORE_RESTORE}"
         ));
-        lineage = Lineage::default();
+        (events, route) = (SavedEvents::default(), None);
     }
-    let first = match args.at {
-        Some(at) if route.is_some() && lineage.last > 0 => {
+    let first = match (args.at, &route) {
+        (Some(at), Some(route)) => {
             cx.reporter()
                 .status(&format!("changes since {}", time::date_and_time(at)));
-            lineage.first_since(at)
+            events.first_since(at, route)
         }
-        Some(at) => known.before(at, cx.reporter())?.revision + 1,
-        None => args.rev,
+        (Some(at), None) => known.before(at, cx.reporter())?.revision + 1,
+        (None, _) => args.rev,
     };
     let times = known.timeline.times().iter();
     let times = times.map(|time| (time.revision, time.name.timestamp()));
     let mut list = HistoryOutput::new(history.header(), args.diff, times.collect());
     list.compact_revision = history.compact_revision();
-    list.receipts = lineage.receipts;
+    list.receipts = events.receipts;
     if list.compact_revision > first {
         cx.reporter().warn(&format!(
             "changes before revision {} were compacted, except for those in the backups",

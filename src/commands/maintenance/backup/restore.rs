@@ -83,22 +83,41 @@ pub(super) async fn run(
         reporter.warn_always(&warning);
     }
     let is_latest = target.at.or(target.revision).is_none() && target.file.is_none();
-    if let Some(problem) = changes.problem().filter(|_| is_latest) {
-        reporter.warn_always(&problem);
+    if let Some(loss) = changes.loss(&catalog).filter(|_| is_latest) {
+        reporter.warn_always(&loss);
     }
-    if let Some(before) = choice
-        .last_before_restore()
-        .filter(|_| target.revision.is_none())
+    if let Some(before) = choice.last_before_restore()
+        && target.revision.is_none()
+        && target.file.is_none()
     {
+        let flag = match changes.last_file_after(before.name) {
+            Some(file) => format!("--last-file {:016x}", file.id),
+            None => format!("--at {}", before.name.timestamp()),
+        };
         reporter.warn_always(&format!(
-            "the cluster was restored or has started empty before this backup; --at {} selects the last one before that",
-            before.name.timestamp()
+            "the cluster was restored or has started empty before this backup; {flag} selects the last one before that"
         ));
     }
     if let Some(route) = route {
         return restore_changes(args, &route, cx, printer).await;
     }
-    reporter.status(&format!("using the backup of {}", name.timestamp()));
+    // The names do not show whether the snapshot is older than the last changes, or of a restored cluster.
+    if let Some(file) = changes.last_file_after(name)
+        && is_latest
+        && file.last > choice.chosen.revision
+    {
+        reporter.warn_always(&format!(
+            "the saved changes reach revision {}, and the newest snapshot only {}: unless the cluster was restored before that snapshot, --last-file {:016x} selects a later state",
+            file.last, choice.chosen.revision, file.id
+        ));
+    }
+    let requested = args.at.map(time::date_and_time);
+    let requested = requested.map(|it| format!("; the requested time is {it}"));
+    reporter.status(&format!(
+        "using the backup of {}{}",
+        name.timestamp(),
+        requested.unwrap_or_default()
+    ));
     let snapshot = backup.snapshot(catalog.location(), &cx.storage());
     let error = match restore(&snapshot, None, &args.options, cx, printer).await {
         Err(error) => backup.explain(error, catalog.location()),

@@ -29,7 +29,8 @@ Exit code 6 if a cluster has no good backup that is young enough. A good backup 
 checked, and has not changed since then. With backups of several clusters, each needs one.
 
 After 'backup follow', it shows the periods in which any second can be restored. Exit code 6 also
-if the last one has ended more than --max-lag ago.";
+if the last one has ended more than --max-lag ago, or if newer changes cannot be restored. Without
+--max-lag, the changes do not count once 'backup create' has taken over.";
 
 /// Check that the newest backup is young enough, for monitoring
 #[derive(Args, Clone, Debug)]
@@ -40,9 +41,9 @@ pub struct StatusArgs {
     /// Maximum age of the newest good backup
     #[arg(long, value_name = "DURATION", default_value = "26h", value_parser = positive)]
     max_age: Duration,
-    /// Maximum age of the newest changes of `backup follow`, if there are any
-    #[arg(long, value_name = "DURATION", default_value = "10m", value_parser = positive)]
-    max_lag: Duration,
+    /// Maximum age of the newest changes of `backup follow` [default: 10m]
+    #[arg(long, value_name = "DURATION", value_parser = positive)]
+    max_lag: Option<Duration>,
 }
 
 pub(super) fn run(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
@@ -56,11 +57,7 @@ pub(super) fn run(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Res
     let newest = |cluster| {
         let backups = backups.iter().filter(|it| it.name.cluster == cluster);
         let changes = Changes::read(&catalog, cluster)?;
-        changes
-            .problem()
-            .inspect(|problem| cx.reporter().warn(problem));
-        let changes =
-            (!changes.is_empty()).then(|| SavedChanges::new(&changes.periods(), args.max_lag));
+        let changes = SavedChanges::new(&changes, args.max_lag, cx.reporter());
         Ok(NewestBackup::new(
             cluster,
             &Vec::from_iter(backups),

@@ -38,7 +38,7 @@ const GAUGES: [Gauge; 12] = [
 /// The output of `backup status`.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct BackupStatusOutput {
-    /// Whether there is a cluster, and each one has a good backup that is young enough, and no changes that lag.
+    /// Whether there is a cluster, and each one has a good backup that is young enough, and changes that are `ok` if a follower is expected.
     pub ok: bool,
     /// Maximum age in seconds.
     max_age_seconds: u64,
@@ -57,7 +57,7 @@ pub struct NewestBackup {
     age_seconds: Option<u64>,
     /// The backup; null if there is no good one.
     newest: Option<ListedBackup>,
-    /// The changes of `backup follow`; null if there are none.
+    /// The changes of `backup follow`; null if there are none, unless `--max-lag` is given.
     changes: Option<SavedChanges>,
     /// The verdict in words.
     #[serde(skip)]
@@ -126,9 +126,13 @@ impl BackupStatusOutput {
     pub fn new(max_age: Duration, clusters: Vec<NewestBackup>) -> Self {
         Self {
             ok: !clusters.is_empty()
-                && clusters
-                    .iter()
-                    .all(|it| it.ok && it.changes.as_ref().is_none_or(|it| it.ok)),
+                && clusters.iter().all(|it| {
+                    it.ok
+                        && it
+                            .changes
+                            .as_ref()
+                            .is_none_or(|it| it.ok || !it.is_required)
+                }),
             max_age_seconds: max_age.as_secs(),
             clusters,
         }

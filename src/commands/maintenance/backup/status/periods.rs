@@ -5,13 +5,15 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::backups::changes::Period;
-use crate::base::{go_duration, time};
+use crate::backups::changes::{Changes, Period};
+use crate::base::{Reporter, go_duration, time};
+
+const DEFAULT_LAG: Duration = Duration::from_secs(600);
 
 /// The changes of a cluster.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct SavedChanges {
-    /// Whether the lag is at most `--max-lag`.
+    /// Whether the lag is at most `--max-lag`, and the newest changes can be restored.
     pub(super) ok: bool,
     /// Seconds since the end of the last period; null without one.
     pub(super) lag_seconds: Option<u64>,
@@ -22,6 +24,9 @@ pub struct SavedChanges {
     pub(super) last_seconds: Option<(i64, i64)>,
     #[serde(skip)]
     max_lag: Duration,
+    /// Whether `ok` counts for the exit code.
+    #[serde(skip)]
+    pub(super) is_required: bool,
 }
 
 /// A time without a gap.
@@ -38,7 +43,23 @@ struct RestorablePeriod {
 }
 
 impl SavedChanges {
-    pub(super) fn new(periods: &[Period], max_lag: Duration) -> Self {
+    /// None without changes, unless `max_lag` demands them.
+    pub(super) fn new(
+        changes: &Changes,
+        max_lag: Option<Duration>,
+        reporter: &Reporter,
+    ) -> Option<Self> {
+        if changes.is_empty() && max_lag.is_none() {
+            return None;
+        }
+        let is_required = max_lag.is_some() || !changes.is_abandoned();
+        let problem = changes.problem();
+        if !is_required {
+            reporter.warn("`backup follow` has stopped, and only snapshots are saved; with --max-lag, that is a failure");
+        } else if let Some(problem) = &problem {
+            reporter.warn(problem);
+        }
+        let (periods, max_lag) = (changes.periods(), max_lag.unwrap_or(DEFAULT_LAG));
         let last_seconds = periods.last().map(Period::seconds);
         let lag_seconds = last_seconds.map(|(_, to)| u64::try_from(time::now() - to).unwrap_or(0));
         let periods = periods.iter().map(|it| RestorablePeriod {
@@ -47,13 +68,14 @@ impl SavedChanges {
             first_revision: it.first_revision,
             last_revision: it.last_revision,
         });
-        Self {
-            ok: lag_seconds.is_some_and(|lag| lag <= max_lag.as_secs()),
+        Some(Self {
+            ok: problem.is_none() && lag_seconds.is_some_and(|lag| lag <= max_lag.as_secs()),
             lag_seconds,
             periods: periods.collect(),
             last_seconds,
             max_lag,
-        }
+            is_required,
+        })
     }
 
     pub(super) fn gaps(&self) -> usize {
@@ -71,15 +93,17 @@ impl SavedChanges {
         };
         let (Some((last, earlier)), Some(lag)) = (self.periods.split_last(), self.lag_seconds)
         else {
-            return vec![("the changes have no snapshot".to_owned(), false)];
+            return vec![("no changes can be restored".to_owned(), false)];
         };
         let mut line = format!(
             "{}, {} behind",
             describe(last),
             go_duration(Duration::from_secs(lag))
         );
-        if !self.ok {
+        if lag > self.max_lag.as_secs() {
             line += &format!(": more than {}", go_duration(self.max_lag));
+        } else if !self.ok {
+            line += ": newer changes cannot be restored";
         }
         let earlier = earlier
             .iter()

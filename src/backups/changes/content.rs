@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use prost::Message;
+use prost::encoding::{WireType, encode_key, encode_varint};
 use ring::digest::{self, SHA256};
 
 use super::name::ChangeFile;
@@ -97,13 +98,43 @@ impl Content {
     }
 }
 
-/// The revisions for the next file. They are encoded at once, which frees the buffers of the connection.
+/// The events of a revision as they are stored. Decoded ones need ten times the memory, and keep the buffers of the connection.
+#[derive(Default)]
+pub struct EncodedEvents(Vec<u8>);
+
+impl EncodedEvents {
+    pub fn add(&mut self, event: &Event) {
+        prost::encoding::message::encode(4, event, &mut self.0);
+    }
+
+    /// The [`ChangeFile::mark`]. The name of an encrypted file is readable, so it must not confirm a guess of a value.
+    pub fn mark(&self, hides_values: bool) -> u32 {
+        let (mut rest, mut hash) = (self.0.as_slice(), digest::Context::new(&SHA256));
+        while rest.split_off_first().is_some()
+            && let Ok(mut event) = Event::decode_length_delimited(&mut rest)
+        {
+            if let Some(kv) = event.kv.as_mut().filter(|_| hides_values) {
+                kv.value = vec![0; kv.value.len()].into();
+            }
+            hash.update(&event.encode_length_delimited_to_vec());
+        }
+        let start = hash.finish().as_ref().first_chunk().copied();
+        u32::from_be_bytes(start.unwrap_or_default()).max(1)
+    }
+}
+
+/// The revisions for the next file.
 #[derive(Default)]
 pub struct Batch(Vec<u8>);
 
 impl Batch {
-    pub fn add(&mut self, revision: &ReceivedRevision) {
-        prost::encoding::message::encode(6, revision, &mut self.0);
+    /// `head` has no events.
+    pub fn add(&mut self, head: &ReceivedRevision, events: &EncodedEvents) {
+        let length = head.encoded_len() + events.0.len();
+        encode_key(6, WireType::LengthDelimited, &mut self.0);
+        encode_varint(length as u64, &mut self.0);
+        head.encode_raw(&mut self.0);
+        self.0.extend(&events.0);
     }
 
     pub fn size(&self) -> usize {
@@ -134,10 +165,4 @@ impl Batch {
 pub(super) fn id_of(bytes: &[u8]) -> u64 {
     let hash = digest::digest(&SHA256, bytes);
     u64::from_be_bytes(hash.as_ref().first_chunk().copied().unwrap_or_default())
-}
-
-/// The [`ChangeFile::mark`] of the events of a revision.
-pub fn mark_of(events: &[Event]) -> u32 {
-    let bytes = events.iter().map(Message::encode_length_delimited_to_vec);
-    ((id_of(&Vec::from_iter(bytes).concat()) >> 32) as u32).max(1)
 }

@@ -93,9 +93,9 @@ impl ChangeFolder {
         self.changes.write(&file.to_string(), bytes)
     }
 
-    /// Removes the newest file first, so that the rest can still be restored after a failure.
+    /// Removes the oldest file first: a lock of the store ends first for that one, and an interruption leaves no hole.
     pub fn remove(&self, files: &[ChangeFile]) -> Result<()> {
-        files.rchunks(AT_ONCE).try_for_each(|files| {
+        files.chunks(AT_ONCE).try_for_each(|files| {
             let removed = at_once(files, |file| self.changes.remove_file(&file.to_string()));
             removed.into_iter().collect()
         })

@@ -15,7 +15,7 @@ mod route;
 
 use std::collections::HashMap;
 
-pub use self::content::{Batch, Content, ReceivedRevision, mark_of};
+pub use self::content::{Batch, Content, EncodedEvents, ReceivedRevision};
 pub use self::folder::ChangeFolder;
 pub use self::lineage::{Lineage, Receipt};
 pub use self::name::ChangeFile;

@@ -28,6 +28,8 @@ pub struct ChangeFile {
     pub surplus: i64,
     /// A snapshot of the same history that was complete before `until`.
     pub snapshot: Option<BackupName>,
+    /// Changes with the users and roles of that snapshot; 0 if they are unknown.
+    pub users: u64,
     pub form: Form,
 }
 
@@ -46,6 +48,7 @@ impl ChangeFile {
             mark,
             surplus,
             snapshot,
+            users,
         ] = *fields
         else {
             return None;
@@ -61,6 +64,7 @@ impl ChangeFile {
             mark: hex(mark)?.try_into().ok()?,
             surplus: surplus.parse().ok()?,
             snapshot: format!("etcd-{snapshot}-{cluster}").parse().ok(),
+            users: users.parse().ok()?,
             form: Form::ALL.into_iter().find(|it| it.suffix() == suffix)?,
         };
         let is_possible = file.until > 0 && (1..=file.last).contains(&file.after);
@@ -78,6 +82,7 @@ impl fmt::Display for ChangeFile {
             id,
             mark,
             surplus,
+            users,
             ..
         } = self;
         let until = Timestamp::from_millisecond(self.until).unwrap_or_default();
@@ -91,7 +96,7 @@ impl fmt::Display for ChangeFile {
         );
         write!(
             f,
-            "{until}_{cluster:x}_{after}_{last}_{parent:016x}_{id:016x}_{mark:08x}_{surplus}_{snapshot}{EXTENSION}{suffix}"
+            "{until}_{cluster:x}_{after}_{last}_{parent:016x}_{id:016x}_{mark:08x}_{surplus}_{snapshot}_{users}{EXTENSION}{suffix}"
         )
     }
 }

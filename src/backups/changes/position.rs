@@ -8,6 +8,8 @@ use crate::base::error::Result;
 use crate::client::request::KeyRange;
 use crate::client::{Connection, HEALTH_KEY, status, watcher};
 
+const MAX_MEMBERS: usize = 9;
+
 #[derive(Clone, Copy, Debug)]
 pub struct Position {
     /// Unix milliseconds. No revision after `revision` was made before then.
@@ -27,15 +29,22 @@ impl Position {
         let before = status(&connection).await?;
         let time = jiff::Timestamp::now().as_millisecond();
         let now = watcher::now(&connection, &KeyRange::single(HEALTH_KEY)).await?;
-        let after = status(&connection).await?;
+        let mut max_index = None;
+        // A proxy passes each call to another member, which can be behind.
+        for _ in 0..MAX_MEMBERS {
+            let after = status(&connection).await?;
+            if after.header.is_some_and(|it| it.member_id == now.member_id) {
+                max_index = Some(after.raft_index);
+                break;
+            }
+        }
         let surplus = |index: u64| index.cast_signed().saturating_sub(now.revision);
-        let is_same = after.header.is_some_and(|it| it.member_id == now.member_id);
         Ok(Self {
             time,
             cluster: now.cluster_id,
             revision: now.revision,
             surplus: surplus(before.raft_applied_index),
-            max_surplus: is_same.then(|| surplus(after.raft_index)),
+            max_surplus: max_index.map(surplus),
         })
     }
 

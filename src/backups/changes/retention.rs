@@ -3,11 +3,14 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::time::Duration;
 
-use super::{ChangeFile, Changes};
+use super::{ChangeFile, Changes, Node};
 use crate::backups::catalog::{Catalog, Kept};
 use crate::base::error::Result;
 
 const NEEDED: &str = "kept changes begin with it";
+const USERS: &str = "users or roles have changed";
+/// In milliseconds.
+const HOUR: i64 = 3_600_000;
 /// In milliseconds. The last file of a follower stays longer, since the next one needs it.
 const GRACE: i64 = 600_000;
 
@@ -59,6 +62,8 @@ impl Changes {
             is_unclear || Some(file.until + grace) >= start.max(limit)
         };
         let (mut kept, mut restorable) = (HashSet::new(), HashSet::new());
+        // The reasons to keep snapshots, by the places of the files that name them.
+        let mut needed = HashMap::new();
         for (place, node) in self
             .nodes
             .iter()
@@ -68,7 +73,20 @@ impl Changes {
             kept.insert(place);
             let Some(base) = node.base else { continue };
             restorable.insert(place);
-            if node.previous.is_some_and(|it| restorable.contains(&it)) {
+            if let Some(previous) = node.previous.filter(|it| restorable.contains(it)) {
+                // Events lack users and roles. One snapshot an hour limits the space if those change all the time.
+                if base == place
+                    && let Some(before) = self.node(previous).and_then(|it| it.base)
+                    && let Some(Node { file, .. }) = self.node(before)
+                    && file.users != node.file.users
+                {
+                    if file.until / HOUR == node.file.until / HOUR
+                        && needed.get(&before) == Some(&USERS)
+                    {
+                        needed.remove(&before);
+                    }
+                    needed.insert(place, USERS);
+                }
                 continue;
             }
             let Some(snapshot) = self.node(base).and_then(|it| self.snapshot_of(it)) else {
@@ -78,11 +96,13 @@ impl Changes {
             let path =
                 path.take_while(|(at, it)| *at >= base || Some(it.file.last) > snapshot.revision);
             kept.extend(path.map(|(at, _)| at));
-            let mut entries = plan.iter_mut();
-            if let Some(entry) =
-                entries.find(|it| it.backup.name == snapshot.name && it.reasons.is_empty())
-            {
-                entry.reasons.push(NEEDED.to_owned());
+            needed.insert(base, NEEDED);
+        }
+        for (place, reason) in needed {
+            let name = self.node(place).and_then(|it| it.file.snapshot);
+            let mut entries = plan.iter_mut().filter(|it| it.reasons.is_empty());
+            if let Some(entry) = entries.find(|it| Some(it.backup.name) == name) {
+                entry.reasons.push(reason.to_owned());
             }
         }
         let nodes = self.nodes.iter().enumerate();

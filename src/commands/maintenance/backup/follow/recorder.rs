@@ -8,13 +8,13 @@ use tokio::time::{Instant, MissedTickBehavior, interval, sleep};
 
 use super::leases::Leases;
 use super::outbox::Outbox;
-use super::session::{Received, Session, Start, revision_of};
+use super::session::{Received, Revision, Session, Start};
 use super::{FIRST_PAUSE, Failures, Follower, Job, PAUSE, Saved};
-use crate::backups::changes::{Batch, ChangeFile, Position, ReceivedRevision, mark_of};
+use crate::backups::changes::{Batch, ChangeFile, EncodedEvents, Position, ReceivedRevision};
 use crate::base::error::{Error, Result};
 use crate::base::files::Encoding;
 use crate::base::time::date_and_time;
-use crate::client::{Connection, Event, auth_status};
+use crate::client::{Connection, auth_status};
 
 /// The size of the events from which on a file is stored before its time.
 const MAX_BATCH: usize = 4 << 20;
@@ -31,9 +31,13 @@ pub(super) struct Recorder<'a> {
     encoding: Encoding,
     /// The last file, which may still be in the outbox.
     tip: Option<ChangeFile>,
+    /// The mark of `tip` with values, if this process has received its last revision.
+    digest: Option<u32>,
     /// The next file so far. Its `until` is the time of the last confirmation.
     next: ChangeFile,
     batch: Batch,
+    /// The events of the last revision, until a file has their mark.
+    unmarked: Option<EncodedEvents>,
     leases: Leases,
     /// The last time of receipt. A clock can go back.
     time: i64,
@@ -51,8 +55,9 @@ struct Snapshots {
     is_running: bool,
     /// A snapshot that no file names yet.
     complete: Option<Saved>,
-    /// Whether authentication is on, and its revision.
-    auth: Option<(bool, u64)>,
+    /// The [`ChangeFile::users`] of the cluster, and those before the last request.
+    users: u64,
+    requested_users: u64,
 }
 
 impl<'a> Recorder<'a> {
@@ -67,8 +72,10 @@ impl<'a> Recorder<'a> {
             outbox,
             encoding,
             tip: None,
+            digest: None,
             next: ChangeFile::default(),
             batch: Batch::default(),
+            unmarked: None,
             leases: Leases::default(),
             time: 0,
             snapshots: Snapshots {
@@ -78,7 +85,8 @@ impl<'a> Recorder<'a> {
                 requested: None,
                 is_running: false,
                 complete: None,
-                auth: None,
+                users: 0,
+                requested_users: 0,
             },
         }
     }
@@ -142,7 +150,9 @@ impl<'a> Recorder<'a> {
         while !self.outbox.is_full() {
             tokio::select! {
                 received = session.next() => match received? {
-                    Received::Events(events) => self.receive(events, known, &cluster).await?,
+                    Received::Revisions(revisions) => if !self.receive(revisions, known, &cluster).await? {
+                        return Ok(());
+                    },
                     Received::Compacted | Received::Reconnected => return Ok(()),
                 },
                 _ = lookups.tick(), if self.leases.has_unknown() => self.leases.look_up(&cluster).await?,
@@ -150,7 +160,8 @@ impl<'a> Recorder<'a> {
                     (self.snapshots.is_running, self.snapshots.complete) = (false, Some(saved));
                     ticks.reset_immediately();
                 }
-                _ = ticks.tick() => if awaited.is_some() {
+                // The first file needs the mark from the first message.
+                _ = ticks.tick(), if !session.has_message() => if awaited.is_some() {
                     self.save_rest()?;
                 } else {
                     let snapshot = self.snapshots.complete;
@@ -178,16 +189,18 @@ impl<'a> Recorder<'a> {
     /// Starts a session and the next file. Also returns the last revision that was made before.
     async fn begin(&mut self, cluster: &Connection) -> Result<Option<(Session, i64)>> {
         let reporter = self.follower.cx.reporter();
+        self.unmarked = None;
         let mut position = Position::ask(cluster).await?;
         if self.tip.is_none_or(|it| it.cluster != position.cluster) {
             let (id, location) = (position.cluster, self.follower.location()?);
             let files = Follower::in_folder(&location, move |it| it.list(id)).await?;
-            self.tip = files.last().copied();
+            (self.tip, self.digest) = (files.last().copied(), None);
             self.start_period(self.tip.map_or(0, |it| it.last));
             // Another follower may have been further than the first position.
             position = Position::ask(cluster).await?;
         }
-        let started = Session::start(cluster, self.tip.as_ref(), &position, reporter).await?;
+        let started =
+            Session::start(cluster, self.tip.as_ref(), self.digest, &position, reporter).await?;
         let Some((session, start)) = started else {
             return Ok(None);
         };
@@ -231,57 +244,46 @@ impl<'a> Recorder<'a> {
         (self.snapshots.start, self.snapshots.requested) = (revision, None);
     }
 
-    /// The revisions up to `known` were made before the session.
+    /// The revisions up to `known` were made before the session. Returns false if a compaction has overtaken the watch.
     async fn receive(
         &mut self,
-        events: Vec<Event>,
+        revisions: Vec<Revision>,
         known: i64,
         cluster: &Connection,
-    ) -> Result<()> {
+    ) -> Result<bool> {
         self.time = self.time.max(Timestamp::now().as_millisecond());
         let is_behind = self.time - self.next.until > self.intervals(2) + LATE;
-        let mut events = events.into_iter().peekable();
-        while let Some(revision) = events.peek().map(revision_of) {
-            let of_revision =
-                std::iter::from_fn(|| events.next_if(|it| revision_of(it) == revision));
-            let received = ReceivedRevision {
-                revision,
-                time: self.time,
-                late_since: if is_behind || revision <= known {
-                    self.next.until
-                } else {
-                    0
-                },
-                events: of_revision.collect(),
-            };
+        let timeout = self.follower.cx.command_timeout();
+        for revision in revisions {
+            let (number, last) = (revision.number, self.next.last);
             // A session begins with the last revision of the file before.
-            if revision != self.next.last {
-                if revision - 1 != self.next.last {
-                    let last = self.next.last;
+            if number != last {
+                if number - 1 != last {
                     return Err(Error::failed(format!(
-                        "the member has sent revision {revision} after {last}"
+                        "the member has sent revision {number} after {last}"
                     )));
                 }
-                let keys = received.events.iter().filter_map(|it| it.kv.as_ref());
-                keys.for_each(|kv| self.leases.add(kv.lease));
-                self.batch.add(&received);
-                self.next.last = revision;
+                if revision.may_lack_deletions(cluster, timeout).await? {
+                    return Ok(false);
+                }
+                let is_late = is_behind || number <= known;
+                let head = ReceivedRevision {
+                    revision: number,
+                    time: self.time,
+                    late_since: if is_late { self.next.until } else { 0 },
+                    events: Vec::new(),
+                };
+                revision.leases.iter().for_each(|it| self.leases.add(*it));
+                self.batch.add(&head, &revision.events);
+                self.next.last = number;
             }
-            let is_full = self.batch.size() >= MAX_BATCH;
-            // Only the last mark of a file is needed.
-            if is_full
-                || events
-                    .peek()
-                    .is_none_or(|it| revision_of(it) - 1 != revision)
-            {
-                self.next.mark = mark_of(&received.events);
-            }
-            if is_full {
+            self.unmarked = Some(revision.events);
+            if self.batch.size() >= MAX_BATCH {
                 self.leases.look_up(cluster).await?;
                 self.seal()?;
             }
         }
-        Ok(())
+        Ok(true)
     }
 
     /// In milliseconds.
@@ -300,16 +302,17 @@ impl<'a> Recorder<'a> {
                 && saved.name.cluster == self.next.cluster
                 && (snapshots.start..=position.revision).contains(&saved.revision)
             {
-                self.next.snapshot = Some(saved.name);
+                (self.next.snapshot, self.next.users) =
+                    (Some(saved.name), snapshots.requested_users);
             } else {
                 snapshots.requested = None;
             }
         }
         let is_news = self.tip.is_none_or(|tip| {
-            (tip.id, tip.last, tip.mark) != (self.next.parent, self.next.last, self.next.mark)
+            (tip.id, tip.last) != (self.next.parent, self.next.last)
                 || self.next.until - tip.until >= self.intervals(QUIET_INTERVALS)
         });
-        if is_news || self.next.snapshot.is_some() {
+        if is_news || self.unmarked.is_some() || self.next.snapshot.is_some() {
             self.seal()
         } else {
             Ok(())
@@ -318,6 +321,10 @@ impl<'a> Recorder<'a> {
 
     fn seal(&mut self) -> Result<()> {
         let mut file = self.next;
+        if let Some(events) = self.unmarked.take() {
+            file.mark = events.mark(self.encoding.form().is_encrypted);
+            self.digest = Some(events.mark(false));
+        }
         // Readers rely on the order of the names.
         file.until = file.until.max(self.tip.map_or(0, |tip| tip.until + 1));
         let bytes =
@@ -334,6 +341,7 @@ fn successor(file: &ChangeFile) -> ChangeFile {
         after: file.last,
         parent: file.id,
         snapshot: None,
+        users: 0,
         ..*file
     }
 }
@@ -342,8 +350,9 @@ impl Snapshots {
     async fn request_if_due(&mut self, cluster: &Connection, follower: &Follower<'_>) {
         // Events lack users and roles. etcd 3.4 does not have this call.
         if let Ok(status) = auth_status(&cluster.with_command_timeout()).await {
-            let auth = Some((status.enabled, status.auth_revision));
-            if std::mem::replace(&mut self.auth, auth) != auth {
+            // Enabling does not raise the revision.
+            let users = status.auth_revision << 1 | u64::from(status.enabled);
+            if std::mem::replace(&mut self.users, users) != users {
                 self.requested = None;
             }
         }
@@ -352,6 +361,7 @@ impl Snapshots {
             .is_none_or(|it| it.elapsed() >= follower.args.snapshot_interval);
         if is_due && !self.is_running && self.complete.is_none() {
             (self.requested, self.is_running) = (Some(Instant::now()), true);
+            self.requested_users = self.users;
             follower.request(Job::Snapshot(self.period));
         }
     }

@@ -6,12 +6,13 @@ use std::time::Duration;
 
 use tokio::time::timeout;
 
-use crate::backups::changes::{ChangeFile, Position, mark_of};
+use crate::backups::changes::{ChangeFile, EncodedEvents, Position};
 use crate::base::Reporter;
-use crate::base::error::{Error, Result};
-use crate::client::request::{KeyRange, WatchRequest};
+use crate::base::error::{Error, Result, ServerError};
+use crate::client::request::{GetRequest, KeyRange, WatchRequest};
 use crate::client::watcher::{RetryPolicy, Watcher};
-use crate::client::{Connection, Event};
+use crate::client::{Connection, HEALTH_KEY, WatchResponse};
+use crate::keys::count_keys;
 
 /// The wait for the events of a saved revision. After a compaction at a deletion there are none.
 const VERIFICATION: Duration = Duration::from_secs(15);
@@ -23,11 +24,24 @@ pub(super) struct Session {
     reconnects: Arc<AtomicU64>,
     /// A message that was read for the check.
     first: Option<Received>,
+    /// The last revision of a fragment, which can continue in the next one.
+    partial: Option<Revision>,
+    /// The member's revision when it sent the last message.
+    member_revision: i64,
+}
+
+#[derive(Default)]
+pub(super) struct Revision {
+    pub(super) number: i64,
+    pub(super) events: EncodedEvents,
+    pub(super) leases: Vec<i64>,
+    /// Whether the member has begun to read its database at this revision, because the watch was behind.
+    is_first_of_read: bool,
 }
 
 pub(super) enum Received {
-    /// Whole revisions.
-    Events(Vec<Event>),
+    /// At least one.
+    Revisions(Vec<Revision>),
     Compacted,
     /// The cluster can have been restored meanwhile.
     Reconnected,
@@ -44,42 +58,49 @@ pub(super) enum Start {
 
 impl Session {
     /// Watches from the last revision of `tip` if the cluster has the same events there, and else from `position`. None if the
-    /// connection was lost meanwhile.
+    /// connection was lost meanwhile. `digest` is the mark with values, which the name of an encrypted file lacks.
     pub(super) async fn start(
         cluster: &Connection,
         tip: Option<&ChangeFile>,
+        digest: Option<u32>,
         position: &Position,
         reporter: &Reporter,
     ) -> Result<Option<(Self, Start)>> {
         let mut start = Start::Unrelated;
+        // A cluster without any change sends nothing.
+        let is_empty = position.revision == 1;
         if let Some(tip) =
             tip.filter(|it| position.can_follow(it) && (it.mark != 0 || it.last == 1))
         {
-            let session = Self::watch(cluster, tip.last, VERIFICATION, reporter).await?;
+            let wait = (!is_empty).then_some(VERIFICATION);
+            let session = Self::watch(cluster, tip.last, wait, reporter).await?;
             match &session.first {
                 Some(Received::Reconnected) => return Ok(None),
                 Some(Received::Compacted) => start = Start::Compacted,
-                // All histories begin without keys.
-                None if tip.last == 1 => return Ok(Some((session, Start::Continued))),
-                Some(Received::Events(events)) if has_mark(events, tip) => {
+                None if is_empty => return Ok(Some((session, Start::Continued))),
+                Some(Received::Revisions(it))
+                    if it.first().is_some_and(|it| it.continues(tip, digest)) =>
+                {
                     return Ok(Some((session, Start::Continued)));
                 }
                 _ => {}
             }
         }
-        let session = Self::watch(cluster, position.revision, FIRST_EVENTS, reporter).await?;
+        let wait = (!is_empty).then_some(FIRST_EVENTS);
+        let session = Self::watch(cluster, position.revision, wait, reporter).await?;
         Ok(Some((session, start)))
     }
 
     async fn watch(
         cluster: &Connection,
         revision: i64,
-        wait: Duration,
+        wait: Option<Duration>,
         reporter: &Reporter,
     ) -> Result<Self> {
         let mut watcher = Watcher::new(cluster.clone(), reporter.clone(), RetryPolicy::BRIEFLY);
         let reconnects = Arc::default();
         watcher.count_reconnects(Arc::clone(&reconnects));
+        watcher.divide_revisions();
         watcher.add(WatchRequest {
             range: KeyRange::prefix(""),
             revision,
@@ -90,13 +111,19 @@ impl Session {
             watcher,
             reconnects,
             first: None,
+            partial: None,
+            member_revision: 0,
         };
-        if revision > 1 {
+        if let Some(wait) = wait {
             let first = timeout(wait, session.next()).await.ok().transpose()?;
             session.first =
                 first.or_else(|| session.has_reconnected().then_some(Received::Reconnected));
         }
         Ok(session)
+    }
+
+    pub(super) fn has_message(&self) -> bool {
+        self.first.is_some()
     }
 
     pub(super) fn has_reconnected(&self) -> bool {
@@ -116,24 +143,71 @@ impl Session {
                 return Ok(Received::Compacted);
             } else if response.canceled {
                 return Err(canceled(&response.cancel_reason));
-            } else if !response.events.is_empty() {
-                return Ok(Received::Events(response.events));
             }
+            let revisions = self.whole_revisions(&response);
+            if !revisions.is_empty() {
+                return Ok(Received::Revisions(revisions));
+            }
+        }
+    }
+
+    fn whole_revisions(&mut self, response: &WatchResponse) -> Vec<Revision> {
+        let mut revisions = Vec::from_iter(self.partial.take());
+        let now = response.header.map_or(0, |it| it.revision);
+        let before = std::mem::replace(&mut self.member_revision, now);
+        for event in &response.events {
+            let (number, lease) = event
+                .kv
+                .as_ref()
+                .map_or((0, 0), |it| (it.mod_revision, it.lease));
+            if revisions.last().is_none_or(|it| it.number != number) {
+                revisions.push(Revision {
+                    number,
+                    is_first_of_read: revisions.is_empty() && (number < now || number <= before),
+                    ..Revision::default()
+                });
+            }
+            if let Some(revision) = revisions.last_mut() {
+                revision.events.add(event);
+                revision.leases.extend((lease != 0).then_some(lease));
+            }
+        }
+        self.partial = revisions.pop_if(|_| response.fragment);
+        revisions
+    }
+}
+
+impl Revision {
+    /// Whether a session that begins with this revision has the history of the file.
+    fn continues(&self, tip: &ChangeFile, digest: Option<u32>) -> bool {
+        // All histories begin without keys.
+        tip.last == 1
+            || self.number == tip.last
+                && self.events.mark(tip.form.is_encrypted) == tip.mark
+                && digest.is_none_or(|it| it == self.events.mark(false))
+    }
+
+    /// Before 3.6, etcd continues a watch at the very revision that was compacted, and leaves out its deletions without an error.
+    /// That has not happened if the revision before is still readable.
+    pub(super) async fn may_lack_deletions(
+        &self,
+        cluster: &Connection,
+        timeout: Duration,
+    ) -> Result<bool> {
+        if !self.is_first_of_read {
+            return Ok(false);
+        }
+        let request = GetRequest {
+            revision: self.number - 1,
+            ..GetRequest::of(KeyRange::single(HEALTH_KEY))
+        };
+        match count_keys(cluster.clone(), request, timeout).await {
+            Err(error) if error.is(ServerError::Compacted) => Ok(true),
+            counted => counted.map(|_| false),
         }
     }
 }
 
 fn canceled(reason: &str) -> Error {
     Error::failed(format!("the server has ended the watch: {reason}"))
-}
-
-pub(super) fn revision_of(event: &Event) -> i64 {
-    event.kv.as_ref().map_or(0, |kv| kv.mod_revision)
-}
-
-fn has_mark(events: &[Event], tip: &ChangeFile) -> bool {
-    let first = events
-        .chunk_by(|a, b| revision_of(a) == revision_of(b))
-        .next();
-    first.is_some_and(|it| it.first().map(revision_of) == Some(tip.last) && mark_of(it) == tip.mark)
 }

@@ -8,10 +8,10 @@ use tokio::time::timeout;
 
 use crate::backups::changes::{ChangeFile, EncodedEvents, Position};
 use crate::base::Reporter;
-use crate::base::error::{Error, Result, ServerError};
+use crate::base::error::{Result, ServerError};
 use crate::client::request::{GetRequest, KeyRange, WatchRequest};
 use crate::client::watcher::{RetryPolicy, Watcher};
-use crate::client::{Connection, HEALTH_KEY, WatchResponse};
+use crate::client::{Connection, HEALTH_KEY, WatchResponse, refusal};
 use crate::keys::count_keys;
 
 /// The wait for the events of a saved revision. After a compaction at a deletion there are none.
@@ -142,7 +142,8 @@ impl Session {
             } else if response.compact_revision > 0 {
                 return Ok(Received::Compacted);
             } else if response.canceled {
-                return Err(canceled(&response.cancel_reason));
+                let reason = &response.cancel_reason;
+                return Err(refusal("watching failed", self.watcher.endpoint(), reason));
             }
             let revisions = self.whole_revisions(&response);
             if !revisions.is_empty() {
@@ -206,8 +207,4 @@ impl Revision {
             counted => counted.map(|_| false),
         }
     }
-}
-
-fn canceled(reason: &str) -> Error {
-    Error::failed(format!("the server has ended the watch: {reason}"))
 }

@@ -177,3 +177,20 @@ fn large_deletion_needs_little_memory() {
     assert_eq!(it.periods().len(), 1);
     assert_ends(it.run("backup check b"), 0, &["with its changes gives"]);
 }
+
+#[test]
+fn user_who_may_not_watch_all_keys_is_refused() {
+    let it = Followed::start();
+    for line in [
+        "user add root:secret",
+        "user grant-role root root",
+        "role add probe",
+        "role grant-permission probe read health",
+        "user add probe:secret",
+        "user grant-role probe probe",
+        "auth enable",
+    ] {
+        it.run(line).expect(0);
+    }
+    it.run("backup follow b --user probe:secret").expect(7);
+}

@@ -2,6 +2,7 @@
 
 mod proof;
 mod reading;
+mod writing;
 
 use std::path::{Path, PathBuf};
 

@@ -74,18 +74,18 @@ impl ChangeFolder {
         }
     }
 
-    /// The files of a cluster, the oldest first. Files from the future are left out: they would hide that a follower has stopped.
-    pub fn list(&self, cluster: u64) -> Result<Vec<ChangeFile>> {
+    /// The files of a cluster, the oldest first. Those from the future are in the second list: they would hide that a follower
+    /// has stopped.
+    pub fn list(&self, cluster: u64) -> Result<(Vec<ChangeFile>, Vec<ChangeFile>)> {
         if self.is_missing() {
-            return Ok(Vec::new());
+            return Ok(Default::default());
         }
         let latest = (time::now() + MAX_CLOCK_DIFFERENCE) * 1000;
         // The names begin with the time.
         let names = self.changes.files()?.into_keys();
         let files = names.filter_map(|name| ChangeFile::parse(&name));
-        Ok(Vec::from_iter(
-            files.filter(|it| it.cluster == cluster && it.until <= latest),
-        ))
+        let files = files.filter(|it| it.cluster == cluster);
+        Ok(files.partition(|it| it.until <= latest))
     }
 
     /// The name has the checksum, so a repeated write changes nothing.

@@ -30,6 +30,7 @@ pub struct Changes {
     folder: ChangeFolder,
     /// The oldest first, so that each one follows its parent.
     nodes: Vec<Node>,
+    has_future_files: bool,
     /// The cluster's backups, the oldest first.
     backups: Vec<Backup>,
 }
@@ -71,16 +72,17 @@ impl Changes {
 
     fn with_backups(catalog: &Catalog, backups: &[Backup], cluster: u64) -> Result<Self> {
         let folder = ChangeFolder::of(catalog.location());
-        let files = if ChangeFolder::exists_in(catalog) {
+        let (files, future) = if ChangeFolder::exists_in(catalog) {
             folder.list(cluster)?
         } else {
-            Vec::new()
+            Default::default()
         };
         let backups = backups.iter();
         let backups = backups.filter(|it| it.name.cluster == cluster && !it.is_piped);
         let mut changes = Self {
             folder,
             nodes: Vec::new(),
+            has_future_files: !future.is_empty(),
             backups: backups.cloned().collect(),
         };
         let mut places = HashMap::new();

@@ -43,6 +43,8 @@ pub struct Route {
     detour: Option<Box<Route>>,
     /// The snapshots after `base` up to the target's time. In an outage, one of them is nearer than the changes.
     later: Vec<Backup>,
+    /// Whether the follower has seen a change of users or roles after `base`.
+    has_newer_users: bool,
 }
 
 impl Changes {
@@ -87,6 +89,15 @@ impl Changes {
         let files = files.take_while(|it| Some(it.last) > base.revision);
         let mut files = Vec::from_iter(files.filter(|it| it.last > it.after));
         files.reverse();
+        let named = || {
+            self.back_from(Some(end))
+                .map(|(_, node)| node.file)
+                .filter(|it| it.users != 0)
+        };
+        let own = named().find(|it| it.snapshot == Some(base.name));
+        let has_newer_users = own
+            .zip(named().next())
+            .is_some_and(|(own, last)| own.users != last.users);
         let end = self.node(end)?.file;
         let later = self.snapshots();
         let later = later.filter(|(second, it)| it.name > base.name && Some(*second) <= target.at);
@@ -98,6 +109,7 @@ impl Changes {
             target,
             detour: None,
             later: later.map(|(_, it)| it.clone()).collect(),
+            has_newer_users,
         })
     }
 
@@ -149,6 +161,10 @@ impl Changes {
 
     /// A warning if the latest state can lack saved changes.
     pub fn loss(&self, catalog: &Catalog) -> Option<String> {
+        if self.has_future_files {
+            let message = "ignoring saved changes whose time is in the future: check the clock";
+            return Some(message.to_owned());
+        }
         if self.is_empty() && ChangeFolder::exists_in(catalog) {
             let message =
                 "`backup follow` has used this location, but changes/ has no file of this cluster";
@@ -286,6 +302,7 @@ impl Route {
                     files: Vec::new(),
                     detour: None,
                     later: Vec::new(),
+                    has_newer_users: false,
                     ..*self
                 };
                 warn_of_outage(&late, time, snapshot.name.time.as_second(), reporter);
@@ -306,6 +323,11 @@ impl Route {
             "state{time} (revision {revision}): the snapshot of {} and {added} after it",
             self.base.name.timestamp()
         ));
+        if self.has_newer_users {
+            reporter.warn_always(
+                "the users and roles are those of that snapshot, and have changed since",
+            );
+        }
         if file.len() as u64 > max_size {
             reporter.status(&format!("compacting the history before revision {revision}, so that the database fits into etcd's quota"));
             let backend = Backend::parse(&file).map_err(|it| self.failed(it.into()))?;

@@ -193,7 +193,7 @@ impl<'a> Recorder<'a> {
         let mut position = Position::ask(cluster).await?;
         if self.tip.is_none_or(|it| it.cluster != position.cluster) {
             let (id, location) = (position.cluster, self.follower.location()?);
-            let files = Follower::in_folder(&location, move |it| it.list(id)).await?;
+            let (files, _) = Follower::in_folder(&location, move |it| it.list(id)).await?;
             (self.tip, self.digest) = (files.last().copied(), None);
             self.start_period(self.tip.map_or(0, |it| it.last));
             // Another follower may have been further than the first position.

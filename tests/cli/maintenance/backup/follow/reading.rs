@@ -101,6 +101,11 @@ fn highest_revision_of_two_followers_is_restored() {
     };
     fs::write(it.0.path(&format!("b/changes/{other}")), "").unwrap();
     assert_ends(it.run("backup restore b"), 0, &["(revision 6)"]);
+
+    let until = (time::now() + 3600) * 1000;
+    let future = ChangeFile { until, ..other };
+    fs::write(it.0.path(&format!("b/changes/{future}")), "").unwrap();
+    assert_ends(it.run("backup restore b"), 0, &["check the clock"]);
 }
 
 #[test]

@@ -101,13 +101,18 @@ fn retention_keeps_the_snapshot_of_changed_users() {
     let before = it.newest_snapshot();
     it.run("user delete former --yes").expect(0);
     wait_for("a snapshot", || it.newest_snapshot() > before);
-    let at = it.next_second();
+    let (changed, at) = (it.newest_snapshot(), it.next_second());
     follower.signal(Signal::KILL);
     it.follow("").signal(Signal::KILL);
     it.run("backup prune b --keep-yearly 3 --yes").expect(0);
     it.restored("k", &at);
     let file = MappedFile::open(it.folder.path("r/member/snap/db")).unwrap();
     assert_eq!(Backend::parse(&file).unwrap().users().count(), 0);
+
+    let changed = changed.unwrap();
+    std::fs::remove_file(it.folder.path(&format!("b/{changed}.db"))).unwrap();
+    let restored = it.run(&format!("backup restore b {at} --data-dir stale"));
+    assert_ends(restored, 0, &["have changed since"]);
 }
 
 #[test]

@@ -89,17 +89,29 @@ impl Extension {
         Ok(())
     }
 
-    /// Writes `base` with the changes to a temporary file without a checksum. `ttl` returns the time to live of each lease that
-    /// a key has at the end and `base` lacks: without its lease, a key would never expire.
-    pub fn finish(self, base: &Backend<'_>, ttl: impl Fn(i64) -> i64) -> Result<MappedFile, Error> {
+    /// Writes `base` with the changes to a temporary file without a checksum. `ttls` has the times to live of leases, which
+    /// replace those of `base`, since an ID can be granted again. Other leases get `default_ttl`: a key without its lease would
+    /// never expire.
+    pub fn finish(
+        self,
+        base: &Backend<'_>,
+        ttls: &HashMap<i64, i64>,
+        default_ttl: i64,
+    ) -> Result<MappedFile, Error> {
         let entries = self.entries.into_inner().map_err(io::Error::from)?;
         let entries = MappedFile::of_temporary(entries)?;
         let mut leases = base.entries_of("lease")?;
         for id in self.leases.into_values() {
-            leases.entry(id.to_be_bytes().into()).or_insert_with(|| {
+            let (key, ttl) = (id.to_be_bytes().to_vec(), ttls.get(&id).copied());
+            if ttl.is_some() || !leases.contains_key(&key) {
                 let lease = Message::default().number(1, id.cast_unsigned());
-                lease.number(2, ttl(id).cast_unsigned()).0
-            });
+                leases.insert(
+                    key,
+                    lease
+                        .number(2, ttl.unwrap_or(default_ttl).cast_unsigned())
+                        .0,
+                );
+            }
         }
         let file = base.rewrite(|_| true, &entries, ("lease", &leases))?;
         entries.check_complete()?;

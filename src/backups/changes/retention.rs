@@ -105,12 +105,16 @@ impl Changes {
                 entry.reasons.push(reason.to_owned());
             }
         }
-        let nodes = self.nodes.iter().enumerate();
-        Vec::from_iter(
-            nodes
-                .filter(|(place, _)| !kept.contains(place))
-                .map(|(_, it)| it.file),
-        )
+        // Only the oldest files of a history are removed: readers take a hole for a loss.
+        let mut begun = HashSet::new();
+        let old = self.nodes.iter().enumerate().filter(|(place, node)| {
+            let history = self.history_of(&node.file);
+            if kept.contains(place) {
+                begun.insert(history);
+            }
+            !begun.contains(&history)
+        });
+        Vec::from_iter(old.map(|(_, it)| it.file))
     }
 
     /// For each history, the time from which its oldest kept snapshot can be continued.

@@ -382,8 +382,8 @@ impl Route {
         });
         let revision = extension.revision();
         read.map_err(|error| self.name_last_state(error, revision))?;
-        let ttl = |lease| ttls.get(&lease).copied().unwrap_or(UNKNOWN_TTL);
-        let built = extension.finish(&base, ttl).map_err(|it| self.failed(it))?;
+        let built = extension.finish(&base, &ttls, UNKNOWN_TTL);
+        let built = built.map_err(|it| self.failed(it))?;
         check_complete(snapshot.path(), file)?;
         Ok((built, revision, next))
     }

@@ -69,6 +69,11 @@ impl ReadRangeOptions {
         keys.map(bytes_of).collect()
     }
 
+    /// Whether `--each` names a key twice.
+    pub fn has_duplicates(&self) -> bool {
+        self.each().len() < self.each.len()
+    }
+
     /// The keys that the flags ask for; with `--each`, the smallest range that has them.
     pub fn range(&self) -> KeyRange {
         let each = self.each();

@@ -298,6 +298,7 @@ fn get_each_reads_the_given_keys_in_their_order() {
             run(server, &format!("get --each each/none each/a {flag}")).expect(4);
         }
         run(server, "get each/a --each each/b").expect(2);
+        run(server, "get --each each/a each/a --print-value-only").expect(2);
         txn_from_stdin(server, "\nget --each a b\n\n\n").expect(2);
     });
 }

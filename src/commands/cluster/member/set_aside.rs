@@ -143,7 +143,7 @@ fn rename_all(moves: &[(PathBuf, PathBuf)]) -> Result<()> {
             let error = Error::failed(message);
             return Err(if is_mount_point {
                 error.hint(
-                    "a mount point cannot be renamed: unmount it, and mount an empty volume there",
+                    "a mount point cannot be renamed: unmount it, mount an empty volume there, and run the command again before etcd starts",
                 )
             } else {
                 error

@@ -132,12 +132,12 @@ fn in_form_of(before: &[u8], output: Vec<u8>) -> Vec<u8> {
     let (Ok(before), Ok(text)) = (str::from_utf8(before), str::from_utf8(&output)) else {
         return output;
     };
+    if let Some(json) = OneLine::of(before).and_then(|form| form.compact(text)) {
+        return json.into_bytes();
+    }
     // In binary data, the byte of a line break can be a number.
     if before.contains(|it: char| it.is_control() && !it.is_whitespace()) {
         return output;
-    }
-    if let Some(json) = OneLine::of(before).and_then(|form| form.compact(text)) {
-        return json.into_bytes();
     }
     match text.strip_suffix('\n').filter(|_| !before.ends_with('\n')) {
         Some(line) if before.ends_with('\r') => line.into(),
@@ -152,17 +152,17 @@ fn new_mistake(current: &PbKeyValue, value: &[u8]) -> Option<String> {
     mistake(syntax, &String::from_utf8_lossy(value))
 }
 
-/// Describes how the filter has probably damaged a JSON object or array: `jq .port` prints only one field, and many
+/// Describes how the filter has probably damaged a JSON object, array or integer: `jq .port` prints only one field, and many
 /// programs round large numbers.
 fn json_damage(before: &[u8], after: &[u8]) -> Option<String> {
-    let document = |value| {
-        let text = str::from_utf8(value).ok()?;
-        (Syntax::of(text) == Some(Syntax::Json)).then_some(text)
-    };
-    let before = document(before)?;
-    let Some(after) = document(after) else {
+    let before = str::from_utf8(before).ok()?;
+    let after = str::from_utf8(after).unwrap_or_default();
+    let is_document = |text| Syntax::of(text) == Some(Syntax::Json);
+    if !is_document(before) {
+        before.trim().parse::<i128>().ok()?;
+    } else if !is_document(after) {
         return Some("the value is no longer a JSON object or array".to_owned());
-    };
+    }
     let (old, new) = (literals(before), literals(after));
     // Smaller integers are exact in floating point.
     let large = |literal: &str| {

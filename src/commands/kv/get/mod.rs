@@ -225,6 +225,10 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
         printer.format()
     };
     args.check_format(format)?;
+    if (args.print_value_only || args.raw) && args.keys.has_duplicates() {
+        let message = "--each names a key twice, but its value would be printed only once";
+        return Err(Error::usage(message));
+    }
     let request = args.native_request(printer.shows_fields())?;
     args.filter.check_range(&request.range)?;
     let read_mode = args.read_mode(&request)?;

@@ -71,6 +71,11 @@ fn damaged_json_is_written_only_with_yes() {
     filter("edit filter/json", "sed s/:123/:223/").expect(0);
     filter("edit filter/json --yes", "echo 80").expect(0);
     assert_eq!(value("filter/json"), "80");
+    put(SERVERS.newest(), "filter/json", "9007199254740993");
+    filter("edit filter/json", "echo 9007199254740992").expect(1);
+    put(SERVERS.newest(), "filter/json", "[\"\u{92}\"]");
+    filter("edit filter/json", "echo '['; echo 1; echo ']'").expect(0);
+    assert_eq!(value("filter/json"), "[1]");
 }
 
 #[test]

@@ -17,7 +17,7 @@ fn lease(server: &Cluster, key: &str) -> String {
 }
 
 fn register(server: &Cluster, key: &str) -> Running {
-    let line = format!("put {key} mine --ttl 3s --keep-alive");
+    let line = format!("put {key} mine --ttl 6s --keep-alive");
     let mut running = Running::start(tool(server, words(&line)));
     assert_eq!(running.line(), "OK");
     running

@@ -141,7 +141,7 @@ fn any_second_is_read_and_restored_from_encrypted_changes() {
     let (it, key) = (Followed::start(), Key::new());
     let follower = it.follow(&key.encrypt());
     let backups = format!("--backups b {}", key.identity());
-    it.write("put shop/a confidential");
+    it.wait_until_saved(it.write("put shop/a confidential"));
     let at = it.next_second();
     it.write("del shop/a");
     let last = it.write("put shop/b later");

@@ -327,8 +327,10 @@ impl<'a> Recorder<'a> {
         }
         // Readers rely on the order of the names.
         file.until = file.until.max(self.tip.map_or(0, |tip| tip.until + 1));
-        let bytes =
-            std::mem::take(&mut self.batch).seal(&mut file, self.leases.take(), &self.encoding)?;
+        // Readers skip files without revisions.
+        let ttls = (file.last > file.after).then(|| self.leases.take());
+        let batch = std::mem::take(&mut self.batch);
+        let bytes = batch.seal(&mut file, ttls.unwrap_or_default(), &self.encoding)?;
         self.outbox.add(file, bytes);
         (self.tip, self.next) = (Some(file), successor(&file));
         Ok(())

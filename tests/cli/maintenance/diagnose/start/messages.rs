@@ -100,7 +100,7 @@ fn refused_client_is_named_with_the_side_that_must_change() {
             text(&server.key)
         );
         members.start_one(0, &version, &Vec::from_iter(flags.split(' ')));
-        wait_for_lines(&members, 1, "ready to serve client");
+        wait_for_lines(&members, 1, "serving client");
         let (url, log) = (&members.client_urls[0], text(&members.log(0)));
         let expired = Some(authority.sign("expired", &expired));
         let of_server = Some(authority.sign("usage", &of_server));

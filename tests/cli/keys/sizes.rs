@@ -114,8 +114,9 @@ fn ten_thousand_keys_in_every_format() {
 
 /// The size in MiB of a range that must not be held in memory at once.
 const LARGE: usize = 70;
-/// Less than the range alone, though it includes about 40 MiB for the program itself.
-const MAX_MEMORY: u64 = (LARGE as u64) << 20;
+/// A program that holds the range exceeds this: the peak includes its unoptimized code, which takes 40 MiB or more, depending
+/// on the page cache.
+const MAX_MEMORY: u64 = (LARGE as u64 + 30) << 20;
 
 #[test]
 #[ignore = "slow: size"]

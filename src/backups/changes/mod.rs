@@ -2,7 +2,7 @@
 //!
 //! Revisions and IDs do not identify a history, since a restored cluster reuses them. So each file names the file before it, and
 //! some files name a snapshot. A follower writes such a link only after it has verified that the history is the same, and readers
-//! combine only what is linked. Several followers write several branches.
+//! combine only linked files. Each follower writes its own branch.
 
 mod content;
 mod folder;

@@ -44,7 +44,7 @@ const MAX_OFFSET: i64 = 14 * 3600;
 const MAX_EXCERPT: u64 = 60;
 /// A response of this size can be slow on any disk.
 const LARGE_RESPONSE: f64 = 1e6;
-/// The words of a request that has waited in vain.
+/// The words of a request that has timed out.
 const TIMEOUTS: [&str; 3] = [
     "request timed out",
     "timed out waiting for read index",

@@ -98,7 +98,7 @@ pub enum Sign {
     RequestStats,
     /// A small request or a heartbeat was late.
     Delay,
-    /// A request has waited in vain. The message has no reason.
+    /// A request has timed out. The message has no reason.
     Timeout,
 }
 

@@ -1,4 +1,4 @@
-//! What is left after all rules: messages without a rule, the age of a log, and a cluster that was not reached.
+//! The findings that no rule covers: messages without a rule, the age of a log, and a cluster that was not reached.
 
 use std::cmp::Reverse;
 

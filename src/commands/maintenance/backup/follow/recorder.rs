@@ -22,7 +22,7 @@ const MAX_BATCH: usize = 4 << 20;
 const QUIET_INTERVALS: u32 = 6;
 /// A lease is looked up soon, since it may be revoked.
 const LEASE_LOOKUPS: Duration = Duration::from_millis(100);
-/// In milliseconds beyond two intervals. Without a confirmation for so long, the watch has fallen behind.
+/// In milliseconds. The watch is behind if its last confirmation is older than two intervals plus this time.
 const LATE: i64 = 2000;
 
 pub(super) struct Recorder<'a> {

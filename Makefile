@@ -56,7 +56,7 @@ bench: tools etcd minio ## Run the benchmarks; BENCH=startup selects one
 	install -D $$(scripts/compile $$(uname -m)-linux) target/bench/etcdtool
 	BENCH_PROGRAM=$$PWD/target/bench/etcdtool cargo bench -- $(BENCH)
 
-generated: tools ## Update docs/schema/
+generated: tools ## Update the generated parts of docs/
 	UPDATE_GENERATED=1 cargo test --quiet --test cli generated::
 
 clean: ## Remove target/, the etcd versions in it included

@@ -1,6 +1,6 @@
 //! etcdtool as a library. Only [`run`] and [`Process`] are stable.
 //!
-//! docs/architecture.md describes the folders and which of them may use which.
+//! ARCHITECTURE.md describes the folders and which of them may use which.
 
 mod backups;
 mod base;

@@ -101,6 +101,9 @@ const CLICOLOR_FORCE: &str = "CLICOLOR_FORCE";
 /// `dumb` has no colours.
 const TERM: &str = "TERM";
 
+/// The program that shows long texts.
+const PAGER: &str = "PAGER";
+
 /// Files in this folder end with the session.
 const RUNTIME_FOLDER: &str = "XDG_RUNTIME_DIR";
 const HOME: &str = if cfg!(unix) { "HOME" } else { "USERPROFILE" };
@@ -245,6 +248,12 @@ impl Environment {
 
     pub fn home(&self) -> Option<PathBuf> {
         self.absolute(HOME)
+    }
+
+    /// The command line of the pager; none if the variable is empty.
+    pub fn pager(&self) -> Option<&str> {
+        let set = self.others.iter().find(|(name, _)| name == PAGER);
+        Some(set.map_or("less", |(_, line)| line)).filter(|line| !line.is_empty())
     }
 
     /// The proxy for endpoints; the value may contain a password.

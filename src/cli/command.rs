@@ -238,13 +238,8 @@ impl Command {
             Self::Version(args) => Box::pin(printer.run(version::run(args, cx))),
             Self::Help(args) => {
                 let mode = cx.settings().mode;
-                let help = |words: &[String], color| help_of(words, mode, color);
-                Box::pin(ready(help_command::run(
-                    args,
-                    help,
-                    mode.is_native(),
-                    printer,
-                )))
+                let help = move |words: &[String], color| help_of(words, mode, color);
+                Box::pin(help_command::run(args, help, cx, printer))
             }
         }
     }

@@ -37,7 +37,7 @@ Cluster:
 
 More:
   etcdtool --help                     All commands, and the topics of the manual
-  etcdtool help which-command         How similar commands differ
+  etcdtool help tutorial              Ten minutes on a local cluster
   etcdtool options                    Flags for TLS, log-in and output
 ";
 const WIDTH: usize = 80;
@@ -161,8 +161,11 @@ fn overview(mode: Mode, is_long: bool) -> StyledStr {
     let mut text = groups(mode, styles);
     if mode.is_native() {
         let heading = styles.get_header();
-        let names = wrap(&topics::names().collect::<Vec<_>>().join(", "), WIDTH - 2);
-        text += &format!("{heading}Topics:{heading:#}\n  {}\n", names.join("\n  "));
+        text += &format!("{heading}Topics:{heading:#}\n");
+        let literal = styles.get_literal();
+        for topics::Page { name, summary, .. } in topics::PAGES {
+            text += &format!("  {literal}{name:15}{literal:#}  {summary}\n");
+        }
         text += &format!("\n`{program} help TOPIC` shows a page of the manual.");
     } else {
         let is_listed = |option: &&Arg| is_long || MOST_USED.contains(&option.get_id().as_str());

@@ -1,5 +1,5 @@
 //! Which failed calls are sent again. A write is sent again only if it was
-//! certainly not applied. docs/retries.md describes this for users.
+//! certainly not applied. docs/scripting.md describes this for users.
 
 use std::time::Duration;
 

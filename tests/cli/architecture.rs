@@ -1,4 +1,4 @@
-//! The sources keep to docs/architecture.md: a folder uses only the folders below it in the page's table.
+//! The sources keep to ARCHITECTURE.md: a folder uses only the folders below it in the page's table.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -12,7 +12,7 @@ fn root() -> &'static Path {
 
 /// The folders in the page's table, in its order.
 fn documented_folders() -> Vec<String> {
-    let page = fs::read_to_string(root().join("docs/architecture.md")).unwrap();
+    let page = fs::read_to_string(root().join("ARCHITECTURE.md")).unwrap();
     let rows = page
         .lines()
         .skip_while(|line| !line.starts_with("| folder |"))
@@ -27,7 +27,7 @@ fn entries(folder: &Path) -> impl Iterator<Item = PathBuf> {
     entries.map(|entry| entry.unwrap().path())
 }
 
-fn sources(folder: &Path) -> Vec<PathBuf> {
+pub(crate) fn sources(folder: &Path) -> Vec<PathBuf> {
     let of = |path: PathBuf| {
         if path.is_dir() {
             sources(&path)
@@ -67,7 +67,7 @@ fn source_folders_use_only_those_below_them() {
     found.sort();
     let mut sorted = documented.clone();
     sorted.sort();
-    assert_eq!(sorted, found, "the folders in docs/architecture.md");
+    assert_eq!(sorted, found, "the folders in ARCHITECTURE.md");
 
     let mut wrong = Vec::new();
     for (place, folder) in documented.iter().enumerate() {

@@ -1,5 +1,5 @@
-//! docs/diagnosis.md: a test produces each row of its tables, and compares the row with the program's errors. hints.txt has the
-//! stages and hints of the same errors.
+//! errors.txt has the name, stage, exit code, cause and hint of each error. A test produces each row, and compares it with the
+//! error of the program.
 
 mod authentication;
 mod connecting;
@@ -17,7 +17,7 @@ use crate::support::{Finished, Program, both};
 /// Stands for any text in a cell.
 const ANY: char = '…';
 
-/// A row of the tables, with its stage and hint.
+/// A line of errors.txt.
 #[derive(Debug)]
 struct Row {
     cause: String,
@@ -35,32 +35,18 @@ fn cells<const N: usize>(line: &str) -> [&str; N] {
 fn rows() -> &'static BTreeMap<String, Row> {
     static ROWS: OnceLock<BTreeMap<String, Row>> = OnceLock::new();
     ROWS.get_or_init(|| {
-        let page = include_str!("../../docs/diagnosis.md");
-        let hints = include_str!("diagnosis/hints.txt");
-        let hints: BTreeMap<_, _> = hints
-            .lines()
-            .map(|line| {
-                let [name, stage, hint] = cells(line);
-                (name, (stage, hint))
-            })
-            .collect();
         let mut rows = BTreeMap::new();
-        for line in page.lines().filter(|line| line.starts_with("| `")) {
-            let [name, cause, code, _] = cells(line.trim_matches('|'));
-            let name = name.trim_matches('`');
-            let (stage, hint) = hints
-                .get(name)
-                .unwrap_or_else(|| panic!("hints.txt has no {name}"));
+        for line in include_str!("diagnosis/errors.txt").lines() {
+            let [name, stage, code, cause, hint] = cells(line);
             let row = Row {
                 cause: cause.to_owned(),
-                stage: (*stage).to_owned(),
+                stage: stage.to_owned(),
                 code: code.parse().unwrap(),
-                hint: (*hint).to_owned(),
+                hint: hint.to_owned(),
             };
             let duplicate = rows.insert(name.to_owned(), row);
             assert!(duplicate.is_none(), "{name} has two rows");
         }
-        assert_eq!(rows.len(), hints.len(), "hints.txt has too many lines");
         rows
     })
 }
@@ -68,7 +54,7 @@ fn rows() -> &'static BTreeMap<String, Row> {
 /// Fails unless the program ends with the error of this row, in JSON and as text. `program` gets the flags for the format.
 pub(crate) fn row(name: &str, program: impl Fn(&str) -> Program) {
     let row = rows().get(name);
-    let row = row.unwrap_or_else(|| panic!("docs/diagnosis.md has no row {name}"));
+    let row = row.unwrap_or_else(|| panic!("errors.txt has no row {name}"));
     let (json, text) = (program("-o json"), program(""));
     let (json, text) = both(|| json.run(), || text.run());
     check_json(name, row, &json.expect(row.code));
@@ -158,5 +144,18 @@ fn every_diagnosis_row_has_a_test() {
             sources.contains(&format!("\"{name}\"")),
             "no test produces {name}"
         );
+    }
+}
+
+#[test]
+fn manual_quotes_real_errors() {
+    for heading in ["A certificate is refused", "Errors"] {
+        let section = crate::manual::section("troubleshooting", heading);
+        let cells = section.lines().filter_map(|it| it.strip_prefix("| `"));
+        for cell in cells.filter_map(|it| it.split('`').next()) {
+            let quote = cell.trim_end_matches("HOST");
+            let is_real = rows().values().any(|row| row.cause.contains(quote));
+            assert!(is_real, "{quote}");
+        }
     }
 }

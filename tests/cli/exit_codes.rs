@@ -1,4 +1,4 @@
-//! The exit codes in docs/output.md.
+//! The exit codes in docs/scripting.md.
 
 use std::net::TcpListener;
 use std::time::{Duration, Instant};

@@ -4,6 +4,8 @@ use std::path::Path;
 
 use etcdtool::internal::settings::settings;
 
+use crate::support::offline;
+
 fn assert_up_to_date(path: &str, generated: &str) {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
     if std::env::var_os("UPDATE_GENERATED").is_some() {
@@ -33,28 +35,71 @@ fn schemas_are_up_to_date() {
     }
 }
 
+/// Compares the text between the marks in a page of the manual.
+fn assert_page_up_to_date(name: &str, generated: &str) {
+    let page = crate::manual::page(name);
+    let start = format!("<!-- generated: {name} -->\n");
+    let (before, rest) = page.split_once(&start).unwrap();
+    let (_, after) = rest.split_once("<!-- end -->").unwrap();
+    let page = format!(
+        "{before}{start}\n{}\n\n<!-- end -->{after}",
+        generated.trim()
+    );
+    assert_up_to_date(&format!("docs/{name}.md"), &page);
+}
+
 #[test]
-fn settings_page_has_every_setting() {
-    let page = include_str!("../../docs/settings.md");
-    // The rows of these two have additional text.
-    let settings = settings().filter(|it| !["context", "debug"].contains(&it.name));
-    for setting in settings {
-        let short = setting.short().map(|short| format!(", `-{short}`"));
-        let flag = format!("`--{}`{} ", setting.name, short.unwrap_or_default());
-        let mark = if setting.sources.etcdctl { "" } else { " *" };
-        let variable = format!("`{}`{mark} ", setting.variable().of_etcdtool());
-        let key = format!("`{}` ", setting.name);
-        let cell = |is_there: bool, text: String| if is_there { text } else { String::new() };
+fn table_of_settings_is_up_to_date() {
+    let mut table = "| setting | given by | default |\n|---|---|---|\n".to_owned();
+    for setting in settings() {
+        let sources = setting.sources;
+        let variable = match sources.etcdctl {
+            true => "both variables",
+            false => "variable",
+        };
+        let given = [
+            (sources.flag, "flag"),
+            (sources.has_variable(), variable),
+            (sources.config_file, "config"),
+        ];
+        let given = Vec::from_iter(given.iter().filter(|it| it.0).map(|it| it.1));
         let row = format!(
-            "\n| {}| {}| {}| {}",
-            cell(setting.sources.flag, flag),
-            cell(setting.sources.has_variable(), variable),
-            cell(setting.sources.config_file, key),
-            cell(
-                !setting.default.is_empty(),
-                format!("`{}` |", setting.default)
-            ),
+            "| `{}` | {} | {} |",
+            setting.name,
+            given.join(", "),
+            setting.default
         );
-        assert!(page.contains(&row), "docs/settings.md lacks {row}");
+        table += &(row.replace("|  |", "| |") + "\n");
     }
+    assert_page_up_to_date("settings", &table);
+}
+
+/// In the groups and in the order of the help.
+#[test]
+fn list_of_commands_is_up_to_date() {
+    let grammar = etcdtool::internal::cli::command();
+    let help = offline(["--help"]).run().expect(0);
+    let (groups, _) = help.stdout_text().split_once("\nTopics:\n").unwrap();
+    let mut list = String::new();
+    for line in groups.lines() {
+        if let Some(group) = line.strip_suffix(':') {
+            list += &format!("\n## {group}\n\n| command | purpose |\n|---|---|\n");
+        }
+        let name = line.strip_prefix("  ").and_then(|it| it.split(' ').next());
+        let Some(command) = name.and_then(|name| grammar.find_subcommand(name)) else {
+            continue;
+        };
+        let subcommands = command.get_subcommands().filter(|it| !it.is_hide_set());
+        let subcommands = Vec::from_iter(subcommands.map(|it| format!("`{}`", it.get_name())));
+        let about = command.get_about().unwrap();
+        list += &match subcommands.is_empty() {
+            true => format!("| `{}` | {about} |\n", command.get_name()),
+            false => format!(
+                "| `{}` | {about}: {} |\n",
+                command.get_name(),
+                subcommands.join(", ")
+            ),
+        };
+    }
+    assert_page_up_to_date("commands", &list);
 }

@@ -133,13 +133,15 @@ fn messages(finished: &Finished) -> String {
         .into_owned()
 }
 
-/// Fails the test unless docs/kubernetes.md has the command with this output.
+/// Fails the test unless docs/kubernetes.md has the command with this output, or after a line `…` with its end.
 fn assert_documented(command: &str, output: &str) {
-    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/kubernetes.md");
-    let page = std::fs::read_to_string(page).unwrap();
-    let example = format!("$ {command}\n{output}");
+    let page = crate::manual::page("kubernetes");
+    let (_, shown) = page.split_once(&format!("$ {command}\n")).unwrap();
+    let shown = shown.split("```").next().unwrap();
+    let end = shown.strip_prefix("…\n");
+    let is_same = end.map_or(shown == output, |end| output.ends_with(end));
     assert!(
-        page.contains(&example),
-        "docs/kubernetes.md lacks this example:\n{example}"
+        is_same,
+        "docs/kubernetes.md differs from:\n$ {command}\n{output}"
     );
 }

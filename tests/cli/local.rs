@@ -2,7 +2,7 @@
 
 pub(crate) mod completion;
 mod config;
-mod flags;
+pub(crate) mod flags;
 mod help;
 mod man;
 mod playground;

@@ -1,4 +1,4 @@
-//! The files of `backup follow`: changes of keys that continue snapshots. docs/continuous-backup.md describes the format.
+//! The files of `backup follow`: changes of keys that continue snapshots. docs/formats.md describes the format.
 //!
 //! Revisions and IDs do not identify a history, since a restored cluster reuses them. So each file names the file before it, and
 //! some files name a snapshot. A follower writes such a link only after it has verified that the history is the same, and readers

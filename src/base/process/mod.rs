@@ -10,5 +10,5 @@ mod signals;
 pub use child::{command, end, exit_code, kill_group, send, separate_group, signal_of, wait};
 pub use folder::TemporaryFolder;
 pub use job_control::JobControl;
-pub use program::{check_command, is_bare_name};
+pub use program::{check_command, is_bare_name, split_command};
 pub use signals::{Signal, Signals, survive_full_files};

@@ -9,6 +9,22 @@ use std::path::{Path, PathBuf};
 
 use crate::base::error::Error;
 
+/// The words of a variable such as `EDITOR`. A line that cannot be split is the name of the program.
+pub fn split_command(line: &OsStr) -> Vec<OsString> {
+    let words = line.to_str().and_then(|line| {
+        if cfg!(windows) {
+            // A backslash separates directories there, and quotes nothing.
+            shlex::split(&line.replace('\\', r"\\"))
+        } else {
+            shlex::split(line)
+        }
+    });
+    words.map_or_else(
+        || vec![line.to_owned()],
+        |words| words.into_iter().map(OsString::from).collect(),
+    )
+}
+
 /// Fails with a usage error if the program does not exist. Call it before anything is sent.
 pub fn check_command(command: &[OsString]) -> crate::base::error::Result<()> {
     let Some(program) = command.first().map(Path::new) else {

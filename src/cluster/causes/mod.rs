@@ -21,7 +21,7 @@ const THROTTLE: &str = "throttle the client; if it is a Kubernetes API server, l
 /// A reason why the cluster is slow, or why a member does not work.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cause {
-    /// Stable, and listed in docs/diagnose.md.
+    /// Stable, and listed in docs/causes.md.
     pub id: &'static str,
     /// Name of the member, or its ID; `None` for the whole cluster, or if it is unknown.
     pub member: Option<String>,

@@ -122,6 +122,12 @@ impl Printer {
         size.map(|(Width(width), _)| width.into())
     }
 
+    /// The height of the terminal, if there is one.
+    pub fn rows(&self) -> Option<usize> {
+        let size = self.is_terminal.then(terminal_size::terminal_size)?;
+        size.map(|(_, height)| height.0.into())
+    }
+
     /// Shows Kubernetes objects as YAML from now on, as on a terminal.
     pub fn decode_objects(&mut self) {
         self.decodes = true;

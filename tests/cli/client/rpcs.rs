@@ -1,4 +1,4 @@
-//! The known RPCs: their minimum versions, the errors of older servers, and docs/rpcs.md.
+//! The known RPCs: their minimum versions, the errors of older servers, and RPCS.md.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -214,9 +214,9 @@ fn is_at_least_3_5(version: &str) -> bool {
     minor.is_some_and(|minor: u32| minor >= 5)
 }
 
-/// The cells of the table rows in docs/rpcs.md that begin with code.
+/// The cells of the table rows in RPCS.md that begin with code.
 fn rows() -> Vec<Vec<String>> {
-    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/rpcs.md");
+    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("RPCS.md");
     let page = std::fs::read_to_string(page).unwrap();
     let rows = page.lines().filter(|line| line.starts_with("| `"));
     rows.map(|row| {
@@ -230,7 +230,7 @@ fn code(cell: &str) -> Vec<&str> {
     cell.split('`').skip(1).step_by(2).collect()
 }
 
-/// The paths, version and commands in each row of docs/rpcs.md.
+/// The paths, version and commands in each row of RPCS.md.
 fn documented() -> Vec<(Vec<String>, String, Vec<String>)> {
     let is_field = |name: &str| name.contains("Request.") || name.contains("Response.");
     let path = |name: &str| {

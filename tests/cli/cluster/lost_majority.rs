@@ -1,4 +1,4 @@
-//! docs/lost-majority.md: a cluster continues from its only survivor with the documented commands.
+//! A cluster continues from its only survivor with the commands of the manual.
 
 use std::path::Path;
 use std::process::{Child, Stdio};
@@ -6,27 +6,27 @@ use std::process::{Child, Stdio};
 use rustix::process::Signal;
 
 use crate::maintenance::snapshot::Folder;
+use crate::manual::{scripts, section};
 use crate::support::{
     Finished, Members, Program, Version, free_url, in_parallel, offline, signal, spawn, versions,
     wait_for,
 };
 
-const PAGE: &str = include_str!("../../../docs/lost-majority.md");
-
 /// The commands of the page, with the addresses and files of the test.
 struct Page {
     replaced: Vec<(&'static str, String)>,
     path: String,
+    endpoint: String,
     folder: Folder,
 }
 
 impl Page {
     /// The only block that contains `text`.
     fn block(&self, text: &str) -> String {
-        let blocks = PAGE.split("```sh\n").skip(1);
-        let blocks = blocks.map(|rest| rest.split("```").next().unwrap());
-        let mut found = blocks.filter(|block| block.contains(text));
-        let block = found.next().unwrap().to_owned();
+        let adding = section("maintenance", "Add a member").replace("/var/lib/etcd", "m2");
+        let blocks = scripts(&(section("restore", "The majority is lost") + &adding));
+        let mut found = blocks.into_iter().filter(|block| block.contains(text));
+        let block = found.next().unwrap();
         assert!(found.next().is_none(), "{text}");
         let replaced = self.replaced.iter();
         replaced.fold(block, |block, (from, to)| block.replace(from, to))
@@ -35,13 +35,12 @@ impl Page {
     fn run(&self, text: &str) -> Finished {
         let program = Program::new("sh", ["-euc", &self.block(text)]);
         let program = program.in_folder(&self.folder.path(""));
+        let program = program.env("ETCDTOOL_ENDPOINTS", &self.endpoint);
         program.env("PATH", &self.path).run().expect(0)
     }
 
-    fn start(&self, text: &str) -> Server {
-        let block = self
-            .block(text)
-            .replace("etcd --data-dir", "exec etcd --data-dir");
+    fn start(&self, block: &str) -> Server {
+        let block = block.replace("etcd --data-dir", "exec etcd --data-dir");
         Server(spawn(|command| {
             command
                 .args(["sh", "-euc", &block])
@@ -108,16 +107,24 @@ fn continue_from_survivor(version: &Version) {
             ("/var/lib/etcd", data.display().to_string()),
         ],
         path: format!("{}:{}", path.join(":"), std::env::var("PATH").unwrap()),
+        endpoint: client_url.clone(),
         folder: Folder::new(),
     };
-    let alone = page.start("--force-new-cluster");
+    let forced = page.block("--force-new-cluster");
+    let alone = page.start(&forced);
     let listed = page.run("member list");
     assert_eq!(listed.stdout_text().lines().count(), 1, "{listed}");
     drop(alone);
-    let _survivor = page.start("--name m1 \\");
+    let _survivor = page.start(
+        &forced
+            .split_once('\n')
+            .unwrap()
+            .1
+            .replace("--force-new-cluster", ""),
+    );
     wait_for("the survivor", has_key);
     page.run("member add");
-    let _new = page.start("m2.env\n   etcd");
+    let _new = page.start(&page.block("set -a"));
     page.run("member promote");
     let listed = page.run("member list");
     assert_eq!(

@@ -1,4 +1,4 @@
-//! Writes with a lost response: exit code 0 if a read proves the change, else 8. docs/retries.md lists the commands.
+//! Writes with a lost response: exit code 0 if a read proves the change, else 8.
 
 use crate::support::{Action, Cluster, Finished, Proxy, Servers, put, run, tool, words};
 

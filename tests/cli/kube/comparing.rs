@@ -173,7 +173,18 @@ fn encrypted_objects_are_counted_by_key() {
     let line = "kube encryption";
     let found = run(&kubernetes.server, line).expect(0);
     let output = format!("{}{}", found.stdout_text(), found.stderr_text());
-    assert_documented(&format!("etcdtool {line}"), &output);
+    insta::assert_snapshot!(output, @r"
+    secret: 1 object not encrypted
+    secret: 1 object with the aescbc key key1
+    secret: 1 object with the aesgcm key key2
+    secret: 2 objects with the secretbox key key3
+    widgets.demo.example.com: 1 object not encrypted
+    widgets.demo.example.com: 1 object with the aescbc key key1
+    widgets.demo.example.com: 1 object with the aesgcm key key2
+    to encrypt all of them with the current key: kubectl get secret,widgets.demo.example.com -A -o json | kubectl patch --type merge -p '{}' -f -
+    earlier values, plain or with old keys, stay in backups and in each member's write-ahead log: change the secrets that were stored plain or with a leaked key
+    `etcdtool compaction --latest` and `etcdtool defrag --cluster` remove earlier values only from the database
+    ");
     let file = offline(
         [line, "--from", &kubernetes.backup()]
             .into_iter()

@@ -3,7 +3,7 @@
 use std::os::unix::process::CommandExt;
 use std::process::{Command, Stdio};
 
-use super::{KEYS, Kubernetes, assert_documented};
+use super::{KEYS, Kubernetes};
 use crate::local::completion::{candidates, request};
 use crate::support::{
     Running, Terminal, lines, offline, offline_line, put, run, stderr_of, tool, words,
@@ -14,7 +14,22 @@ fn objects_are_shown_as_by_the_api_server() {
     let kubernetes = Kubernetes::start();
     let line = "kube get ns/shop";
     let namespace = run(&kubernetes.server, line).expect(0);
-    assert_documented(&format!("etcdtool {line}"), namespace.stdout_text());
+    insta::assert_snapshot!(namespace.stdout_text(), @r#"
+    apiVersion: v1
+    kind: Namespace
+    metadata:
+      creationTimestamp: "2026-12-24T00:06:30Z"
+      labels:
+        kubernetes.io/metadata.name: shop
+      name: shop
+      resourceVersion: "2"
+      uid: "5d8c6283-30f2-4746-94ad-5b29b0c96238"
+    spec:
+      finalizers:
+      - kubernetes
+    status:
+      phase: Active
+    "#);
 
     // Stored as CBOR.
     let gadget = run(&kubernetes.server, "kube get gadget packed -o json")

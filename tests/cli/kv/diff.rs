@@ -8,7 +8,6 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use crate::readme::run_examples;
 use crate::schema::check;
 use crate::support::{
     Cluster, Finished, Servers, Terminal, file, measure_memory, newest, offline, run, tool, words,
@@ -221,12 +220,6 @@ fn wrong_arguments_are_refused_before_anything_is_read() {
             .expect(2);
         assert!(refused.stderr_text().contains(message), "{refused}");
     }
-}
-
-#[test]
-fn examples_of_the_page_print_the_documented_output() {
-    let cluster = Cluster::start(&newest(), 1, &[]);
-    run_examples(&cluster, include_str!("../../../docs/diff.md"));
 }
 
 #[test]

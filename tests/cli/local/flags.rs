@@ -15,7 +15,7 @@ fn parsed(line: &str) -> Parsed {
     parse(line.map(OsString::from).collect(), Mode::Native, false)
 }
 
-pub(super) fn is_accepted(line: &str) -> bool {
+pub(crate) fn is_accepted(line: &str) -> bool {
     !matches!(parsed(line), Parsed::Wrong(_))
 }
 

@@ -3,7 +3,7 @@
 use clap::Command;
 use etcdtool::internal::base::Mode;
 
-use crate::support::{offline, words};
+use crate::support::{Terminal, offline, words};
 
 /// Collects all visible commands with their full names.
 fn commands(command: &Command, path: &str, found: &mut Vec<(String, Command)>) {
@@ -146,33 +146,75 @@ fn first_help_fits_one_screen_and_its_examples_can_be_run() {
     }
 }
 
-/// All but the page for developers.
 #[test]
-fn every_page_of_the_manual_is_a_topic() {
+fn every_page_of_the_manual_is_listed_with_a_description() {
     let overview = offline(["help"]).run().expect(0);
-    let overview = overview.stdout_text();
-    let (_, topics) = overview.split_once("\nTopics:\n").unwrap();
+    let (_, topics) = overview.stdout_text().split_once("\nTopics:\n").unwrap();
     let docs = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("docs");
     let mut count = 0;
     for entry in std::fs::read_dir(&docs).unwrap() {
         let file = entry.unwrap().file_name().into_string().unwrap();
-        let Some(name) = file.strip_suffix(".md").filter(|it| *it != "architecture") else {
+        let Some(name) = file.strip_suffix(".md") else {
             continue;
         };
-        assert!(
-            topics.split([' ', ',', '\n']).any(|it| it == name),
-            "{name}"
-        );
-        let page = std::fs::read_to_string(docs.join(&file)).unwrap();
+        let mut lines = topics.lines();
+        let line = lines.find(|it| it.starts_with(&format!("  {name} ")));
+        assert!(line.unwrap().split_whitespace().count() > 2, "{name}");
+        let page = crate::manual::page(name);
         let title = page.lines().next().unwrap().trim_start_matches("# ");
         let shown = offline(["help", name]).run().expect(0);
         let text = shown.stdout_text();
         assert!(text.lines().any(|line| line == title), "{name}: {text}");
         // A link that is left names a file that the user lacks.
-        assert!(!text.contains(".md"), "{name}: {text}");
+        assert!(
+            !text.contains(".md") && !text.contains("<!--"),
+            "{name}: {text}"
+        );
         count += 1;
     }
-    assert!(count > 30, "{count}");
+    assert!(count > 15, "{count}");
+}
+
+#[test]
+fn topics_of_earlier_releases_and_short_ones_are_found() {
+    let names = "auth backups bench browse certificates commands connecting contexts continuous-backup diagnose \
+        diagnosis diff drop-in etcdutl export health import install keys kubernetes locks lost-majority measurements \
+        members mirror moving object-stores output ping recovery retries rpcs scheduled-backups settings space top \
+        upgrades watching which-command windows restore errors exit-codes";
+    for name in names.split_whitespace() {
+        let shown = offline(["help", name]).run().expect(0);
+        let own = offline([name, "--help"]).run();
+        assert!(
+            shown.stdout_text().len() > own.stdout_text().len() + 300,
+            "{name}"
+        );
+    }
+    let codes = offline(["help", "exit-codes"]).run();
+    let text = codes.stdout_text();
+    assert!(text.starts_with("Exit codes\n\n  code  "), "{text}");
+    assert!(text.ends_with("\nThe whole page: `etcdtool help scripting`\n"));
+}
+
+#[test]
+fn long_topic_opens_in_the_pager_on_a_terminal() {
+    let shown = |topic: &str, pager: &str| {
+        let help = offline(["help", topic])
+            .with_size(24, 80)
+            .env("PAGER", pager);
+        let (text, code) = Terminal::start(help.env("NO_COLOR", "1")).end();
+        assert_eq!(code, 0, "{text}");
+        text
+    };
+    let marking = "sed 's/^/paged: /'";
+    assert!(shown("restore", marking).starts_with("paged: Restore a cluster"));
+    // A pager can end before it has read the text.
+    assert!(shown("restore", "true").is_empty());
+    assert!(!shown("rpcs", marking).contains("paged"));
+    for unusable in ["", "missing-pager", "false", "'"] {
+        assert!(shown("restore", unusable).starts_with("Restore a cluster"));
+    }
+    let piped = offline(["help", "restore"]).env("PAGER", marking).run();
+    assert!(piped.stdout_text().starts_with("Restore a cluster"));
 }
 
 #[test]

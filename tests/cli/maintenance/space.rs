@@ -3,7 +3,7 @@
 use rustix::process::Signal;
 use serde_json::Value;
 
-use crate::readme::run_examples;
+use crate::manual::{scripts, section, shell};
 use crate::schema::check;
 use crate::support::{
     Cluster, Finished, Members, NewMember, Program, Servers, Version, free_url, installed, newest,
@@ -259,7 +259,13 @@ fn reclaim_needs_all_members() {
 fn runbook_frees_a_full_cluster() {
     let cluster = start_with_quota(&newest(), 3);
     fill(&cluster, std::iter::repeat_with(|| "jobs/state".to_owned()));
-    run_examples(&cluster, include_str!("../../../docs/space.md"));
+    run(&cluster, "put job new").expect(1);
+    let steps = scripts(&section("troubleshooting", "The database is full"));
+    let folder = tempfile::tempdir().unwrap();
+    let [see, free] = [0, 1].map(|step| shell(folder.path(), &steps[step]).at(&cluster));
+    assert!(see.run().stdout_text().contains("jobs/"));
+    free.run().expect(0);
+    run(&cluster, "put job new").expect(0);
 }
 
 #[test]

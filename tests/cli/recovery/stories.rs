@@ -1,4 +1,4 @@
-//! Carries out the commands of docs/recovery.md.
+//! Carries out the commands of docs/undo.md for the write-ahead log.
 
 use std::path::Path;
 
@@ -33,7 +33,7 @@ fn run(members: &Members, line: &str) -> String {
 
 /// The code blocks below a heading, each with its language in the first line.
 fn blocks(heading: &str) -> Vec<&'static str> {
-    let mut sections = include_str!("../../../docs/recovery.md").split("\n## ");
+    let mut sections = include_str!("../../../docs/undo.md").split("\n## ");
     let section = sections.find(|it| it.starts_with(heading)).unwrap();
     section.split("```").skip(1).step_by(2).collect()
 }
@@ -76,8 +76,7 @@ fn carry_out(members: &mut Members, block: &str) -> String {
 fn last_nights_backup_and_the_log_bring_back_the_cluster() {
     let mut members = after_the_mistake();
     run(&members, "snapshot save flushed.db");
-    let [find, replay, undelete, restore] = blocks("A prefix was deleted, and there is last")[..]
-    else {
+    let [find, replay, undelete, restore] = blocks("Replay up to the mistake")[..] else {
         panic!("the story has other blocks");
     };
     let history = carry_out(&mut members, find);
@@ -105,7 +104,7 @@ fn the_log_alone_brings_back_the_keys() {
         .tool(words("undelete app/ --prefix"))
         .run()
         .expect(4);
-    for block in blocks("A prefix was deleted, and there is no") {
+    for block in blocks("From the write-ahead log") {
         carry_out(&mut members, block);
     }
     assert_eq!(

@@ -7,7 +7,7 @@ use crate::support::{
     Authority, NAMES, certificate, newest, offline_line, require_etcd, tool_as, versions, words,
 };
 
-/// Checks the error against this row of docs/diagnosis.md.
+/// Checks the error against this row of diagnosis/errors.txt.
 fn check_row(server: &TlsServer, flags: &str, name: &str) {
     println!("on etcd {}", server.member.cluster.version);
     crate::diagnosis::row(name, |form| server.get(&format!("{flags} {form}")));

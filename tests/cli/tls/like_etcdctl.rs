@@ -113,7 +113,7 @@ impl Setup {
         self.serve("ca", ADDRESS);
     }
 
-    /// A difference that docs/drop-in.md lists.
+    /// A difference that docs/limits.md lists.
     #[track_caller]
     fn is_accepted_only_by_the_original(&self, reason: &str) {
         self.original(&self.line("https://{tls}")).run().expect(0);

@@ -47,7 +47,7 @@ impl Case<'_> {
         }
         self.quorum().ok_or_else(|| {
             let next = if self.members.len() <= 1 {
-                format!("{AGAIN} with --endpoints of the other members; if it is the only one, see `etcdtool help backups`")
+                format!("{AGAIN} with --endpoints of the other members; if it is the only one, see `etcdtool help restore`")
             } else {
                 format!("start the other members, and {AGAIN}")
             };

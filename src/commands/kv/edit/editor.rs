@@ -30,18 +30,7 @@ impl Editor {
         let variables = ["VISUAL", "EDITOR"].into_iter().filter_map(env::var_os);
         let mut variables = variables.filter(|command| !command.is_empty());
         let line = variables.next().unwrap_or_else(|| DEFAULT.into());
-        let words = line.to_str().and_then(|line| {
-            if cfg!(windows) {
-                // A backslash separates folders there, and quotes nothing.
-                shlex::split(&line.replace('\\', r"\\"))
-            } else {
-                shlex::split(line)
-            }
-        });
-        let command = words.map_or_else(
-            || vec![line.clone()],
-            |words| words.into_iter().map(OsString::from).collect(),
-        );
+        let command = process::split_command(&line);
         process::check_command(&command)
             .map_err(|error| error.hint("set VISUAL or EDITOR to your editor"))?;
         Ok(Self {

@@ -4,8 +4,7 @@ use std::mem::take;
 
 use clap::builder::Styles;
 
-use super::topics;
-use crate::output::wrap;
+use super::{table, topics};
 
 /// Longer lines are hard to read.
 const MAX_WIDTH: usize = 100;
@@ -22,7 +21,7 @@ pub(super) fn render(page: &str, width: usize, color: bool) -> String {
         lines: Vec::new(),
         paragraph: String::new(),
         indent: (String::new(), 0),
-        heading: None,
+        table: Vec::new(),
     };
     let mut is_code = false;
     for line in page.lines() {
@@ -35,8 +34,8 @@ pub(super) fn render(page: &str, width: usize, color: bool) -> String {
             text.add(line);
         }
     }
-    text.end_paragraph();
-    text.lines.join("\n") + "\n"
+    text.end_block();
+    text.lines.join("\n").trim_end().to_owned() + "\n"
 }
 
 struct Text {
@@ -47,8 +46,8 @@ struct Text {
     paragraph: String,
     /// What precedes the first line of the paragraph, and the indentation of the others.
     indent: (String, usize),
-    /// The names of the columns, within a table.
-    heading: Option<Vec<String>>,
+    /// The rows that are not laid out yet, the heading first.
+    table: Vec<Vec<String>>,
 }
 
 impl Text {
@@ -61,9 +60,9 @@ impl Text {
         let (first, rest) = content.split_once(' ').unwrap_or((content, ""));
         let is_number = |it: &str| it.parse::<u8>().is_ok();
         if content.is_empty() {
-            self.end_paragraph();
-            self.heading = None;
-            self.lines.push(String::new());
+            self.end_block();
+        } else if content.starts_with("<!--") || content.starts_with("![") {
+            // Comments and pictures.
         } else if line.starts_with('#') {
             let style = self.styles.get_header();
             self.lines.push(format!("{style}{rest}{style:#}"));
@@ -79,29 +78,23 @@ impl Text {
         }
     }
 
-    /// Cells have whole sentences, which narrow columns would tear apart. So a row becomes its first cell, with the others
-    /// below it.
     fn row(&mut self, line: &str) {
-        // An escaped bar is a part of its cell.
-        let line = line.replace("\\|", "\0");
-        let cells = line.trim_matches('|').split('|');
-        let cells: Vec<_> = cells.map(|it| it.trim().replace('\0', "|")).collect();
-        let Some(heading) = self.heading.clone() else {
-            self.heading = Some(cells);
-            return;
-        };
-        if line.starts_with("|--") {
-            return;
+        if !line.starts_with("|--") {
+            // An escaped bar is a part of its cell.
+            let line = line.replace("\\|", "\0");
+            let cells = line.trim_matches('|').split('|');
+            let cells = cells.map(|it| inline(&it.trim().replace('\0', "|")));
+            self.table.push(cells.collect());
         }
-        let filled = heading.iter().zip(&cells).filter(|(_, it)| !it.is_empty());
-        for (place, (name, cell)) in filled.enumerate() {
-            match place {
-                0 => self.begin_paragraph("  ", 4, cell),
-                _ if heading.len() == 2 || name.is_empty() => {
-                    self.begin_paragraph("      ", 6, cell)
-                }
-                _ => self.begin_paragraph("      ", 8, &format!("{name}: {cell}")),
-            }
+    }
+
+    fn end_block(&mut self) {
+        self.end_paragraph();
+        let rows = take(&mut self.table);
+        let style = self.styles.get_literal();
+        self.lines.extend(table::lines(&rows, self.width, style));
+        if self.lines.last().is_some_and(|line| !line.is_empty()) {
+            self.lines.push(String::new());
         }
     }
 
@@ -114,12 +107,10 @@ impl Text {
     fn end_paragraph(&mut self) {
         let (first, others) = take(&mut self.indent);
         let words = inline(&take(&mut self.paragraph));
-        let lines = wrap(&words, self.width.saturating_sub(others)).into_iter();
-        self.lines
-            .extend(lines.enumerate().map(|(place, line)| match place {
-                0 => format!("{first}{line}"),
-                _ => format!("{:others$}{line}", ""),
-            }));
+        if !words.is_empty() {
+            let lines = table::hanging(&first, others, &words, self.width);
+            self.lines.extend(lines);
+        }
     }
 }
 
@@ -149,9 +140,7 @@ fn inline(text: &str) -> String {
 fn link(label: &str, target: &str) -> String {
     let file = target.split('#').next().unwrap_or_default();
     let topic = file.strip_suffix(".md");
-    match topic.filter(|topic| topics::page(topic).is_some()) {
-        Some(topic) if label == file => format!("`etcdtool help {topic}`"),
-        Some(topic) if label == format!("`{topic}`") => label.to_owned(),
+    match topic.filter(|topic| topics::names().any(|name| name == *topic)) {
         Some(topic) => format!("{label} (`etcdtool help {topic}`)"),
         None if target.starts_with("http") => format!("{label} ({target})"),
         None => label.to_owned(),
@@ -168,7 +157,9 @@ mod tests {
 # Title
 
 **Bold** text on
-two lines with `a/**`, see [locks](locks.md#fences) or [output.md](output.md).
+two lines with `a/**`, see [locks](scripting.md#locks).
+
+<!-- A comment -->
 
 1. A step that needs more than one line of text
    ```sh
@@ -183,15 +174,14 @@ two lines with `a/**`, see [locks](locks.md#fences) or [output.md](output.md).
         Title
 
         Bold text on two lines with `a/**`, see
-        locks (`etcdtool help locks`) or
-        `etcdtool help output`.
+        locks (`etcdtool help scripting`).
 
         1. A step that needs more than one line
            of text
              etcdtool get [a](b) | cat
 
-          `--a`
-              value: `x | y`
+          flag   value    default
+          `--a`  `x | y`
         ");
     }
 }

@@ -1,6 +1,8 @@
 //! `help`
 
 mod markdown;
+mod pager;
+mod table;
 pub mod topics;
 
 use clap::Args;
@@ -9,15 +11,16 @@ use crate::base::error::{Error, Result};
 use crate::base::{Outcome, nearest};
 use crate::commands::shared::line::suggestion;
 use crate::output::Printer;
+use crate::settings::context::Context;
 
 const EXAMPLES: &str = "\
 Examples:
   etcdtool help                    # all commands and topics
   etcdtool help member list
-  etcdtool help which-command
-  etcdtool help backups | less
+  etcdtool help tutorial
+  etcdtool help exit-codes
 
-A topic is a page of the manual. If a command has the same name, the page follows its help.";
+A topic is a page of the manual, or a part of one. If a command has the same name, the topic follows its help. On a terminal, a long topic opens in PAGER, by default less; an empty PAGER turns that off.";
 
 /// The width of a page in a pipe.
 const WIDTH: usize = 100;
@@ -33,26 +36,30 @@ pub struct HelpArgs {
 }
 
 /// `help_of` returns the help of a command. The drop-in has no topics.
-pub fn run(
+pub async fn run(
     args: &HelpArgs,
     help_of: impl Fn(&[String], bool) -> Option<String>,
-    has_topics: bool,
+    cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
     let color = printer.is_colorful();
     let width = printer.columns().unwrap_or(WIDTH);
-    let page = topics::page(&args.command.join("-")).filter(|_| has_topics);
-    let page = page.map(|page| markdown::render(page, width, color));
-    let parts: Vec<_> = help_of(&args.command, color)
-        .into_iter()
-        .chain(page)
-        .collect();
+    let topic = topics::text(&args.command.join("-")).filter(|_| cx.settings().mode.is_native());
+    let is_topic = topic.is_some();
+    let topic = topic.map(|topic| markdown::render(&topic, width, color));
+    let parts = Vec::from_iter(help_of(&args.command, color).into_iter().chain(topic));
     if parts.is_empty() {
         return Err(unknown(&args.command));
     }
-    // For its colours.
-    printer.allow_controls();
-    printer.raw(parts.join("\n").as_bytes())?;
+    let text = parts.join("\n");
+    let is_long = printer.rows().is_some_and(|it| text.lines().count() >= it);
+    // Without a keyboard, nobody could close the pager.
+    let is_paged = is_topic && is_long && cx.has_keyboard();
+    if !is_paged || pager::show(&text, cx.environment()).await.is_none() {
+        // For its colours.
+        printer.allow_controls();
+        printer.raw(text.as_bytes())?;
+    }
     Ok(Outcome::DONE)
 }
 

@@ -1,60 +1,125 @@
 //! The pages of docs/, so that a user who has only the program can read them.
 
+/// A page of the manual.
+pub struct Page {
+    pub name: &'static str,
+    pub summary: &'static str,
+    text: &'static str,
+}
+
 macro_rules! pages {
-    ($($name:literal)*) => {
-        &[$(($name, include_str!(concat!("../../../../docs/", $name, ".md")))),*]
+    ($($name:literal $summary:literal)*) => {
+        &[$(Page {
+            name: $name,
+            summary: $summary,
+            text: include_str!(concat!("../../../../docs/", $name, ".md")),
+        }),*]
     };
 }
 
-const PAGES: &[(&str, &str)] = pages! {
-    "auth"
-    "backups"
-    "bench"
-    "browse"
-    "certificates"
-    "commands"
-    "connecting"
-    "contexts"
-    "continuous-backup"
-    "diagnose"
-    "diagnosis"
-    "diff"
-    "drop-in"
-    "etcdutl"
-    "export"
-    "health"
-    "import"
-    "install"
-    "keys"
-    "kubernetes"
-    "locks"
-    "lost-majority"
-    "measurements"
-    "members"
-    "mirror"
-    "moving"
-    "object-stores"
-    "output"
-    "ping"
-    "recovery"
-    "retries"
-    "rpcs"
-    "scheduled-backups"
-    "settings"
-    "space"
-    "top"
-    "upgrades"
-    "watching"
-    "which-command"
-    "windows"
+/// In the order of reading.
+pub const PAGES: &[Page] = pages! {
+    "install"         "Packages, completion, Windows"
+    "tutorial"        "Ten minutes on a local cluster"
+    "from-etcdctl"    "What differs from etcdctl and etcdutl; replacing them"
+    "connecting"      "Endpoints, TLS, log-in, contexts, tunnels, proxies"
+    "keys"            "Find, browse, edit, copy and delete keys; transactions"
+    "scripting"       "JSON, exit codes, watches, locks, leases"
+    "import-export"   "Keys in files and in Git; compare, mirror, move"
+    "undo"            "Take back a change or a deletion"
+    "monitoring"      "Health checks, thresholds, probes, the live view"
+    "troubleshooting" "Errors, a full database, a refused certificate, slowness"
+    "backup"          "Snapshots, schedules, encryption, object stores"
+    "restore"         "A cluster from a backup; a lost majority"
+    "maintenance"     "Members, defragmentation, upgrades, load tests"
+    "security"        "Users, roles, renewing certificates"
+    "kubernetes"      "Read, check and bring back Kubernetes objects"
+    "commands"        "Reference: all commands, and which one to choose"
+    "settings"        "Reference: variables, the config file, timeouts"
+    "causes"          "Reference: the IDs of `diagnose` and `kube check`"
+    "formats"         "Reference: exports, imports, backups, metrics"
+    "limits"          "Reference: versions, sizes, memory"
+    "measurements"    "Reference: speed and size"
 };
 
-pub fn names() -> impl Iterator<Item = &'static str> {
-    PAGES.iter().map(|(name, _)| *name)
+/// Further topics: the name, the page, and the headings of its sections, or none for the whole page. Hints and the
+/// scripts of users have these names, so none is removed.
+#[rustfmt::skip]
+const PARTS: &[(&str, &str, &[&str])] = &[
+    ("auth",              "security",        &[]),
+    ("backups",           "backup",          &[]),
+    ("bench",             "maintenance",     &["Load tests"]),
+    ("browse",            "keys",            &["Browse"]),
+    ("certificates",      "security",        &["Renew the certificates", "Replace the CA"]),
+    ("contexts",          "connecting",      &["Contexts"]),
+    ("continuous-backup", "backup",          &["Continuous backup"]),
+    ("diagnose",          "troubleshooting", &["The cluster is slow", "A member does not start"]),
+    ("diagnosis",         "troubleshooting", &["A certificate is refused", "Errors"]),
+    ("diff",              "import-export",   &["Compare"]),
+    ("drop-in",           "from-etcdctl",    &["Differences", "Replace etcdctl"]),
+    ("errors",            "troubleshooting", &["Errors"]),
+    ("etcdctl",           "from-etcdctl",    &[]),
+    ("etcdutl",           "from-etcdctl",    &["Replace etcdutl"]),
+    ("exit-codes",        "scripting",       &["Exit codes"]),
+    ("export",            "import-export",   &["Export", "Keep a prefix in Git"]),
+    ("health",            "monitoring",      &[]),
+    ("import",            "import-export",   &["Import", "Keep a prefix in Git"]),
+    ("locks",             "scripting",       &["Locks and elections", "Leases"]),
+    ("lost-majority",     "restore",         &["The majority is lost"]),
+    ("members",           "maintenance",     &["Add a member", "Replace a dead member"]),
+    ("mirror",            "import-export",   &["Mirror"]),
+    ("moving",            "import-export",   &["Move to another cluster"]),
+    ("object-stores",     "settings",        &["Object stores"]),
+    ("output",            "scripting",       &["Output", "Exit codes"]),
+    ("ping",              "connecting",      &["Test a connection"]),
+    ("recovery",          "undo",            &[]),
+    ("retries",           "scripting",       &["An unknown outcome"]),
+    ("rpcs",              "limits",          &["Servers"]),
+    ("scheduled-backups", "backup",          &["On a schedule", "Monitor backups"]),
+    ("space",             "troubleshooting", &["The database is full"]),
+    ("top",               "monitoring",      &["Watch the members live"]),
+    ("upgrades",          "maintenance",     &["Upgrade", "Downgrade"]),
+    ("watching",          "scripting",       &["Watch"]),
+    ("which-command",     "commands",        &["Which command"]),
+    ("windows",           "install",         &["Windows"]),
+];
+
+pub(super) fn names() -> impl Iterator<Item = &'static str> {
+    let pages = PAGES.iter().map(|page| page.name);
+    pages.chain(PARTS.iter().map(|(name, ..)| *name))
 }
 
-/// The page in Markdown.
-pub(super) fn page(name: &str) -> Option<&'static str> {
-    let page = PAGES.iter().find(|(known, _)| *known == name);
-    page.map(|(_, text)| *text)
+/// The text of a topic, in Markdown.
+pub(super) fn text(topic: &str) -> Option<String> {
+    let part = PARTS.iter().find(|(name, ..)| *name == topic);
+    let (name, headings) = part.map_or((topic, &[][..]), |&(_, page, headings)| (page, headings));
+    let page = PAGES.iter().find(|page| page.name == name)?.text;
+    if headings.is_empty() {
+        return Some(page.to_owned());
+    }
+    let sections = page.split("\n## ").filter(|section| {
+        let heading = section.lines().next().unwrap_or_default();
+        headings.contains(&heading)
+    });
+    let mut text = String::new();
+    for section in sections {
+        // The other sections are not shown, so links to them name the page.
+        text += &format!("## {}\n", section.replace("](#", &format!("]({name}.md#")));
+    }
+    Some(text + &format!("The whole page: `etcdtool help {name}`\n"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_part_has_its_sections() {
+        for (name, _, headings) in PARTS {
+            let text = text(name).unwrap();
+            for heading in *headings {
+                assert!(text.contains(&format!("## {heading}\n")), "{name}");
+            }
+        }
+    }
 }

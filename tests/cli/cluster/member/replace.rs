@@ -14,14 +14,13 @@ use crate::support::{
     signal, spawn, tool, versions, wait_for, words,
 };
 
-const PAGE: &str = include_str!("../../../../docs/members.md");
-
 /// A new member, started by the documented command.
 struct NewMember(Child);
 
 impl NewMember {
     fn start(version: &Version, folder: &Folder) -> Self {
-        let mut lines = PAGE.lines();
+        let page = crate::manual::page("maintenance");
+        let mut lines = page.lines();
         let line = lines
             .find(|line| line.starts_with("set -a; . ./m3.env; "))
             .unwrap();

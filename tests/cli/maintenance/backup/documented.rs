@@ -1,4 +1,4 @@
-//! The commands, units and manifests in the pages about backups work.
+//! The commands, units and manifests about backups in the manual and in examples/ work.
 
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
@@ -8,22 +8,16 @@ use super::SERVERS;
 use super::bucket::listed;
 use super::encrypted::Key;
 use crate::maintenance::snapshot::Folder;
+use crate::manual::{file, scripts, section};
 use crate::support::{
     Cluster, Finished, Program, Store, free_url, newest, offline_line, put, spawn, tool, wait_for,
 };
 
-const PAGE: &str = include_str!("../../../../docs/scheduled-backups.md");
-const STORY: &str = include_str!("../../../../docs/recovery.md");
 const DIRECTORY: &str = "/var/backups/etcd";
 
-/// The blocks of a language, with another directory for the backups.
-fn blocks(language: &str, folder: &Folder) -> Vec<String> {
-    let directory = folder.path("backups");
-    let start = format!("```{language}\n");
-    let blocks = PAGE.split(&start).skip(1);
-    let blocks = blocks.map(|rest| rest.split("\n```").next().unwrap());
-    let blocks = blocks.map(|it| it.replace(DIRECTORY, directory.to_str().unwrap()));
-    blocks.collect()
+/// The text with another directory for the backups.
+fn moved(text: &str, folder: &Folder) -> String {
+    text.replace(DIRECTORY, folder.path("backups").to_str().unwrap())
 }
 
 /// Runs a script with our program and a stand-in for `gcloud`, which stores its input in the folder.
@@ -39,6 +33,7 @@ fn shell(script: &str, folder: &Folder) -> Finished {
     let server = SERVERS.newest();
     let program = Program::new("sh", ["-euc", script]).at(server);
     program
+        .in_folder(&folder.path(""))
         .env("PATH", path)
         .env("STORED", folder.path("stored"))
         .run()
@@ -47,9 +42,9 @@ fn shell(script: &str, folder: &Folder) -> Finished {
 #[test]
 fn documented_commands_work() {
     let folder = Folder::new();
-    let scripts = blocks("sh", &folder);
-    assert_eq!(scripts.len(), 2);
-    for script in scripts {
+    let scripts = scripts(&moved(&crate::manual::page("backup"), &folder));
+    assert_eq!(scripts.len(), 6);
+    for script in scripts.into_iter().filter(|it| !it.contains("s3://")) {
         shell(&script, &folder).expect(0);
     }
     assert!(folder.path("stored").metadata().unwrap().len() > 0);
@@ -59,7 +54,7 @@ fn documented_commands_work() {
 fn documented_unit_creates_a_backup() {
     let folder = Folder::new();
     std::fs::create_dir(folder.path("backups")).unwrap();
-    let units = blocks("ini", &folder).join("\n");
+    let units = moved(&file("examples/etcd-backup.service"), &folder);
     let command = units
         .lines()
         .find_map(|line| line.strip_prefix("ExecStart=/usr/bin/"));
@@ -72,8 +67,8 @@ fn documented_unit_creates_a_backup() {
 #[ignore = "slow: MinIO"]
 fn documented_cron_job_uploads_an_encrypted_backup() {
     let minio = Store::minio();
-    let (folder, key) = (Folder::new(), Key::new());
-    let manifests = blocks("yaml", &folder).concat();
+    let key = Key::new();
+    let manifests = file("examples/backup-cronjob.yaml");
     assert!(
         !manifests.contains("mountPath: /etc/kubernetes/pki/etcd\n"),
         "the folder also has the key of the authority"
@@ -106,10 +101,15 @@ fn lost_machines_are_restored_with_one_command_and_one_key_file() {
     let folder = Folder::new();
     let ours = Path::new(env!("CARGO_BIN_EXE_etcdtool")).parent().unwrap();
     let path = format!("{}:{}", ours.display(), std::env::var("PATH").unwrap());
-    let (_, story) = STORY.split_once("## The machines are gone").unwrap();
-    let story = story.split("\n## ").next().unwrap();
-    let mut steps = story.split("```sh\n").skip(1).map(|rest| {
-        let script = rest.split("```").next().unwrap();
+    let [encrypt, upload, restore] = [
+        section("backup", "Encryption"),
+        section("backup", "Object stores"),
+        section("restore", "From a bucket or a directory of backups"),
+    ]
+    .map(|section| scripts(&section).remove(0));
+    // The variables are those of the store of the test.
+    let save = [encrypt.lines().next(), upload.lines().last()].map(Option::unwrap);
+    let mut steps = [save.join("\n"), restore].into_iter().map(|script| {
         let script = script.replace("s3://backups/etcd", "s3://backups/story");
         let program = Program::new("sh", ["-euc", &script.replace("/var/lib/etcd", "data")]);
         minio

@@ -406,7 +406,10 @@ fn first_format_is_restored() {
 #[test]
 #[ignore = "slow: MinIO"]
 fn documented_unit_and_deployment_follow() {
-    let page = include_str!("../../../../docs/continuous-backup.md");
+    let page = ["etcd-follow.service", "follow-deployment.yaml"];
+    let page = page
+        .map(|name| crate::manual::file(&format!("examples/{name}")))
+        .concat();
     let (it, key, minio) = (Followed::start(), Key::new(), Store::minio());
     let unit = page
         .lines()

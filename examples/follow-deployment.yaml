@@ -1,0 +1,49 @@
+# Backs up a kubeadm cluster continuously.
+# Replace VERSION and PUBLIC_KEY, and put the AWS_* variables into the Secret etcd-backup.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: etcd-follow
+  namespace: kube-system
+spec:
+  replicas: 1
+  selector:
+    matchLabels: {app: etcd-follow}
+  template:
+    metadata:
+      labels: {app: etcd-follow}
+    spec:
+      hostNetwork: true
+      nodeSelector:
+        node-role.kubernetes.io/control-plane: ""
+      tolerations:
+        - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
+      containers:
+        - name: follow
+          image: etcdtool:VERSION
+          args:
+            - backup
+            - follow
+            - s3://backups/etcd
+            - --compress
+            - --encrypt-to=PUBLIC_KEY
+            - --keep-hourly=24
+            - --keep-daily=7
+          envFrom:
+            - secretRef: {name: etcd-backup}
+          env:
+            - {name: ETCDTOOL_ENDPOINTS, value: "https://127.0.0.1:2379"}
+            - {name: ETCDTOOL_CACERT, value: /pki/ca.crt}
+            - {name: ETCDTOOL_CERT, value: /pki/client.crt}
+            - {name: ETCDTOOL_KEY, value: /pki/client.key}
+          securityContext:
+            runAsUser: 0
+          volumeMounts:
+            - {name: tmp, mountPath: /tmp}
+            # Not the whole directory, which has the key of the authority.
+            - {name: pki, mountPath: /pki/ca.crt, subPath: ca.crt, readOnly: true}
+            - {name: pki, mountPath: /pki/client.crt, subPath: healthcheck-client.crt, readOnly: true}
+            - {name: pki, mountPath: /pki/client.key, subPath: healthcheck-client.key, readOnly: true}
+      volumes:
+        - {name: tmp, emptyDir: {}}
+        - {name: pki, hostPath: {path: /etc/kubernetes/pki/etcd}}

@@ -1,0 +1,89 @@
+//! The examples of the README and of the pages about daily work.
+
+use super::{page, run_examples, scripts, section, shell};
+use crate::support::{Cluster, folder, installed, newest, offline, put, require_etcd, words};
+
+/// Each page on a new cluster, so that the revisions are those on the page.
+#[test]
+fn examples_print_the_documented_output() {
+    let undo = page("undo");
+    // recovery/stories.rs has the others.
+    let (undo, _) = undo.split_once("\n## From a backup\n").unwrap();
+    for text in [
+        &page("keys"),
+        &page("scripting"),
+        &page("import-export"),
+        undo,
+    ] {
+        run_examples(&Cluster::start(&newest(), 1, &[]), text);
+    }
+}
+
+#[test]
+fn commands_for_users_of_etcdctl_work_with_its_variables() {
+    require_etcd(&[3, 5]);
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let page = page("from-etcdctl");
+    run_examples(&cluster, &page);
+    let script = format!("set -ex; {} ./etcdctl get owner", scripts(&page).concat());
+    let folder = tempfile::tempdir().unwrap();
+    let shell = shell(folder.path(), &script).env("ETCDCTL_ENDPOINTS", cluster.endpoint_list());
+    let ran = shell.run().expect(0);
+    assert!(ran.stdout_text().ends_with("owner\nalice\n"), "{ran}");
+}
+
+#[test]
+fn first_command_for_each_symptom_answers_and_changes_nothing() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let revision = put(&cluster, "app/a", "1");
+    let folder = tempfile::tempdir().unwrap();
+    let message = "listen tcp 127.0.0.1:2380: bind: address already in use";
+    let line = serde_json::json!({"level": "fatal", "msg": "discovery failed", "error": message});
+    std::fs::write(folder.path().join("etcd.log"), format!("{line}\n")).unwrap();
+    let page = page("troubleshooting");
+    let (table, _) = page.split_once("\n## ").unwrap();
+    let commands = Vec::from_iter(table.lines().filter_map(|row| row.split('`').nth(1)));
+    assert!(commands.len() >= 10, "{commands:?}");
+    crate::support::in_parallel(&commands, |command| {
+        let ran = shell(folder.path(), command).at(&cluster).run();
+        // A verdict, or that there are no objects of Kubernetes.
+        let is_answer = matches!(ran.code, 0 | 6) && !ran.stdout_text().is_empty();
+        assert!(
+            is_answer || command.contains("kube") && ran.code == 4,
+            "{ran}"
+        );
+    });
+    assert_eq!(put(&cluster, "app/a", "2"), revision + 1);
+}
+
+#[test]
+fn first_command_for_a_refused_certificate_prints_an_error_of_the_page() {
+    let cluster = Cluster::start(&newest(), 1, &["--tls"]);
+    let section = section("troubleshooting", "A certificate is refused");
+    let line = section.split('`').nth(1).unwrap().strip_prefix("etcdtool ");
+    let ping = offline(words(line.unwrap())).env("ETCDTOOL_ENDPOINTS", cluster.endpoint_list());
+    let ping = ping.run();
+    let quote = "signed by an unknown authority";
+    assert!(section.contains(&format!("| `{quote}` |")));
+    assert!(ping.stdout_text().contains(quote), "{ping}");
+}
+
+/// On a cluster of the version that the text is about.
+#[test]
+#[ignore = "slow: older etcd"]
+fn commands_for_monitoring_and_upgrades_succeed() {
+    let folder = folder("runbooks");
+    for name in ["etcd.service", "etcd.yaml"] {
+        std::fs::write(folder.join(name), "--name=m1\n").unwrap();
+    }
+    for (text, minor) in [
+        (page("monitoring"), 7),
+        (section("maintenance", "Compact and defragment"), 7),
+        (section("maintenance", "Upgrade"), 6),
+    ] {
+        let cluster = Cluster::start(&installed(&[3, minor]), 1, &[]);
+        let script = format!("exec 2>&1; set -ex; {}", scripts(&text).concat());
+        assert!(script.lines().count() > 1);
+        shell(&folder, &script).at(&cluster).run().expect(0);
+    }
+}

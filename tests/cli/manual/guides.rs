@@ -1,0 +1,241 @@
+//! Carries out the numbered steps for certificates, for a move to another cluster, and for a restore.
+
+use std::fs;
+use std::path::Path;
+
+use super::{page, scripts, section};
+use crate::support::{
+    Authority, Cluster, Members, Program, count_keys, installed, newest, put, run, stdout_of,
+    wait_for, words, write_keys,
+};
+
+fn steps(page: &str, heading: &str) -> Vec<String> {
+    scripts(&section(page, heading))
+}
+
+/// A shell that finds the program in `PATH`, and stops at the first error. Loops of a page end with the time limit.
+fn shell(script: &str, folder: &Path) -> Program {
+    let ours = Path::new(env!("CARGO_BIN_EXE_etcdtool")).parent().unwrap();
+    let path = format!("{}:{}", ours.display(), std::env::var("PATH").unwrap());
+    let program = Program::new("timeout", ["120", "sh", "-euc", script]);
+    program.env("PATH", path).in_folder(folder)
+}
+
+/// Three members with TLS between them and for clients. The folder of the members is that of the CA.
+struct TlsCluster(Members);
+
+impl TlsCluster {
+    fn sh(&self, script: &str) -> Program {
+        shell(script, self.0.folder())
+            .env("ETCDTOOL_ENDPOINTS", self.0.client_urls.join(","))
+            .env("ETCDTOOL_CACERT", "trusted.pem")
+            .env("ETCDTOOL_CERT", "client.pem")
+            .env("ETCDTOOL_KEY", "client-key.pem")
+    }
+
+    /// The member's `/etc/etcd/tls`.
+    fn tls_folder(&self, place: usize) -> String {
+        format!("{}/tls{place}", self.0.folder().display())
+    }
+
+    fn start(&mut self, place: usize) {
+        let folder = self.tls_folder(place);
+        let flags = ["--", "--peer-"].map(|prefix| {
+            [
+                format!("{prefix}cert-file={folder}/member.pem"),
+                format!("{prefix}key-file={folder}/member-key.pem"),
+                format!("{prefix}trusted-ca-file={folder}/trusted.pem"),
+                format!("{prefix}client-cert-auth"),
+            ]
+        });
+        let flags = Vec::from_iter(flags.iter().flatten().map(String::as_str));
+        self.0.start_one(place, &newest(), &flags);
+    }
+
+    fn carry_out<'a>(&mut self, steps: impl IntoIterator<Item = &'a String>) {
+        for step in steps {
+            if !step.starts_with("# on each member") {
+                self.sh(step).run().expect(0);
+                continue;
+            }
+            for place in 0..3 {
+                let step = step.replace("cp m1", &format!("cp m{}", place + 1));
+                let step = step.replace("/etc/etcd/tls", &self.tls_folder(place));
+                for (number, part) in step.split("systemctl restart etcd\n").enumerate() {
+                    if number > 0 {
+                        self.0.stop(place);
+                        // The other two have a quorum, whatever their certificates are.
+                        wait_for("a write", || self.sh("etcdtool put k v").run().code == 0);
+                        self.start(place);
+                    }
+                    self.sh(part).run().expect(0);
+                }
+            }
+        }
+    }
+
+    /// The certificates that the members send.
+    fn certificates(&self) -> Vec<serde_json::Value> {
+        let pinged = self.sh("etcdtool ping -o json").run().expect(0).json();
+        let endpoints = pinged["endpoints"].as_array().unwrap().iter();
+        endpoints.map(|it| it["tls"]["chain"][0].clone()).collect()
+    }
+}
+
+#[test]
+#[ignore = "slow: many cases"]
+fn certificates_and_their_ca_are_rotated_as_documented() {
+    let (renew, replace) = (
+        steps("security", "Renew the certificates"),
+        steps("security", "Replace the CA"),
+    );
+    assert_eq!((renew.len(), replace.len()), (4, 3));
+    let mut members = Members::planned(3);
+    for url in members.client_urls.iter_mut().chain(&mut members.peer_urls) {
+        *url = url.replace("http:", "https:");
+    }
+    Authority::new(members.folder(), "first CA");
+    let mut cluster = TlsCluster(members);
+    let setup = "for to in tls0 tls1 tls2 .; do mkdir -p $to; cp ca.pem $to/trusted.pem; done";
+    cluster.sh(setup).run().expect(0);
+    // These certificates expire sooner than those of the page.
+    let first = Vec::from_iter(
+        renew[..3]
+            .iter()
+            .map(|it| it.replace("-days 365", "-days 40")),
+    );
+    cluster.carry_out(&first);
+    (0..3).for_each(|place| cluster.start(place));
+    wait_for("the cluster", || {
+        cluster.sh("etcdtool ping --cluster").run().code == 0
+    });
+
+    cluster.carry_out(&renew);
+    for certificate in cluster.certificates() {
+        assert!(
+            certificate["days_left"].as_i64() > Some(360),
+            "{certificate}"
+        );
+    }
+
+    for name in ["client.pem", "client-key.pem"] {
+        let folder = cluster.0.folder();
+        fs::copy(folder.join(name), folder.join(format!("old-{name}"))).unwrap();
+    }
+    let old_client = "etcdtool get k --cert old-client.pem --key old-client-key.pem";
+    cluster.carry_out(&replace[..2]);
+    assert_ne!(
+        cluster.sh(&replace[2]).run().code,
+        0,
+        "the old CA is still needed"
+    );
+    cluster.carry_out(&renew);
+    cluster.sh(old_client).run().expect(0);
+    cluster.carry_out([&replace[2], &replace[1]]);
+    cluster
+        .sh("etcdtool put k new --cacert ca.pem")
+        .run()
+        .expect(0);
+    let refused = cluster.sh(old_client).run().expect(3);
+    assert!(refused.stderr_text().contains("certificate"), "{refused}");
+}
+
+#[test]
+#[ignore = "slow: older etcd"]
+fn keys_are_moved_to_another_cluster_as_documented() {
+    let steps = steps("import-export", "Move to another cluster");
+    assert_eq!(steps.len(), 8);
+    let [old, new] = [installed(&[3, 5]), newest()].map(|it| Cluster::start(&it, 1, &[]));
+    let folder = tempfile::tempdir().unwrap();
+    let carry_out = |steps: &[String]| {
+        let script = steps.concat().replace("old:2379", &old.endpoints[0]);
+        shell(
+            &script.replace("new:2379", &new.endpoints[0]),
+            folder.path(),
+        )
+        .run()
+    };
+    write_keys(
+        &old,
+        (0..300).map(|key| format!("app/{key}").into_bytes()),
+        b"v",
+    );
+    put(&old, "unrelated", "old");
+    put(&new, "unrelated", "new");
+    carry_out(&steps[..2]).expect(0);
+    for line in [
+        "put app/1 changed",
+        "del app/2",
+        "put app/leased v --ttl 10h",
+    ] {
+        run(&old, line).expect(0);
+    }
+    carry_out(&steps[5..6]).expect(5);
+    carry_out(&steps[2..]).expect(0);
+    assert_eq!(count_keys(&new, "app/"), 300);
+    assert_eq!(count_keys(&new, "__etcdtool/"), 0);
+    assert_eq!(stdout_of(&new, "get app/1 --raw"), "changed");
+    assert_eq!(stdout_of(&new, "get unrelated --raw"), "new");
+    assert!(stdout_of(&new, "lease timetolive app/leased").contains("TTL(3600s)"));
+    // The first step finds that the prefix is in use.
+    carry_out(&steps[..1]).expect(5);
+}
+
+#[test]
+fn users_are_moved_to_another_cluster_as_documented() {
+    let steps = steps("security", "Move users to another cluster");
+    let version = crate::support::newest_since(&[3, 5]);
+    let [old, new] = [(); 2].map(|()| Cluster::start(&version, 1, &[]));
+    let folder = tempfile::tempdir().unwrap();
+    // The example of the manual.
+    let page = page("security");
+    let (_, example) = page.split_once("```yaml\n").unwrap();
+    let example = example.split("```").next().unwrap();
+    fs::write(folder.path().join("auth.yaml"), example).unwrap();
+    let script = "mkdir secrets; echo pw > secrets/alice.txt
+        ROOT_PASSWORD=pw etcdtool --endpoints old:2379 auth apply auth.yaml\n";
+    let script = (script.to_owned() + &steps.concat()).replace("old:2379", &old.endpoints[0]);
+    let script = script.replace("new:2379", &new.endpoints[0]);
+    shell(&script, folder.path()).run().expect(0);
+    run(&new, "auth enable").expect(0);
+    run(&new, "put shop/cart 1 --user alice:pw").expect(0);
+    run(&new, "put motd 1 --user alice:pw").expect(7);
+}
+
+/// Each member has a directory of its own as its machine.
+#[test]
+fn three_members_are_restored_as_documented() {
+    let [check, stop, print, verify] = &steps("restore", "Three members")[..] else {
+        panic!("the section has other steps");
+    };
+    let mut members = Members::start(&newest(), 3, &[]);
+    let folder = members.folder().to_owned();
+    for line in ["put k saved", "snapshot save backup.db", "put k later"] {
+        members.tool(words(line)).in_folder(&folder).run().expect(0);
+    }
+    shell(check, &folder).run().expect(0);
+    let mut print = print.clone();
+    for place in 0..3 {
+        members.stop(place);
+        let stop = stop.replace("systemctl stop etcd", "true");
+        let stop = stop.replace("/var/lib/etcd", &format!("m{}", place + 1));
+        shell(&stop, &folder).run().expect(0);
+        let url = format!("http://10.0.0.{}:2380", place + 1);
+        print = print.replace(&url, &members.peer_urls[place]);
+    }
+    let printed = shell(&print, &folder).run().expect(0);
+    let restores = printed.stdout_text().lines();
+    let restores = restores.filter(|line| line.starts_with("etcdtool snapshot restore"));
+    for (place, restore) in restores.enumerate() {
+        let restore = restore.replace("/var/lib/etcd", &format!("m{}", place + 1));
+        shell(&restore, &folder).run().expect(0);
+    }
+    (0..3).for_each(|place| members.start_one(place, &newest(), &[]));
+    // Older versions of etcd cause a warning.
+    let verify = verify.replace("health", "health --fail-on critical");
+    let verify = shell(&format!("{verify} etcdtool get k"), &folder);
+    let verified = verify
+        .env("ETCDTOOL_ENDPOINTS", members.client_urls.join(","))
+        .run();
+    assert!(verified.expect(0).stdout_text().ends_with("k\nsaved\n"));
+}

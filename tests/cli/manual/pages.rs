@@ -1,0 +1,104 @@
+//! The links and commands in the pages exist.
+
+use std::fs;
+use std::path::Path;
+
+use regex::Regex;
+
+use super::{file, page};
+use crate::local::flags::is_accepted;
+
+fn root() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+}
+
+/// The paths of the Markdown files in a directory of the repository.
+fn files_in(directory: &str) -> Vec<String> {
+    let entries = fs::read_dir(root().join(directory)).unwrap();
+    let names = entries.map(|it| it.unwrap().file_name().into_string().unwrap());
+    let names = names.filter(|name| name.ends_with(".md"));
+    names.map(|name| format!("{directory}/{name}")).collect()
+}
+
+fn anchor(heading: &str) -> String {
+    let kept = heading
+        .chars()
+        .filter(|it| it.is_alphanumeric() || " -".contains(*it));
+    String::from_iter(kept)
+        .trim()
+        .to_lowercase()
+        .replace(' ', "-")
+}
+
+#[test]
+fn links_lead_to_files_and_headings() {
+    let link = Regex::new(r"\]\(([^):#]*)(?:#([^)]*))?\)").unwrap();
+    let mut wrong = Vec::new();
+    for path in [files_in("."), files_in("docs")].concat() {
+        for found in link.captures_iter(&file(&path)) {
+            let target = match &found[1] {
+                "" => root().join(&path),
+                name => root().join(&path).parent().unwrap().join(name),
+            };
+            let has_heading = found.get(2).is_none_or(|wanted| {
+                let text = fs::read_to_string(&target).unwrap_or_default();
+                let mut headings = text.lines().filter(|line| line.starts_with('#'));
+                headings.any(|it| anchor(it) == wanted.as_str())
+            });
+            if !target.exists() || !has_heading {
+                wrong.push(format!("{path}: {}", &found[0]));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+/// Also those that no test runs.
+#[test]
+fn commands_in_the_pages_are_accepted() {
+    // Up to the end of the code, a comment, or an operator of the shell.
+    let command = Regex::new(r"(?m)(?:^ *|[`(]|[$|&] )etcdtool ([^`|<>#&\n)]+)").unwrap();
+    // What the shell would replace by one word.
+    let word = Regex::new(r#""\$\([^)]*\)"|"\$\w+"|'[^'\n]*'"#).unwrap();
+    let (mut count, mut wrong) = (0, Vec::new());
+    for path in [files_in("docs"), vec!["README.md".into()]].concat() {
+        let text = file(&path).replace("\\\n", " ");
+        for found in command.captures_iter(&text) {
+            let line = &found[1];
+            // Prose, placeholders, and arguments that only a shell can split.
+            let is_prose = found[0].trim_start().starts_with("etcdtool") && line.contains(". ");
+            let has_placeholder = line.contains("COMMAND") || line.contains("TOPIC");
+            if is_prose || has_placeholder || line.contains('$') || word.is_match(line) {
+                continue;
+            }
+            count += 1;
+            if !is_accepted(line) {
+                wrong.push(format!("{path}: {line}"));
+            }
+        }
+    }
+    assert!(wrong.is_empty() && count > 150, "{count}: {wrong:#?}");
+}
+
+#[test]
+fn each_cause_in_the_manual_is_in_the_code_and_each_recorded_one_in_the_manual() {
+    let page = page("causes");
+    let (causes, _) = page.split_once("## Problems of kube check").unwrap();
+    let cells = causes.lines().filter_map(|row| row.strip_prefix("| `"));
+    let cells = cells.filter_map(|row| row.split("` |").next());
+    let listed = Vec::from_iter(cells.flat_map(|cell| cell.split("`, `")));
+    let mut code = String::new();
+    for path in crate::architecture::sources(&root().join("src")) {
+        code += &fs::read_to_string(path).unwrap();
+    }
+    for id in &listed {
+        assert!(code.contains(&format!("\"{id}\"")), "{id}");
+    }
+    let recorded = Regex::new(r#"(?:&\[|, )"([a-z-]+) m\d""#).unwrap();
+    let tests = file("src/cluster/causes/tests.rs");
+    let recorded = Vec::from_iter(recorded.captures_iter(&tests));
+    assert!(recorded.len() > 30);
+    for found in recorded {
+        assert!(listed.contains(&&found[1]), "{}", &found[1]);
+    }
+}

@@ -13,7 +13,6 @@ mod judging;
 mod reading;
 mod restoring;
 
-use std::path::Path;
 
 use serde_json::{Value, json};
 

@@ -239,3 +239,23 @@ fn three_members_are_restored_as_documented() {
         .run();
     assert!(verified.expect(0).stdout_text().ends_with("k\nsaved\n"));
 }
+
+#[test]
+fn one_member_is_restored_as_documented_and_only_once() {
+    let mut members = Members::start(&newest(), 1, &[]);
+    let folder = members.folder().to_owned();
+    for line in ["put k saved", "snapshot save backup.db", "put k later"] {
+        members.tool(words(line)).in_folder(&folder).run().expect(0);
+    }
+    members.stop(0);
+    let script = steps("restore", "One member").concat();
+    let script = script.replace("systemctl stop etcd", "true");
+    let script = script.replace("http://10.0.0.1:2380", &members.peer_urls[0]);
+    let script = script.replace("/var/lib/etcd", "m1");
+    shell(&script, &folder).run().expect(0);
+    // A second run would replace the copy of the old data.
+    shell(&script, &folder).run().expect(1);
+    members.start_one(0, &newest(), &[]);
+    let get = members.tool(words("get k --raw --wait-for-server 1m"));
+    assert_eq!(get.run().expect(0).stdout_text(), "saved");
+}

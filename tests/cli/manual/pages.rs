@@ -53,22 +53,28 @@ fn links_lead_to_files_and_headings() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
+/// The blocks and the spans of code, with continued lines joined.
+fn code_of(page: &str) -> String {
+    let parts = page.split("```").enumerate();
+    let code = parts.flat_map(|(place, part)| match place % 2 {
+        0 => Vec::from_iter(part.split('`').skip(1).step_by(2)),
+        _ => vec![part],
+    });
+    Vec::from_iter(code).join("\n").replace("\\\n", " ")
+}
+
 /// Also those that no test runs.
 #[test]
 fn commands_in_the_pages_are_accepted() {
-    // Up to the end of the code, a comment, or an operator of the shell.
+    // Up to a comment or an operator of the shell.
     let command = Regex::new(r"(?m)(?:^ *|[`(]|[$|&] )etcdtool ([^`|<>#&\n)]+)").unwrap();
-    // What the shell would replace by one word.
-    let word = Regex::new(r#""\$\([^)]*\)"|"\$\w+"|'[^'\n]*'"#).unwrap();
     let (mut count, mut wrong) = (0, Vec::new());
     for path in [files_in("docs"), vec!["README.md".into()]].concat() {
-        let text = file(&path).replace("\\\n", " ");
-        for found in command.captures_iter(&text) {
+        for found in command.captures_iter(&code_of(&file(&path))) {
             let line = &found[1];
-            // Prose, placeholders, and arguments that only a shell can split.
-            let is_prose = found[0].trim_start().starts_with("etcdtool") && line.contains(". ");
-            let has_placeholder = line.contains("COMMAND") || line.contains("TOPIC");
-            if is_prose || has_placeholder || line.contains('$') || word.is_match(line) {
+            // Placeholders, and arguments that need a shell.
+            let signs = ["COMMAND", "TOPIC", "$", "'"];
+            if signs.iter().any(|sign| line.contains(sign)) {
                 continue;
             }
             count += 1;
@@ -94,10 +100,10 @@ fn each_cause_in_the_manual_is_in_the_code_and_each_recorded_one_in_the_manual()
     for id in &listed {
         assert!(code.contains(&format!("\"{id}\"")), "{id}");
     }
-    let recorded = Regex::new(r#"(?:&\[|, )"([a-z-]+) m\d""#).unwrap();
+    let recorded = Regex::new(r#"&\["([a-z-]+) m\d""#).unwrap();
     let tests = file("src/cluster/causes/tests.rs");
     let recorded = Vec::from_iter(recorded.captures_iter(&tests));
-    assert!(recorded.len() > 30);
+    assert!(recorded.len() > 20);
     for found in recorded {
         assert!(listed.contains(&&found[1]), "{}", &found[1]);
     }

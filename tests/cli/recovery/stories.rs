@@ -52,15 +52,11 @@ fn shell(members: &Members, command: &str) -> String {
 }
 
 /// Runs a block. A `console` block must print what it shows, except for the numbers. Returns the last output.
-fn carry_out(members: &mut Members, block: &str) -> String {
+fn carry_out(members: &Members, block: &str) -> String {
     let mut output = String::new();
     if let Some(commands) = block.strip_prefix("sh\n") {
         for command in commands.lines() {
-            match command {
-                "systemctl stop etcd" => members.stop(0),
-                "systemctl start etcd" => members.start_one(0, &newest(), &[]),
-                _ => output = shell(members, command),
-            }
+            output = shell(members, command);
         }
     }
     for step in block.split("\n$ ").skip(1) {
@@ -76,36 +72,39 @@ fn carry_out(members: &mut Members, block: &str) -> String {
 fn last_nights_backup_and_the_log_bring_back_the_cluster() {
     let mut members = after_the_mistake();
     run(&members, "snapshot save flushed.db");
-    let [find, replay, undelete, restore] = blocks("Replay up to the mistake")[..] else {
+    let [find, replay, undelete] = blocks("Replay up to the mistake")[..] else {
         panic!("the story has other blocks");
     };
-    let history = carry_out(&mut members, find);
+    let history = carry_out(&members, find);
     let deletion = history.lines().find_map(|line| line.split_once(DELETION));
     let before = deletion.unwrap().0.parse::<u64>().unwrap() - 1;
     carry_out(
-        &mut members,
+        &members,
         &replay.replace(BEFORE_DELETION, &before.to_string()),
     );
     let at_1402 = "app/color\nblue\napp/size\nlarge\nearlier\nvalue\n";
-    carry_out(&mut members, undelete);
+    carry_out(&members, undelete);
     assert_eq!(
         run(&members, "get '' --prefix"),
         format!("{at_1402}later\nvalue\n")
     );
-    carry_out(&mut members, restore);
+    members.stop(0);
+    let restore = "etcdtool snapshot restore 1402.db --data-dir m1 --bump-revision 1000000000";
+    shell(&members, &format!("mv m1 m1.old && {restore}"));
+    members.start_one(0, &newest(), &[]);
     assert_eq!(run(&members, "get '' --prefix"), at_1402);
 }
 
 #[test]
 fn the_log_alone_brings_back_the_keys() {
-    let mut members = after_the_mistake();
+    let members = after_the_mistake();
     run(&members, "compaction --latest --physical");
     members
         .tool(words("undelete app/ --prefix"))
         .run()
         .expect(4);
     for block in blocks("From the write-ahead log") {
-        carry_out(&mut members, block);
+        carry_out(&members, block);
     }
     assert_eq!(
         run(&members, "get app/ --prefix"),

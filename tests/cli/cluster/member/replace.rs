@@ -22,7 +22,7 @@ impl NewMember {
         let page = crate::manual::page("maintenance");
         let mut lines = page.lines();
         let line = lines
-            .find(|line| line.starts_with("set -a; . ./m3.env; "))
+            .find(|line| line.starts_with("set -a; . ./m3.env && "))
             .unwrap();
         let data_dir = folder.path("data");
         let line = line.replace("/var/lib/etcd", data_dir.to_str().unwrap());

@@ -137,6 +137,7 @@ struct Inner {
     causes: Vec<Cause>,
     server_error: Option<ServerError>,
     is_unconnected: bool,
+    is_declined: bool,
     hint: Option<String>,
     /// What etcdctl prints and exits with, if that differs from `message` and 1.
     etcdctl_message: Option<String>,
@@ -154,6 +155,7 @@ impl Error {
             causes: Vec::new(),
             server_error: None,
             is_unconnected: false,
+            is_declined: false,
             hint: None,
             etcdctl_message: None,
             etcdctl_code: exit::etcdctl::ERROR,
@@ -168,6 +170,17 @@ impl Error {
 
     pub fn failed(message: impl Into<String>) -> Self {
         Self::new(Kind::Failed, message)
+    }
+
+    /// The user has declined a question that came before any change.
+    pub fn declined(message: impl Into<String>) -> Self {
+        let mut error = Self::new(Kind::ConditionNotMet, message);
+        error.0.is_declined = true;
+        error
+    }
+
+    pub fn is_declined(&self) -> bool {
+        self.0.is_declined
     }
 
     /// An exit code without a message: the answer has been printed already.

@@ -18,6 +18,7 @@ mod reporter;
 pub mod runtime;
 mod server_error;
 pub mod time;
+pub mod wrap;
 
 pub use nearest::nearest;
 pub use outcome::Outcome;

@@ -1,12 +1,15 @@
 //! Messages on stderr other than errors: warnings, status, and details with `-v`.
 
+use std::borrow::Cow;
 use std::io::{self, LineWriter, Write};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use indicatif::WeakProgressBar;
+use terminal_size::{Width, terminal_size_of};
 
 use super::printable::without_controls;
+use super::wrap::wrap_message;
 use super::{Progress, Unit, printable};
 use crate::base::mode::Mode;
 
@@ -96,6 +99,13 @@ impl Reporter {
         }
     }
 
+    /// Like [`Reporter::status`] for a shell step or quoted output, which is never wrapped.
+    pub fn status_verbatim(&self, message: &str) {
+        if self.shows_status() {
+            self.verbatim(message);
+        }
+    }
+
     pub fn shows_status(&self) -> bool {
         !self.quiet && !self.structured
     }
@@ -119,10 +129,14 @@ impl Reporter {
     /// Prints a warning of lost data or lost access, even with `--quiet`.
     pub fn warn_always(&self, message: &str) {
         self.keep(message);
-        self.write_labelled("warning", message);
+        if self.structured {
+            self.write_labelled("warning", message);
+        } else {
+            self.line(&format!("warning: {message}"));
+        }
     }
 
-    /// Prints `LABEL: TEXT` in every format, unless `--quiet` forbids it.
+    /// Prints `LABEL: TEXT` in every format, unless `--quiet` forbids it. The text is a command or names, and is never wrapped.
     pub fn labelled(&self, label: &str, text: &str) {
         if !self.quiet {
             self.write_labelled(label, text);
@@ -131,9 +145,9 @@ impl Reporter {
 
     fn write_labelled(&self, label: &str, text: &str) {
         if self.structured {
-            self.line(&serde_json::json!({ label: text }).to_string());
+            self.verbatim(&serde_json::json!({ label: text }).to_string());
         } else {
-            self.line(&format!("{label}: {text}"));
+            self.verbatim(&format!("{label}: {text}"));
         }
     }
 
@@ -159,29 +173,52 @@ impl Reporter {
 
     pub fn detail(&self, message: &str) {
         if self.verbose > 0 {
-            self.line(&format!("{}: {message}", self.program));
+            self.verbatim(&format!("{}: {message}", self.program));
         }
     }
 
-    /// Prints a line even with `--quiet`. Control characters are escaped on a terminal, since keys
-    /// and names may contain them; etcdctl does not escape them.
+    /// Prints a line even with `--quiet`. On a terminal it is wrapped, and control characters are escaped, since keys
+    /// and names may contain them; etcdctl does neither.
     pub fn line(&self, message: &str) {
         self.prompt(&format!("{message}\n"));
     }
 
+    /// Like [`Reporter::line`] for keys, JSON and shell steps, which are never wrapped.
+    pub fn verbatim(&self, line: &str) {
+        self.text(&self.escaped(&format!("{line}\n")));
+    }
+
     /// Like [`Reporter::line`], but the cursor stays behind the text.
     pub fn prompt(&self, text: &str) {
-        if self.terminal && self.program == Mode::Native.program() {
-            self.text(&without_controls(text.as_bytes()))
+        self.text(&self.wrapped(&self.escaped(text)));
+    }
+
+    /// Whether stderr is a terminal, and the messages need not be those of etcdctl.
+    pub fn is_for_people(&self) -> bool {
+        self.terminal && self.program == Mode::Native.program()
+    }
+
+    fn escaped<'a>(&self, text: &'a str) -> Cow<'a, str> {
+        if self.is_for_people() {
+            without_controls(text.as_bytes())
         } else {
-            self.text(text)
+            text.into()
+        }
+    }
+
+    /// The message in lines that fit the terminal.
+    pub fn wrapped(&self, message: &str) -> String {
+        let size = self.is_for_people().then(|| terminal_size_of(io::stderr()));
+        match size.flatten() {
+            Some((Width(width), _)) => wrap_message(message, width.into()),
+            None => message.to_owned(),
         }
     }
 
     /// Lists the first of `total` keys before a question about all of them.
     pub fn some_keys<'a>(&self, keys: impl IntoIterator<Item = &'a [u8]>, total: usize) {
         for key in keys.into_iter().take(MAX_LISTED_KEYS) {
-            self.line(&format!("  {}", printable(key)));
+            self.verbatim(&format!("  {}", printable(key)));
         }
         if total > MAX_LISTED_KEYS {
             self.line(&format!("  … and {} more", total - MAX_LISTED_KEYS));

@@ -52,7 +52,8 @@ pub fn run(mut process: Process) -> u8 {
             show_text(process.stdout, &text)
         }
         Parsed::Wrong(error) => {
-            let reporter = Reporter::new(process.stderr, mode.program(), false, 0);
+            let reporter = Reporter::new(process.stderr, mode.program(), false, 0)
+                .on_terminal(process.terminals.stderr);
             warn_of_name(resembled, style, &reporter);
             finish(Err(error), mode, style, &reporter)
         }
@@ -105,7 +106,8 @@ fn resolve_and_run(
         Ok(settings) => settings,
         Err(error) => {
             let error = cli::with_connection(error, &cli.options);
-            let reporter = Reporter::new(process.stderr, mode.program(), false, 0);
+            let reporter = Reporter::new(process.stderr, mode.program(), false, 0)
+                .on_terminal(terminals.stderr);
             warn_of_name(resembled, style, &reporter);
             return finish(Err(error), mode, style, &reporter);
         }
@@ -238,7 +240,7 @@ fn settings(cli: &Cli, mode: Mode, environment: &Environment) -> Result<Settings
 
 fn print_warnings(settings: &Settings, reporter: &Reporter) {
     for line in settings.debug_lines() {
-        reporter.line(&line);
+        reporter.verbatim(&line);
     }
     for warning in &settings.warnings {
         reporter.warn(warning);

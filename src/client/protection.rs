@@ -65,7 +65,10 @@ impl Protection {
                 "that is not the context's name, {}: nothing was changed",
                 self.context
             );
-            return Err(Error::new(Kind::ConditionNotMet, message));
+            return Err(match typed.trim() {
+                "" => Error::declined(message),
+                _ => Error::new(Kind::ConditionNotMet, message),
+            });
         }
         let _ = self.since.set(Instant::now());
         Ok(())

@@ -7,6 +7,7 @@
 
 pub mod diff;
 pub(crate) mod done;
+mod durations;
 pub(crate) mod etcdctl;
 mod format;
 mod header;
@@ -23,9 +24,11 @@ use serde::Serializer;
 use crate::base::golang::humanize;
 
 pub use self::done::{DoneOutput, DoneTextOutput};
+pub(crate) use self::durations::{human_duration, with_human_durations};
 pub use self::format::*;
 pub use self::header::Header;
 pub use self::strings::{FilePath, Id, LeaseId};
+pub(crate) use crate::base::wrap::wrap;
 pub(crate) use crate::base::{go_duration, readable_duration};
 
 /// A size with a unit, for example `2.1 GB`.
@@ -36,19 +39,4 @@ pub(crate) fn readable_size(bytes: u64) -> String {
 /// Writes a duration as a number of seconds.
 pub(crate) fn seconds<S: Serializer>(took: &Duration, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_f64(took.as_secs_f64())
-}
-
-/// Breaks the text into lines of at most `width` characters. Longer words stay whole.
-pub(crate) fn wrap(text: &str, width: usize) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
-        match lines.last_mut() {
-            Some(line) if line.chars().count() + 1 + word.chars().count() <= width => {
-                *line += " ";
-                *line += word;
-            }
-            _ => lines.push(word.to_owned()),
-        }
-    }
-    lines
 }

@@ -38,7 +38,7 @@ pub(crate) fn write_table(
     total: Option<&KeySizes>,
     with_written: bool,
 ) -> io::Result<()> {
-    writeln!(out, "{}", heading(with_written.then_some("WRITTEN")))?;
+    out.heading(&heading(with_written.then_some("WRITTEN")))?;
     let rows = prefixes.iter().map(|Prefix { name, sizes }| {
         let note = if name.is_empty() {
             "keys without /"

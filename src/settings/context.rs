@@ -309,8 +309,7 @@ impl Context {
         if matches!(answer.as_str(), "y" | "yes") {
             return Ok(());
         }
-        let message = "not confirmed: nothing was changed";
-        Err(Error::new(Kind::ConditionNotMet, message))
+        Err(Error::declined("not confirmed: nothing was changed"))
     }
 
     fn lock_stdin(&self) -> std::sync::MutexGuard<'_, Stdin> {

@@ -49,7 +49,7 @@ fn tables_fit_the_terminal_and_never_split_names_or_urls() {
 fn terminals_show_members_by_name() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     for (line, expected) in [
-        ("ping", "ENDPOINT ┆ ok "),
+        ("ping", "ENDPOINT ok "),
         ("ping", " m1 at http://"),
         ("endpoint status", " m1 "),
         ("defrag", ", m1, "),

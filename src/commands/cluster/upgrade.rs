@@ -1,6 +1,6 @@
 //! `upgrade check`: whether a cluster can be upgraded to the next minor version, and how.
 
-use std::io::{self, Write};
+use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -214,12 +214,12 @@ impl Output for UpgradeCheckOutput {
     }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        writeln!(out, "{}", self.headline())?;
+        out.sentence(&self.headline())?;
         for finding in &self.findings {
-            writeln!(out, "{}", finding.line())?;
+            out.sentence(&finding.line())?;
         }
         for (number, step) in (1..).zip(&self.steps) {
-            writeln!(out, "{number}. {}: `{}`", step.action, step.command)?;
+            out.sentence(&format!("{number}. {}: `{}`", step.action, step.command))?;
         }
         Ok(())
     }

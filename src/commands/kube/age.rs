@@ -1,7 +1,14 @@
-//! Ages as kubectl shows them.
+//! The ages of objects.
+
+use crate::output::{Cell, human_duration};
+
+/// A pipe gets the form of kubectl.
+pub(super) fn age(seconds: i64) -> Cell {
+    Cell::from(kubectl_age(seconds)).on_terminal(human_duration(seconds.max(0)))
+}
 
 /// Two units for young objects, then one: `90s`, `5m30s`, `3h20m`, `4d`.
-pub(super) fn age(seconds: i64) -> String {
+fn kubectl_age(seconds: i64) -> String {
     const MINUTE: i64 = 60;
     const HOUR: i64 = 60 * MINUTE;
     const DAY: i64 = 24 * HOUR;
@@ -27,7 +34,7 @@ pub(super) fn age(seconds: i64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::age;
+    use super::kubectl_age;
 
     #[test]
     fn ages_have_the_units_of_kubectl() {
@@ -42,7 +49,7 @@ mod tests {
             (86_400 * 400, "400d"),
             (86_400 * 1000, "2y270d"),
         ] {
-            assert_eq!(age(seconds), text);
+            assert_eq!(kubectl_age(seconds), text);
         }
     }
 }

@@ -188,7 +188,7 @@ fn report(groups: &BTreeMap<GroupName, Group>, rewrite: Option<&str>, cx: &Conte
         reporter.status(&printable(line.as_bytes()));
     }
     if let Some(command) = rewrite {
-        reporter.status(&format!(
+        reporter.status_verbatim(&format!(
             "to encrypt all of them with the current key: {command}"
         ));
     }

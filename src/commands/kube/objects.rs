@@ -66,7 +66,7 @@ impl List for KubeGetOutput {
         let table = table!(items, |item| {
             "NAMESPACE" => item.name.namespace.as_deref().unwrap_or_default(),
             "NAME" => item.name,
-            "AGE" => metadata_time(item.json, "creationTimestamp").map(|created| age(now - created)).unwrap_or_default(),
+            "AGE" => metadata_time(item.json, "creationTimestamp").map_or_else(|| "".into(), |created| age(now - created)),
             "SIZE" => readable_size(item.size as u64),
             "REVISION" => item.revision,
         });

@@ -15,7 +15,9 @@ use crate::client::lease::hex_id;
 use crate::output::etcdctl::json::{self, Always, GoValue, go_structs};
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::Key;
-use crate::output::{Auto, Header, LeaseId, List, ListPart, Output, Table, Text, table};
+use crate::output::{
+    Auto, Cell, Header, LeaseId, List, ListPart, Output, Table, Text, human_duration, table,
+};
 use crate::settings::options::WriteOut;
 
 /// The output of `lease grant`.
@@ -48,11 +50,14 @@ impl Output for LeaseGrantOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let Self { id, ttl, .. } = self;
+        if out.is_for_people() {
+            return writeln!(out, "lease {id} granted for {}", human_duration(*ttl));
+        }
         writeln!(out, "lease {id} granted with TTL({ttl}s)")
     }
 
     fn table(&self) -> Table {
-        table!("LEASE" => self.id, "TTL" => seconds(self.ttl))
+        table!("LEASE" => self.id, "TTL" => Cell::seconds(self.ttl))
     }
 
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
@@ -94,11 +99,14 @@ impl Output for LeaseKeepAliveOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let Self { id, ttl, .. } = self;
+        if out.is_for_people() {
+            return writeln!(out, "lease {id} renewed for {}", human_duration(*ttl));
+        }
         writeln!(out, "lease {id} keepalived with TTL({ttl})")
     }
 
     fn table(&self) -> Table {
-        table!("LEASE" => self.id, "TTL" => seconds(self.ttl))
+        table!("LEASE" => self.id, "TTL" => Cell::seconds(self.ttl))
     }
 
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
@@ -196,6 +204,12 @@ impl Output for LeaseTimetoliveOutput {
         if (*granted_ttl, *ttl) == (0, -1) {
             return writeln!(out, "lease {id} already expired");
         }
+        if out.is_for_people() {
+            let [left, granted] = [*ttl, *granted_ttl].map(human_duration);
+            writeln!(out, "lease {id} expires in {left}, granted for {granted}")?;
+            let mut keys = self.keys.iter().flatten();
+            return keys.try_for_each(|key| writeln!(out, "  {}", printable(key.bytes())));
+        }
         write!(
             out,
             "lease {id} granted with TTL({granted_ttl}s), remaining({ttl}s)"
@@ -210,7 +224,7 @@ impl Output for LeaseTimetoliveOutput {
     }
 
     fn table(&self) -> Table {
-        let (ttl, granted_ttl) = (seconds(self.ttl), seconds(self.granted_ttl));
+        let (ttl, granted_ttl) = (Cell::seconds(self.ttl), Cell::seconds(self.granted_ttl));
         let Some(keys) = &self.keys else {
             return table!("LEASE" => self.id, "TTL" => ttl, "GRANTED TTL" => granted_ttl);
         };
@@ -335,8 +349,8 @@ impl List for LeaseListOutput {
     fn table<'i>(&self, leases: impl IntoIterator<Item = &'i Lease>) -> Table {
         table!(leases, |lease| {
             "LEASE" => lease.id,
-            "TTL" => seconds(lease.ttl),
-            "GRANTED TTL" => seconds(lease.granted_ttl),
+            "TTL" => Cell::seconds(lease.ttl),
+            "GRANTED TTL" => Cell::seconds(lease.granted_ttl),
             "KEYS" => lease.describe_keys(self.has_key_names),
         })
     }
@@ -364,10 +378,6 @@ impl List for LeaseListOutput {
             (ListPart::Begin, _) => json_or_header(format, out, &self.response, header.into()),
         }
     }
-}
-
-fn seconds(seconds: i64) -> String {
-    format!("{seconds}s")
 }
 
 // Go's client has structures of its own for leases, except for a revocation. The header's fields are among the others.

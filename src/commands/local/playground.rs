@@ -112,7 +112,7 @@ async fn run_until_signal(
         };
         cx.reporter().status(&ended.to_string());
         for line in &ended.log_lines {
-            cx.reporter().status(&format!("  {line}"));
+            cx.reporter().status_verbatim(&format!("  {line}"));
         }
     }
 }

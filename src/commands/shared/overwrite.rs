@@ -76,7 +76,7 @@ impl OverwriteOptions {
             files if cx.must_ask(guard) => {
                 files
                     .iter()
-                    .for_each(|file| reporter.line(&format!("  {file}")));
+                    .for_each(|file| reporter.verbatim(&format!("  {file}")));
                 cx.agree(if files.len() == 1 {
                     "Replace this file?"
                 } else {

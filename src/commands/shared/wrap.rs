@@ -3,6 +3,8 @@
 use ratatui::text::{Line, Span};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
+use crate::base::wrap::{fill, words};
+
 /// Breaks a line at the width. Styles and spaces stay.
 pub(crate) fn wrap(line: &Line<'_>, width: usize) -> Vec<Line<'static>> {
     let mut lines = Vec::new();
@@ -25,19 +27,12 @@ pub(crate) fn wrap(line: &Line<'_>, width: usize) -> Vec<Line<'static>> {
     lines
 }
 
-/// Breaks a sentence between its words, and inside those that are longer than a line.
+/// Breaks a sentence between its words. A view cuts longer lines off, so commands and words that do not fit are broken, too.
 pub(crate) fn wrap_words(text: &str, width: usize) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ') {
-        match lines.last_mut() {
-            Some(last) if last.width() + 1 + word.width() <= width => {
-                last.push(' ');
-                last.push_str(word);
-            }
-            _ => lines.extend(wrap(&word.into(), width).iter().map(Line::to_string)),
-        }
-    }
-    lines
+    let lines = fill(words(text), width, 0).into_iter();
+    let lines = lines.flat_map(|line| fill(line.split_inclusive(' '), width, 0));
+    let lines = lines.flat_map(|line| wrap(&line.into(), width));
+    lines.map(|line| line.to_string()).collect()
 }
 
 /// Shortens a text to the width by leaving out its middle.
@@ -64,7 +59,7 @@ mod tests {
 
     #[test]
     fn text_fits_into_the_width() {
-        assert_eq!(wrap_words("a b cdefgh i", 4), ["a b", "cdef", "gh i"]);
+        assert_eq!(wrap_words("a b cdefgh i", 4), ["a b", "cdef", "gh", "i"]);
         assert_eq!(without_middle("abcdefgh", 5), "ab…gh");
         assert_eq!(without_middle("界界界界", 5), "界…界");
     }

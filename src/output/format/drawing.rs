@@ -7,12 +7,18 @@ use comfy_table::{ColumnConstraint, TableStyle, Width};
 use unicode_width::UnicodeWidthStr;
 
 use super::layout::{self, Column};
-use super::{Cell, Sink, Table};
+use super::{Cell, Sink, Table, Tone};
+use crate::base::wrap::{fill, words};
 
 /// The maximum width of a column without a terminal. Only the row of a longer cell is longer.
 const MAX_WIDTH: usize = 1000;
 /// The maximum width of a column in comfy-table, which breaks longer words.
 const MAX_DRAWN: usize = u16::MAX as usize - 2;
+
+/// The space between columns without borders.
+const GAP: usize = 3;
+/// The columns of a terminal that the outer borders take.
+const OUTER_BORDERS: usize = 4;
 
 /// The style of a row without the heading and the borders around the table.
 const ROW: TableStyle = TableStyle::new().content_lines(UTF8_FULL_CONDENSED.content_lines);
@@ -20,6 +26,8 @@ const ROW: TableStyle = TableStyle::new().content_lines(UTF8_FULL_CONDENSED.cont
 pub(super) struct Drawing {
     header: Vec<&'static str>,
     color: bool,
+    /// Set in a pipe and as etcdctl.
+    has_borders: bool,
     terminal: Option<usize>,
     /// Empty if the columns do not fit the terminal.
     columns: Vec<Column>,
@@ -29,26 +37,43 @@ pub(super) struct Drawing {
 impl Drawing {
     /// Chooses the columns for these rows, and writes the heading.
     pub(super) fn begin(
-        table: &Table,
+        table: &mut Table,
         color: bool,
         terminal: Option<usize>,
         out: &mut Sink,
     ) -> io::Result<Self> {
-        let columns = (0..table.header.len()).map(|index| {
+        let has_borders = !out.escapes_controls();
+        if !has_borders {
+            table.adapt_to_terminal();
+        }
+        let table = &*table;
+        let is_shown = |index: &usize| {
+            !has_borders || table.header.get(*index).copied() != table.only_on_terminal
+        };
+        let columns = (0..table.header.len()).filter(is_shown).map(|index| {
             let heading = table.header.get(index).copied();
             Column::new(index, heading.into_iter().chain(texts(table, index)))
         });
+        let spare = if has_borders { 0 } else { OUTER_BORDERS };
         let columns = match terminal {
-            Some(terminal) => layout::fit(columns.collect(), expendable(table), terminal),
+            Some(terminal) => layout::fit(columns.collect(), expendable(table), terminal + spare),
             None => Some(columns.map(|column| column.whole(MAX_WIDTH)).collect()),
         };
         let mut drawing = Self {
             header: table.header.clone(),
             color,
+            has_borders,
             terminal,
             columns: columns.unwrap_or_default(),
             bottom: String::new(),
         };
+        if !has_borders {
+            let names = table.header.iter().map(|it| Cell::new(it, Tone::Heading));
+            if !drawing.columns.is_empty() {
+                out.drawn(&drawing.without_borders(&Vec::from_iter(names)))?;
+            }
+            return Ok(drawing);
+        }
         let columns = drawing.columns.iter();
         let mut heading = comfy_table::Table::new();
         heading.load_style(UTF8_FULL_CONDENSED);
@@ -65,16 +90,55 @@ impl Drawing {
 
     /// Writes the rows, and removes them from the table.
     pub(super) fn rows(&self, table: &mut Table, out: &mut Sink) -> io::Result<()> {
+        if !self.has_borders {
+            table.adapt_to_terminal();
+            let mut rows = table.rows.drain(..);
+            return rows.try_for_each(|row| out.drawn(&self.without_borders(&row)));
+        }
         let mut rows = table.rows.drain(..);
         rows.try_for_each(|row| out.drawn(&self.line(&row).unwrap_or_else(|| self.row(&row))))
     }
 
     pub(super) fn end(&self, out: &mut Sink) -> io::Result<()> {
-        if self.columns.is_empty() {
+        if self.bottom.is_empty() {
             Ok(())
         } else {
             out.drawn(&self.bottom)
         }
+    }
+
+    /// A row for a terminal. A word that is wider than its column stays whole, and moves the rest of its line.
+    fn without_borders(&self, row: &[Cell]) -> String {
+        let Some(last) = self.columns.last() else {
+            return self.flow(row);
+        };
+        // Each line with its width.
+        let mut lines: Vec<(String, usize)> = Vec::new();
+        let mut start = 0_usize;
+        for column in &self.columns {
+            let Some(cell) = row.get(column.index) else {
+                continue;
+            };
+            let width = self.terminal.map_or(usize::MAX, |_| column.width);
+            // Only in the last column can a command be wider without moving other cells.
+            let parts = cell.text.lines().flat_map(|line| {
+                if column == last {
+                    fill(words(line), width, 0)
+                } else {
+                    fill(line.split_inclusive(' '), width, 0)
+                }
+            });
+            let parts = Vec::from_iter(parts);
+            lines.resize(lines.len().max(parts.len()), (String::new(), 0));
+            for ((line, used), part) in lines.iter_mut().zip(parts) {
+                let gap = start.saturating_sub(*used).max(GAP.min(start));
+                line.extend(std::iter::repeat_n(' ', gap));
+                *used += gap + part.width();
+                *line += &Cell::new(part, cell.tone).render(self.color);
+            }
+            start += column.width + GAP;
+        }
+        Vec::from_iter(lines.into_iter().map(|(line, _)| line)).join("\n")
     }
 
     /// The result of [`Drawing::row`] for a row of one line, many times faster. `None` for other rows.
@@ -179,7 +243,7 @@ impl Table {
         color: bool,
         terminal: Option<usize>,
     ) -> io::Result<()> {
-        let drawing = Drawing::begin(&self, color, terminal, out)?;
+        let drawing = Drawing::begin(&mut self, color, terminal, out)?;
         drawing.rows(&mut self, out)?;
         drawing.end(out)
     }
@@ -214,7 +278,7 @@ mod tests {
             (true, Some(9)),
         ] {
             let mut out = Sink::new(Box::new(io::sink()), false);
-            let drawing = Drawing::begin(&first, color, terminal, &mut out).unwrap();
+            let drawing = Drawing::begin(&mut first, color, terminal, &mut out).unwrap();
             for text in texts {
                 let row = cells(text);
                 match drawing.line(&row) {

@@ -147,8 +147,8 @@ impl<L: List> ShowList<'_, L> {
             Format::Ours(OutputChoice::Jsonl) => Lines(out).list_item(&list.view(item)),
             Format::Ours(_) => {
                 let heading = list.heading().filter(|_| is_first && is_terminal);
-                let heading = heading.map_or(Ok(()), |heading| writeln!(out, "{heading}"));
                 let mut text = Text::new(out, hex).in_color(color).decoding(decodes);
+                let heading = heading.map_or(Ok(()), |heading| text.heading(&heading));
                 heading.and_then(|()| list.plain(item, &mut text))
             }
         };
@@ -213,7 +213,7 @@ impl LongTable {
             Some(drawing) => drawing,
             None => {
                 let terminal = output.columns();
-                Drawing::begin(&self.table, output.color, terminal, &mut output.out)?
+                Drawing::begin(&mut self.table, output.color, terminal, &mut output.out)?
             }
         };
         drawing.rows(&mut self.table, &mut output.out)?;

@@ -2,8 +2,13 @@
 
 use std::io::{self, Write};
 
+use terminal_size::{Width, terminal_size};
+use unicode_width::UnicodeWidthStr;
+
 use super::{Sink, Tone};
 use crate::base::printable;
+use crate::base::wrap::{fill, words, wrap_message};
+use crate::output::with_human_durations;
 
 /// A writer for text.
 pub struct Text<'a> {
@@ -42,6 +47,44 @@ impl<'a> Text<'a> {
     /// Whether a person reads the text.
     pub fn is_terminal(&self) -> bool {
         self.out.escapes_controls()
+    }
+
+    /// Whether the text goes to a terminal, and need not have the bytes of etcdctl's `-w`.
+    pub fn is_for_people(&self) -> bool {
+        // On a terminal, only etcdctl's formats do not decode.
+        self.is_terminal() && self.decodes
+    }
+
+    /// Writes a sentence and a line break. For people it is wrapped, and has their form of durations.
+    pub fn sentence(&mut self, text: &str) -> io::Result<()> {
+        if !self.is_for_people() {
+            return writeln!(self, "{text}");
+        }
+        let text = wrap_message(&with_human_durations(text), columns());
+        writeln!(self, "{text}")
+    }
+
+    /// Like [`Text::sentence`] behind a label and a space, for lists whose items begin in one column.
+    pub fn item(&mut self, label: &str, tone: Tone, text: &str) -> io::Result<()> {
+        self.in_tone(tone, |out| write!(out, "{label}"))?;
+        if !self.is_for_people() {
+            return writeln!(self, " {text}");
+        }
+        let margin = " ".repeat(label.width());
+        let line = format!("{margin} {}", with_human_durations(text));
+        let lines = fill(words(&line), columns(), margin.len() + 3).join("\n");
+        writeln!(self, "{}", lines.get(margin.len()..).unwrap_or_default())
+    }
+
+    /// Writes the line with the names of columns.
+    pub fn heading(&mut self, names: &str) -> io::Result<()> {
+        let tone = if self.is_for_people() {
+            Tone::Heading
+        } else {
+            Tone::Plain
+        };
+        self.in_tone(tone, |out| write!(out, "{names}"))?;
+        writeln!(self)
     }
 
     /// Writes text in the colour of its meaning. A line break belongs after it: pagers colour each line on its own.
@@ -85,6 +128,11 @@ impl<'a> Text<'a> {
             .iter()
             .try_for_each(|byte| write!(self.out, "\\x{byte:02x}"))
     }
+}
+
+/// The width of the terminal; unlimited if it is unknown.
+fn columns() -> usize {
+    terminal_size().map_or(usize::MAX, |(Width(width), _)| width.into())
 }
 
 impl Write for Text<'_> {

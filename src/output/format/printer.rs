@@ -220,6 +220,14 @@ impl Printer {
         self.write_bytes(bytes).map_err(as_unwritten)
     }
 
+    /// Writes a sentence as the only output, whatever the format is.
+    pub fn sentence(&mut self, text: &str) -> Result<()> {
+        let decodes = self.decodes();
+        let mut out = Text::new(&mut self.out, self.hex).decoding(decodes);
+        let written = out.sentence(text).and_then(|()| out.flush());
+        written.map_err(as_unwritten)
+    }
+
     /// Writes a part of the output without any formatting.
     pub fn piece(&mut self, bytes: &[u8]) -> Result<()> {
         self.write_bytes(bytes).map_err(as_cut_off)

@@ -1,6 +1,6 @@
 //! Reports an error on stderr, as text or as a JSON object.
 
-use colored::Colorize;
+use colored::{ColoredString, Colorize};
 
 use crate::base::env::{self, Environment, Variable};
 use crate::base::error::Error;
@@ -82,23 +82,29 @@ pub fn report(error: &Error, style: Style, reporter: &Reporter) {
     if style.structured {
         // Serialising plain data does not fail.
         let json = serde_json::to_string(&error.report()).unwrap_or_default();
-        reporter.line(&without_url_secrets(&json));
+        reporter.verbatim(&without_url_secrets(&json));
+    } else if error.is_declined() && reporter.is_for_people() {
+        reporter.line("cancelled, nothing was changed");
     } else {
-        reporter.text(&without_url_secrets(&text(error, style.color)));
+        reporter.text(&text(error, style.color, reporter));
     }
 }
 
 /// Control characters other than line breaks are escaped, since errors may contain untrusted text.
-fn text(error: &Error, color: bool) -> String {
+fn text(error: &Error, color: bool, reporter: &Reporter) -> String {
     colored::control::set_override(color);
-    let message = printable_lines(error.message());
-    let mut text = format!("{} {message}\n", "error:".red().bold());
+    let entry = |indent: &str, label: ColoredString, text: &str| {
+        let line = format!("{indent}{} {}\n", &*label, printable_lines(text));
+        // The codes of colours take no room, so they are added last.
+        let lines = reporter.wrapped(&without_url_secrets(&line));
+        lines.replacen(&*label, &format!("{label}"), 1)
+    };
+    let mut text = entry("", "error:".red().bold(), error.message());
     for cause in error.causes() {
-        let cause = printable_lines(cause.to_string());
-        text += &format!("  {} {cause}\n", "cause:".bold());
+        text += &entry("  ", "cause:".bold(), &cause.to_string());
     }
     if let Some(advice) = error.hint_text() {
-        text += &format!("  {} {}\n", "hint:".bold(), printable_lines(advice));
+        text += &entry("  ", "hint:".bold(), advice);
     }
     text
 }

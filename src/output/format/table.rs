@@ -1,10 +1,11 @@
-//! Tables for people. On a terminal they fit its width; in a pipe they are complete.
+//! Tables for people. On a terminal they have no borders and fit its width; in a pipe they are complete.
 
 use std::borrow::Cow;
 
 use unicode_width::UnicodeWidthStr;
 
 use crate::base::printable_lines;
+use crate::output::{human_duration, with_human_durations};
 
 /// The meaning of a cell, which decides its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,6 +17,8 @@ pub enum Tone {
     Name,
     /// A string in a document.
     Quoted,
+    /// The names of columns.
+    Heading,
 }
 
 impl Tone {
@@ -26,6 +29,7 @@ impl Tone {
             Self::Good | Self::Quoted => "\x1b[32m",
             Self::Bad => "\x1b[31m",
             Self::Name => "\x1b[1;34m",
+            Self::Heading => "\x1b[1m",
         }
     }
 }
@@ -34,7 +38,9 @@ impl Tone {
 #[derive(Clone, Debug)]
 pub struct Cell {
     pub(super) text: String,
-    tone: Tone,
+    pub(super) tone: Tone,
+    /// Replaces the text on a terminal.
+    for_people: Option<String>,
 }
 
 impl Cell {
@@ -42,7 +48,32 @@ impl Cell {
         Self {
             text: printable_lines(text.to_string()),
             tone,
+            for_people: None,
         }
+    }
+
+    /// The cell with another text on a terminal.
+    #[must_use]
+    pub fn on_terminal(self, text: impl Into<String>) -> Self {
+        let for_people = Some(printable_lines(text));
+        Self { for_people, ..self }
+    }
+
+    /// `yes` or `no` on a terminal, `true` or `false` in a pipe.
+    pub fn flag(is_set: bool) -> Self {
+        Self::from(is_set).on_terminal(if is_set { "yes" } else { "no" })
+    }
+
+    /// `2h 30m` on a terminal, `8998s` in a pipe.
+    pub fn seconds(seconds: i64) -> Self {
+        Self::from(format!("{seconds}s")).on_terminal(human_duration(seconds))
+    }
+
+    /// The cell of a sentence with durations, which have the form for people on a terminal.
+    #[must_use]
+    pub fn with_durations(self) -> Self {
+        let text = with_human_durations(&self.text);
+        self.on_terminal(text)
     }
 
     /// A cell that is green if `is_good`, else red.
@@ -101,6 +132,7 @@ pub struct Table {
     pub(super) header: Vec<&'static str>,
     pub(super) rows: Vec<Vec<Cell>>,
     pub(super) expendable: Vec<&'static str>,
+    pub(super) only_on_terminal: Option<&'static str>,
 }
 
 impl Table {
@@ -109,6 +141,7 @@ impl Table {
             header: header.to_vec(),
             rows: Vec::new(),
             expendable: Vec::new(),
+            only_on_terminal: None,
         }
     }
 
@@ -117,6 +150,22 @@ impl Table {
     pub fn expendable(mut self, columns: impl IntoIterator<Item = &'static str>) -> Self {
         self.expendable = columns.into_iter().collect();
         self
+    }
+
+    /// Sets a column that a pipe does not get.
+    #[must_use]
+    pub fn only_on_terminal(mut self, column: &'static str) -> Self {
+        self.only_on_terminal = Some(column);
+        self
+    }
+
+    /// Gives each cell its text for a terminal.
+    pub(super) fn adapt_to_terminal(&mut self) {
+        for cell in self.rows.iter_mut().flatten() {
+            if let Some(text) = cell.for_people.take() {
+                cell.text = text;
+            }
+        }
     }
 
     /// Adds a row with a cell for each column.

@@ -109,11 +109,11 @@ fn del_does_not_prompt_for_one_key_or_with_yes() {
         put(server, &["need/a"]);
         let terminal = Terminal::start(tool(server, words(line)));
         let (shown, code) = terminal.end();
-        assert_eq!((shown.as_str(), code), ("1\r\n", 0), "{line}");
+        assert_eq!((shown.as_str(), code), ("deleted 1 key\r\n", 0), "{line}");
     }
     put(server, &["need/a", "need/b"]);
     let terminal = Terminal::start(tool(server, words("del need/ --prefix -y")));
-    assert_eq!(terminal.end(), ("2\r\n".to_owned(), 0));
+    assert_eq!(terminal.end(), ("deleted 2 keys\r\n".to_owned(), 0));
 }
 
 #[test]
@@ -152,7 +152,7 @@ fn del_does_not_ask_without_a_terminal_or_keys() {
     run(server, "put pipe/2 x").expect(0);
     assert_eq!(stdout_of(server, "del pipe/ --prefix"), "2\n");
     let mut terminal = Terminal::start(tool(server, ["del", "pipe/none", "--prefix"]));
-    terminal.wait_for("0\r\n");
+    terminal.wait_for("deleted 0 keys\r\n");
     assert_eq!(terminal.end().1, 0);
 }
 
@@ -172,7 +172,7 @@ fn del_keeps_keys_that_were_written_after_the_question() {
     let mut terminal = Terminal::start(tool(server, words("del asked/ --prefix")));
     terminal.wait_for("[y/N] ");
     terminal.type_line("y");
-    terminal.wait_for("3\r\n");
+    terminal.wait_for("deleted 3 keys\r\n");
     assert_eq!(terminal.end().1, 0);
 }
 

@@ -86,7 +86,7 @@ pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -
         if cx.must_ask(args.guard) {
             if is_document || !printer.is_terminal() {
                 for change in &output.changes {
-                    cx.reporter().line(&change.to_string());
+                    cx.reporter().verbatim(&change.to_string());
                 }
             }
             cx.agree(&format!("Make {count}?"))?;

@@ -1,6 +1,6 @@
 //! `downgrade status`
 
-use std::io::{self, Write};
+use std::io;
 
 use clap::Args;
 use schemars::JsonSchema;
@@ -74,11 +74,11 @@ impl Output for DowngradeStatusOutput {
     }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        writeln!(out, "{}", self.headline())?;
+        out.sentence(&self.headline())?;
         for member in &self.members {
-            writeln!(out, "  {member}")?;
+            out.sentence(&format!("  {member}"))?;
         }
-        writeln!(out, "next: {}", self.next_step)
+        out.sentence(&format!("next: {}", self.next_step))
     }
 
     fn table(&self) -> Table {

@@ -84,7 +84,7 @@ fn table(members: &[Member]) -> Table {
         "NAME" => &member.name,
         "PEER URLS" => member.peer_urls.join("\n"),
         "CLIENT URLS" => member.client_urls.join("\n"),
-        "LEARNER" => member.is_learner,
+        "LEARNER" => Cell::flag(member.is_learner),
     });
     table.expendable(["PEER URLS", "STATUS"])
 }

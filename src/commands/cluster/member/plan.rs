@@ -1,6 +1,6 @@
 //! The sentences for a planned change of a member: the output of `--dry-run`, and the text before a prompt.
 
-use std::io::{self, Write};
+use std::io;
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -380,10 +380,10 @@ impl Output for Plan {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         for line in self.summary() {
-            writeln!(out, "{line}")?;
+            out.sentence(&line)?;
         }
         match self.refusal() {
-            Some(refusal) => writeln!(out, "refused without --force: {refusal}"),
+            Some(refusal) => out.sentence(&format!("refused without --force: {refusal}")),
             None => Ok(()),
         }
     }

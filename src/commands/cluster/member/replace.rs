@@ -329,9 +329,7 @@ fn explain_start(path: &Path, urls: &[String], cx: &Context) {
             shell_word(&file)
         ),
     ];
-    for line in lines {
-        cx.reporter().status(&line);
-    }
+    cx.reporter().status(&lines.join("\n"));
     cx.reporter()
         .status("after an interruption, run the same command again in this directory");
 }

@@ -43,11 +43,8 @@ impl Output for KubeCheckOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         for problem in self.findings() {
-            writeln!(
-                out,
-                "{}: {}\n    {}",
-                problem.object, problem.reason, problem.command
-            )?;
+            out.sentence(&format!("{}: {}", problem.object, problem.reason))?;
+            writeln!(out, "    {}", problem.command)?;
             if let Some(fallback) = &problem.fallback {
                 writeln!(out, "    {fallback}")?;
             }
@@ -59,16 +56,17 @@ impl Output for KubeCheckOutput {
             (_, true) if self.encrypted > 0 => {
                 let problems = if count == 0 { "no problems" } else { &problems };
                 let unchecked = "not checked, because their key is unknown";
-                writeln!(
-                    out,
+                out.sentence(&format!(
                     "{objects}, {problems}; {unchecked}: {}",
                     self.encrypted
-                )
+                ))
             }
-            (0, true) => writeln!(out, "{objects}, no problems"),
-            (0, false) => writeln!(out, "{objects}, result unknown: the check is incomplete"),
-            (_, true) => writeln!(out, "{objects}, {problems}"),
-            (_, false) => writeln!(out, "{objects}, {problems}; the check is incomplete"),
+            (0, true) => out.sentence(&format!("{objects}, no problems")),
+            (0, false) => out.sentence(&format!(
+                "{objects}, result unknown: the check is incomplete"
+            )),
+            (_, true) => out.sentence(&format!("{objects}, {problems}")),
+            (_, false) => out.sentence(&format!("{objects}, {problems}; the check is incomplete")),
         }
     }
 

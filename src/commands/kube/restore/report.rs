@@ -159,7 +159,7 @@ impl Report<'_> {
             if !conflicts.is_immutable {
                 self.status("the cluster's objects can be newer: the next command overwrites their later changes");
             }
-            return self.status(&if conflicts.is_immutable {
+            let message = if conflicts.is_immutable {
                 "all of them exist".to_owned()
             } else if self.needs_apply() {
                 format!(
@@ -168,7 +168,10 @@ impl Report<'_> {
                 )
             } else {
                 format!("all of them exist; next: {}", kubectl("replace"))
-            });
+            };
+            return self
+                .reporter
+                .status_verbatim(&printable(message.as_bytes()));
         }
         let definitions = new_definitions(objects);
         let (verb, effect) = if !conflicts.volumes.is_empty() {

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::base::counted;
 use crate::keys::copy_rename::CopyStats;
 use crate::output::{Output, Table, Text, table};
 
@@ -29,12 +30,43 @@ pub enum Relocation {
     Rename,
 }
 
+impl CopyOutput {
+    /// The result for people.
+    fn sentence(&self) -> String {
+        let counts = &self.counts;
+        // `copy` does not write equal keys.
+        let (done, planned, written, equal) = match self.what {
+            Relocation::Copy => ("copied", "would copy", 0, counts.equal),
+            Relocation::Rename => ("renamed", "would rename", counts.equal, 0),
+        };
+        let verb = if self.dry_run { planned } else { done };
+        let keys = counted(counts.new + counts.changed + written, "key", "keys");
+        let mut sentence = format!("{verb} {keys}");
+        if counts.changed > 0 {
+            sentence += &format!(", overwriting {}", counts.changed);
+        }
+        for (count, state) in [
+            (equal, "already equal"),
+            (counts.unmet, "left unchanged"),
+            (counts.refused, "refused"),
+        ] {
+            if count > 0 {
+                sentence += &format!("; {count} {state}");
+            }
+        }
+        sentence
+    }
+}
+
 impl Output for CopyOutput {
     fn view(&self) -> &Self {
         self
     }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        if out.is_for_people() {
+            return out.sentence(&self.sentence());
+        }
         let done = match (self.what, self.dry_run) {
             (Relocation::Copy, false) => "copied",
             (Relocation::Copy, true) => "would be copied",

@@ -6,6 +6,7 @@ use etcd_client::proto::PbDeleteResponse;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::base::counted;
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::{self, OwnedKeyValue, write_key_value};
 use crate::output::{Header, Output, Table, Text, table};
@@ -73,7 +74,11 @@ impl Output for DelOutput {
 }
 
 pub(crate) fn write_text(response: &PbDeleteResponse, out: &mut Text<'_>) -> io::Result<()> {
-    writeln!(out, "{}", response.deleted)?;
+    if out.is_for_people() {
+        writeln!(out, "deleted {}", counted(response.deleted, "key", "keys"))?;
+    } else {
+        writeln!(out, "{}", response.deleted)?;
+    }
     let mut deleted = response.prev_kvs.iter();
     deleted.try_for_each(|kv| write_key_value(out, kv, false))
 }

@@ -164,7 +164,11 @@ impl List for LogHistoryOutput {
 
     fn plain(&self, write: Self::Item<'_>, out: &mut Text<'_>) -> io::Result<()> {
         let (change, notes) = (change_type(write), notes(write));
-        write!(out, "{} ", write.index)?;
+        if out.is_for_people() {
+            write!(out, "entry {}: ", write.index)?;
+        } else {
+            write!(out, "{} ", write.index)?;
+        }
         out.in_tone(change.tone(), |out| {
             write!(out, "{} ", change.name())?;
             out.key(write.key)

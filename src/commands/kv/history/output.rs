@@ -151,7 +151,11 @@ impl List for HistoryOutput {
 
     fn plain(&self, event: &Event, out: &mut Text<'_>) -> io::Result<()> {
         let (change, kv) = (ChangeType::of(event), pair(event));
-        write!(out, "{} ", kv.mod_revision)?;
+        if out.is_for_people() {
+            write!(out, "revision {}: ", kv.mod_revision)?;
+        } else {
+            write!(out, "{} ", kv.mod_revision)?;
+        }
         out.in_tone(change.tone(), |out| {
             write!(out, "{} ", change.name())?;
             out.key(kv.key)

@@ -10,6 +10,7 @@ mod prune;
 mod prune_mistakes;
 mod report;
 mod source;
+mod summary;
 mod undo;
 mod write;
 
@@ -31,6 +32,7 @@ use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, Ttl};
 
 pub(super) use self::report::report_restored;
+pub(super) use self::summary::RestoredKeys;
 pub(super) use self::write::start_undo_log;
 
 const EXAMPLES: &str = "\

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::summary::{self, RestoredKeys};
 use crate::keys::import::{ImportPreview, ImportStats, ProblemKind};
 use crate::keys::records::RecordFormat;
 use crate::output::diff::{DiffDocument, write_difference};
@@ -20,7 +21,8 @@ pub struct ImportOutput {
     /// The format of each file.
     pub formats: Vec<RecordFormat>,
     pub warnings: Vec<String>,
-    pub undecided: Option<Vec<UndecidedKey>>,
+    /// None for an import.
+    pub restored: Option<RestoredKeys>,
 }
 
 /// The output of `import`.
@@ -107,12 +109,18 @@ impl Output for ImportOutput {
             problems: problems(tally),
             formats: names(&self.formats),
             warnings: &self.warnings,
-            undecided: self.undecided.as_deref(),
+            undecided: self
+                .restored
+                .as_ref()
+                .and_then(|it| it.undecided.as_deref()),
         }
     }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let tally = &self.tally;
+        if out.is_for_people() {
+            return summary::write(tally, self.restored.as_ref(), out);
+        }
         write!(out, "written {}", tally.written)?;
         if tally.last_revision > 0 {
             let (first, last) = (tally.first_revision, tally.last_revision);

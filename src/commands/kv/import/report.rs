@@ -2,13 +2,13 @@
 
 use super::ImportArgs;
 use super::output::ImportOutput;
+use super::summary::RestoredKeys;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{counted, printable};
 use crate::commands::kv::shared::stoppable::report_interruption;
 use crate::keys::import::{CountedKeys, ImportStats, LineProblem, RepeatedKey, RepeatedKeys};
 use crate::keys::records::{RecordError, RecordFormat};
 use crate::output::Printer;
-use crate::output::undecided::UndecidedKey;
 use crate::settings::context::Context;
 
 /// Reports the lines that were not written, also with `--quiet`.
@@ -145,8 +145,7 @@ pub(in crate::commands::kv) fn report_restored(
     restored: Result<()>,
     tally: &ImportStats,
     is_stopped: bool,
-    total: Option<u64>,
-    undecided: Option<Vec<UndecidedKey>>,
+    keys: RestoredKeys,
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<()> {
@@ -156,11 +155,12 @@ pub(in crate::commands::kv) fn report_restored(
         Err(error) if is_stopped && error.kind() == Kind::Unreachable => {}
         restored => restored.map_err(|error| error.after_writing(tally.written))?,
     }
+    let total = keys.total;
     printer.print(&ImportOutput {
         is_complete: !is_stopped,
         tally: tally.clone(),
         formats: Vec::new(),
-        undecided,
+        restored: Some(keys),
         warnings: cx.reporter().warnings(),
     })?;
     if is_stopped {

@@ -9,6 +9,7 @@ use super::cluster::cluster_id;
 use super::output::ImportOutput;
 use super::report::report_restored;
 use super::source::progress;
+use super::summary::RestoredKeys;
 use crate::base::Outcome;
 use crate::base::error::Result;
 use crate::commands::kv::shared::stoppable::run_until_signal;
@@ -69,7 +70,8 @@ async fn undo(
         cx.reporter()
             .status("dry run: nothing is written; the import would report:");
     }
-    report_restored(worked, revert.stats(), is_stopped, lines, None, cx, printer)?;
+    let keys = RestoredKeys::counted(lines);
+    report_restored(worked, revert.stats(), is_stopped, keys, cx, printer)?;
     if let Some(path) = args.files.first()
         && !is_dry
         && !is_stopped

@@ -145,7 +145,7 @@ async fn write(
         report_formats(&formats, cx);
     }
     printer.print(&ImportOutput {
-        undecided: None,
+        restored: None,
         is_complete: !is_stopped && is_whole && !lacks_parts,
         tally: tally.clone(),
         formats,

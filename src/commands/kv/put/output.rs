@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::{self, OwnedKeyValue, write_key_value};
-use crate::output::{Header, Output, Table, Text, table};
+use crate::output::{Cell, Header, Output, Table, Text, table};
 use crate::settings::options::WriteOut;
 
 /// The output of `put`.
@@ -72,7 +72,7 @@ impl Output for PutOutput {
     fn table(&self) -> Table {
         match self.present.as_ref().or(self.prev_kv.as_ref()) {
             Some(kv) => key_value::table([&kv.0], true),
-            None => table!("WRITTEN" => self.written),
+            None => table!("WRITTEN" => Cell::flag(self.written)),
         }
     }
 

@@ -8,11 +8,11 @@ use clap::builder::{OsStringValueParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 use tokio::sync::watch;
 
-use crate::base::error::{Error, Kind, Result, ServerError};
+use crate::base::error::{Error, Result, ServerError};
 use crate::base::{Outcome, Unit, counted};
 use crate::client::grant_lease;
 use crate::client::request::KeyRange;
-use crate::commands::kv::import::{report_restored, start_undo_log};
+use crate::commands::kv::import::{RestoredKeys, report_restored, start_undo_log};
 use crate::commands::kv::shared::stoppable::run_until_signal;
 use crate::keys::Purpose;
 use crate::keys::bulk::{BulkOptions, Stop};
@@ -145,7 +145,7 @@ impl Restoration {
                 );
                 match cx.agree(&question) {
                     Ok(()) => EndedLeases::Permanent,
-                    Err(error) if error.kind() == Kind::ConditionNotMet => EndedLeases::Skip,
+                    Err(error) if error.is_declined() => EndedLeases::Skip,
                     Err(error) => return Err(error),
                 }
             }
@@ -274,8 +274,8 @@ async fn write(
 ) -> Result<()> {
     let (differences, undecided) = (restoration.differences, restoration.undecided);
     let undo = start_undo_log(options.undo.as_deref(), cx).await?;
-    let total = Some(differences.len() as u64);
-    let progress = cx.reporter().progress("restoring", total, Unit::Items);
+    let keys = RestoredKeys::new(&differences, undecided);
+    let progress = cx.reporter().progress("restoring", keys.total, Unit::Items);
     let bulk = BulkOptions {
         repeats_lost: true,
         stop: Some(stop.clone()),
@@ -287,13 +287,5 @@ async fn write(
     let written = revert.restore(differences, &mut stop, &progress).await;
     drop(progress);
     let is_stopped = *stop.borrow();
-    report_restored(
-        written,
-        revert.stats(),
-        is_stopped,
-        total,
-        undecided,
-        cx,
-        printer,
-    )
+    report_restored(written, revert.stats(), is_stopped, keys, cx, printer)
 }

@@ -15,7 +15,7 @@ use crate::client::concurrency::{Session, lease_of_key};
 use crate::client::request::{GetRequest, KeyRange};
 use crate::client::{self, Connection, lease};
 use crate::output::done::text;
-use crate::output::{DoneOutput, LeaseId, Output, Printer, Table, Text, table};
+use crate::output::{Cell, DoneOutput, LeaseId, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
 
 /// Acquires the lock, prints its token, and leaves it held for its TTL.
@@ -127,6 +127,6 @@ impl Output for DetachedLockOutput {
 
     fn table(&self) -> Table {
         let token = printable(&self.token);
-        table!("TOKEN" => token, "LEASE" => self.lease, "TTL" => format!("{}s", self.ttl))
+        table!("TOKEN" => token, "LEASE" => self.lease, "TTL" => Cell::seconds(self.ttl))
     }
 }

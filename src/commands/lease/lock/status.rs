@@ -14,7 +14,7 @@ use crate::client::request::{GetRequest, KeyRange, Sort};
 use crate::client::{self, Connection};
 use crate::keys::{ReadMode, Scan, ScanOptions};
 use crate::output::key_value::OwnedKeyValue;
-use crate::output::{Auto, Header, Lines, Output, Table, Text, table};
+use crate::output::{Auto, Cell, Header, Lines, Output, Table, Text, table};
 use crate::settings::context::Context;
 
 /// Maximum number of keys that are shown: the name may be the prefix of other data.
@@ -119,7 +119,7 @@ impl Output for LockStatusOutput {
         let table = table!(&self.queue, |it| {
             "STATE" => it.state(),
             "KEY" => printable(&it.kv.0.key),
-            "TTL" => it.ttl(),
+            "TTL" => it.ttl.map_or_else(|| it.ttl().into(), Cell::seconds),
             "SINCE REVISION" => it.kv.0.create_revision,
             "VALUE" => printable(&it.kv.0.value),
         });

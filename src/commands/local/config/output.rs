@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::output::{Auto, FilePath, Lines, Output, Table, Text, table};
+use crate::output::{Auto, Cell, FilePath, Lines, Output, Table, Text, table};
 use crate::settings::config::{self, ConfigFile, NamedContext};
 use crate::settings::{self, Explained, Origin};
 
@@ -111,7 +111,7 @@ impl Output for ConfigContextsOutput {
             "NAME" => &context.name,
             "ENDPOINTS" => one_per_line(context.endpoints.as_ref().or(context.discovery_srv.as_ref())),
             "USER" => context.user.as_deref().unwrap_or_default(),
-            "PROTECTED" => context.protected,
+            "PROTECTED" => Cell::flag(context.protected),
         });
         table.expendable(["PROTECTED", "USER"])
     }

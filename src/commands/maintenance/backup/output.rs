@@ -43,6 +43,8 @@ pub(super) struct ListedBackup {
     checked: Option<String>,
     /// The public keys for which the snapshot is encrypted; empty if an earlier release has made it.
     recipients: Vec<String>,
+    #[serde(skip)]
+    age_seconds: i64,
 }
 
 impl From<Vec<Backup>> for BackupListOutput {
@@ -68,6 +70,7 @@ impl From<Backup> for ListedBackup {
             problem: backup.problem,
             checked: backup.checked.map(time::date_and_time),
             recipients: backup.recipients,
+            age_seconds: (time::now() - backup.name.time.as_second()).max(0),
         }
     }
 }
@@ -112,12 +115,15 @@ impl Output for BackupListOutput {
     fn table(&self) -> Table {
         let table = table!(&self.backups, |it| {
             "NAME" => &it.name,
+            "AGE" => Cell::seconds(it.age_seconds),
             "REVISION" => it.revision(),
             "SIZE" => it.size(),
             "ETCD" => it.etcd_version.as_deref().unwrap_or_default(),
             "NOTES" => Cell::verdict(it.notes(), it.problem.is_none()),
         });
-        table.expendable(["ETCD", "SIZE", "REVISION"])
+        table
+            .expendable(["ETCD", "SIZE", "REVISION"])
+            .only_on_terminal("AGE")
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
@@ -185,7 +191,9 @@ impl Output for BackupCreateOutput {
             "ETCD" => &self.backup.etcd_version,
             "REMOVED" => self.removed.join("\n"),
         );
-        table.expendable(["ETCD", "SIZE", "REVISION"])
+        table
+            .expendable(["ETCD", "SIZE", "REVISION"])
+            .only_on_terminal("AGE")
     }
 }
 
@@ -247,7 +255,7 @@ impl Output for BackupPruneOutput {
         table!(&self.backups, |it| {
             "NAME" => &it.name,
             "ACTION" => if it.keep { "keep" } else { "remove" },
-            "REASONS" => it.reasons.join(", "),
+            "REASONS" => Cell::from(it.reasons.join(", ")).with_durations(),
         })
     }
 

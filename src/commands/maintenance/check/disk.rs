@@ -1,6 +1,6 @@
 //! `check disk`: measures the syncs of a disk, without a server.
 
-use std::io::{self, Write};
+use std::io;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -129,11 +129,11 @@ impl Output for CheckDiskOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         for (figure, value, limit) in self.rows() {
             match limit.as_str() {
-                "" => writeln!(out, "{figure}: {value}")?,
-                limit => writeln!(out, "{figure}: {value} (must be {limit})")?,
+                "" => out.sentence(&format!("{figure}: {value}"))?,
+                limit => out.sentence(&format!("{figure}: {value} (must be {limit})"))?,
             }
         }
-        writeln!(out, "{}", self.verdict())
+        out.sentence(&self.verdict())
     }
 
     fn table(&self) -> Table {

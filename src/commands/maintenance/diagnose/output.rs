@@ -120,12 +120,16 @@ impl FoundCause {
     }
 
     fn write(&self, out: &mut Text<'_>) -> io::Result<()> {
-        out.in_tone(Tone::Bad, |out| write!(out, "cause:"))?;
-        line(out, "", &self.summary)?;
+        out.item("cause:", Tone::Bad, &printable(self.summary.as_bytes()))?;
         self.evidence.iter().try_for_each(|it| line(out, " ", it))?;
         for (label, steps) in [("now: ", &self.remedy.now), ("then:", &self.remedy.then)] {
             for (index, step) in steps.iter().enumerate() {
-                line(out, if index == 0 { label } else { "     " }, &step.text)?;
+                let label = if index == 0 { label } else { "     " };
+                if step.is_command {
+                    writeln!(out, "{label} {}", printable(step.text.as_bytes()))?;
+                } else {
+                    line(out, label, &step.text)?;
+                }
             }
         }
         Ok(())
@@ -134,7 +138,7 @@ impl FoundCause {
 
 /// The text can have parts of logs, keys and names, so it is escaped.
 fn line(out: &mut Text<'_>, label: &str, text: &str) -> io::Result<()> {
-    writeln!(out, "{label} {}", printable(text.as_bytes()))
+    out.item(label, Tone::Plain, &printable(text.as_bytes()))
 }
 
 impl Output for DiagnoseOutput {

@@ -111,7 +111,7 @@ impl Output for HealthOutput {
             write!(out, ": {}", worst.message)?;
         }
         writeln!(out)?;
-        findings.try_for_each(|finding| writeln!(out, "{}", finding.line()))
+        findings.try_for_each(|finding| out.sentence(&finding.line()))
     }
 
     fn metrics(&self, out: &mut Text<'_>) -> io::Result<()> {

@@ -41,7 +41,7 @@ pub(super) async fn run(
             Ok(Outcome::DONE)
         }
         Err(reason) => {
-            printer.raw(format!("not {name}: {reason}\n").as_bytes())?;
+            printer.sentence(&format!("not {name}: {reason}"))?;
             Err(Error::already_reported(Kind::Unhealthy))
         }
     }

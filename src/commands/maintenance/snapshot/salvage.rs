@@ -1,6 +1,6 @@
 //! `snapshot salvage`: the keys of a damaged backup.
 
-use std::io::{self, Write};
+use std::io;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
@@ -128,15 +128,11 @@ impl Output for SnapshotSalvageOutput {
             Some(changes) => format!("at least {}", counted(changes, "change", "changes")),
             None => "an unknown number of changes".to_owned(),
         };
-        writeln!(
-            out,
+        out.sentence(&format!(
             "lost: {damaged}, and {changes} since the last compaction"
-        )?;
+        ))?;
         if self.damaged > 0 {
-            writeln!(
-                out,
-                "keys can have older values, and deleted keys can be there again"
-            )?;
+            out.sentence("keys can have older values, and deleted keys can be there again")?;
         }
         Ok(())
     }

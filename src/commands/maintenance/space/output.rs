@@ -244,7 +244,9 @@ impl Output for SpaceOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let [size, in_use, free, quota] = ["SIZE", "IN USE", "FREE", "QUOTA"];
-        writeln!(out, "{size:>9} {in_use:>9} {free:>9}  {quota:<18} DATABASE")?;
+        out.heading(&format!(
+            "{size:>9} {in_use:>9} {free:>9}  {quota:<18} DATABASE"
+        ))?;
         for Database { name, sizes, .. } in &self.databases {
             match sizes {
                 Ok(sizes) => {
@@ -255,6 +257,9 @@ impl Output for SpaceOutput {
                     let line =
                         format!("{size:>9} {in_use:>9} {free:>9}  {quota:<18} {name} {alarms}");
                     writeln!(out, "{}", line.trim_end())?;
+                }
+                Err(error) if out.is_for_people() => {
+                    out.sentence(&format!("{name}: {}", error.reason()))?
                 }
                 Err(error) => writeln!(out, "{:>49} {name} {}", "", error.reason())?,
             }
@@ -271,7 +276,8 @@ impl Output for SpaceOutput {
         } else {
             write_for_scripts(keys, out)?;
         }
-        writeln!(out, "\n{old}. WRITTEN is since revision {}.", keys.since)
+        writeln!(out)?;
+        out.sentence(&format!("{old}. WRITTEN is since revision {}.", keys.since))
     }
 
     fn table(&self) -> Table {

@@ -162,10 +162,10 @@ impl Output for BackupStatusOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if self.clusters.is_empty() {
-            return writeln!(out, "no backup");
+            return out.sentence("no backup");
         }
         let mut lines = self.clusters.iter().flat_map(NewestBackup::lines);
-        lines.try_for_each(|(cluster, line, _)| writeln!(out, "{cluster}: {line}"))
+        lines.try_for_each(|(cluster, line, _)| out.sentence(&format!("{cluster}: {line}")))
     }
 
     fn metrics(&self, out: &mut Text<'_>) -> io::Result<()> {
@@ -196,7 +196,7 @@ impl Output for BackupStatusOutput {
         let lines = Vec::from_iter(self.clusters.iter().flat_map(NewestBackup::lines));
         table!(&lines, |it| {
             "CLUSTER" => it.0,
-            "STATUS" => Cell::verdict(&it.1, it.2),
+            "STATUS" => Cell::verdict(&it.1, it.2).with_durations(),
         })
     }
 }

@@ -284,7 +284,7 @@ impl Output for HashkvCompareOutput {
     }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        writeln!(out, "{}", self.sentence())
+        out.sentence(&self.sentence())
     }
 
     fn table(&self) -> Table {

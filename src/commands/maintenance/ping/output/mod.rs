@@ -4,7 +4,7 @@ pub mod step;
 pub mod tls;
 
 use std::collections::BTreeMap;
-use std::io::{self, Write};
+use std::io;
 
 use etcd_client::proto::{PbMember, PbResponseHeader, PbStatusResponse};
 use schemars::JsonSchema;
@@ -179,7 +179,7 @@ impl<'a> EndpointPing<'a> {
             let details = details.join("; ");
             let details = printable(details.as_bytes());
             let line = format!("{} {step} {result} {took} {details}", self.endpoint);
-            writeln!(out, "{}", line.trim_end())
+            out.sentence(line.trim_end())
         };
         for step in &self.steps {
             line(
@@ -264,7 +264,7 @@ impl Output for PingOutput {
         let mut endpoints = view.endpoints.iter();
         endpoints.try_for_each(|endpoint| endpoint.plain(out))?;
         let mut remarks = view.remarks.iter();
-        remarks.try_for_each(|remark| writeln!(out, "note: {remark}"))
+        remarks.try_for_each(|remark| out.sentence(&format!("note: {remark}")))
     }
 
     fn table(&self) -> Table {

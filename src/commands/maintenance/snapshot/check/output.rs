@@ -1,7 +1,7 @@
 //! The output of `snapshot check`.
 
 use std::borrow::Cow;
-use std::io::{self, Write};
+use std::io;
 use std::path::PathBuf;
 
 use etcd_files::{Checksum, Summary};
@@ -149,7 +149,7 @@ impl Output for SnapshotCheckOutput {
     }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        writeln!(out, "{}: {}", shown(&self.file), self.verdict())
+        out.sentence(&format!("{}: {}", shown(&self.file), self.verdict()))
     }
 
     fn table(&self) -> Table {

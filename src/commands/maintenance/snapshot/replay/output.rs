@@ -1,12 +1,12 @@
 //! The output of `snapshot replay`.
 
-use std::io::{self, Write};
+use std::io;
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::counted;
-use crate::output::{FilePath, Output, Table, Text, table};
+use crate::output::{Cell, FilePath, Output, Table, Text, table};
 
 /// The output of `snapshot replay`.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -42,20 +42,16 @@ impl Output for SnapshotReplayOutput {
             "entry",
             "entries",
         );
-        writeln!(
-            out,
+        out.sentence(&format!(
             "{}: revision {} at entry {}, {entries} after the backup",
             self.file.0.display(),
             self.revision,
             self.index
-        )?;
+        ))?;
         if self.is_proven_later {
-            writeln!(
-                out,
-                "the member has compacted that revision; the later entries lead from it to the member's keys"
-            )?;
+            out.sentence("the member has compacted that revision; the later entries lead from it to the member's keys")?;
         } else if self.verified {
-            writeln!(out, "its keys equal those of the member at that revision")?;
+            out.sentence("its keys equal those of the member at that revision")?;
         }
         Ok(())
     }
@@ -65,7 +61,7 @@ impl Output for SnapshotReplayOutput {
             "FILE" => &self.file,
             "REVISION" => self.revision,
             "INDEX" => self.index,
-            "VERIFIED" => self.verified.to_string(),
+            "VERIFIED" => Cell::flag(self.verified),
         )
     }
 }

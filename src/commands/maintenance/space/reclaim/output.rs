@@ -1,6 +1,6 @@
 //! The output of `space reclaim`: the plan, and its result.
 
-use std::io::{self, Write};
+use std::io;
 
 use etcd_client::proto::PbStatusResponse;
 use schemars::JsonSchema;
@@ -144,20 +144,17 @@ impl Output for SpaceReclaimOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if self.is_dry_run {
-            return self
-                .plan()
-                .iter()
-                .try_for_each(|line| writeln!(out, "{line}"));
+            return self.plan().iter().try_for_each(|line| out.sentence(&line));
         }
         for member in &self.members {
             let [before, after] = [member.target.status.db_size, member.size()].map(size);
             let [before, now] = [before, after].map(readable_size);
             let (name, used) = (member.target.label(), quota_used(member.quota, after));
-            writeln!(out, "{name}: {before} -> {now}, {used}")?;
+            out.sentence(&format!("{name}: {before} -> {now}, {used}"))?;
         }
         match self.disarmed.as_slice() {
             [] => Ok(()),
-            names => writeln!(out, "disarmed NOSPACE: {}", names.join(", ")),
+            names => out.sentence(&format!("disarmed NOSPACE: {}", names.join(", "))),
         }
     }
 

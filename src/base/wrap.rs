@@ -1,0 +1,108 @@
+//! Breaks sentences between words. Text in backticks or single quotes is a command or a key, and stays whole.
+
+use unicode_width::UnicodeWidthStr;
+
+const QUOTES: [char; 2] = ['`', '\''];
+/// Maximum width of a label, such as `critical:`, behind which the further lines of a message begin.
+const MAX_LABEL: usize = 9;
+
+/// Breaks a paragraph into lines of at most `width` columns. A longer word or command has a line of its own.
+pub fn wrap(text: &str, width: usize) -> Vec<String> {
+    let text = Vec::from_iter(text.split_whitespace()).join(" ");
+    if text.is_empty() {
+        return Vec::new();
+    }
+    fill(words(&text), width, 0)
+}
+
+/// Breaks each line of a message, with a hanging indent. Indented lines below the first are quotations or shell steps, and stay.
+pub fn wrap_message(message: &str, width: usize) -> String {
+    let lines = message.split('\n').enumerate().map(|(place, line)| {
+        if place > 0 && line.starts_with(' ') {
+            line.to_owned()
+        } else {
+            fill(words(line), width, hanging_indent(line)).join("\n")
+        }
+    });
+    Vec::from_iter(lines).join("\n")
+}
+
+/// The column behind the label of the line, or else two more than the line's own indent.
+fn hanging_indent(line: &str) -> usize {
+    let text = line.trim_start();
+    let label = text.split_once(' ').map(|(word, _)| word);
+    let label = label.filter(|it| it.ends_with(':') && it.width() <= MAX_LABEL);
+    line.len() - text.len() + label.map_or(2, |it| it.width() + 1)
+}
+
+/// The parts of a line that must not be broken, each with the space behind it.
+pub fn words(line: &str) -> Vec<&str> {
+    let last_quotes = QUOTES.map(|quote| (quote, line.rfind(quote)));
+    let (mut open, mut previous, mut start) = (None, ' ', 0);
+    let mut words = Vec::new();
+    let mut characters = line.char_indices().peekable();
+    while let Some((place, c)) = characters.next() {
+        // An apostrophe within a word neither opens nor closes a quotation.
+        let ends_word = characters.peek().is_none_or(|it| !it.1.is_alphanumeric());
+        let is_closed_later = |it: &(char, Option<usize>)| it.0 == c && it.1 > Some(place);
+        match open {
+            Some(quote) if c == quote && ends_word => open = None,
+            None if c == ' ' => {
+                words.extend(line.get(start..=place));
+                start = place + 1;
+            }
+            None if !previous.is_alphanumeric() && last_quotes.iter().any(is_closed_later) => {
+                open = Some(c);
+            }
+            _ => {}
+        }
+        previous = c;
+    }
+    words.extend(line.get(start..));
+    words
+}
+
+/// Distributes words, each with the space behind it, over at least one line. Further lines have the indent.
+pub fn fill<'a>(
+    words: impl IntoIterator<Item = &'a str>,
+    width: usize,
+    indent: usize,
+) -> Vec<String> {
+    let (mut lines, mut line, mut used) = (Vec::new(), String::new(), 0);
+    for word in words {
+        let needed = word.trim_end().width();
+        if needed > 0 && used + needed > width && !line.trim_start().is_empty() {
+            lines.push(line.trim_end().to_owned());
+            // A command that fits only with a smaller indent gets that.
+            used = width.checked_sub(needed).unwrap_or(indent).min(indent);
+            line = " ".repeat(used);
+        }
+        line += word;
+        used += word.width();
+    }
+    lines.push(line);
+    lines
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn commands_and_keys_stay_whole() {
+        for (message, wrapped) in [
+            ("one two three four", "one two\n  three four"),
+            (
+                "hint: run `a b c` now",
+                "hint: run\n     `a b c`\n      now",
+            ),
+            ("run `a long command`; go", "run\n  `a long command`;\n  go"),
+            ("it's a 'my  key' isn't", "it's a\n  'my  key'\n  isn't"),
+            ("a lone ` is a word", "a lone ` is\n  a word"),
+            ("see:\n  a b c d e f g h\n", "see:\n  a b c d e f g h\n"),
+            ("界界界 界界界 [y/N] ", "界界界\n  界界界\n  [y/N] "),
+        ] {
+            assert_eq!(wrap_message(message, 12), wrapped);
+        }
+    }
+}

@@ -45,6 +45,7 @@ mod settings;
 mod smoke;
 mod sources;
 mod tables;
+mod terminal_text;
 mod tls;
 mod values;
 mod variables;

@@ -75,6 +75,25 @@ impl Survey {
         Self::query(connector, deadline, false).await
     }
 
+    /// Queries the members that `lister` has listed. Each of the three steps gives up after `patience`, so that
+    /// [`Presence::Down`] can also mean that the time was too short.
+    pub async fn brief(
+        listed: PbMemberListResponse,
+        lister: Option<&str>,
+        connector: &Connector,
+        patience: Duration,
+    ) -> Self {
+        let endpoints = endpoints(&listed.members, connector);
+        let ask = async |connection: Connection| client::status(&connection).await;
+        let answers = connector.ask_each_within(Deadline::after(patience), &endpoints, ask);
+        let answers = answers.await.into_iter().map(|(_, answer)| answer);
+        let answers: Vec<_> = endpoints.into_iter().zip(answers).collect();
+        let mut survey = Self::new(listed, &answers, lister, connector);
+        let deadline = Deadline::after(patience.saturating_mul(2));
+        Box::pin(survey.complete(connector, deadline)).await;
+        survey
+    }
+
     fn warn_of_copies(self, connector: &Connector) -> Self {
         for Twins { first, other, .. } in self.copies() {
             let warning = describe_copy(first.as_str(), other.as_str());

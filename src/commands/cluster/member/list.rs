@@ -1,11 +1,15 @@
 //! `member list`
 
+use std::time::Instant;
+
 use clap::Args;
 
 use super::output::MemberListOutput;
+use super::states;
 use crate::base::Outcome;
 use crate::base::error::Result;
 use crate::client;
+use crate::cluster::Survey;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::ConsistencyOptions;
@@ -18,6 +22,8 @@ Examples:
   etcdtool member list --consistency s   # works without a majority";
 
 /// List the members
+///
+/// On a terminal, the table also shows the leader, and the members that do not respond within a moment.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ListArgs {
@@ -28,7 +34,30 @@ pub struct ListArgs {
 pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<MemberListOutput>()?;
     let linearizable = !args.consistency.is_serializable();
-    let response = client::list_members(&cx.connection(), linearizable).await?;
-    printer.print(&MemberListOutput::from(response))?;
+    let (connection, start) = (cx.connection(), Instant::now());
+    let listed = client::list_members(&connection, linearizable).await?;
+    let mut output = MemberListOutput::from(listed.clone());
+    let mut note = None;
+    if printer.is_terminal_table::<MemberListOutput>() {
+        output.terminal_table = Some(if client::is_of_kine(&listed) {
+            states::unchecked(&listed.members)
+        } else if client::is_of_proxy(&listed) {
+            note = Some("the endpoint is etcd's gRPC proxy, which hides the members".to_owned());
+            states::unchecked(&listed.members)
+        } else {
+            // The time for the list shows how slow the network is.
+            let timeout = cx.command_timeout();
+            let patience = (start.elapsed() * 2).clamp(timeout / 10, timeout / 5);
+            let lister = connection.endpoint();
+            let survey = Survey::brief(listed, lister.as_deref(), cx.connector(), patience);
+            let survey = Box::pin(survey).await;
+            note = states::note(&survey, &cx.settings().cluster_flags());
+            states::surveyed(&survey)
+        });
+    }
+    printer.print(&output)?;
+    if let Some(note) = note {
+        cx.reporter().status(&format!("note: {note}"));
+    }
     Ok(Outcome::DONE)
 }

@@ -9,6 +9,7 @@ pub mod promote;
 pub mod remove;
 mod replace;
 pub mod set_aside;
+mod states;
 pub mod update;
 mod waiting;
 

@@ -17,6 +17,9 @@ pub struct MemberListOutput {
     header: Header,
     /// The members, in etcd's order.
     members: Vec<Member>,
+    /// Replaces the table on a terminal.
+    #[serde(skip)]
+    pub(super) terminal_table: Option<Table>,
 }
 
 /// A member.
@@ -41,6 +44,7 @@ impl From<PbMemberListResponse> for MemberListOutput {
         Self {
             header: response.header.into(),
             members: response.members.into_iter().map(Member::from).collect(),
+            terminal_table: None,
         }
     }
 }
@@ -140,7 +144,8 @@ impl Output for MemberListOutput {
     }
 
     fn table(&self) -> Table {
-        table(&self.members)
+        let for_terminal = self.terminal_table.clone();
+        for_terminal.unwrap_or_else(|| table(&self.members))
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

@@ -1,0 +1,85 @@
+//! The table of `member list` on a terminal: the members by name, each with the state that was seen from here.
+
+use std::collections::HashSet;
+
+use etcd_client::proto::PbMember;
+
+use crate::cluster::{MemberStatus, Presence, Survey, naming};
+use crate::output::{Cell, Id, Table, Tone, table};
+
+/// The table for a server that is not etcd itself, and so has no states of members.
+pub(super) fn unchecked(members: &[PbMember]) -> Table {
+    sorted(members.iter().map(|it| (it, "not checked".into())))
+}
+
+pub(super) fn surveyed(survey: &Survey) -> Table {
+    let leader = survey.leader().map(|it| it.member.id);
+    let members = survey.members.iter();
+    sorted(members.map(|it| (&it.member, state(it, Some(it.member.id) == leader))))
+}
+
+/// A note that the members without a response need not be down. `flags` select the cluster.
+pub(super) fn note(survey: &Survey, flags: &str) -> Option<String> {
+    let members = survey.members.iter();
+    let silent = members.filter(|it| it.endpoint().is_err() && !it.member.name.is_empty());
+    let mut silent: Vec<_> = silent.map(|it| &it.member).collect();
+    silent.sort_by_key(|&it| order(it));
+    let names: Vec<_> = silent.into_iter().map(naming::short_name).collect();
+    (!names.is_empty()).then(|| {
+        let names = names.join(", ");
+        format!("{names} could not be reached from here; `etcdtool {flags}health` shows why")
+    })
+}
+
+/// Never "down": a short wait at one machine does not show that.
+fn state(seen: &MemberStatus, leads: bool) -> Cell {
+    let role = match () {
+        () if seen.member.is_learner => Some("learner"),
+        () if leads => Some("leader"),
+        () => None,
+    };
+    let (state, tone) = match &seen.answer {
+        Ok((_, status)) if status.leader == 0 => ("no leader", Tone::Bad),
+        Ok(_) => return Cell::new(role.unwrap_or("follower"), Tone::Good),
+        // The member has refused to return its status to this user.
+        Err(_) if seen.endpoint().is_ok() => ("responds", Tone::Good),
+        Err(_) if seen.member.name.is_empty() => ("unstarted", Tone::Bad),
+        Err(error) if error.is_untried() => ("not checked", Tone::Plain),
+        Err(_) => match seen.presence {
+            Presence::Up => ("up, not reached", Tone::Plain),
+            Presence::Unknown => ("not reached", Tone::Plain),
+            Presence::Down => ("no response", Tone::Bad),
+        },
+    };
+    match role {
+        Some(role) => Cell::new(format!("{state}\n({role})"), tone),
+        None => Cell::new(state, tone),
+    }
+}
+
+fn sorted<'a>(rows: impl Iterator<Item = (&'a PbMember, Cell)>) -> Table {
+    let mut rows: Vec<_> = rows.collect();
+    rows.sort_by_key(|row| order(row.0));
+    // Commands take a name instead of an ID only if it is unique.
+    let mut names = HashSet::from([""]);
+    let has_unique_names = rows.iter().all(|row| names.insert(row.0.name.as_str()));
+    let table = table!(rows, |(member, state)| {
+        "NAME" => &member.name,
+        "STATUS" => state,
+        "ID" => Id(member.id),
+        "CLIENT URLS" => member.client_ur_ls.join("\n"),
+        "PEER URLS" => member.peer_ur_ls.join("\n"),
+    });
+    table.expendable(
+        ["PEER URLS"]
+            .into_iter()
+            .chain(has_unique_names.then_some("ID")),
+    )
+}
+
+/// Sorts `etcd-2` before `etcd-10`, and members without a name last.
+fn order(member: &PbMember) -> (bool, &str, usize, &str) {
+    let name = member.name.as_str();
+    let stem = name.trim_end_matches(|c: char| c.is_ascii_digit());
+    (name.is_empty(), stem, name.len(), name)
+}

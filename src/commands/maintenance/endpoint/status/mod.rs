@@ -8,7 +8,9 @@ use self::output::EndpointStatusOutput;
 use super::EndpointArgs;
 use crate::base::Outcome;
 use crate::base::error::Result;
-use crate::client::{self, Connection};
+use crate::client::{self, Connection, Deadline, Endpoint};
+use crate::cluster::client_urls;
+use crate::cluster::quota::{Quota, Quotas};
 use crate::commands::maintenance::endpoint;
 use crate::commands::maintenance::shared::members;
 use crate::output::Printer;
@@ -38,9 +40,52 @@ pub(super) async fn run(
     printer.check::<EndpointStatusOutput>()?;
     let endpoints = args.endpoints(cx).await?;
     let ask = async |connection: Connection| client::status(&connection).await;
-    let (endpoints, names) = members::ask_each(&endpoints, cx, ask).await;
-    let statuses = EndpointStatusOutput { endpoints, names };
+    let (answers, names) = members::ask_each(&endpoints, cx, ask).await;
+    let mut statuses = EndpointStatusOutput {
+        endpoints: answers,
+        names,
+    };
+    if printer.is_terminal_table::<EndpointStatusOutput>() {
+        let limit = || Deadline::after(cx.command_timeout() / 5);
+        Box::pin(limit().limit(add_names(&mut statuses, &endpoints, cx))).await;
+        Box::pin(limit().limit(add_quotas(&mut statuses, &endpoints, cx))).await;
+    }
     printer.print(&statuses)?;
     endpoint::warn_of_missing_rows(&statuses.endpoints, "status", cx, printer);
     endpoint::outcome(&statuses.endpoints)
+}
+
+/// Names the endpoints that are down and written differently from their client URL, as without a scheme.
+async fn add_names(statuses: &mut EndpointStatusOutput, endpoints: &[Endpoint], cx: &Context) {
+    let mut rows = endpoints.iter().zip(&statuses.endpoints);
+    let responding = rows.find(|(_, (_, status))| status.is_ok());
+    let Some((responding, _)) = responding.filter(|_| statuses.names.0.contains(&None)) else {
+        return;
+    };
+    let connector = cx.connector();
+    let connection = connector.connection_to([responding.clone()], connector.fresh_deadline());
+    let members = members::known(&connection).await;
+    for (endpoint, name) in endpoints.iter().zip(&mut statuses.names.0) {
+        let mut owners = members
+            .iter()
+            .filter(|it| client_urls(it, connector).any(|url| url.is_same_place(endpoint)));
+        if let (None, Some(owner), None) = (&name, owners.next(), owners.next()) {
+            *name = Some(owner.name.clone());
+        }
+    }
+}
+
+/// Before etcd 3.6 only the metrics have the quota.
+async fn add_quotas(statuses: &mut EndpointStatusOutput, endpoints: &[Endpoint], cx: &Context) {
+    let rows = endpoints.iter().zip(&statuses.endpoints);
+    let answered =
+        rows.filter_map(|(endpoint, (_, status))| Some((endpoint, status.as_ref().ok()?)));
+    let quotas = Quotas::read(answered, &[], cx.connector()).await;
+    for (_, status) in &mut statuses.endpoints {
+        if let Ok(status) = status
+            && let Quota::Bytes(bytes) = quotas.of(status)
+        {
+            status.db_size_quota = i64::try_from(bytes).unwrap_or(i64::MAX);
+        }
+    }
 }

@@ -10,6 +10,7 @@ use crate::base::error::Error;
 use crate::base::golang::humanize;
 use crate::cluster::alarms::{Alarm, alarms, is_alarm};
 use crate::cluster::naming::Names;
+use crate::cluster::thresholds::QUOTA_USED_PERCENT;
 use crate::commands::maintenance::shared::names;
 use crate::output::etcdctl::{self, fields, json};
 use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone, table};
@@ -257,13 +258,20 @@ impl Output for EndpointStatusOutput {
     fn table(&self) -> Table {
         let endpoints = self.view().endpoints;
         let names = endpoints.iter().map(|endpoint| endpoint.name);
-        let expendable = names::expendable(
+        let mut expendable = names::expendable(
             &[
                 "STORAGE", "TERM", "APPLIED", "ID", "QUOTA", "IN USE", "ENDPOINT", "LAG", "DB",
                 "VERSION",
             ],
             names,
         );
+        let mut used = endpoints
+            .iter()
+            .filter_map(|it| it.status.as_ref()?.quota_used_percent);
+        if used.any(|percent| percent >= QUOTA_USED_PERCENT.warning) {
+            expendable.retain(|column| *column != "QUOTA");
+            expendable.push("ROLE");
+        }
         let members = self.answered().map(|(_, status)| status.header);
         let members = members.map(|header| header.unwrap_or_default().member_id);
         let members: Vec<_> = members.collect();

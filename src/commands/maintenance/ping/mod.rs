@@ -32,6 +32,8 @@ a step failed or the endpoints belong to different clusters; 3 if no endpoint co
 if authentication failed at all of them.";
 
 /// Test the connection to each endpoint step by step
+///
+/// On a terminal, the table has the steps only for endpoints that fail, or with -v.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct PingArgs {
@@ -54,8 +56,13 @@ pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result
         let mut pinged = ping(&endpoints, cx).await?;
         if printer.is_terminal_table::<PingOutput>() {
             pinged.members = Some(listed_members(&endpoints, &pinged, cx).await);
+            pinged.is_brief = cx.settings().output.verbose == 0;
         }
         printer.print(&pinged)?;
+        if pinged.is_brief && pinged.is_well() {
+            cx.reporter()
+                .status("no step has failed; -v shows the steps and their details");
+        }
         warn(&pinged, cx);
         return outcome(failure(&pinged));
     };
@@ -107,6 +114,7 @@ async fn ping(endpoints: &[Endpoint], cx: &Context) -> Result<PingOutput> {
     Ok(PingOutput {
         endpoints: pinged.collect::<Result<_>>()?,
         members: None,
+        is_brief: false,
     })
 }
 

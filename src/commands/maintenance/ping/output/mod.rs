@@ -15,7 +15,7 @@ use self::tls::{CertificateView, TlsView};
 use crate::base::printable;
 use crate::client::{PingReport, Step};
 use crate::commands::maintenance::endpoint::status::output::role;
-use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone};
+use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone, table};
 
 #[derive(Debug)]
 pub struct PingOutput {
@@ -23,6 +23,8 @@ pub struct PingOutput {
     pub endpoints: Vec<(String, PingReport)>,
     /// For the table on a terminal: the members whose names are known.
     pub members: Option<Vec<PbMember>>,
+    /// Whether the table leaves out the steps of good endpoints.
+    pub is_brief: bool,
 }
 
 impl PingOutput {
@@ -43,6 +45,24 @@ impl PingOutput {
             }
         }
         groups
+    }
+
+    /// A row for each endpoint, if all are good.
+    fn summary(&self, endpoints: &[EndpointPing<'_>]) -> Table {
+        let table = table!(endpoints, |it| {
+            "ENDPOINT" => it.endpoint,
+            "NAME" => it.name(self.members.as_deref()).unwrap_or_default(),
+            "RESULT" => Cell::verdict("ok", true),
+            "TOOK" => milliseconds(it.took_seconds),
+            "ROLE" => it.member.as_ref().map_or("", |member| member.role),
+            "VERSION" => it.member.as_ref().map_or("", |member| member.version),
+            "TLS" => match &it.tls {
+                None => "none",
+                Some(tls) if tls.trusted == Some(true) => "verified",
+                Some(_) => "not verified",
+            },
+        });
+        table.expendable(["VERSION", "ROLE", "TLS", "NAME"])
     }
 
     fn remarks(&self) -> Vec<String> {
@@ -196,17 +216,21 @@ impl<'a> EndpointPing<'a> {
         Ok(())
     }
 
+    fn name<'m>(&self, members: Option<&'m [PbMember]>) -> Option<&'m str> {
+        let id = &self.member.as_ref()?.member_id;
+        let member = members?.iter().find(|it| Id(it.id).to_string() == *id)?;
+        Some(&member.name)
+    }
+
     /// `members` are given on a terminal. In a pipe, the table has the word of the JSON field for a good endpoint.
-    fn rows(&self, table: &mut Table, members: Option<&[PbMember]>) {
+    fn rows(&self, table: &mut Table, members: Option<&[PbMember]>, is_brief: bool) {
         let result = match (self.well, members) {
             (true, Some(_)) => "ok",
             (true, None) => "well",
             (false, _) => "failed",
         };
-        let id = self.member.as_ref().map(|member| &member.member_id);
-        let mut members = members.into_iter().flatten();
-        let endpoint = match members.find(|it| Some(&Id(it.id).to_string()) == id) {
-            Some(member) => format!("{} at {}", member.name, self.endpoint),
+        let endpoint = match self.name(members) {
+            Some(name) => format!("{name} at {}", self.endpoint),
             None => self.endpoint.to_owned(),
         };
         table.row([
@@ -215,6 +239,9 @@ impl<'a> EndpointPing<'a> {
             milliseconds(self.took_seconds).into(),
             endpoint.into(),
         ]);
+        if is_brief && self.well {
+            return;
+        }
         let mut has_failed = false;
         for step in &self.steps {
             has_failed |= step.result == StepResult::Failed;
@@ -269,9 +296,12 @@ impl Output for PingOutput {
 
     fn table(&self) -> Table {
         let view = self.view();
+        if self.is_brief && view.well && view.remarks.is_empty() {
+            return self.summary(&view.endpoints);
+        }
         let mut table = Table::new(&["STEP", "RESULT", "TOOK", "DETAIL"]);
         for endpoint in view.endpoints {
-            endpoint.rows(&mut table, self.members.as_deref());
+            endpoint.rows(&mut table, self.members.as_deref(), self.is_brief);
         }
         for remark in view.remarks {
             table.row(["NOTE".into(), "".into(), "".into(), remark.into()]);

@@ -16,7 +16,7 @@ pub(super) struct TlsView<'a> {
     /// Application protocol that the server selected.
     alpn: Option<&'a str>,
     /// Whether the server's certificate is trusted; null if it was not received or is not checked.
-    trusted: Option<bool>,
+    pub(super) trusted: Option<bool>,
     /// Trusted authorities: `file`, `system`, or `anybody` with --insecure-skip-tls-verify.
     trusting: &'static str,
     /// File with the trusted authorities.

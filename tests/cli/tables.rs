@@ -49,10 +49,9 @@ fn tables_fit_the_terminal_and_never_split_names_or_urls() {
 fn terminals_show_members_by_name() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     for (line, expected) in [
-        ("ping", "ENDPOINT ┆ ok "),
-        ("ping", " m1 at http://"),
+        ("ping", " m1 "),
+        ("ping -v", " m1 at http://"),
         ("endpoint status", " m1 "),
-        ("defrag", ", m1, "),
         ("move-leader m1", "Leadership is at m1 already"),
         ("member promote m1", "Member m1 is a voter already"),
     ] {

@@ -13,9 +13,10 @@ use self::output::DefragOutput;
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::golang::{duration, humanize};
 use crate::base::process::Signals;
-use crate::base::{Outcome, counted};
+use crate::base::{Outcome, counted, printable};
 use crate::cluster::defragmentation::{MinFree, Target, Targets};
 use crate::output::{Printer, Show, readable_duration};
+use crate::settings::Format;
 use crate::settings::context::Context;
 
 const EXAMPLES: &str = "\
@@ -70,6 +71,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     if let Some(data_dir) = &args.data_dir {
         return data_dir::run(data_dir, printer).await;
     }
+    let is_on_terminal = printer.is_terminal() && matches!(printer.format(), Format::Ours(_));
     let mut show = printer.series::<DefragOutput>()?;
     // Free space comes in pages of at least 4 KiB, so a smaller size lacks its unit.
     if let Some(MinFree::Bytes(bytes @ 1.0..4096.0)) = args.if_free {
@@ -127,7 +129,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     if !targets.members.is_empty() {
         cx.connection().confirm("defragmenting").await?;
     }
-    defragment(args, targets, cx, show).await
+    defragment(args, targets, cx, show, is_on_terminal).await
 }
 
 /// The error for members that didn't respond, if there are any.
@@ -157,6 +159,7 @@ async fn defragment(
     targets: Targets,
     cx: &Context,
     mut show: Show<'_, DefragOutput>,
+    is_on_terminal: bool,
 ) -> Result<Outcome> {
     let mut signals = Signals::for_command()?;
     let count = targets.members.len();
@@ -165,7 +168,8 @@ async fn defragment(
     for (target, number) in members.by_ref() {
         let name = target.label().to_owned();
         let start = Instant::now();
-        let done = match defragment_one(&target, (number, count), &mut signals, cx).await {
+        let place = (number, count);
+        let done = match defragment_one(&target, place, is_on_terminal, &mut signals, cx).await {
             Err(error) if error.is_signal() => return Err(error),
             done => done,
         };
@@ -207,21 +211,28 @@ async fn defragment(
 }
 
 /// Defragments the member with this number among all, and returns its status afterwards. A signal ends only the command.
+/// If `is_replaced`, a terminal shows the member only until the caller prints its result.
 pub(in crate::commands) async fn defragment_one(
     target: &Target,
     (number, count): (usize, usize),
+    is_replaced: bool,
     signals: &mut Signals,
     cx: &Context,
 ) -> Result<PbStatusResponse> {
     let (name, space) = (target.label(), space(&target.status));
-    cx.reporter().status(&format!(
-        "{name} ({number} of {count}): defragmenting {space}"
-    ));
+    let line = format!("{name} ({number} of {count}): defragmenting {space}");
+    let reporter = cx.reporter();
+    let is_replaced = is_replaced && reporter.is_terminal() && reporter.shows_status();
+    let live = is_replaced.then(|| reporter.live());
+    match &live {
+        Some(live) => live.say(printable(line.as_bytes())),
+        None => reporter.status(&line),
+    }
     let done = signals
         .until_signal(target.defragment(cx.connector()))
         .await;
+    drop(live);
     if done.as_ref().is_err_and(Error::is_signal) {
-        let reporter = cx.reporter();
         reporter.status(&format!(
             "{name} continues in the background: it cannot be stopped"
         ));

@@ -118,6 +118,11 @@ impl Output for DefragOutput {
     }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        if out.is_terminal() && self.state == State::Done {
+            let name = self.name.as_deref().unwrap_or(&self.endpoint);
+            let (sizes, took) = (self.outcome(), readable_duration(self.took));
+            return writeln!(out, "{name}: defragmented in {took}, {sizes}");
+        }
         let name = self.name.as_deref().unwrap_or_default();
         write!(out, "{}, {name}, {}", self.endpoint, self.outcome())?;
         match self.state {

@@ -129,7 +129,8 @@ async fn free_space(reclaim: &mut SpaceReclaimOutput, cx: &Context) -> Result<()
         )
         .await?;
         wait_for_compaction(&member.target, cx).await?;
-        let status = defragment_one(&member.target, (number, count), &mut signals, cx).await?;
+        let status =
+            defragment_one(&member.target, (number, count), false, &mut signals, cx).await?;
         member.after = Some(status);
     }
     Ok(())

@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use anyhow::{Context, Result};
 
 use super::cluster::Cluster;
-use super::environment::{CONNECTION, PREFIXES};
+use super::environment::{CONNECTION, PREFIXES, pid_variable};
 use crate::base::process::{self, Signals};
 
 /// Runs a command with the environment of the cluster. Returns its exit code, or 128 + the number of the signal that ended
@@ -21,6 +21,9 @@ pub async fn run_command(
         for name in CONNECTION {
             command.env_remove(format!("{prefix}{name}"));
         }
+    }
+    for member in cluster.members() {
+        command.env(pid_variable(&member.name), member.pid.to_string());
     }
     let child = command.envs(cluster.environment()).spawn();
     let mut child = child.with_context(|| format!("cannot run {}", program.display()))?;

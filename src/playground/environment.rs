@@ -32,6 +32,11 @@ pub(super) const CONNECTION: [&str; 21] = [
     "API",
 ];
 
+/// The variable with the process ID of a member. etcd, etcdctl and etcdtool warn of unknown variables with their prefixes.
+pub fn pid_variable(member: &str) -> String {
+    format!("PLAYGROUND_{}_PID", member.to_uppercase())
+}
+
 /// The variables that etcdtool and etcdctl need for this cluster.
 pub(super) fn variables(
     endpoints: &[String],

@@ -15,6 +15,7 @@ mod spec;
 
 pub use cluster::Cluster;
 pub use command::run_command;
+pub use environment::pid_variable;
 pub use log::render as render_log;
 pub use member::Member;
 pub use spec::Spec;

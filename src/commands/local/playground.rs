@@ -31,6 +31,7 @@ Examples:
 /// Start a local cluster of real etcd members
 ///
 /// It runs until Ctrl-C, or until COMMAND ends, which gets ETCDTOOL_* and ETCDCTL_* variables for the cluster.
+/// `kill $PLAYGROUND_M3_PID` stops the member m3; the others keep running.
 /// Members listen on 127.0.0.1 only. There, every user of the machine can connect, unless --tls or --auth is given.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
@@ -186,6 +187,11 @@ impl Output for PlaygroundOutput {
         }
         for (name, value) in &self.environment {
             writeln!(out, "export {name}={}", shell_word(value))?;
+        }
+        if out.is_terminal() && self.members.len() > 1 {
+            for StartedMember { name, pid, .. } in &self.members {
+                writeln!(out, "export {}={pid}", playground::pid_variable(name))?;
+            }
         }
         writeln!(out, "# Ctrl-C ends the cluster.")
     }

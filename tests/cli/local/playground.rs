@@ -71,6 +71,7 @@ fn playground_output_can_be_sourced_by_a_shell() {
     let mut running = Running::start(folder.playground(&version, &arguments));
     let lines = BufReader::new(running.stdout()).lines().map(Result::unwrap);
     let lines: Vec<String> = lines.take_while(|line| !line.contains("Ctrl-C")).collect();
+    assert!(!lines.concat().contains("PLAYGROUND_"), "{lines:?}");
     let script = format!("{}\n{PUT_AND_GET}", lines.join("\n"));
     let words = [
         "-c",

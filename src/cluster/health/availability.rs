@@ -11,6 +11,10 @@ use crate::cluster::thresholds::{ELECTIONS, READ};
 /// The time in seconds that the threshold for elections is about.
 const UNSTABLE_WITHIN: f64 = 15.0 * 60.0;
 
+/// The end of the finding about a lost quorum.
+pub const LOST_MAJORITY: &str =
+    "; if the others are lost for good, see `etcdtool help lost-majority`";
+
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = match &seen.members {
         Ok(members) => members,
@@ -134,7 +138,7 @@ fn quorum(members: &[Member]) -> Finding {
         }
         _ => {
             let message = format!(
-                "the cluster has no quorum: {respond}, and {needed} are needed; if the others are lost for good, see `etcdtool help lost-majority`"
+                "the cluster has no quorum: {respond}, and {needed} are needed{LOST_MAJORITY}"
             );
             Finding::new(Level::Critical, QUORUM, message)
         }

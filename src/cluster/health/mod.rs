@@ -23,6 +23,7 @@ mod timing;
 mod versions;
 mod work;
 
+pub use availability::LOST_MAJORITY;
 pub(in crate::cluster) use backups::BACKUPS;
 pub use bundle::{load, save};
 pub(in crate::cluster) use clock::MAX_CLOCK_DIFFERENCE;
@@ -35,6 +36,8 @@ pub use performance::failure_level;
 pub use replication::leader;
 pub(in crate::cluster) use slowness::{Compared, has_backlog};
 pub use work::Work;
+
+use crate::base::counted;
 
 /// The findings of all checks, the worst first.
 pub fn judge(seen: &Observation) -> Vec<Finding> {
@@ -55,4 +58,28 @@ pub fn judge(seen: &Observation) -> Vec<Finding> {
     let mut findings: Vec<_> = checks.iter().flat_map(|check| check(seen)).collect();
     findings.sort_by_key(|finding| std::cmp::Reverse(finding.level));
     findings
+}
+
+/// The members that have responded, and the checks that have a complete result, as in `3 members: quorum, leader`.
+pub fn describe_checks(seen: &Observation) -> String {
+    let mut findings = judge(seen);
+    // Stable: the checks without a problem keep the order in which they run.
+    findings.sort_by_key(|it| it.level);
+    let is_open = |check| {
+        let mut findings = findings.iter();
+        findings.any(|it| it.check == check && it.level == Level::Unknown)
+    };
+    let mut checks = Vec::new();
+    for finding in &findings {
+        if !is_open(finding.check) && !checks.contains(&finding.check) {
+            checks.push(finding.check);
+        }
+    }
+    let checks = checks.join(", ").replace('_', " ");
+    if seen.is_kine {
+        return format!("kine: {checks}");
+    }
+    let members = seen.members.as_deref().unwrap_or_default().iter();
+    let count = members.filter(|it| it.status.is_ok()).count();
+    format!("{}: {checks}", counted(count, "member", "members"))
 }

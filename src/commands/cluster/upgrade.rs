@@ -14,12 +14,15 @@ use crate::base::Outcome;
 use crate::base::error::{Kind, Result};
 use crate::base::files::read_small;
 use crate::client;
-use crate::cluster::health::{Finding, Level, Member, Observation, Scope, collect};
+use crate::cluster::health::{
+    Finding, Level, Member, Observation, Scope, collect, describe_checks,
+};
 use crate::cluster::upgrade::{
     LocalMember, Minor, Release, SettingsText, Step, Upgrade, gates, local_members, removed_flags,
     steps, v2_data,
 };
 use crate::commands::maintenance::health::output::{CheckResult, finding_rows};
+use crate::commands::shared;
 use crate::output::{Cell, Output, Printer, Table, Text};
 use crate::settings::context::Context;
 use crate::settings::options::location;
@@ -96,6 +99,15 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
         cx.settings().cluster_flags(),
     );
     let checked = UpgradeCheckOutput::new(upgrade, findings, steps, &flags);
+    if checked.allowed {
+        let mut subject = describe_checks(&seen);
+        if !sources.is_empty() {
+            let names: Vec<_> = sources.iter().map(|it| it.name.as_str()).collect();
+            subject = format!("{subject}; the flags in {}", names.join(", "));
+        }
+        // Before the verdict, because its steps follow it.
+        shared::checked::report(&subject, cx, printer);
+    }
     let failure = (!checked.allowed).then_some(Kind::ConditionNotMet);
     Outcome::of_verdict(printer.print(&checked), failure)
 }

@@ -63,7 +63,7 @@ impl KubeCommand {
             Self::Diff(args) => diff::run(args, cx, printer).await,
             Self::Log(args) => log::run(args, cx, printer).await,
             Self::Encryption(args) => printer.run(encryption::run(args, cx)).await,
-            Self::Check(args) => printer.run(check::run(args, cx)).await,
+            Self::Check(args) => check::run(args, cx, printer).await,
             Self::Du(args) => printer.run(du::run(args, cx)).await,
         }
     }

@@ -1,5 +1,6 @@
 //! What commands of several groups use.
 
+pub mod checked;
 pub mod likely_mistake;
 pub mod line;
 pub mod lost_response;

@@ -1,6 +1,7 @@
 //! The causes that logs and a data directory show, above all why a member does not start or join.
 
 mod case;
+mod checked;
 mod data;
 mod deployment;
 mod environment;

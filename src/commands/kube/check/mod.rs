@@ -10,10 +10,12 @@ use self::output::KubeCheckOutput;
 use super::inspection::{configuration, no_objects};
 use super::options::ReaderOptions;
 use super::renewal;
-use crate::base::counted;
 use crate::base::error::Result;
 use crate::base::golang::{boolean, duration};
+use crate::base::{Outcome, counted};
+use crate::commands::shared::checked;
 use crate::kubernetes::check::check;
+use crate::output::{Output, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::FromOptions;
 
@@ -67,7 +69,22 @@ impl KubeCheckArgs {
     }
 }
 
-pub(super) async fn run(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOutput> {
+pub(super) async fn run(
+    args: &KubeCheckArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    printer.check::<KubeCheckOutput>()?;
+    let output = find_problems(args, cx).await?;
+    let shown = printer.print(&output);
+    if output.problems.is_empty() && output.unchecked.is_empty() && output.encrypted == 0 {
+        let subject = "values, deletions, namespaces, owners, definitions, webhooks and APIs";
+        checked::report(subject, cx, printer);
+    }
+    Outcome::of_verdict(shown, output.failure())
+}
+
+async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOutput> {
     let source = cx.access().file_or_cluster(args.source.file());
     let reader = args
         .reader

@@ -16,6 +16,7 @@ use crate::base::error::Result;
 use crate::cluster::causes::Diagnosis;
 use crate::cluster::describe_copy;
 use crate::cluster::health::{self, Observation, Scope};
+use crate::commands::shared::checked;
 use crate::output::{Output, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::{MetricsOptions, not_negative};
@@ -73,7 +74,11 @@ pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Re
         Box::pin(prefix::add(&mut diagnosis, cx)).await;
     }
     let output = DiagnoseOutput::new(diagnosis, &cx.settings().cluster_flags());
-    Outcome::of_verdict(printer.print(&output), output.failure())
+    let shown = printer.print(&output);
+    if output.failure().is_none() {
+        checked::report(&files.with(seen.as_ref()).describe(), cx, printer);
+    }
+    Outcome::of_verdict(shown, output.failure())
 }
 
 async fn observe(args: &DiagnoseArgs, cx: &Context) -> Result<Observation> {

@@ -18,6 +18,7 @@ use crate::base::error::{Error, Kind, Result};
 use crate::base::exit::nagios;
 use crate::base::files::Draft;
 use crate::cluster::health::{self, Observation, Scope, Verdict};
+use crate::commands::shared::checked;
 use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -137,11 +138,24 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
         Some(file) => health::load(file)?,
         None => observe(args, cx).await?,
     };
-    let mut health = HealthOutput::new(&seen, &cx.settings().cluster_flags());
+    let flags = cx.settings().cluster_flags();
+    let mut health = HealthOutput::new(&seen, &flags);
+    // `diagnose` cannot look behind the gRPC proxy.
+    if checked::is_read_by_person(printer) && seen.proxy.is_none() {
+        health.reduce_commands(&flags);
+    }
     health.is_for_plugin = args.exit_codes == ExitCodes::Nagios;
     let code = args.nagios_code(&seen);
     let failure = (code != nagios::OK).then_some(Kind::Unhealthy);
     let outcome = Outcome::of_verdict(printer.print(&health), failure);
+    if health.verdict == Verdict::Healthy {
+        let checks = health::describe_checks(&seen);
+        let subject = match &args.from {
+            Some(file) => format!("the measurements in {} of {checks}", file.display()),
+            None => checks,
+        };
+        checked::report(&subject, cx, printer);
+    }
     match (args.exit_codes, outcome) {
         (ExitCodes::Nagios, Err(error)) if error.kind() == Kind::Unhealthy => {
             Ok(Outcome::exit_code(code))

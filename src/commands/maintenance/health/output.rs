@@ -7,7 +7,9 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::time;
-use crate::cluster::health::{Finding, Level, Observation, Verdict, judge, verdict};
+use crate::cluster::health::{
+    Finding, LOST_MAJORITY, Level, Observation, QUORUM, Verdict, judge, verdict,
+};
 use crate::output::{Cell, Output, Table, Text, Tone, table};
 
 /// The output of `health`.
@@ -88,6 +90,19 @@ impl HealthOutput {
                 .collect(),
             taken: seen.taken,
             is_for_plugin: false,
+        }
+    }
+
+    /// Leaves one command if there is no quorum: the other findings follow from that, and `diagnose` has the remedy.
+    pub fn reduce_commands(&mut self, flags: &str) {
+        let is_lost = |it: &CheckResult| it.check == QUORUM && it.level == Level::Critical;
+        // A single finding has the command for its own reason.
+        if self.findings.len() < 2 || !self.findings.iter().any(is_lost) {
+            return;
+        }
+        for finding in &mut self.findings {
+            finding.command = is_lost(finding).then(|| format!("etcdtool {flags}diagnose"));
+            finding.message = finding.message.replace(LOST_MAJORITY, "");
         }
     }
 }

@@ -6,6 +6,7 @@ use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::client::{self, Address, Connection, Endpoint};
 use crate::cluster::alarms::alarms;
+use crate::commands::shared::checked;
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -16,6 +17,9 @@ pub(super) enum Probe {
     /// Whether it serves requests that need a majority.
     Ready,
 }
+
+/// The evidence for a good result, or the reason for a bad one.
+type Probed = std::result::Result<&'static str, String>;
 
 pub(super) async fn run(
     probe: Probe,
@@ -36,8 +40,9 @@ pub(super) async fn run(
         Probe::Ready => ("ready", ready(&connection).await),
     };
     match result {
-        Ok(()) => {
+        Ok(evidence) => {
             printer.raw(format!("{name}\n").as_bytes())?;
+            checked::report(&format!("one endpoint: {evidence}"), cx, printer);
             Ok(Outcome::DONE)
         }
         Err(reason) => {
@@ -80,26 +85,29 @@ fn peer_port(url: Option<&str>, cx: &Context) -> Result<Option<Connection>> {
 
 /// Two kinds of members are live, though they do not respond for a long time, because a restart would begin anew: one that
 /// defragments, and one that has started and waits for a majority. The second accepts connections of clients, and sends nothing.
-async fn live(
-    connection: &Connection,
-    peer: Option<&Connection>,
-) -> std::result::Result<(), String> {
-    let is_excused = async {
+async fn live(connection: &Connection, peer: Option<&Connection>) -> Probed {
+    let excuse = async {
         sleep((connection.command_timeout() / 3).min(connection.dial_timeout() / 2)).await;
         match peer {
-            Some(peer) if connection.endpoint().is_none() && peer.is_running().await => {}
-            _ => connection.defragmentation().await,
+            Some(peer) if connection.endpoint().is_none() && peer.is_running().await => {
+                "the member responds at its peer port only"
+            }
+            _ => {
+                connection.defragmentation().await;
+                "the member is defragmenting"
+            }
         }
     };
     tokio::select! {
         biased;
-        status = client::status(connection) => unless_refused(status).map(drop),
-        () = is_excused => Ok(()),
+        status = client::status(connection) => unless_refused(status).map(|_| "the server responds"),
+        excuse = excuse => Ok(excuse),
     }
 }
 
-async fn ready(connection: &Connection) -> std::result::Result<(), String> {
+async fn ready(connection: &Connection) -> Probed {
     let status = client::status(connection).await;
+    let mut has_status = false;
     if !connection.is_kine().await
         && let Some(status) = unless_refused(status)?
     {
@@ -111,10 +119,16 @@ async fn ready(connection: &Connection) -> std::result::Result<(), String> {
         if alarms.any(|alarm| alarm.name == "CORRUPT") {
             return Err("the alarm CORRUPT is raised".to_owned());
         }
+        has_status = true;
     }
     let read = async {
         connection.kv().await?.get(client::HEALTH_KEY, None).await?;
         Ok::<_, Error>(())
     };
-    unless_refused(read.await).map(drop)
+    Ok(match (has_status, unless_refused(read.await)?.is_some()) {
+        (true, true) => "it has a leader and no CORRUPT alarm, and serves reads",
+        (true, false) => "it has a leader and no CORRUPT alarm; a read needs a user",
+        (false, true) => "it serves reads",
+        (false, false) => "it responds; its status and a read need a user",
+    })
 }

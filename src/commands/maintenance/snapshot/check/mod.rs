@@ -15,6 +15,7 @@ use crate::backups::snapshot::error::in_use;
 use crate::backups::snapshot::{Snapshot, Verify, summarize};
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
+use crate::commands::shared;
 use crate::keys::data_dir::LogCheck;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -90,6 +91,9 @@ pub(super) async fn check(
     let data_dir = args.file.file.file().filter(|it| it.is_dir());
     let checked = check_file(&snapshot, data_dir, wal_dir, &args.boot, cx).await?;
     let shown = printer.print(&checked);
+    if checked.failure().is_none() {
+        shared::checked::report(&checked.parts(), cx, printer);
+    }
     if checked.unknown().is_some() && wal_dir.is_none() && !file.join("member/wal").exists() {
         let hint = "hint: name the log with --wal-dir, or check only the `db` file";
         cx.reporter().status(hint);

@@ -102,6 +102,17 @@ impl SnapshotCheckOutput {
         }
     }
 
+    /// The parts that were checked, if no damage was found.
+    pub(super) fn parts(&self) -> String {
+        let has_checksum = matches!(self.inspected.checksum, Checksum::Correct);
+        let parts = [
+            has_checksum.then_some("the checksum"),
+            Some("all pages, the order of the keys, the encoding of each entry"),
+            self.log.as_ref().map(|_| "the write-ahead log"),
+        ];
+        Vec::from_iter(parts.into_iter().flatten()).join(", ")
+    }
+
     /// The result in a few words.
     pub fn verdict(&self) -> String {
         let mut verdict = self.verdict_without_boot() + writer(self.inspected.file.is_in_use());

@@ -9,8 +9,8 @@ use etcdtool::internal::client::Deadline;
 use tempfile::TempDir;
 
 use crate::support::{
-    Cluster, Finished, Program, Running, block_on, both, connection_to, in_parallel, lines, newest,
-    offline, offline_etcdctl, run, skip, spawn, wait_for, words,
+    Cluster, Finished, Program, Running, Terminal, block_on, both, connection_to, in_parallel,
+    lines, newest, offline, offline_etcdctl, run, skip, spawn, wait_for, words,
 };
 
 /// A running kine, which listens only at a socket.
@@ -95,6 +95,20 @@ impl Drop for Kine {
 
 fn each(test: impl Fn(&Kine) + Sync) {
     in_parallel(&["0.14", "0.17"], |version| test(&Kine::start(version)));
+}
+
+#[test]
+#[ignore = "slow: kine"]
+fn terminal_claims_no_state_of_members() {
+    each(|kine| {
+        for (line, expected) in [
+            ("member list", "not checked"),
+            ("health", "checked kine: reads\r"),
+        ] {
+            let (shown, code) = Terminal::start(kine.tool(line)).end();
+            assert!(code == 0 && shown.contains(expected), "{shown}");
+        }
+    });
 }
 
 #[test]

@@ -46,6 +46,7 @@ mod settings;
 mod smoke;
 mod sources;
 mod tables;
+mod terminal_cluster;
 mod tls;
 mod values;
 mod variables;

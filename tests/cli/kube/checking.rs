@@ -5,7 +5,23 @@ use std::sync::{Arc, Once};
 use serde_json::json;
 
 use super::{KEYS, Kubernetes, assert_documented};
-use crate::support::{Action, Proxy, Running, offline, run, tool, words};
+use crate::support::{Action, Proxy, Running, Terminal, offline, run, tool, words};
+
+#[test]
+fn terminal_shows_the_checks_only_if_all_objects_were_read() {
+    let kubernetes = Kubernetes::start();
+    for (flags, is_complete) in [(KEYS, true), ("--allow-unchecked", false)] {
+        let line = format!("kube check {flags}");
+        let (shown, code) = Terminal::start(tool(&kubernetes.server, words(&line))).end();
+        assert_eq!(
+            (code, shown.contains("checked values, ")),
+            (0, is_complete),
+            "{shown}"
+        );
+        let piped = run(&kubernetes.server, &line).expect(0);
+        assert!(!piped.snapshot().contains("checked values"), "{piped}");
+    }
+}
 
 #[test]
 fn each_kind_of_problem_is_found() {

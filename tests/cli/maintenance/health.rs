@@ -72,7 +72,11 @@ fn cluster_without_problems_is_healthy() {
         "{shown}"
     );
     let terminal = Terminal::start(tool(&cluster, words("health --sample 0")));
-    assert_eq!(terminal.end().0, "\x1b[32mhealthy\x1b[0m\r\n");
+    let shown = terminal.end().0;
+    assert!(
+        shown.starts_with("\x1b[32mhealthy\x1b[0m\r\nchecked "),
+        "{shown}"
+    );
     let metrics = run(&cluster, "health --sample 0 -o metrics").expect(0);
     for line in [
         "etcdtool_health{verdict=\"healthy\"} 1",

@@ -46,6 +46,7 @@ mod smoke;
 mod sources;
 mod tables;
 mod terminal_text;
+mod terminal_cluster;
 mod tls;
 mod values;
 mod variables;

@@ -107,7 +107,7 @@ impl KeyFile {
         } = Salvage::read(&file).map_err(|error| cannot_read(&path, &error))?;
         check_complete(&path, &file)?;
         if index.is_empty() && loss.damaged > 0 {
-            return Err(damaged(&path, "no key can be read").hint("use another backup"));
+            return Err(damaged(&path, "no key can be read").hint("use another snapshot"));
         }
         Ok((Self::indexed(snapshot, file, index, revision), loss))
     }

@@ -88,7 +88,7 @@ async fn written_keys(
             "the state before revision {} is compacted",
             start + 1
         ))
-        .hint("`etcdtool undelete` with --from FILE restores missing keys from a backup")
+        .hint("`etcdtool undelete` with --from FILE restores missing keys from a snapshot")
     };
     let mut keys: BTreeMap<Vec<u8>, Written> = BTreeMap::new();
     let mut checksum = WriteChecksum::default();

@@ -55,7 +55,7 @@ impl Plan {
                 if is_losing_objects(&object) && !later.contains(&object.name) {
                     let name = arguments(&object.name);
                     plan.warnings.push(format!(
-                        "{name} was already being deleted, and may have lost objects: use an earlier backup"
+                        "{name} was already being deleted, and may have lost objects: use an earlier snapshot"
                     ));
                 }
                 if object.name.kind == "namespace" {
@@ -84,7 +84,7 @@ impl Plan {
             });
             if let (0, Some(named)) = (found.await?, named) {
                 let message = match revision {
-                    0 => format!("the backup has no {named}"),
+                    0 => format!("the snapshot has no {named}"),
                     revision => format!("revision {revision} has no {named}"),
                 };
                 return Err(
@@ -136,7 +136,7 @@ impl Plan {
             let name = arguments(&deletion.name);
             let source = match deletion.last_revision {
                 Some(revision) => format!("--rev {revision} has it"),
-                None => "use an earlier backup".to_owned(),
+                None => "use an earlier snapshot".to_owned(),
             };
             self.warnings.push(format!(
                 "{name} is missing: it was deleted before the others; {source}"

@@ -55,12 +55,13 @@ pub fn entry_before(log: &LoggedHistory, at: i64, reporter: &Reporter) -> Result
     let Some([(index, time), later @ ..]) = later else {
         let message = match times.first() {
             Some((_, first)) => format!(
-                "the log has no time before {}: its first one is {}",
+                "the write-ahead log has no time before {}: its first one is {}",
                 time::date_and_time(at),
                 time::date_and_time(*first)
             ),
             None => {
-                "the log has no times: only the Lease objects of Kubernetes have them".to_owned()
+                "the write-ahead log has no times: only the Lease objects of Kubernetes have them"
+                    .to_owned()
             }
         };
         let hint = "`etcdtool history` with --from and --wal shows the entries by index";
@@ -73,7 +74,7 @@ pub fn entry_before(log: &LoggedHistory, at: i64, reporter: &Reporter) -> Result
             let next = describe(index, time);
             reporter.status(&format!("state of {chosen}; the next known time is {next}"));
         }
-        None => reporter.warn_always(&format!("the last time in the log is {chosen}")),
+        None => reporter.warn_always(&format!("the last time in the write-ahead log is {chosen}")),
     }
     Ok(*index)
 }
@@ -110,7 +111,7 @@ pub fn before_deletion(
     })?;
     start.map(|start| start.saturating_sub(1)).ok_or_else(|| {
         let message = format!(
-            "the log has no deletion of the {named} below {}",
+            "the write-ahead log has no deletion of the {named} below {}",
             reader.prefix()
         );
         Error::new(Kind::NotFound, message).hint(FIND_ENTRY)

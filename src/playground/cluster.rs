@@ -206,6 +206,8 @@ impl Cluster {
             self.processes.terminate(END_TIMEOUT).await;
         }
         self.processes.kill();
-        self.folder.close().context("cannot remove the data folder")
+        self.folder
+            .close()
+            .context("cannot remove the data directory")
     }
 }

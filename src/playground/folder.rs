@@ -42,7 +42,7 @@ impl Folder {
             let folder = tempfile::Builder::new()
                 .prefix("etcdtool-playground-")
                 .tempdir();
-            let folder = folder.context("cannot create a temporary folder")?;
+            let folder = folder.context("cannot create a temporary directory")?;
             let folder = Self {
                 root: std::path::absolute(folder.path())?,
                 temporary: Some(folder),
@@ -52,7 +52,7 @@ impl Folder {
             return Ok((folder, ports::choose(spec)?));
         };
         let opened = Self::open_kept(&std::path::absolute(root)?, spec);
-        opened.with_context(|| format!("cannot use {} as data folder", root.display()))
+        opened.with_context(|| format!("cannot use {} as data directory", root.display()))
     }
 
     fn open_kept(root: &Path, spec: &Spec) -> Result<(Self, Vec<Ports>)> {
@@ -63,7 +63,7 @@ impl Folder {
         if !is_known && files.any(|entry| entry.file_name() != RECORD) {
             let message = format!("{} has other files in it", root.display());
             return Err(Error::usage(message)
-                .hint("use an empty or new folder, or the one of an earlier playground")
+                .hint("use an empty or new directory, or the one of an earlier playground")
                 .into());
         }
         let mut file = private().read(true).truncate(false).open(&path)?;
@@ -160,7 +160,7 @@ impl Record {
         let tls = if self.tls { " --tls" } else { "" };
         let auth = if self.auth { " --auth" } else { "" };
         let size = self.ports.len();
-        let message = "the folder holds a cluster that was created with other options";
+        let message = "the directory holds a cluster that was created with other options";
         Err(Error::usage(message).hint(format!(
             "continue it with --size {size}{tls}{auth} --base-port {base}, or use another --data-dir"
         )))

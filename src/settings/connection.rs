@@ -97,8 +97,8 @@ fn token_cache(values: &Values, environment: &Environment) -> Result<Option<Toke
     }
     let folder = environment.token_folders().into_iter().next();
     let folder = folder.ok_or_else(|| {
-        Error::usage("--token-cache: there is no folder for the tokens")
-            .hint("set XDG_RUNTIME_DIR to a folder")
+        Error::usage("--token-cache: there is no directory for the tokens")
+            .hint("set XDG_RUNTIME_DIR to a directory")
     })?;
     Ok(Some(TokenCache::new(folder)))
 }

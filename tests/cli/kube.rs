@@ -13,7 +13,6 @@ mod judging;
 mod reading;
 mod restoring;
 
-
 use serde_json::{Value, json};
 
 use crate::support::{Cluster, Finished, Version, newest, put, tool, words};

@@ -428,7 +428,7 @@ impl Route {
                     folder.display()
                 ))
                 .cause(Stage::Local, None, system_reason(&error))
-                .hint("the variable TMPDIR names another folder")
+                .hint("the variable TMPDIR names another directory")
             }
         }
     }

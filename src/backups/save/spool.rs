@@ -96,7 +96,7 @@ impl Spool {
         // The file is freed as soon as its pieces have been taken.
         (self.has_room, self.file) = (false, None);
         self.reporter.warn(&format!(
-            "cannot keep the snapshot in {}: {}; so the member sends at the speed of the receiver, and a defragmentation meanwhile would block the member; TMPDIR names another folder",
+            "cannot keep the snapshot in {}: {}; so the member sends at the speed of the receiver, and a defragmentation meanwhile would block the member; TMPDIR names another directory",
             std::env::temp_dir().display(),
             system_reason(error)
         ));

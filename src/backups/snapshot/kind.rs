@@ -83,7 +83,7 @@ pub(super) fn kind_of(start: &[u8]) -> Option<(String, &'static str)> {
         return None;
     }
     if start.is_empty() {
-        let hint = "copy or download it again, or use another backup";
+        let hint = "copy or download it again, or use another snapshot";
         return Some(("empty".to_owned(), hint));
     }
     if start.starts_with(EXPORT_START) {

@@ -89,7 +89,7 @@ pub fn open(address: &Address, size: Option<u64>, storage: &Storage) -> Result<M
 pub fn open_damaged(address: &Address, storage: &Storage) -> Result<MappedFile> {
     let (file, error) = open_start(address, None, storage).map_err(|error| match error.kind() {
         // The usual hint leads here.
-        Kind::Unhealthy => error.hint("use another backup"),
+        Kind::Unhealthy => error.hint("use another snapshot"),
         _ => error,
     })?;
     if let Some(error) = error {
@@ -184,7 +184,7 @@ fn unpack(
         let message = format!("cannot write a temporary file to {}", folder.display());
         Error::failed(message)
             .cause(Stage::Local, None, system_reason(&error))
-            .hint("the variable TMPDIR names another folder")
+            .hint("the variable TMPDIR names another directory")
     };
     let mut file = tempfile::tempfile().map_err(unwritable)?;
     let mut buffer = vec![0; BUFFER];

@@ -136,7 +136,7 @@ impl Draft {
             _ => failed(&target, "rename snapshot", &error),
         })?;
         sync_folder(folder_of(&place)).map_err(|error| {
-            let message = format!("syncing the folder of {} failed", target.display());
+            let message = format!("syncing the directory of {} failed", target.display());
             Error::failed(message).cause(Stage::Local, None, error.to_string())
         })
     }

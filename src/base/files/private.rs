@@ -54,7 +54,7 @@ pub(super) fn check_owner(place: &Path) -> io::Result<()> {
         user,
     ) {
         Err(io::Error::other(format!(
-            "another user has put {} into a shared folder",
+            "another user has put {} into a shared directory",
             place.display()
         )))
     } else {

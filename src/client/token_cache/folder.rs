@@ -25,7 +25,7 @@ pub(super) fn is_there(folder: &Path) -> Result<bool, Unusable> {
         return Ok(false);
     };
     if !found.is_dir() {
-        return Err(in_the_way(folder, "is not a folder"));
+        return Err(in_the_way(folder, "is not a directory"));
     }
     only_ours(folder, &found, "chmod 700")?;
     Ok(true)

@@ -132,7 +132,7 @@ fn check_owner(path: &Path, file: &File) -> Result<()> {
         .metadata()
         .map_err(|error| refused(&error.to_string()))?;
     if metadata.is_dir() {
-        return Err(refused("it is a folder"));
+        return Err(refused("it is a directory"));
     }
     let user = rustix::process::geteuid().as_raw();
     if metadata.uid() != user && metadata.uid() != 0 {

@@ -163,7 +163,7 @@ fn objects_that_are_older_than_the_log_are_named() {
         manifest.contains("uid: stored") && !manifest.contains("deletionTimestamp"),
         "{restored}"
     );
-    for text in ["already being deleted", "where the log ends"] {
+    for text in ["already being deleted", "where the write-ahead log ends"] {
         assert!(!restored.stderr_text().contains(text), "{restored}");
     }
     let texts = ["namespace/shop is left out", "hint: without --certain"];
@@ -186,7 +186,10 @@ fn objects_that_are_older_than_the_log_are_named() {
     assert!(log.stdout_text().contains("(undecided) written"), "{log}");
 
     logged.mark();
-    let texts = ["where the log ends", "secret/old -n shop may be outdated"];
+    let texts = [
+        "where the write-ahead log ends",
+        "secret/old -n shop may be outdated",
+    ];
     let restored = assert_ends(restore("ns/shop --base gap.db"), 0, &texts);
     assert!(restored.stdout_text().contains("b2xk"), "{restored}");
 

@@ -126,7 +126,7 @@ fn what_cannot_come_back_is_an_error() {
         (
             "kube restore cm/nothing -n shop",
             4,
-            "the backup has no configmap nothing in the namespace shop",
+            "the snapshot has no configmap nothing in the namespace shop",
         ),
         ("kube restore rs -n shop", 5, "Deployment web makes it"),
     ] {

@@ -94,6 +94,6 @@ fn terminal_shows_one_table_with_the_largest_prefixes_first() {
 
     let many = (0..250).map(|number| format!("many/{number}/key").into_bytes());
     write_keys(&server, many, b"x");
-    assert!(shown("du many/").contains("and 150 more directories"));
+    assert!(shown("du many/").contains("and 150 more prefixes"));
     assert_eq!(shown("du many/ -o plain").lines().count(), 252);
 }

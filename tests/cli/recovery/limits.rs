@@ -86,7 +86,7 @@ fn a_damaged_log_is_refused_with_the_entry_that_works() {
         (
             "old.db x.db --wal m1 --until-rev 1",
             5,
-            "use an earlier backup",
+            "use an earlier snapshot",
         ),
         (
             "old.db x.db --wal m1 --until-rev 99",
@@ -96,7 +96,7 @@ fn a_damaged_log_is_refused_with_the_entry_that_works() {
         (
             "old.db x.db --wal m1 --until-index 99",
             4,
-            "the log has the entries 1 to",
+            "the write-ahead log has the entries 1 to",
         ),
         ("old.db x.db --wal .", 2, "there is no log"),
         ("old.db old.db --wal m1", 2, "the command reads it"),
@@ -132,14 +132,14 @@ fn a_log_that_begins_after_the_backup_is_refused() {
     logged.replay("recent.db new.db --wal m1").expect(0);
     fs::remove_file(&files[0]).unwrap();
     let texts = [
-        "does not continue the backup",
+        "does not continue the snapshot",
         "nothing after revision 1 can be replayed",
     ];
     assert_ends(logged.replay("old.db new.db --wal m1"), 5, &texts);
     let undelete = logged
         .tool("undelete large10 --from m1 --wal --until-index 1")
         .run();
-    assert_ends(undelete, 4, &["the log has no entry 1"]);
+    assert_ends(undelete, 4, &["the write-ahead log has no entry 1"]);
 }
 
 #[test]
@@ -171,10 +171,10 @@ fn a_compacted_result_needs_evidence_for_each_key_of_the_backup() {
     assert!(is_verified("base.db", "m1", with_key, &[]));
     let texts = [
         "not proven",
-        "1 key of the backup, for example 'unconfirmed'",
+        "1 key of the snapshot, for example 'unconfirmed'",
     ];
     assert!(!is_verified("base.db", "cut", with_key, &texts));
-    let texts = ["not proven", "no evidence that it continues the backup"];
+    let texts = ["not proven", "no evidence that it continues the snapshot"];
     assert!(!is_verified("early.db", "cut", without_key, &texts));
 }
 
@@ -191,7 +191,7 @@ fn a_log_of_another_cluster_is_refused() {
         .run()
         .expect(0);
     let replay = |backup| logged.replay(&format!("{backup} new.db --wal {}", data_dir.display()));
-    assert_ends(replay("ours.db"), 5, &["is not in the backup"]);
+    assert_ends(replay("ours.db"), 5, &["is not in the snapshot"]);
 
     // With the same flags, a new cluster has the same IDs.
     other.kill(0);
@@ -204,7 +204,11 @@ fn a_log_of_another_cluster_is_refused() {
             .expect(0);
     }
     other.stop(0);
-    assert_ends(replay("other.db"), 5, &["has other changes in the backup"]);
+    assert_ends(
+        replay("other.db"),
+        5,
+        &["has other changes in the snapshot"],
+    );
 }
 
 #[test]

@@ -222,7 +222,7 @@ fn a_restored_cluster_continues_only_its_own_backups() {
         scene.run("snapshot save flushed.db");
         for flags in ["m1", "m1 --until-rev 9", "m1/member/wal"] {
             let replayed = scene.replay(&format!("old.db new.db --wal {flags}"));
-            assert_ends(replayed, 5, &["does not continue the backup"]);
+            assert_ends(replayed, 5, &["does not continue the snapshot"]);
         }
         assert!(!scene.members.folder().join("new.db").exists());
         let revision = if bump.is_empty() { 22 } else { 1022 };
@@ -245,7 +245,7 @@ fn the_backup_of_another_restore_is_not_proven() {
     scene.run("compaction --latest --physical; put other 3; snapshot save flushed.db");
     let flags = "new.db --wal m1 --until-rev 4";
     let replayed = scene.replay(&format!("rehearsal.db {flags}"));
-    assert_ends(replayed, 5, &["does not continue the backup"]);
+    assert_ends(replayed, 5, &["does not continue the snapshot"]);
     scene.assert_verified(&format!("own.db {flags}"), 4);
 }
 
@@ -265,7 +265,7 @@ fn one_equal_value_does_not_prove_a_backup() {
     scene.run("put other 1; del app/ --prefix --yes; put other 2; compaction --latest --physical");
     scene.run("put other 3; snapshot save flushed.db");
     for backup in ["version.db", "revision.db"] {
-        let texts = ["does not continue the backup"];
+        let texts = ["does not continue the snapshot"];
         let replayed = scene.replay(&format!("{backup} new.db --wal m1 --until-rev 7"));
         assert_ends(replayed, 5, &texts);
         let line =
@@ -284,7 +284,7 @@ fn a_backup_with_a_write_that_the_log_lacks_is_not_proven() {
     scene.restore("old.db");
     scene.run("put lock 1; del lock; put app/ready 1; put other 1; del app/ --prefix --yes");
     scene.run("put other 2; compaction --latest --physical; put other 3; snapshot save flushed.db");
-    let texts = ["no evidence that it continues the backup"];
+    let texts = ["no evidence that it continues the snapshot"];
     let replayed = scene.replay("other.db new.db --wal m1 --until-rev 6");
     assert_eq!(assert_ends(replayed, 0, &texts).json()["verified"], false);
     let undelete =
@@ -306,7 +306,7 @@ fn a_backup_with_a_deletion_that_the_log_lacks_is_not_proven() {
     scene.restore("old.db");
     scene.run("put app/ready 0; put app/ready 1; put app/x 1; del app/ --prefix --yes");
     scene.run("put other 2; compaction --latest --physical; put other 3; snapshot save flushed.db");
-    let texts = ["no evidence that it continues the backup"];
+    let texts = ["no evidence that it continues the snapshot"];
     let replayed = scene.replay("other.db new.db --wal m1 --until-rev 6");
     assert_eq!(assert_ends(replayed, 0, &texts).json()["verified"], false);
 }
@@ -335,7 +335,7 @@ fn the_backup_of_an_empty_store_needs_the_log_of_its_cluster() {
         ours.assert_verified("empty.db new.db --wal m1", 2);
         let log = theirs.members.folder().join("m1");
         let replayed = ours.replay(&format!("empty.db new.db --wal {}", log.display()));
-        assert_ends(replayed, 5, &["is not in the backup"]);
+        assert_ends(replayed, 5, &["is not in the snapshot"]);
     });
 }
 
@@ -352,7 +352,11 @@ fn a_compacted_result_is_proven_or_refuted_at_the_last_entry() {
     scene.assert_verified(&format!("old.db new.db --wal m1 --until-index {index}"), 5);
 
     scene.shell("rm new.db; LC_ALL=C sed -i s/original/replaced/g m1/member/snap/db");
-    assert_ends(scene.replay(line), 5, &["has other changes in the backup"]);
+    assert_ends(
+        scene.replay(line),
+        5,
+        &["has other changes in the snapshot"],
+    );
     assert!(!scene.members.folder().join("new.db").exists());
 }
 

@@ -83,7 +83,7 @@ fn requests_that_have_failed_are_marked() {
         ));
         assert_eq!(logged.run("get app/a").stdout_text(), "app/a\nfirst\n");
         let missing = logged.tool("undelete other --from m1 --wal").run();
-        assert_ends(missing, 4, &["the log has no deletion"]);
+        assert_ends(missing, 4, &["the write-ahead log has no deletion"]);
     }
 }
 

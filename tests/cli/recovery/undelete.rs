@@ -56,7 +56,7 @@ fn undecided_keys_are_listed_until_a_backup_decides_them() {
         logged.path("other.db").display()
     ));
     let foreign = logged.tool("undelete app/ --prefix --from cut --wal --base other.db");
-    assert_ends(foreign.run(), 5, &["does not continue the backup"]);
+    assert_ends(foreign.run(), 5, &["does not continue the snapshot"]);
 }
 
 #[test]
@@ -71,7 +71,11 @@ fn the_last_deletion_is_checked_against_the_log_and_the_cluster() {
     let behind = logged
         .tool("undelete app/ --prefix --from behind --wal")
         .run();
-    assert_ends(behind, 5, &["'app/a' was deleted after the end of the log"]);
+    assert_ends(
+        behind,
+        5,
+        &["'app/a' was deleted after the end of the write-ahead log"],
+    );
     // Without the database, the last entry is not known to be committed.
     logged.run("undelete app/ --prefix --from quiet/member/wal --wal");
     assert_eq!(keys(&logged, "app/"), "app/a 1");
@@ -95,7 +99,7 @@ fn doubts_about_the_last_deletion_are_reported() {
     let undelete = logged.tool("undelete app/ --prefix --from behind --wal --dry-run");
     let texts = [
         "may have refused the deletion",
-        "'app/new' was probably deleted after the end of the log",
+        "'app/new' was probably deleted after the end of the write-ahead log",
     ];
     assert_ends(undelete.run(), 0, &texts);
 }

@@ -97,8 +97,11 @@ impl Passwords<'_> {
                 }
                 // The path may be a misplaced password.
                 if !path.exists() {
-                    return Err(Error::usage("the file of password_file does not exist")
-                        .hint("a relative path begins at the folder of the file with the users"));
+                    return Err(
+                        Error::usage("the file of password_file does not exist").hint(
+                            "a relative path begins at the directory of the file with the users",
+                        ),
+                    );
                 }
                 prompt::first_line_of(&path)?
             }
@@ -147,7 +150,7 @@ impl Passwords<'_> {
 
 fn no_source() -> Error {
     Error::usage("a new user needs password_file, password_env or no_password: true").hint(
-        "`etcdtool auth export --from backup.db --with-passwords auth.yaml` takes the passwords from a backup",
+        "`etcdtool auth export --from backup.db --with-passwords auth.yaml` takes the passwords from a snapshot",
     )
 }
 

@@ -57,7 +57,7 @@ impl ExportArgs {
     fn check(&self) -> Result<()> {
         let reason = match self.file() {
             _ if !self.with_passwords => return Ok(()),
-            _ if self.from.is_none() => "needs --from: only a backup has the password hashes",
+            _ if self.from.is_none() => "needs --from: only a snapshot has the password hashes",
             Some(file) if !is_stream(file) => return Ok(()),
             _ => "needs the name of a regular file, which only its owner can read",
         };

@@ -82,7 +82,7 @@ pub(super) async fn earlier(
     if derived > 0 {
         let objects = counted(derived, "object", "objects");
         reporter.warn_always(&format!(
-            "leaving out {objects} without a value in the log: the cluster usually makes endpoints, endpoint slices, replica sets and controller revisions itself"
+            "leaving out {objects} without a value in the write-ahead log: the cluster usually makes endpoints, endpoint slices, replica sets and controller revisions itself"
         ));
     }
     let mut contents = Vec::new();
@@ -101,7 +101,7 @@ pub(super) async fn earlier(
             Some(entry) => format!("--until-index {entry} selects the version before its deletion"),
             None => remedy(args).to_owned(),
         };
-        let message = format!("the log has no value of the {named} at entry {index}");
+        let message = format!("the write-ahead log has no value of the {named} at entry {index}");
         return Err(Error::new(Kind::NotFound, message).hint(hint));
     }
     if parts.iter().any(|(_, index)| *index != end) && !objects.are_all_named() {
@@ -155,18 +155,18 @@ pub(super) fn check_complete(args: &KubeRestoreArgs, lacking: usize) -> Result<(
         return Ok(());
     }
     let objects = counted(lacking, "object", "objects");
-    let message = format!("the manifest lacks {objects} without a value in the log");
+    let message = format!("the manifest lacks {objects} without a value in the write-ahead log");
     Err(Error::failed(message).hint(remedy(args)))
 }
 
 /// The hint for objects without a value.
 fn remedy(args: &KubeRestoreArgs) -> &'static str {
     if !args.wal.log.has_base() {
-        "--base FILE adds the older objects of a backup"
+        "--base FILE adds the older objects of a snapshot"
     } else if args.wal.certain {
         "without --certain, the manifest has the most likely versions"
     } else {
-        "a backup of another time, or the log of another member, can have more objects"
+        "a snapshot of another time, or the write-ahead log of another member, can have more objects"
     }
 }
 
@@ -193,19 +193,23 @@ fn describe(undecided: &Undecided) -> String {
     let index = likely.filter(|it| it.value.is_some()).map(|it| it.index);
     match (undecided.chosen, index, &undecided.later) {
         (Chosen::Likely, Some(0), _) => {
-            "may be outdated: it has the version of the backup".to_owned()
+            "may be outdated: it has the version of the snapshot".to_owned()
         }
         (Chosen::Likely, Some(index), _) => format!(
             "is a guess: etcd may have refused its version of entry {index}, or applied another one"
         ),
         (Chosen::Outdated, ..) => {
-            "is outdated: it was changed between the backup and the log".to_owned()
+            "is outdated: it was changed between the snapshot and the write-ahead log".to_owned()
         }
         (Chosen::Later, _, Some((index, _))) => {
-            format!("has the later version of entry {index}: the earlier one is older than the log")
+            format!(
+                "has the later version of entry {index}: the earlier one is older than the write-ahead log"
+            )
         }
         (Chosen::Absent, ..) => "is left out, but may have existed".to_owned(),
-        (_, Some(_), _) => "is left out: the log does not decide its version".to_owned(),
-        _ => "is left out: its version is older than the log".to_owned(),
+        (_, Some(_), _) => {
+            "is left out: the write-ahead log does not decide its version".to_owned()
+        }
+        _ => "is left out: its version is older than the write-ahead log".to_owned(),
     }
 }

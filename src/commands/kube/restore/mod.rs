@@ -70,7 +70,7 @@ pub(super) async fn run(
 ) -> Result<Outcome> {
     if args.when.given().is_none() {
         let error = Error::usage("the place of the earlier objects is missing");
-        return Err(error.hint("--from FILE names a backup, --rev REVISION an earlier revision"));
+        return Err(error.hint("--from FILE names a snapshot, --rev REVISION an earlier revision"));
     }
     let mut show = ShowObjects::documents(printer)?;
     let selection = args.filter.selection(&args.objects)?;
@@ -193,7 +193,7 @@ async fn conflicts(
             let status = Box::pin(client::status(&connection)).await;
             if status.is_ok_and(|it| it.raft_index > end) {
                 conflicts.warnings.push(format!(
-                    "the cluster has entries after {end}, where the log ends: later deletions and changes are not in the log, so that the manifest can be outdated"
+                    "the cluster has entries after {end}, where the write-ahead log ends: later deletions and changes are not in it, so that the manifest can be outdated"
                 ));
             }
         }

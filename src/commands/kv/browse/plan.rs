@@ -231,7 +231,7 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
     let mut before = read(connection, ranges, revision).await.map_err(|error| {
         if error.is(ServerError::Compacted) {
             refusal("the earlier state was compacted")
-                .hint("`etcdtool revert` can take it from a backup")
+                .hint("`etcdtool revert` can take it from a snapshot")
         } else {
             error
         }

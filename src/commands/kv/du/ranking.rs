@@ -82,7 +82,7 @@ impl<R: Ranked> Ranking<R> {
 
     pub(super) fn report_omitted(&self, reporter: &Reporter) {
         if self.omitted > 0 {
-            let more = counted(self.omitted, "more directory", "more directories");
+            let more = counted(self.omitted, "more prefix", "more prefixes");
             reporter.status(&format!("… and {more}: -o plain lists all"));
         }
     }

@@ -46,7 +46,8 @@ impl Editor {
         self.text.get_or_insert_with(|| text.to_owned());
         // Editors write swap and backup files beside the file.
         let folder = TemporaryFolder::create(&env::temp_dir(), PREFIX);
-        let folder = folder.map_err(|error| failed("cannot create a temporary folder", &error))?;
+        let folder =
+            folder.map_err(|error| failed("cannot create a temporary directory", &error))?;
         let path = folder.path().join(format!("value{}", self.suffix));
         let unusable = |error| failed(&format!("cannot use {}", path.display()), &error);
         private()

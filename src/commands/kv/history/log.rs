@@ -52,7 +52,7 @@ pub(super) fn show(
     show.end(&list)?;
     // The hint of the other commands names a flag that this one lacks.
     log.check_intact()
-        .map_err(|error| error.hint("use the log of another member"))?;
+        .map_err(|error| error.hint("use the write-ahead log of another member"))?;
     if is_empty {
         cx.reporter().status("it has no write of these keys");
     }

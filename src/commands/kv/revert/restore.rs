@@ -25,7 +25,7 @@ use crate::output::undecided::{Preview, UndecidedKey};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions, WhenOptions, bytes_of};
 
-pub(super) const BACKUP_HINT: &str = "--from FILE takes the earlier state from a backup";
+pub(super) const BACKUP_HINT: &str = "--from FILE takes the earlier state from a snapshot";
 
 /// Options of commands that restore keys.
 #[derive(Args, Clone, Debug)]
@@ -173,7 +173,7 @@ impl Restoration {
                 if ended.len() < all {
                     let keys = counted(all - ended.len(), "key", "keys");
                     reporter.warn_always(&format!(
-                        "leaving out {keys} whose lease has ended: only a backup or a log from that time has the TTL"
+                        "leaving out {keys} whose lease has ended: only a snapshot or a write-ahead log from that time has the TTL"
                     ));
                 }
             }

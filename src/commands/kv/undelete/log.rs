@@ -19,7 +19,7 @@ const LOG: Terms = Terms {
     step: "entry",
     steps: "entries",
     flag: "--until-index",
-    elsewhere: "it has only the keys that were written since its first entry; --base FILE adds those of a backup",
+    elsewhere: "it has only the keys that were written since its first entry; --base FILE adds those of a snapshot",
 };
 
 /// The keys to restore. `index` is that of the state, or else the end of the search for the last deletion.
@@ -49,7 +49,7 @@ pub(super) async fn missing_keys(
     let changes = args.options.changes(&state, cx).await?;
     if changes.keys.0 == 0 {
         let keys = describe(&range);
-        let message = format!("the log does not have {keys} at entry {index}");
+        let message = format!("the write-ahead log does not have {keys} at entry {index}");
         return Err(Error::new(Kind::NotFound, message).hint(LOG.elsewhere));
     }
     let none = Doubts::default();
@@ -91,11 +91,11 @@ pub(super) async fn missing_keys(
         differences.retain(|it| !doubts.undecided.contains_key(it.key()));
         "leaving out the undecided value of"
     } else {
-        "the log does not decide the value of"
+        "the write-ahead log does not decide the value of"
     };
     for (chosen, problem) in [
         (&[Chosen::Likely, Chosen::Outdated][..], guessed),
-        (&[Chosen::Lacking], "the log has no value of"),
+        (&[Chosen::Lacking], "the write-ahead log has no value of"),
         (&[Chosen::Absent], "assuming the absence of"),
     ] {
         let keys = undecided
@@ -104,7 +104,7 @@ pub(super) async fn missing_keys(
         warn_of(keys.map(|(key, _)| &key[..]).collect(), problem, cx);
     }
     if !undecided.is_empty() {
-        reporter.status("-o json lists the candidates of these keys; --base FILE decides more with a backup, and --certain restores only decided keys");
+        reporter.status("-o json lists the candidates of these keys; --base FILE decides more with a snapshot, and --certain restores only decided keys");
     }
     let mut restoration = Restoration::plan(&args.options, differences, &state, cx).await?;
     let undecided = undecided
@@ -142,16 +142,17 @@ async fn check_is_last(
     };
     let (key, before) = (printable(lost.key()), deletion.revisions.0 - 1);
     let choice = format!(
-        "--until-index {end} restores the keys of later deletions, and --until-index {before} those that existed before the log's last one"
+        "--until-index {end} restores the keys of later deletions, and --until-index {before} those that existed before the write-ahead log's last one"
     );
     // etcd may have refused the write of an undecided key.
     if !is_decided(lost.key()) {
         cx.reporter().warn_always(&format!(
-            "'{key}' was probably deleted after the end of the log: {choice}"
+            "'{key}' was probably deleted after the end of the write-ahead log: {choice}"
         ));
         return Ok(());
     }
-    let message = format!("nothing was restored: '{key}' was deleted after the end of the log");
+    let message =
+        format!("nothing was restored: '{key}' was deleted after the end of the write-ahead log");
     Err(Error::new(Kind::ConditionNotMet, message).hint(choice))
 }
 

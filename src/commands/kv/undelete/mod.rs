@@ -169,7 +169,7 @@ const HISTORY: Terms = Terms {
     step: "revision",
     steps: "revisions",
     flag: "--rev",
-    elsewhere: "after a compaction, --from FILE restores keys from a backup, and --from DATA_DIR --wal from a member's log",
+    elsewhere: "after a compaction, --from FILE restores keys from a snapshot, and --from DATA_DIR --wal from a member's write-ahead log",
 };
 
 /// Reports a deletion, and fails for any other result of the search.
@@ -195,7 +195,7 @@ fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms, cx: &Context) ->
             Kind::ConditionNotMet,
             "nothing was restored: the beginning of the last deletion is compacted".to_owned(),
             format!(
-                "--from FILE restores all keys from a backup, and --rev {} the remaining ones",
+                "--from FILE restores all keys from a snapshot, and --rev {} the remaining ones",
                 first - 1
             ),
         ),

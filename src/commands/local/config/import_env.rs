@@ -96,7 +96,7 @@ fn found(cx: &Context) -> Result<Vec<(&'static Setting, String)>> {
             // The config file is used from other folders, too.
             (_, Kind::Path) => {
                 let path = std::path::absolute(&value).map_err(|error| {
-                    let message = format!("cannot find the folder of {value}");
+                    let message = format!("cannot find the directory of {value}");
                     Error::failed(message).cause(Stage::Local, None, error.to_string())
                 })?;
                 path.display().to_string()

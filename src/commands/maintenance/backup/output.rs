@@ -191,9 +191,7 @@ impl Output for BackupCreateOutput {
             "ETCD" => &self.backup.etcd_version,
             "REMOVED" => self.removed.join("\n"),
         );
-        table
-            .expendable(["ETCD", "SIZE", "REVISION"])
-            .only_on_terminal("AGE")
+        table.expendable(["ETCD", "SIZE", "REVISION"])
     }
 }
 

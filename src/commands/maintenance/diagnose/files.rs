@@ -113,14 +113,14 @@ fn is_stdin(path: &Path) -> bool {
 
 fn read_log(path: &Path, cx: &Context) -> Result<MemberLog> {
     let name = if is_stdin(path) {
-        "the log".to_owned()
+        "the log output".to_owned()
     } else {
         path.display().to_string()
     };
     let unreadable =
         |error: &io::Error| Error::usage(format!("cannot read {name}: {}", system_reason(error)));
     let input: Box<dyn Read + Send> = if is_stdin(path) {
-        cx.announce_stdin("the log");
+        cx.announce_stdin("the log output");
         cx.take_stdin()
     } else {
         Box::new(File::open(path).map_err(|error| unreadable(&error))?)

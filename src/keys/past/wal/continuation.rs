@@ -74,12 +74,12 @@ impl MemberLog {
         let index = backup.index;
         if index > self.committed {
             self.check_intact()
-                .map_err(|it| it.hint("use the log of another member"))?;
+                .map_err(|it| it.hint("use the write-ahead log of another member"))?;
         }
         if index < self.content.start_index {
             let (start, revision) = (self.content.start_index, backup.revision);
             return Err(self.does_not_continue(self.reach(backup)).hint(format!(
-                "nothing after revision {revision} can be replayed: use a backup from entry {start} on, or the log of another member"
+                "nothing after revision {revision} can be replayed: use a snapshot from entry {start} on, or the write-ahead log of another member"
             )));
         }
         match self.contradiction(backup, &self.evidence(backup)?) {
@@ -90,7 +90,7 @@ impl MemberLog {
 
     fn reach(&self, backup: &Position) -> String {
         let (index, log) = (backup.index, self.describe());
-        format!("the backup ends with entry {index}, and {log}")
+        format!("the snapshot ends with entry {index}, and {log}")
     }
 
     fn evidence(&self, backup: &Position) -> Result<Evidence> {
@@ -132,18 +132,18 @@ impl MemberLog {
             && backup.last_put.is_some()
             && (log.restore_index().is_none() || found.has_earlier_write && self.member.is_none());
         Some(if !is_member {
-            format!("its member {:x} is not in the backup", log.member)
+            format!("its member {:x} is not in the snapshot", log.member)
         } else if index > log.last_index {
             self.reach(backup)
         } else if terms.is_some_and(|(log, backup)| log != backup) {
-            format!("entry {index} has another term in the backup")
+            format!("entry {index} has another term in the snapshot")
         } else if log.restore_index().is_some_and(|it| index < it) {
-            "it begins with a restore, and the backup is older".to_owned()
+            "it begins with a restore, and the snapshot is older".to_owned()
         } else if needs_last_put && !found.has_last_put {
-            format!("revision {revision} has other changes in the backup")
+            format!("revision {revision} has other changes in the snapshot")
         } else if grown.cast_unsigned() > found.later_revisions {
             format!(
-                "the member is {grown} revisions ahead of the backup, and the entries after {index} can make at most {}",
+                "the member is {grown} revisions ahead of the snapshot, and the entries after {index} can make at most {}",
                 found.later_revisions
             )
         } else {
@@ -153,7 +153,7 @@ impl MemberLog {
 
     fn does_not_continue(&self, reason: String) -> Error {
         let message = format!(
-            "the log in {} does not continue the backup",
+            "the write-ahead log in {} does not continue the snapshot",
             self.directory.display()
         );
         Error::new(Kind::ConditionNotMet, message).cause(Stage::Local, None, reason)
@@ -161,7 +161,7 @@ impl MemberLog {
 
     pub(super) fn of_other_cluster(&self, reason: String) -> Error {
         self.does_not_continue(reason)
-            .hint("use another backup of the same cluster; a restore begins another cluster, whose log continues only later backups")
+            .hint("use another snapshot of the same cluster; a restore begins another cluster, whose write-ahead log continues only later snapshots")
     }
 
     /// The indexes of the committed entries after `index` that can make a revision. None makes more than one.
@@ -214,7 +214,7 @@ impl MemberLog {
             }
             Err(error) if snapshot.file().is_ok_and(|it| it.is_in_use()) => {
                 Comparison::Incomplete(format!(
-                    "{}; name a new snapshot with --wal, and the log with --wal-dir",
+                    "{}; name a new snapshot with --wal, and the write-ahead log with --wal-dir",
                     error.message()
                 ))
             }
@@ -225,7 +225,7 @@ impl MemberLog {
     /// The error for [`Comparison::Differs`]. `can_end_before` is whether an earlier end of the replay can be verified.
     pub fn difference(&self, revision: i64, backup: &Position, can_end_before: bool) -> Error {
         if revision <= backup.revision {
-            let reason = format!("revision {revision} has other changes in the backup");
+            let reason = format!("revision {revision} has other changes in the snapshot");
             return self.of_other_cluster(reason);
         }
         let database = self.database.as_ref().unwrap_or(&self.path).display();
@@ -233,7 +233,7 @@ impl MemberLog {
         let remedy = if can_end_before {
             format!("--until-rev {} ends before that", revision - 1)
         } else {
-            "use another backup, and the cluster's version of etcd".to_owned()
+            "use another snapshot, and the cluster's version of etcd".to_owned()
         };
         Error::new(Kind::Unhealthy, message).hint(format!(
             "{remedy}; if the member's database is the wrong one, --wal {} alone replays without it",

@@ -101,7 +101,8 @@ impl MemberLog {
         (file, backup): (&Arc<MappedFile>, &Position),
         result: &[u8],
     ) -> Result<Option<String>> {
-        let no_evidence = "the log has no evidence that it continues the backup".to_owned();
+        let no_evidence =
+            "the write-ahead log has no evidence that it continues the snapshot".to_owned();
         let Ok(base) = Base::read(Arc::clone(file)) else {
             return Ok(Some(no_evidence));
         };
@@ -130,7 +131,7 @@ impl MemberLog {
         Ok(unconfirmed.keys().next().map(|key| {
             let (keys, key) = (counted(unconfirmed.len(), "key", "keys"), printable(key));
             format!(
-                "neither the member nor the log confirms {keys} of the backup, for example '{key}'"
+                "neither the member nor the write-ahead log confirms {keys} of the snapshot, for example '{key}'"
             )
         }))
     }

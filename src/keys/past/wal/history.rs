@@ -75,7 +75,9 @@ impl LoggedHistory {
             } else if is_continued && !survey.matches_member {
                 return Err(history.log.of_other_keys());
             } else if is_new && !survey.matches_member {
-                reporter.warn_always("the member has revisions that its log does not explain");
+                reporter.warn_always(
+                    "the member has revisions that its write-ahead log does not explain",
+                );
                 is_new = false;
             } else {
                 history.begin(is_new, survey.origin);
@@ -207,9 +209,9 @@ impl LoggedHistory {
     ) -> Result<Model> {
         let (log, mut model) = (&self.log, self.first.clone());
         let entries = until.saturating_sub(log.content.start_index);
-        let progress = log
-            .reporter
-            .progress("reading the log", Some(entries), Unit::Items);
+        let progress =
+            log.reporter
+                .progress("reading the write-ahead log", Some(entries), Unit::Items);
         after_entry(&mut model, log.content.start_index);
         log.each_entry(0, until, |entry| {
             progress.advance(1);
@@ -245,7 +247,7 @@ impl LoggedHistory {
             .iter()
             .try_for_each(|it| it.base.check_complete());
         checked.map_err(|error| {
-            let failed = Error::failed("reading the backup failed");
+            let failed = Error::failed("reading the snapshot failed");
             failed.cause(Stage::Local, None, system_reason(&error))
         })
     }
@@ -295,12 +297,15 @@ impl MemberLog {
             self.check_continues(&position)?;
         } else if position.has_member(self.content.member) || is_compared && position.revision > 1 {
             self.reporter.warn_always(&format!(
-                "the backup ends with entry {}, and {}: changes between them are missing",
+                "the snapshot ends with entry {}, and {}: changes between them are missing",
                 position.index,
                 self.describe()
             ));
         } else {
-            let reason = format!("its member {:x} is not in the backup", self.content.member);
+            let reason = format!(
+                "its member {:x} is not in the snapshot",
+                self.content.member
+            );
             return Err(self.of_other_cluster(reason));
         }
         let base = damage_of(Base::read(file)).map_err(|error| cannot_read(path, &error))?;
@@ -320,7 +325,7 @@ impl MemberLog {
             Fit::Possible if is_checked => Ok(true),
             Fit::Possible | Fit::OtherRevisions => {
                 self.reporter.warn_always(
-                    "the log has no evidence that it continues the backup, so that the backup's keys may be outdated",
+                    "the write-ahead log has no evidence that it continues the snapshot, so that the snapshot's keys may be outdated",
                 );
                 Ok(false)
             }
@@ -335,7 +340,7 @@ impl MemberLog {
             database.read(Verify::PagesRead, compare).ok()
         });
         if let Some(Some(revision)) = compared {
-            let reason = format!("revision {revision} has other changes in the backup");
+            let reason = format!("revision {revision} has other changes in the snapshot");
             return Err(self.of_other_cluster(reason));
         }
         Ok(compared.is_some())

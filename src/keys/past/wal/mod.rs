@@ -44,7 +44,7 @@ impl LogPaths<'_> {
                 "--wal-dir needs a data directory, and {} is none",
                 path.display()
             ))
-            .hint("without the data directory, name the directory of the log in its place")),
+            .hint("without the data directory, name the directory of the write-ahead log in its place")),
             None if is_data_dir => Ok((path.join("member/wal"), Some(database_path(path)))),
             None => Ok((path.to_owned(), None)),
         }
@@ -137,9 +137,9 @@ impl MemberLog {
     pub fn describe(&self) -> String {
         let (first, last) = (self.first_index(), self.content.last_index);
         if first > last {
-            return "the log has no entries".to_owned();
+            return "the write-ahead log has no entries".to_owned();
         }
-        format!("the log has the entries {first} to {last}")
+        format!("the write-ahead log has the entries {first} to {last}")
     }
 
     /// Fails if the end of the log is lost.
@@ -148,12 +148,13 @@ impl MemberLog {
             return Ok(());
         };
         let (path, committed) = (self.directory.display(), self.committed);
-        let message = format!("the log in {path} cannot be read beyond entry {committed}");
+        let message =
+            format!("the write-ahead log in {path} cannot be read beyond entry {committed}");
         let error = Error::new(Kind::Unhealthy, message).cause(Stage::Local, None, damage);
         Err(error.hint(if committed < self.first_index() {
-            "use the log of another member".to_owned()
+            "use the write-ahead log of another member".to_owned()
         } else {
-            format!("use the log of another member, or an earlier entry: --until-index {committed} is the last one that works")
+            format!("use the write-ahead log of another member, or an earlier entry: --until-index {committed} is the last one that works")
         }))
     }
 
@@ -165,7 +166,7 @@ impl MemberLog {
         }
         match until {
             Some(until) if until > last || until < self.content.start_index => {
-                let error = Error::new(Kind::NotFound, format!("the log has no entry {until}"));
+                let error = Error::new(Kind::NotFound, format!("the write-ahead log has no entry {until}"));
                 return Err(error.hint(self.describe()));
             }
             Some(until) if until > committed => self.reporter.warn_always(&format!(
@@ -200,7 +201,7 @@ impl MemberLog {
         });
         handled?;
         read.map_err(|error| {
-            Error::failed("the log has changed while it was read")
+            Error::failed("the write-ahead log has changed while it was read")
                 .cause(Stage::Local, None, error.to_string())
                 .hint("a running member removes its oldest file: use a copy of the directory")
         })
@@ -221,5 +222,9 @@ fn unreadable(error: &FileError) -> Error {
         etcd_files::Error::Io(cause) => system_reason(cause),
         etcd_files::Error::Damage(damage) => damage.to_string(),
     };
-    Error::usage(format!("cannot read a log in {path}")).cause(Stage::Local, None, reason)
+    Error::usage(format!("cannot read a write-ahead log in {path}")).cause(
+        Stage::Local,
+        None,
+        reason,
+    )
 }

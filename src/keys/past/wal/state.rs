@@ -85,7 +85,7 @@ impl LoggedHistory {
         let later_backup = self.later_backup(index);
         if let Some(later) = later_backup {
             let message =
-                format!("the backup is not used: its entry {later} is after entry {index}");
+                format!("the snapshot is not used: its entry {later} is after entry {index}");
             self.log().reporter.warn_always(&message);
         }
         // The condition of a later write shows the state of its key, so that the whole log is applied.

@@ -66,7 +66,7 @@ fn token_cache_open_to_others_is_ignored_with_a_warning() {
     assert!(moved.exists());
     fs::remove_file(&tokens).unwrap();
     fs::write(&tokens, "").unwrap();
-    check("is not a folder", "rm ");
+    check("is not a directory", "rm ");
     fs::remove_file(&tokens).unwrap();
 
     let program = cluster
@@ -118,7 +118,9 @@ fn token_cache_is_created_only_on_request() {
     assert!(home.join(".cache/etcdtool/tokens").exists());
     let nowhere = at_home().without_env("HOME").run().expect(2);
     assert!(
-        nowhere.stderr_text().contains("no folder for the tokens"),
+        nowhere
+            .stderr_text()
+            .contains("no directory for the tokens"),
         "{nowhere}"
     );
     offline_line("get k --token-cache=maybe").run().expect(2);

@@ -125,7 +125,7 @@ fn unreadable_config_file_is_reported() {
     std::fs::remove_file(home.file()).unwrap();
     std::fs::create_dir(home.file()).unwrap();
     let error = stderr_of(home.run("get a"), 2);
-    assert!(error.contains("it is a folder"), "{error}");
+    assert!(error.contains("it is a directory"), "{error}");
     if !rustix::process::geteuid().is_root() {
         let home = Home::with("unreadable-mode", "");
         home.set_mode(0o000);

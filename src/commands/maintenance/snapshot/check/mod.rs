@@ -95,7 +95,7 @@ pub(super) async fn check(
         shared::checked::report(&checked.parts(), cx, printer);
     }
     if checked.unknown().is_some() && wal_dir.is_none() && !file.join("member/wal").exists() {
-        let hint = "hint: name the log with --wal-dir, or check only the `db` file";
+        let hint = "hint: name the write-ahead log with --wal-dir, or check only the `db` file";
         cx.reporter().status(hint);
     }
     Outcome::of_verdict(shown, checked.failure())

@@ -95,5 +95,5 @@ impl Replayer<'_> {
 fn failed(error: impl Display) -> Error {
     Error::failed("the replay failed")
         .cause(Stage::Local, None, error.to_string())
-        .hint("TMPDIR needs room for two copies of the database, and for the log")
+        .hint("TMPDIR needs room for two copies of the database, and for the write-ahead log")
 }

@@ -100,7 +100,7 @@ pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) 
     let version = check_version(&args.etcd, position.version).await?;
     if let Some(original) = position.version.filter(|it| *it != version) {
         reporter.warn(&format!(
-            "the backup is of etcd {original}, and etcd {version} may apply requests differently: --etcd PATH names another one"
+            "the snapshot is of etcd {original}, and etcd {version} may apply requests differently: --etcd PATH names another one"
         ));
     }
     let (path, wal_dir) = (&args.wal, args.wal_dir.as_deref());
@@ -156,8 +156,8 @@ fn check_end(args: &ReplayArgs, backup: &Position) -> Result<()> {
     if args.until_rev.is_some_and(|it| it < revision)
         || args.until_index.is_some_and(|it| it < index)
     {
-        let message = format!("the backup is already at revision {revision} and entry {index}");
-        return Err(Error::new(Kind::ConditionNotMet, message).hint("use an earlier backup"));
+        let message = format!("the snapshot is already at revision {revision} and entry {index}");
+        return Err(Error::new(Kind::ConditionNotMet, message).hint("use an earlier snapshot"));
     }
     Ok(())
 }

@@ -42,7 +42,7 @@ pub(super) async fn until_revision(
                 .log
                 .check_intact()
                 .map_err(|it| it.hint(hint.clone()))?;
-            let message = format!("the log does not reach revision {wanted}");
+            let message = format!("the write-ahead log does not reach revision {wanted}");
             return Err(Error::new(Kind::NotFound, message).hint(hint));
         }
         extra = extra.saturating_mul(2).saturating_add(1);

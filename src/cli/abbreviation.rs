@@ -10,7 +10,7 @@ use crate::settings::context::Context;
 
 /// Commands that change nothing unless a further word or key asks for it. Any other command is guarded, also a new one.
 #[rustfmt::skip]
-const READING: &[&str] = &[
+pub(super) const READING: &[&str] = &[
     "get", "ls", "tree", "browse", "count", "du", "history", "export", "diff", "watch", "wait",
     "lease list", "lease timetolive",
     "member list", "upgrade check", "downgrade status", "downgrade validate",

@@ -1,7 +1,12 @@
-//! Adds the connection flags of the failed command to the commands in a hint, which stand in backquotes.
+//! Hints for wrong command lines, and the connection flags for the commands in a hint, which stand in backquotes.
+
+mod synonyms;
+mod wrong_line;
 
 use crate::base::error::Error;
 use crate::settings::options::GlobalOptions;
+
+pub(super) use self::wrong_line::for_wrong_line;
 
 /// Commands that need no cluster, or name their own.
 const WITHOUT_CLUSTER: &[&str] = &["--endpoints", "help", "playground"];

@@ -8,6 +8,7 @@ use clap::{Arg, Command as Grammar, FromArgMatches};
 use super::abbreviation::Abbreviation;
 use super::grammar::{grammar_for, shortest_for, whole};
 use super::help::{help_for, version};
+use super::hints::for_wrong_line;
 use super::own_flags::has_own_flag;
 use super::placement::command_first;
 use super::respell::readings;
@@ -138,15 +139,15 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
 }
 
 fn wrong(error: &clap::Error, words: &[OsString], mode: Mode) -> Parsed {
-    let program = || {
-        let mut program = grammar_for(words, mode);
-        // Gives each command the flags of the program. That is slow, and only the guess for an unknown flag needs it.
-        if error.kind() == ErrorKind::UnknownArgument {
-            program.build();
-        }
-        program
-    };
-    Parsed::Wrong(explain(error, words, program))
+    let explained = explain(error, words);
+    // The drop-in prints no hints.
+    let hint = mode
+        .is_native()
+        .then(|| for_wrong_line(error, words, &whole(mode)));
+    Parsed::Wrong(match hint.flatten() {
+        Some(hint) => explained.hint(hint),
+        None => explained,
+    })
 }
 
 fn read(grammar: Grammar, words: &[OsString], mode: Mode) -> Result<Cli, clap::Error> {

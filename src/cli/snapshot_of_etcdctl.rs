@@ -48,7 +48,7 @@ pub(super) fn run(words: &[OsString], process: Process) -> u8 {
         Err(error) if !error.use_stderr() => {
             return show_text(process.stdout, &error.to_string());
         }
-        Err(error) => Err(explain(&error, words, grammar)),
+        Err(error) => Err(explain(&error, words)),
     };
     etcdctl::finish(outcome, &reporter)
 }

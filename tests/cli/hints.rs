@@ -1,5 +1,8 @@
 //! A hint fits the command that has failed.
 
+use etcdtool::internal::base::Mode;
+use etcdtool::internal::cli::{Parsed, parse};
+
 use crate::auth::as_user;
 use crate::support::{Cluster, Servers, newest, offline_line, put, run, stderr_of, tool, words};
 
@@ -15,6 +18,102 @@ fn hints_for_commands_of_other_tools_change_no_more_than_those() {
     ] {
         let unknown = offline_line(line).run().expect_unknown(2);
         assert!(unknown.stderr_text().contains(hint), "{unknown}");
+    }
+}
+
+/// The error of a line that is refused before it runs, and its hint.
+fn refusal(line: &str) -> (String, String) {
+    let all = ["etcdtool"].into_iter().chain(words(line));
+    let Parsed::Wrong(error) = parse(all.map(Into::into).collect(), Mode::Native, false) else {
+        panic!("{line} is accepted");
+    };
+    let hint = error.hint_text().unwrap().to_owned();
+    (error.message().to_owned(), hint)
+}
+
+#[test]
+fn wrong_flags_and_subcommands_lead_on() {
+    #[rustfmt::skip]
+    let cases = [
+        // A value for a switch.
+        ("get --prefix=app/", "with a space: --prefix app/"),
+        ("del k --dry-run=client", "--dry-run alone turns it on"),
+        // A flag for an argument.
+        ("mirror --to b:2379", "usage: etcdtool mirror DESTINATION"),
+        ("lease grant --ttl 60", "usage: etcdtool lease grant TTL"),
+        ("member remove --name m1", "ID|NAME needs no flag"),
+        ("compact --rev 5", "REVISION needs no flag"),
+        ("watch k --exec ls", "usage: etcdtool watch KEY -- COMMAND"),
+        ("backup list -r dir", "LOCATION needs no flag"),
+        ("get --key k", "KEY needs no flag"),
+        // An argument for a flag.
+        ("upgrade check 3.7", "--to VERSION"),
+        ("member add m4 http://a:2380", "--peer-urls URLS"),
+        ("alarm disarm NOSPACE", "--type TYPE"),
+        ("revert k 5", "--rev REVISION"),
+        ("snapshot restore a.db /var/lib/etcd", "--data-dir DIR"),
+        // Another name.
+        ("get --snapshot", "--from FILE"),
+        ("-o json get k --revision 5", "--rev REVISION"),
+        ("endpoint status --all", "--cluster"),
+        ("del k --force", "--yes"),
+        ("get k --prefx", "did you mean --prefix?"),
+        ("get k --endpoint a", "did you mean --endpoints?"),
+        ("alarm ls", "did you mean list?"),
+        ("kube describe", "did you mean get?"),
+        // Of another command.
+        ("snapshot restore a.db --at 1h", "a flag of `etcdtool backup restore`"),
+        ("user list --detail", "a flag of `etcdtool user get`"),
+        ("snapshot diff a b", "`etcdtool diff`"),
+        ("backup /var/backups", "are: create, follow, list"),
+        // The table.
+        ("snapshot restore a.db --prefix app/", "`etcdtool undelete --prefix --from`"),
+        ("user add app --prefix app/", "--readwrite"),
+        ("lock a --timeout 5s", "--wait"),
+        ("lock a curl -k", "write -- before a command"),
+        ("get k -w", "`etcdtool watch`"),
+        ("get a b c", "--each"),
+        ("config set a --endpoints b", "endpoints=10.0.0.1:2379"),
+    ];
+    for (line, expected) in cases {
+        let (_, hint) = refusal(line);
+        assert!(hint.contains(expected), "{line}: {hint}");
+    }
+    let shown = offline_line("get --prefix=app/").run().expect(2);
+    assert!(shown.stderr_text().contains("takes no value"), "{shown}");
+}
+
+#[test]
+fn hints_for_wrong_lines_change_no_more_than_was_typed() {
+    for (line, unwanted) in [
+        ("del k --from a.db", "--from-key"),
+        ("del k --prefix=no", "--prefix no"),
+        ("snapshot save --from a.db", "FILE"),
+        ("export --from-file a.db", "needs no flag"),
+        ("backup list dir --keep-last 1", "prune"),
+        ("member list --force", "remove"),
+        ("alarm delete", "user"),
+        ("compaction 5 6", "did you mean"),
+    ] {
+        let (_, hint) = refusal(line);
+        assert!(!hint.contains(unwanted), "{line}: {hint}");
+    }
+}
+
+#[test]
+fn hints_for_wrong_lines_repeat_no_secret() {
+    for line in [
+        "put k v hunter2",
+        "put k --value=hunter2",
+        "put k v --prev-kv=hunter2",
+        "put k --hunter2",
+        "user add app hunter2",
+        "user add app --new-password-stdin=hunter2",
+        "user passwd app --no-password=hunter2",
+        "member list http://root:hunter2@a:2379",
+    ] {
+        let (message, hint) = refusal(line);
+        assert!(!format!("{message}{hint}").contains("hunter2"), "{line}");
     }
 }
 

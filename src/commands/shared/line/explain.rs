@@ -2,26 +2,19 @@
 
 use std::ffi::OsString;
 
-use clap::Command as Grammar;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 
 use super::etcdctl_errors::{self, command, text};
-use super::suggestions::{similar_command, similar_flag, suggestion};
 use super::{etcdctl_code, lossy};
 use crate::base::error::Error;
-use crate::base::nearest;
 
 /// Maximum length of an argument that errors repeat: longer ones are probably a key or a token.
 const MAX_LENGTH: usize = 40;
 /// Commands with values or passwords as arguments: what looks like an unknown flag may be a part of one.
 const WITH_SECRETS: &[&str] = &["put", "elect", "user add", "user passwd"];
 
-/// `grammar` makes that of the program, which only guesses need.
-pub fn explain(
-    error: &clap::Error,
-    words: &[OsString],
-    grammar: impl FnOnce() -> Grammar,
-) -> Error {
+/// The error, with the usage as its hint.
+pub fn explain(error: &clap::Error, words: &[OsString]) -> Error {
     let words = lossy(words);
     let message = reason(error);
     // The usage has no list of flags.
@@ -31,11 +24,12 @@ pub fn explain(
     let usage = usage.map(ToString::to_string);
     let usage = usage.map(|usage| one_line(&usage).replace("[=<BOOL>]", ""));
     let usage = usage.and_then(|usage| Some(format!("usage: {}", usage.strip_prefix("Usage: ")?)));
-    let hint = hint(error, grammar).or(usage);
-    Error::usage(message.clone())
+    let switch = switch_with_value(error);
+    let switch = switch.map(|name| format!("{name} takes no value other than true or false"));
+    Error::usage(switch.unwrap_or_else(|| message.clone()))
         .etcdctl_code(etcdctl_code(error, &words))
         .etcdctl_message(etcdctl_errors::message(error, &words).unwrap_or(message))
-        .hint(hint.unwrap_or_else(|| "--help shows the flags".to_owned()))
+        .hint(usage.unwrap_or_else(|| "--help shows the flags".to_owned()))
 }
 
 /// The reason for the error, in one line.
@@ -65,65 +59,15 @@ pub fn reason(error: &clap::Error) -> String {
     }
 }
 
-fn hint(error: &clap::Error, grammar: impl FnOnce() -> Grammar) -> Option<String> {
-    let did_you_mean = |name: String| format!("did you mean {name}?");
-    match error.kind() {
-        ErrorKind::UnknownArgument => {
-            let argument = text(error, ContextKind::InvalidArg)?;
-            let command = command(error);
-            if !argument.starts_with('-') {
-                return (command == "get").then(|| "--each reads several keys".to_owned());
-            }
-            if let Some(advice) = suggestion(&command, &argument) {
-                return Some(advice.to_owned());
-            }
-            if command == "lock" {
-                return Some("write -- before a command with flags".to_owned());
-            }
-            let similar = similar_flag(&grammar(), &command, &argument).map(did_you_mean);
-            if !may_be_secret(error) {
-                return similar;
-            }
-            let similar = similar
-                .map(|similar| similar + " if not, ")
-                .unwrap_or_default();
-            Some(format!(
-                "{similar}write -- before a value that looks like a flag"
-            ))
-        }
-        ErrorKind::InvalidSubcommand => {
-            let name = text(error, ContextKind::InvalidSubcommand)?;
-            let parent = command(error);
-            let known = suggestion(&parent, &name).map(str::to_owned);
-            known.or_else(|| similar_command(&grammar(), &parent, &name).map(did_you_mean))
-        }
-        ErrorKind::InvalidValue => {
-            // kubectl's -w watches.
-            let argument = text(error, ContextKind::InvalidArg)?;
-            if argument.starts_with("--write-out")
-                && let Some(advice) = suggestion(&command(error), "--watch")
-            {
-                return Some(advice.to_owned());
-            }
-            let value = text(error, ContextKind::InvalidValue)?;
-            let Some(ContextValue::Strings(known)) = error.get(ContextKind::ValidValue) else {
-                return None;
-            };
-            nearest(&value, known.iter().cloned()).map(did_you_mean)
-        }
-        ErrorKind::ArgumentConflict
-            if text(error, ContextKind::InvalidArg).as_deref() == Some("[RANGE_END]") =>
-        {
-            Some(
-                "a second key is the end of a range; for two prefixes, run the command for each"
-                    .to_owned(),
-            )
-        }
-        _ => None,
-    }
+/// The name of the switch, if the error is about its value.
+pub fn switch_with_value(error: &clap::Error) -> Option<String> {
+    let argument = text(error, ContextKind::InvalidArg)?;
+    let name = argument.strip_suffix("[=<BOOL>]")?;
+    (error.kind() == ErrorKind::ValueValidation).then(|| name.to_owned())
 }
 
-fn may_be_secret(error: &clap::Error) -> bool {
+/// Whether an unknown flag may be a part of a value or a password.
+pub fn may_be_secret(error: &clap::Error) -> bool {
     WITH_SECRETS.contains(&command(error).as_str())
 }
 
@@ -175,7 +119,8 @@ fn invalid_value(error: &clap::Error, argument: &str) -> String {
     format!("invalid value{shown} for {argument}{why}")
 }
 
-fn is_short(text: &str) -> bool {
+/// Whether an error may repeat the argument.
+pub fn is_short(text: &str) -> bool {
     text.len() <= MAX_LENGTH && text.chars().all(|c| !c.is_whitespace() && !c.is_control())
 }
 

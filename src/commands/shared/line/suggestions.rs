@@ -1,8 +1,4 @@
-//! Hints for unknown commands and flags: those of other tools, and mistyped ones.
-
-use clap::Command as Grammar;
-
-use crate::base::nearest;
+//! Advice for the commands and flags of other tools.
 
 const TABLE: &str = include_str!("suggestions.txt");
 
@@ -18,47 +14,13 @@ pub fn suggestion(command: &str, word: &str) -> Option<&'static str> {
     Some(hint)
 }
 
-/// The subcommand of `parent` that was most likely meant. For the program itself it may be one below, as in `member list`.
-pub(super) fn similar_command(program: &Grammar, parent: &str, name: &str) -> Option<String> {
-    let group = command_named(program, parent)?;
-    let mut names: Vec<String> = visible_names(group).map(str::to_owned).collect();
-    if parent.is_empty() {
-        let groups = program.get_subcommands().filter(|it| !it.is_hide_set());
-        names.extend(groups.flat_map(|group| {
-            visible_names(group).map(|name| format!("{} {name}", group.get_name()))
-        }));
-    }
-    nearest(name, names)
-}
-
-/// The flag of `command` that was most likely meant.
-pub(super) fn similar_flag(program: &Grammar, command: &str, flag: &str) -> Option<String> {
-    let flags = command_named(program, command)?.get_arguments();
-    let names = flags.filter(|it| !it.is_hide_set());
-    let names = names.filter_map(|it| it.get_long());
-    let name = nearest(flag.trim_start_matches('-'), names)?;
-    Some(format!("--{name}"))
-}
-
-/// The command with these names, or the program without any.
-fn command_named<'a>(program: &'a Grammar, names: &str) -> Option<&'a Grammar> {
-    let mut names = names.split_whitespace();
-    names.try_fold(program, |parent, name| parent.find_subcommand(name))
-}
-
-/// The names of the subcommands, without hidden ones and hidden aliases.
-fn visible_names(parent: &Grammar) -> impl Iterator<Item = &str> {
-    let visible = parent.get_subcommands().filter(|it| !it.is_hide_set());
-    visible.flat_map(Grammar::get_name_and_visible_aliases)
-}
-
 /// Command, words and hint of each line.
 fn rows() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
     let lines = TABLE.lines().filter(|line| !line.starts_with('#'));
-    lines.filter_map(|line| {
-        let (words, hint) = line.split_once(" | ")?;
-        let (command, words) = words.split_once(": ").unwrap_or(("", words));
-        Some((command, words, hint))
+    let rows = lines.filter_map(|line| line.split_once(" | "));
+    rows.flat_map(|(words, hint)| {
+        let (commands, words) = words.split_once(": ").unwrap_or(("", words));
+        commands.split(", ").map(move |it| (it, words, hint))
     })
 }
 
@@ -83,8 +45,13 @@ mod tests {
         let mut count = 0;
         for (command, words, hint) in rows() {
             for word in words.split_whitespace() {
+                let word = match word {
+                    "..." => "a b c d",
+                    missing if missing.starts_with('<') => "a",
+                    word => word,
+                };
                 let line = format!("{command} {word}");
-                assert_eq!(hint_for(&line).as_deref(), Some(hint), "{line}");
+                assert!(hint_for(&line).unwrap().starts_with(hint), "{line}");
                 count += 1;
             }
         }

@@ -1,0 +1,269 @@
+//! Hints for a line that the grammar refuses. They repeat no argument that may be a secret, and a rule names another command
+//! only if that one changes nothing, or has the name that was typed.
+
+use std::ffi::OsString;
+
+use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
+use clap::{Arg, Command as Grammar};
+
+use super::synonyms::{kind_of, synonyms};
+use crate::base::{nearest, shell_word};
+use crate::cli::abbreviation::READING;
+use crate::cli::placement::{find, subcommand, takes_value};
+use crate::commands::shared::line::{is_short, may_be_secret, suggestion, switch_with_value, text};
+
+/// The word of the table for a superfluous argument.
+const SUPERFLUOUS: &str = "...";
+/// Switches whose key or directory may follow as the next word.
+const BEFORE_A_WORD: &[&str] = &["--prefix", "--from-key", "--wal"];
+/// A longer list of commands is no help.
+const MAX_COMMANDS: usize = 3;
+
+/// The command of a refused line.
+struct Typed<'a> {
+    program: &'a Grammar,
+    command: &'a Grammar,
+    /// Its full names; empty for the program itself.
+    path: String,
+    /// Its own flags, and those of its parents.
+    flags: Vec<&'a Arg>,
+}
+
+/// `program` has all commands, and the words begin with the names of the command.
+pub(in crate::cli) fn for_wrong_line(
+    error: &Error,
+    words: &[OsString],
+    program: &Grammar,
+) -> Option<String> {
+    let typed = Typed::new(program, words);
+    let argument = text(error, ContextKind::InvalidArg).unwrap_or_default();
+    let value = text(error, ContextKind::InvalidValue).unwrap_or_default();
+    if let Some(switch) = switch_with_value(error) {
+        return Some(for_switch(&switch, &value));
+    }
+    match error.kind() {
+        ErrorKind::UnknownArgument if argument.starts_with('-') => {
+            typed.for_flag(&argument, may_be_secret(error))
+        }
+        ErrorKind::UnknownArgument => typed.for_superfluous(&argument),
+        ErrorKind::InvalidSubcommand => {
+            Some(typed.for_subcommand(&text(error, ContextKind::InvalidSubcommand)?))
+        }
+        ErrorKind::InvalidValue => {
+            // kubectl's -w watches.
+            let is_format = argument.starts_with("--write-out");
+            typed.advice("--watch").filter(|_| is_format).or_else(|| {
+                let ContextValue::Strings(known) = error.get(ContextKind::ValidValue)? else {
+                    return None;
+                };
+                nearest(&value, known).map(did_you_mean)
+            })
+        }
+        ErrorKind::MissingRequiredArgument => {
+            let has_key = argument.contains("KEY") && words.iter().any(|word| word == "--key");
+            let key = "--key names the private key for TLS; KEY needs no flag";
+            let advice = typed.advice(&argument);
+            advice.or_else(|| has_key.then(|| key.to_owned()))
+        }
+        ErrorKind::ArgumentConflict if argument == "[RANGE_END]" => Some(
+            "a second key is the end of a range; for two prefixes, run the command for each"
+                .to_owned(),
+        ),
+        _ => None,
+    }
+}
+
+fn for_switch(switch: &str, value: &str) -> String {
+    let is_answer = ["", "yes", "no", "y", "n", "on", "off"].contains(&&*value.to_lowercase());
+    if BEFORE_A_WORD.contains(&switch) && !is_answer && is_short(value) {
+        return format!("write it with a space: {switch} {}", shell_word(value));
+    }
+    format!("{switch} alone turns it on, {switch}=false turns it off")
+}
+
+impl<'a> Typed<'a> {
+    fn new(program: &'a Grammar, words: &[OsString]) -> Self {
+        let (mut command, mut names) = (program, Vec::new());
+        let mut flags = Vec::from_iter(program.get_arguments());
+        let mut words = words.iter().skip(1);
+        while let Some(below) = words.next().and_then(|word| subcommand(command, word)) {
+            command = below;
+            names.push(command.get_name());
+            flags.extend(command.get_arguments());
+        }
+        flags.retain(|it| !it.is_hide_set() && !it.is_positional());
+        let path = names.join(" ");
+        Self {
+            program,
+            command,
+            path,
+            flags,
+        }
+    }
+
+    fn advice(&self, word: &str) -> Option<String> {
+        suggestion(&self.path, word).map(str::to_owned)
+    }
+
+    fn for_flag(&self, flag: &str, may_be_secret: bool) -> Option<String> {
+        let advice = self.advice(flag);
+        if self.path == "lock" {
+            let advice = advice.map(|it| it + "; ").unwrap_or_default();
+            return Some(advice + "write -- before a command with flags");
+        }
+        if advice.is_some() {
+            return advice;
+        }
+        let known = flag.strip_prefix("--").and_then(|it| self.as_argument(it));
+        if let Some(hint) = known.or_else(|| self.synonym(flag)) {
+            return Some(hint);
+        }
+        let names = self.flags.iter().filter_map(|it| it.get_long());
+        let similar = nearest(flag.trim_start_matches('-'), names.chain(["help"]));
+        let similar = similar.map(|name| did_you_mean(format!("--{name}")));
+        if !may_be_secret {
+            return similar.or_else(|| self.flag_of_others(flag));
+        }
+        let similar = similar.map(|it| it + " if not, ").unwrap_or_default();
+        Some(format!(
+            "{similar}write -- before a value that looks like a flag"
+        ))
+    }
+
+    /// An argument that needs a flag here.
+    fn for_superfluous(&self, word: &str) -> Option<String> {
+        let is_choice = |flag: &&&Arg| {
+            let mut values = flag.get_possible_values().into_iter();
+            takes_value(flag) && values.any(|it| it.matches(word, true))
+        };
+        let choice = || self.flags.iter().find(is_choice).map(|it| with_help(it));
+        let by_kind = || self.synonym(kind_of(word)?);
+        self.advice(SUPERFLUOUS).or_else(choice).or_else(by_kind)
+    }
+
+    fn for_subcommand(&self, name: &str) -> String {
+        let own = Vec::from_iter(visible(self.command).map(Grammar::get_name));
+        let synonym = || synonyms(name).find(|it| own.contains(it)).map(did_you_mean);
+        let similar = || self.similar_command(name).map(did_you_mean);
+        let elsewhere = || {
+            let mut all = commands(self.program);
+            all.retain(|(path, it)| it.get_name() == name && READING.contains(&path.as_str()));
+            Some(did_you_mean(listed(&all, "or")?))
+        };
+        let hint = self.advice(name).or_else(synonym).or_else(similar);
+        hint.or_else(elsewhere)
+            .unwrap_or_else(|| match self.path.as_str() {
+                "" => "`etcdtool --help` lists the commands".to_owned(),
+                path => format!("the commands of {path} are: {}", own.join(", ")),
+            })
+    }
+
+    /// For the program itself it may be a command below, as in `member-list`.
+    fn similar_command(&self, name: &str) -> Option<String> {
+        let names = visible(self.command).flat_map(Grammar::get_name_and_visible_aliases);
+        let mut names = Vec::from_iter(names.map(str::to_owned));
+        if self.path.is_empty() {
+            names.extend(commands(self.program).into_iter().map(|(path, _)| path));
+        }
+        nearest(name, names)
+    }
+
+    /// The flag or the argument that has the job of the word here.
+    fn synonym(&self, word: &str) -> Option<String> {
+        synonyms(word).find_map(|name| match name.strip_prefix("--") {
+            Some(long) => {
+                let flag = self.flags.iter().find(|it| it.get_long() == Some(long))?;
+                Some(with_help(flag))
+            }
+            None => self.as_argument(name),
+        })
+    }
+
+    /// The usage with the argument of this name. `id` is a name of LEASE_ID, and `rev` of REVISION.
+    fn as_argument(&self, name: &str) -> Option<String> {
+        let name = name.to_uppercase().replace('-', "_");
+        let has_name = |argument: &&Arg| {
+            let whole = value_name(argument);
+            let mut parts = whole.split(['_', '|', '[', '=']);
+            parts.any(|it| it == name) || name.len() > 2 && whole.starts_with(&name)
+        };
+        let meant = self.command.get_positionals().find(has_name)?;
+        let mut usage = format!("etcdtool {}", self.path);
+        for (place, it) in self.command.get_positionals().enumerate() {
+            if place == 0 || it.is_required_set() || it.get_id() == meant.get_id() {
+                usage += if it.is_last_set() { " -- " } else { " " };
+                usage += value_name(it);
+            }
+        }
+        let name = value_name(meant);
+        Some(format!("{name} needs no flag; usage: {usage}"))
+    }
+
+    /// Names the commands that have the flag: those of the same group or name, or else any.
+    fn flag_of_others(&self, flag: &str) -> Option<String> {
+        let is_namesake = |other: &Grammar| other.get_name() == self.command.get_name();
+        let mut all = commands(self.program);
+        all.retain(|(path, other)| {
+            let has_flag = find(other, flag).is_some_and(|it| !it.is_hide_set());
+            has_flag && (READING.contains(&path.as_str()) || is_namesake(other))
+        });
+        let mut related = all.clone();
+        related.retain(|(path, other)| {
+            is_namesake(other) || path.split(' ').next() == self.path.split(' ').next()
+        });
+        // A letter has another meaning in each command.
+        let any = || listed(&all, "and").filter(|_| flag.starts_with("--"));
+        let names = listed(&related, "and").or_else(any)?;
+        Some(format!("{flag} is a flag of {names}"))
+    }
+}
+
+fn did_you_mean(name: impl AsRef<str>) -> String {
+    format!("did you mean {}?", name.as_ref())
+}
+
+/// Proposes a flag with its help, because its name is not the one that was typed.
+fn with_help(flag: &Arg) -> String {
+    let mut name = format!("--{}", flag.get_long().unwrap_or_default());
+    if takes_value(flag) {
+        name += &format!(" {}", value_name(flag));
+    }
+    let help = flag.get_help().map(ToString::to_string).unwrap_or_default();
+    let help = help.split(" [default").next().unwrap_or_default();
+    format!("{} {help}", did_you_mean(name))
+}
+
+fn value_name(argument: &Arg) -> &str {
+    let name = argument.get_value_names().and_then(<[_]>::first);
+    name.map_or("VALUE", |it| it.as_str())
+}
+
+fn visible(parent: &Grammar) -> impl Iterator<Item = &Grammar> {
+    parent.get_subcommands().filter(|it| !it.is_hide_set())
+}
+
+/// All commands and subcommands with their full names.
+fn commands(program: &Grammar) -> Vec<(String, &Grammar)> {
+    let mut all = Vec::new();
+    for command in visible(program) {
+        let name = command.get_name();
+        all.push((name.to_owned(), command));
+        all.extend(visible(command).map(|it| (format!("{name} {}", it.get_name()), it)));
+    }
+    all
+}
+
+/// None for an empty list, and for a long one.
+fn listed(commands: &[(String, &Grammar)], conjunction: &str) -> Option<String> {
+    let names = commands
+        .iter()
+        .map(|(path, _)| format!("`etcdtool {path}`"));
+    let names = Vec::from_iter(names);
+    match names.as_slice() {
+        [name] => Some(name.clone()),
+        [first @ .., last] if names.len() <= MAX_COMMANDS => {
+            Some(format!("{} {conjunction} {last}", first.join(", ")))
+        }
+        _ => None,
+    }
+}

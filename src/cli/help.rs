@@ -5,8 +5,10 @@ use std::ffi::OsString;
 use clap::builder::{StyledStr, Styles};
 use clap::{Arg, ArgAction, Command};
 
+use super::flag_groups::{common, grouped};
 use super::grammar::{grammar_for, root, whole};
 use super::groups::{GROUPS, Origin};
+use super::own_flags::is_own;
 use super::placement::subcommand;
 use crate::base::mode::Mode;
 use crate::commands::local::help::topics;
@@ -33,7 +35,7 @@ Cluster:
   etcdtool member list                Show the members
   etcdtool health                     Check the cluster; top is a live view
   etcdtool diagnose                   Find why it is slow or does not start
-  etcdtool snapshot save etcd.db      Save a backup
+  etcdtool snapshot save etcd.db      Save a snapshot of the database
 
 More:
   etcdtool --help                     All commands, and the topics of the manual
@@ -41,6 +43,24 @@ More:
   etcdtool options                    Flags for TLS, log-in and output
 ";
 const WIDTH: usize = 80;
+/// `-h` has as many examples as fit into these lines, and at least one.
+const HEIGHT: usize = 22;
+/// Our words in the help that both programs share, and the words that the drop-in keeps.
+const WORDS_OF_DROP_IN: &[(&str, &str)] = &[
+    ("and salvage snapshots", "and salvage backups"),
+    ("a snapshot of the database", "a backup of the database"),
+    ("keys from a snapshot instead", "keys from a backup instead"),
+];
+/// Details of the options of all commands that the drop-in's help does not have.
+#[rustfmt::skip]
+const DETAILS: &[(&str, &str)] = &[
+    ("discovery-srv", "On Windows, the DNS server must be given, too."),
+    ("cacert", "It can also be a server's self-signed certificate. Without the flag, SSL_CERT_FILE and SSL_CERT_DIR apply."),
+    ("cert", "Intermediate certificates follow it in the file."),
+    ("key", "PKCS#1, PKCS#8 or SEC1; RSA with 2048, 3072 or 4096 bits, P-256, P-384, P-521 or Ed25519."),
+    ("tls-server-name", "For a Unix socket, the default is the file name up to a colon."),
+    ("output", "auto is a table for lists on a terminal, and otherwise plain. Streams have no table. `health` also has metrics, and `kube get` has name."),
+];
 /// Where the explanations of options begin.
 const COLUMN: usize = 28;
 /// The minimum width of the names in a list of commands.
@@ -82,7 +102,7 @@ pub(super) fn help_for(line: &[OsString], mode: Mode, color: bool) -> String {
         Mode::Native if !is_long => first_screen(),
         _ => overview(mode, is_long),
     });
-    shown(&text, color)
+    shown(&text, mode, color)
 }
 
 /// The help of the command that the words name; words after its name are ignored. None if there is no such command.
@@ -90,12 +110,13 @@ pub fn help_of(words: &[String], mode: Mode, color: bool) -> Option<String> {
     let words = words.iter().map(OsString::from);
     let line: Vec<_> = [mode.program().into()].into_iter().chain(words).collect();
     match line.len() {
-        1 => Some(shown(&overview(mode, false), color)),
-        _ => help_of_command(&line, mode, true).map(|text| shown(&text, color)),
+        1 => Some(shown(&overview(mode, false), mode, color)),
+        _ => help_of_command(&line, mode, true).map(|text| shown(&text, mode, color)),
     }
 }
 
-/// The help of a command: its own options and examples. `-h` leaves out the details below the summary.
+/// The help of a command: its own options and examples. `-h` has the common options, on one screen; as etcdctl, it only
+/// leaves out the details below the summary.
 fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<StyledStr> {
     let mut names = line.iter().skip(1);
     let is_flag = |word: &OsString| word.as_encoded_bytes().starts_with(b"-");
@@ -107,8 +128,10 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
     // Completes the arguments, which can't be printed before.
     root.build();
     let mut command = subcommand(&root, names.next()?)?;
+    let mut path = command.get_name().to_owned();
     while let Some(below) = names.next().and_then(|name| subcommand(command, name)) {
         command = below;
+        path += &format!(" {}", command.get_name());
     }
     let mut text = String::new();
     if command.has_subcommands() {
@@ -120,14 +143,40 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
         let width = width.unwrap_or_default().max(NAME_WIDTH);
         let line = |it: &Command| {
             let about = it.get_about().map(ToString::to_string);
-            let about = about.unwrap_or_default();
+            let mut about = about.unwrap_or_default();
+            if mode.is_native() {
+                let indent = width + 3;
+                about = wrap(&about, WIDTH - indent).join(&format!("\n{:indent$}", ""));
+            }
             line_of(it.get_name(), width, &about, it.get_styles())
         };
         text.extend(subcommands.into_iter().map(line));
         text += "\n";
     }
-    let own = command.get_arguments().filter(|it| !it.is_global_set());
-    text += &arguments(own, command.get_styles());
+    let styles = command.get_styles();
+    // `endpoint` has a flag for all its subcommands, which `options` does not show.
+    let is_of_program = |flag: &Arg| flag.is_global_set() && flag.get_help_heading().is_some();
+    let own = command.get_arguments().filter(|it| !is_of_program(it));
+    let mut own = Vec::from_iter(own.filter(|it| it.get_id() != "help").cloned());
+    if mode.is_drop_in() {
+        let brief = |it: Arg| {
+            if is_own(&path, &it) {
+                it.long_help(None::<&str>)
+            } else {
+                it
+            }
+        };
+        let own = own.into_iter().filter(|it| !it.is_global_set()).map(brief);
+        text += &arguments(own.chain([help_flag()]), styles);
+    } else {
+        own.sort_by_key(|it| !it.is_positional());
+        if !is_long {
+            text += &arguments(common(&path, own), styles);
+            return Some(short_help(command, &path, text.trim_end()));
+        }
+        own.push(help_flag());
+        text += &arguments(grouped(&path, own), styles);
+    }
     let program = mode.program();
     text += &format!(
         "\n{}\n\nConnection and output options: {program} options",
@@ -139,6 +188,36 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
         None => command.get_about().cloned().unwrap_or_default(),
     };
     Some(with_text(command.clone().about(about), text).render_help())
+}
+
+/// `-h` of a command. `lists` are its subcommands and arguments.
+fn short_help(command: &Command, path: &str, lists: &str) -> StyledStr {
+    let render = |examples: &str| {
+        let last = format!("All options and details: etcdtool {path} --help");
+        let text = format!("{lists}\n\nExamples:\n{examples}\n{last}");
+        with_text(command.clone(), text.trim_start().to_owned()).render_help()
+    };
+    let room = HEIGHT.saturating_sub(render("").to_string().lines().count());
+    let all = examples(command);
+    let lines = all.lines().skip(1);
+    let lines = lines.take_while(|line| line.is_empty() || line.starts_with("  "));
+    let (mut chosen, mut example) = (String::new(), String::new());
+    for line in lines {
+        example += &format!("{line}\n");
+        let is_in_document = example.contains("<<'END'") && line != "  END";
+        if is_in_document || !is_end_of_example(line) {
+            continue;
+        }
+        if !chosen.is_empty() && chosen.lines().count() + example.lines().count() > room {
+            break;
+        }
+        chosen += &std::mem::take(&mut example);
+    }
+    render(&chosen)
+}
+
+fn is_end_of_example(line: &str) -> bool {
+    line.starts_with("  ") && !line.starts_with("  #") && !line.ends_with(['|', '\\', '{'])
 }
 
 fn first_screen() -> StyledStr {
@@ -166,7 +245,9 @@ fn overview(mode: Mode, is_long: bool) -> StyledStr {
         text += &format!("\n`{program} help TOPIC` shows a page of the manual.");
     } else {
         let is_listed = |option: &&Arg| is_long || MOST_USED.contains(&option.get_id().as_str());
-        text += &arguments(root.get_arguments().filter(is_listed), styles);
+        let listed = root.get_arguments().filter(is_listed);
+        let listed = listed.filter(|it| it.get_id() != "help");
+        text += &arguments(listed.cloned().chain([help_flag()]), styles);
     }
     text += &format!("\n`{program} COMMAND --help` shows the options of a command.\n");
     text += &format!("`{program} options` explains the options of all commands.");
@@ -214,14 +295,16 @@ fn line_of(name: &str, width: usize, summary: &str, styles: &Styles) -> String {
     format!("  {literal}{name:<width$}{literal:#} {summary}\n")
 }
 
-/// Arguments and options by their headings. Unlike in clap's list most take one line.
-fn arguments<'a>(listed: impl Iterator<Item = &'a Arg>, styles: &Styles) -> String {
-    let (heading, literal) = (styles.get_header(), styles.get_literal());
+fn help_flag() -> Arg {
     let help = Arg::new("help").short('h').long("help").help("Print help");
-    let help = help.action(ArgAction::HelpShort).num_args(0);
+    help.action(ArgAction::HelpShort).num_args(0)
+}
+
+/// Arguments and options by their headings. Unlike in clap's list most take one line.
+fn arguments(listed: impl IntoIterator<Item = Arg>, styles: &Styles) -> String {
+    let (heading, literal) = (styles.get_header(), styles.get_literal());
     let mut sections: Vec<(String, String)> = Vec::new();
-    let listed = listed.filter(|it| !it.is_hide_set() && it.get_id() != "help");
-    for argument in listed.cloned().chain([help]) {
+    for argument in listed.into_iter().filter(|it| !it.is_hide_set()) {
         let short = argument.get_short().map(|short| format!("-{short},"));
         let (title, name) = if argument.is_positional() {
             ("Arguments", format!("  {argument}"))
@@ -277,10 +360,9 @@ pub(super) fn examples(command: &Command) -> String {
     let Some(text) = command.get_after_help().map(ToString::to_string) else {
         let subcommands = command.get_subcommands().filter(|it| !it.is_hide_set());
         let texts: Vec<_> = subcommands.map(examples).collect();
-        let is_whole = |line: &&str| {
-            line.starts_with("  ") && !line.starts_with("  #") && !line.ends_with(['|', '\\', '{'])
-        };
-        let first = texts.iter().filter_map(|text| text.lines().find(is_whole));
+        let first = texts
+            .iter()
+            .filter_map(|text| text.lines().find(|it| is_end_of_example(it)));
         return [&["Examples:"][..], &first.collect::<Vec<_>>()]
             .concat()
             .join("\n");
@@ -307,19 +389,32 @@ pub fn options_of_all(mode: Mode, color: bool) -> String {
         .args(
             root(mode)
                 .get_arguments()
-                .filter(|option| option.is_global_set()),
+                .filter(|option| option.is_global_set())
+                .map(|option| with_details(option.clone(), mode)),
         )
         .disable_help_flag(true)
         .term_width(WIDTH)
         .help_template("Every command takes these options.\n\n{all-args}")
         .render_long_help();
-    shown(&text, color)
+    shown(&text, mode, color)
 }
 
-fn shown(text: &StyledStr, color: bool) -> String {
-    if color {
+fn with_details(option: Arg, mode: Mode) -> Arg {
+    let mut rows = DETAILS.iter().filter(|_| mode.is_native());
+    let Some((_, details)) = rows.find(|(name, _)| option.get_long() == Some(*name)) else {
+        return option;
+    };
+    let text = option.get_long_help().map(ToString::to_string);
+    let text = text.unwrap_or_default();
+    option.long_help(text.replacen('\n', &format!("\n{details}\n"), 1))
+}
+
+fn shown(text: &StyledStr, mode: Mode, color: bool) -> String {
+    let text = if color {
         text.ansi().to_string()
     } else {
         text.to_string()
-    }
+    };
+    let words = WORDS_OF_DROP_IN.iter().filter(|_| mode.is_drop_in());
+    words.fold(text, |text, (ours, theirs)| text.replace(ours, theirs))
 }

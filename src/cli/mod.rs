@@ -4,6 +4,7 @@ mod abbreviation;
 mod command;
 mod complete;
 mod etcdctl;
+mod flag_groups;
 mod grammar;
 mod groups;
 mod help;

@@ -41,7 +41,7 @@ fn wal_as_switch(mut words: Line) -> Option<Line> {
     Some(words)
 }
 
-/// `snapshot replay BACKUP NEW --from DATA_DIR --wal`, as in `history`.
+/// `snapshot replay OLD NEW --from DATA_DIR --wal`, as in `history`.
 fn wal_with_value(mut words: Line) -> Option<Line> {
     let flag = words.remove(place("--wal", &words)?);
     let from = place("--from", &words)?;

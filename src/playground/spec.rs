@@ -26,7 +26,7 @@ pub struct Spec {
         hide_default_value = true
     )]
     pub etcd: PathBuf,
-    /// Keep the data in this folder for later starts [default: a temporary folder]
+    /// Keep the data in DIR for later starts [default: a temporary directory]
     #[arg(long, value_name = "DIR")]
     pub data_dir: Option<PathBuf>,
     /// Use mutual TLS, with generated certificates

@@ -138,7 +138,7 @@ const SECTIONS: &[(&str, &[Setting])] = &[
         setting("protected", Switch, "false", FILE, "Prompt for the name of the context before each write"),
     ]),
     (BACKUPS, &[
-        setting("identity", Path, "", OURS_NO_FILE, "Key file of age, for reading encrypted backups"),
+        setting("identity", Path, "", OURS_NO_FILE, "Key file of age, for reading encrypted snapshots"),
     ]),
     ("Timeouts and limits", &[
         setting("dial-timeout", Duration, "2s", ALL, "Timeout for connecting"),

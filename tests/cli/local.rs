@@ -6,3 +6,4 @@ mod flags;
 mod help;
 mod man;
 mod playground;
+mod short_help;

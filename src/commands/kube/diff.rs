@@ -18,14 +18,14 @@ use crate::settings::context::Context;
 
 const EXAMPLES: &str = "\
 Examples:
-  etcdtool kube diff monday.db             # changes since the backup
+  etcdtool kube diff monday.db             # changes since the snapshot
   etcdtool kube diff monday.db tuesday.db -n shop
   etcdtool kube diff @staging @prod --all
 
 OLD and NEW are written as for `etcdtool diff`. Exit code 0 if there is no difference, 5 if there
 is one.";
 
-/// Show the Kubernetes objects that differ between clusters, backups or revisions
+/// Show Kubernetes objects that differ between clusters, snapshots or revisions
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct KubeDiffArgs {

@@ -27,7 +27,7 @@ Examples:
 One named object is shown as YAML, others as a table, or in a pipe as names that kubectl accepts.
 The keys of the API server on this machine are found without --encryption-config.";
 
-/// Show Kubernetes objects of a cluster or a backup
+/// Show Kubernetes objects of a cluster or a snapshot
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct KubeGetArgs {

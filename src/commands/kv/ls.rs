@@ -30,8 +30,8 @@ Examples:
   etcdtool ls -r --match '**/tls.*'
   etcdtool ls jobs/ --at '2 hours ago' --backups /var/backups/etcd
 
-etcd has no directories: here, a directory is a common prefix of keys that ends with the separator.
-A key named jobs/ is listed in the directory jobs/. Large directories are not
+Keys that share a prefix up to the next separator are shown as one line with that prefix.
+A key named jobs/ is listed under the prefix jobs/. Large prefixes are not
 read completely. Exit code 0 also if no key has the PREFIX.";
 
 /// List the keys of one level
@@ -42,7 +42,7 @@ pub struct LsArgs {
     levels: LevelsOptions,
     #[command(flatten)]
     filter: FilterOptions,
-    /// List the keys of all levels, without directories
+    /// List the keys of all levels, without lines for prefixes
     #[arg(short, long)]
     recursive: bool,
     /// Show the last revision, version, lease and value size of each key

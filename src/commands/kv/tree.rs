@@ -24,10 +24,10 @@ Examples:
   etcdtool tree /registry/ --depth 2
   etcdtool tree app. --separator . -o jsonl
 
-Directories end with the separator and show the number of their keys. A key with the name of its
-directory is shown as \"\".
+Prefixes end with the separator and show the number of their keys. A key that is equal to its
+prefix is shown as \"\".
 
-The server counts large directories, with one call for each. --depth avoids that for directories
+The server counts large prefixes, with one call for each. --depth avoids that for prefixes
 that are not shown.";
 
 /// Show keys as a tree

@@ -21,7 +21,7 @@ Examples:
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ManArgs {
-    /// Folder for the pages; created if it is missing
+    /// Directory for the pages; created if it is missing
     dir: PathBuf,
 }
 
@@ -61,9 +61,9 @@ fn write_pages(
 
 fn page(command: &Command, examples: &str) -> io::Result<Vec<u8>> {
     let is_root = command.get_name() == "etcdtool";
-    // The options of all commands have one place, the page of the program.
+    // The options of all commands have one place, the page of the program. `endpoint --cluster` has no heading.
     let own = command.clone().mut_args(|option| {
-        if option.is_global_set() && !is_root {
+        if option.is_global_set() && option.get_help_heading().is_some() && !is_root {
             option.hide(true)
         } else {
             option

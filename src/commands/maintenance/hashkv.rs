@@ -25,7 +25,7 @@ Examples:
 `endpoint hashkv` shows the same hash for a member with the same keys and history, if both have the
 same revision and the same last compaction.";
 
-/// Hash the keys and their history in a backup, without a server
+/// Hash the keys and their history in a snapshot, without a server
 ///
 /// FILE is a snapshot, the `db` file of a member, or a member's data directory.
 #[derive(Args, Clone, Debug)]

@@ -13,6 +13,8 @@ use crate::keys::KeyFilter;
 #[derive(Args, Clone, Debug, Default)]
 pub struct FilterOptions {
     /// Only keys that match GLOB, or with !GLOB the others
+    ///
+    /// GLOB must match the whole key. * and ? match no /, and ** matches any characters; [a-f] and {tls,ssl} are choices.
     #[arg(long = "match", value_name = "GLOB", value_parser = OsStringValueParser::new().try_map(Glob::parse))]
     glob: Option<Glob>,
     /// Only keys with a value that matches REGEX

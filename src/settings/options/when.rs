@@ -27,7 +27,7 @@ pub struct WhenOptions {
     pub rev: Option<i64>,
     #[command(flatten)]
     pub time: TimeOptions,
-    /// Read keys from a backup instead of a cluster
+    /// Read keys from a snapshot instead of a cluster
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, conflicts_with = "at")]
     pub from: Option<Address>,
 }
@@ -54,6 +54,8 @@ impl WhenOptions {
 #[derive(Args, Clone, Debug)]
 pub struct TimeOptions {
     /// Read the last state before TIME, in UTC by default
+    ///
+    /// TIME is like 10m, '2 hours ago', 14:02, 'yesterday 14:00' or '2027-01-31 12:00', or has an offset.
     #[arg(long, value_name = "TIME", value_parser = time::parse, requires = "backups")]
     pub at: Option<i64>,
     /// Directory or bucket with backups, for --at
@@ -77,7 +79,9 @@ pub struct LogOptions {
     /// Directory of the write-ahead log, if etcd runs with --wal-dir
     #[arg(long, value_name = "DIR", value_hint = clap::ValueHint::DirPath, requires = "wal")]
     wal_dir: Option<PathBuf>,
-    /// Apply the write-ahead log to this earlier backup
+    /// Apply the write-ahead log to this earlier snapshot
+    ///
+    /// Exit code 5 for a snapshot of another cluster; a restore begins another cluster.
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, requires = "wal")]
     base: Option<Address>,
 }

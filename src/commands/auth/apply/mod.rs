@@ -51,6 +51,8 @@ pub struct ApplyArgs {
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     file: PathBuf,
     /// Delete the users and roles that FILE lacks, except root
+    ///
+    /// FILE must have both `roles` and `users`; {} means none.
     #[arg(long)]
     prune: bool,
     /// Also set the passwords of existing users from FILE

@@ -20,7 +20,7 @@ use crate::settings::context::Context;
 
 /// Write the users and roles as a file for `auth apply`
 ///
-/// A cluster does not return passwords. A backup has their hashes, which --with-passwords writes.
+/// A cluster does not return passwords. A snapshot has their hashes, which --with-passwords writes.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -33,7 +33,7 @@ pub struct ExportArgs {
     /// File to write: JSON for .json, else YAML [default: standard output]
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     file: Option<PathBuf>,
-    /// Read a backup instead of a cluster
+    /// Read a snapshot instead of a cluster
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath)]
     from: Option<Address>,
     /// Also write the password hashes; needs --from and FILE

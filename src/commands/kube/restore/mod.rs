@@ -30,7 +30,7 @@ Examples:
   etcdtool kube restore cm/a -n shop --from monday.db > a.yaml
   etcdtool kube restore cm/a -n shop --rev 4711    # deleted in this revision
   etcdtool kube restore ns/shop --at '1 hour ago' --backups /var/backups/etcd
-  etcdtool kube restore ns/shop --from /var/lib/etcd --wal     # without backup
+  etcdtool kube restore ns/shop --from /var/lib/etcd --wal     # no snapshot
   etcdtool kube restore ns/shop --from /var/lib/etcd --wal --base monday.db
   etcdtool kube restore crd/widgets.example.com --with-resources --rev 4711
 

@@ -26,7 +26,7 @@ pub(crate) use self::source::Compared;
 
 const EXAMPLES: &str = "\
 Examples:
-  etcdtool diff backup.db                     # changes since the backup
+  etcdtool diff backup.db                     # changes since the snapshot
   etcdtool diff app.yaml --prefix app/        # a file that `import` reads
   etcdtool diff rev=4711 --values             # changes since a revision
   etcdtool diff --at '1 day ago' --backups /var/backups/etcd
@@ -36,8 +36,8 @@ Examples:
   etcdtool diff backup.db --limit 1 > /dev/null || echo changed
 
 OLD and NEW are the current cluster if omitted, or one of these:
-  FILE          a backup, a data directory, or any file that `import` reads
-  -             a backup on standard input; other formats need --format
+  FILE          a snapshot, a data directory, or any file that `import` reads
+  -             a snapshot on standard input; other formats need --format
   @NAME         a context
   HOST:PORT     endpoints, separated by commas
   rev=REVISION  the current cluster as of REVISION
@@ -79,6 +79,8 @@ pub struct DiffArgs {
     #[command(flatten)]
     time: TimeOptions,
     /// Show the changed lines of text values, and the sizes of others
+    ///
+    /// JSON is indented and sorted by name first.
     #[arg(long, conflicts_with = "summary")]
     values: bool,
     /// Show only the number of keys by difference

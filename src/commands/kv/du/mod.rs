@@ -30,31 +30,31 @@ Examples:
   etcdtool du
   etcdtool du /registry/ --depth 2
   etcdtool du --depth 0 --top 10   # the total, and the top keys
-  etcdtool du --since monday.db    # what has grown since a backup
+  etcdtool du --since monday.db    # what has grown since a snapshot
   etcdtool du --since 2d --backups /var/backups/etcd
   etcdtool du -o jsonl |
     jq -r 'select(.kind == \"directory\") | [.bytes, .key] | @tsv' | sort -n
 
-Each line has the number of keys, the bytes of keys and values, the revisions, and the directory.
-A terminal shows the 100 largest directories first, or those that have grown most. Elsewhere, a
-directory follows its subdirectories. The total comes last. All keys and values are read.
+Each line has the number of keys, the bytes of keys and values, the revisions, and the prefix.
+A terminal shows the 100 largest prefixes first, or those that have grown most. Elsewhere, a
+prefix follows the longer prefixes below it. The total comes last. All keys and values are read.
 The revisions are the sum of the versions of the current keys: how often they were written since
 they were created. They show which keys are written often, not what the database file contains.";
 
-/// Sum up the keys, bytes and revisions of each directory
+/// Sum up the keys, bytes and revisions of each prefix
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES, mut_arg("backups", also_for_since))]
 #[command(group(ArgGroup::new("times").args(["at", "since"]).multiple(true)))]
 pub struct DuArgs {
     #[command(flatten)]
     levels: LevelsOptions,
-    /// Show directories down to level N [default: 1, or more on a terminal]
+    /// Show prefixes down to level N [default: 1, or more on a terminal]
     #[arg(long, value_name = "N")]
     depth: Option<usize>,
     /// Show the N largest keys, and the N most frequently written ones
     #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true)]
     top: usize,
-    /// Show the changes since TIME, which needs --backups, or since a backup file
+    /// Show the changes since TIME, which needs --backups, or since a snapshot
     #[arg(long, value_name = "TIME|FILE", conflicts_with_all = ["since_rev", "top"], value_hint = clap::ValueHint::AnyPath)]
     since: Option<Address>,
     /// Show the changes since REVISION

@@ -64,6 +64,8 @@ pub struct ExportArgs {
     #[arg(long)]
     skip_leased: bool,
     /// Format of the file [default: yaml for .yaml and .yml, else jsonl]
+    ///
+    /// yaml and json write a tree of at most 64 MiB, without leases and revisions.
     #[arg(long, value_name = "FORMAT", value_enum)]
     format: Option<ExportFormat>,
     /// Write N files at once, each with a part of the keys and with 1-of-N in its name

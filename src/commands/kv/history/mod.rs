@@ -38,9 +38,9 @@ revisions since then, and delays writes meanwhile: in a large database, begin at
 The files of `backup create` have earlier changes, and times. Those of `backup follow` have each
 change, with its time of receipt. With --backups, all changes are kept in memory.
 
-With --wal, the number of each change is the index of its entry in the log, not a revision. The log
-has requests, not results: those that were not applied, or may not have been, are marked. With a
-backup as --base, or the whole log of a cluster, the table and JSON also have the revisions.";
+With --wal, the number of each change is the index of its entry in the write-ahead log, not a revision. The
+entries are requests, not results: those that were not applied, or may not have been, are marked. With a
+snapshot as --base, or the whole write-ahead log of a cluster, the table and JSON also have the revisions.";
 
 /// Show the changes of keys, the newest one last
 #[derive(Args, Clone, Debug)]

@@ -68,6 +68,8 @@ pub struct ImportArgs {
     #[arg(long, conflicts_with_all = ["if_unchanged", "skip_equal"])]
     if_absent: bool,
     /// Write only keys that have not changed since they were exported
+    ///
+    /// Other keys are conflicts. Only for files of the same cluster.
     #[arg(long, conflicts_with_all = ["strip_prefix", "add_prefix", "skip_equal"])]
     if_unchanged: bool,
     /// Skip keys that have the same value and lease already
@@ -77,6 +79,8 @@ pub struct ImportArgs {
     #[arg(long, conflicts_with_all = ["if_absent", "if_unchanged", "keep_going", "partial"])]
     prune: bool,
     /// Write nothing if --prune would delete more than N keys
+    ///
+    /// The exit code is then 5.
     #[arg(long, value_name = "N", requires = "prune")]
     max_deletes: Option<usize>,
     /// Skip keys that have a lease, in the cluster or in the file
@@ -107,6 +111,9 @@ pub struct ImportArgs {
     )]
     add_prefix: OsString,
     /// What to do with leases
+    ///
+    /// drop attaches none. keep attaches the lease with the same ID, which --lease-ttl creates if it is missing. new creates
+    /// one with --lease-ttl for each lease in the file. Leases are not renewed.
     #[arg(long, value_name = "WHAT", value_enum, default_value = "drop")]
     leases: LeaseChoice,
     /// TTL of new leases

@@ -67,6 +67,8 @@ pub struct MirrorArgs {
     #[arg(long, value_name = "PREFIX")]
     dest_prefix: Option<OsString>,
     /// Exit when the destination has the state that the source had at the start
+    ///
+    /// Exit code 3 if TLS fails for 20 seconds. In a cron job, add --give-up-after.
     #[arg(long)]
     once: bool,
     /// Delete keys that only the destination has; compares all keys at each start
@@ -76,6 +78,8 @@ pub struct MirrorArgs {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     max_changes: Option<u32>,
     /// Checkpoint key at the destination [default: one below __etcdtool/mirror/]
+    ///
+    /// It must not have the mirrored prefix.
     #[arg(long, value_name = "KEY")]
     checkpoint_key: Option<OsString>,
     /// Local file for the checkpoint, instead of a key at the destination

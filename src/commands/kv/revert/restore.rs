@@ -29,7 +29,7 @@ pub(super) const BACKUP_HINT: &str = "--from FILE takes the earlier state from a
 
 /// Options of commands that restore keys.
 #[derive(Args, Clone, Debug)]
-#[command(mut_arg("from", |from| from.help("Take the earlier state from a backup instead of the history")))]
+#[command(mut_arg("from", |from| from.help("Take the earlier state from a snapshot instead of the history")))]
 pub(crate) struct RestoreOptions {
     /// Key
     #[arg(add = Candidates::Keys)]
@@ -43,6 +43,9 @@ pub(crate) struct RestoreOptions {
     #[arg(long, value_name = "FILE", value_parser = OsStringValueParser::new().map(PathBuf::from))]
     undo: Option<PathBuf>,
     /// What to do with keys whose lease has ended [default: ask, or else permanent]
+    ///
+    /// skip leaves them out. renew grants a lease with the old TTL, which only a snapshot or a write-ahead log has. permanent
+    /// writes them without a lease.
     #[arg(long, value_name = "ACTION")]
     pub(crate) ended_leases: Option<EndedLeases>,
     #[command(flatten)]

@@ -9,6 +9,8 @@ use crate::keys::records::{ColumnNames, Lists, NamedEncoding, ReadOptions, Recor
 #[derive(Args, Clone, Debug)]
 pub(crate) struct FileOptions {
     /// Format of the files [default: detected]
+    ///
+    /// Files in the formats tree and etcdctl-get, and lines of jsonl, have at most 64 MiB; toml at most 1 MiB.
     #[arg(long, value_name = "FORMAT", value_enum)]
     pub(crate) format: Option<RecordFormat>,
     /// Text encoding, such as windows-1252; UTF-8 and UTF-16 are detected
@@ -18,6 +20,8 @@ pub(crate) struct FileOptions {
     #[arg(long, value_name = "COLUMNS")]
     columns: Option<ColumnNames>,
     /// How to read lists in a document
+    ///
+    /// index writes a key for each item, json the list as one value, and refuse fails.
     #[arg(long, value_name = "MODE", value_enum, default_value = "index")]
     lists: Lists,
 }

@@ -25,14 +25,14 @@ Examples:
   etcdtool undelete app/ --prefix --rev 4711          # keys that existed then
   etcdtool undelete app/ --prefix --from backup.db --ended-leases skip
   etcdtool undelete app/ --prefix --at '2 hours ago' --backups /var/backups/etcd
-  etcdtool undelete app/ --prefix --from /var/lib/etcd --wal   # without backup
+  etcdtool undelete app/ --prefix --from /var/lib/etcd --wal   # no snapshot
   etcdtool undelete app/ --prefix --from /var/lib/etcd --wal --base backup.db
 
 By default it restores the keys that the last deletion has removed; exit code 5 if it is not clear
 where that began. To find it, the member reads its revisions back to there, and delays writes
 meanwhile. With --prefix, keys of that deletion with a lease are left out: most of them have expired.
-A chosen revision, time or backup includes them: see --ended-leases. Existing keys are not changed.
-Exit code 4 if the history, the revision or the backup does not have the keys.";
+A chosen revision, time or snapshot includes them: see --ended-leases. Existing keys are not changed.
+Exit code 4 if the history, the revision or the snapshot does not have the keys.";
 
 /// Restore deleted keys
 ///

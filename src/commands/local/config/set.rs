@@ -17,7 +17,7 @@ Examples:
   etcdtool config set prod endpoint-map=10.0.0.1:2379=127.0.0.1:12379
   etcdtool config set prod dial-timeout=   # removes it
 
-The keys have the names of the flags. Paths are relative to the folder of the config file.";
+The keys have the names of the flags. Paths are relative to the directory of the config file.";
 
 /// Set keys of a context, and create it if necessary
 #[derive(Args, Clone, Debug)]

@@ -40,7 +40,7 @@ if the member's database is damaged.
 With --pipe, LOCATION gets only the JSON file, and can be omitted. If the snapshot is not complete,
 the command and its children are killed, so that an upload is not completed.";
 
-/// Save a checked snapshot under a name with its time and cluster
+/// Save a backup: a checked snapshot, named by its time and cluster
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct CreateArgs {

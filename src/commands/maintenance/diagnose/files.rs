@@ -18,10 +18,10 @@ use crate::settings::context::Context;
 
 #[derive(Args, Clone, Debug)]
 pub(super) struct FileOptions {
-    /// Log files, '-' for standard input, or a data directory
+    /// Files with etcd's log output, '-' for standard input, or a data directory
     #[arg(value_name = "PATH")]
     paths: Vec<PathBuf>,
-    /// Read the log of a member from FILE, or '-' for standard input; can be repeated
+    /// Read a member's log output from FILE, '-' for standard input; can be repeated
     #[arg(long, value_name = "FILE", num_args = 1..)]
     log: Vec<PathBuf>,
     /// Check the data directory DIR of a member

@@ -77,6 +77,8 @@ pub struct HealthArgs {
     #[arg(long, value_name = "FILE", conflicts_with_all = ["wait", "sample", "metrics_url", "deep", "backups", "save"])]
     from: Option<PathBuf>,
     /// Check only that one member responds, for a liveness probe
+    ///
+    /// It also passes without a quorum, and while the member defragments its database.
     #[arg(long, conflicts_with_all = ["ready", "fail_on", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
     live: bool,
     /// Peer URL of the member, for --live [default: port 2380 if the endpoint has 2379]
@@ -85,6 +87,8 @@ pub struct HealthArgs {
     #[arg(long, value_name = "URL", requires = "live")]
     peer_url: Option<String>,
     /// Check only that one member serves requests, for a readiness probe
+    ///
+    /// The member must serve linearizable reads, and the alarm CORRUPT must not be raised.
     #[arg(long, conflicts_with_all = ["fail_on", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
     ready: bool,
 }

@@ -21,7 +21,7 @@ use crate::base::error::Result;
 use crate::output::Printer;
 use crate::settings::context::Context;
 
-/// Save, check, restore and salvage backups
+/// Save, check, restore and salvage snapshots
 #[derive(Clone, Debug, Subcommand)]
 pub enum SnapshotCommand {
     // These abbreviations are ambiguous without an alias.

@@ -23,7 +23,7 @@ use crate::keys::{KeyFile, KeyFilter};
 use crate::output::{FilePath, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
 
-/// Write the keys that a damaged backup still has to a file
+/// Write the keys that a damaged snapshot still has to a file
 ///
 /// FILE is a snapshot, the `db` file of a member, or a member's data directory. KEYS gets the format of `export`.
 ///

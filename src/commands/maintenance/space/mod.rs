@@ -25,7 +25,7 @@ const EXAMPLES: &str = "\
 Examples:
   etcdtool space                     # the databases of all members
   etcdtool space --keys              # with the largest prefixes
-  etcdtool space --from backup.db    # the same of a backup, without a server
+  etcdtool space --from backup.db    # of a snapshot, without a server
   etcdtool space reclaim --dry-run
 
 --keys reads all keys with their values, and once more without values as of the oldest revision.
@@ -39,7 +39,7 @@ pub struct SpaceArgs {
     /// Read all keys, and show the largest prefixes
     #[arg(long)]
     keys: bool,
-    /// Read a backup or a member's data directory instead of a cluster
+    /// Read a snapshot or a member's data directory instead of a cluster
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath)]
     from: Option<Address>,
     #[command(flatten)]

@@ -42,10 +42,10 @@ Examples:
 
 etcd applies the entries to a copy in TMPDIR, without serving clients. A second copy goes on to the
 member's last entry, and is compared with the member's database; a warning follows if that is not
-possible. Exit code 5 if the log does not continue the backup, 6 if one of them is damaged or the
+possible. Exit code 5 if the write-ahead log does not continue OLD, 6 if one of them is damaged or the
 replay differs. For kubeadm and k3s, which have no etcd in PATH, see `etcdtool help recovery`.";
 
-/// Bring a backup forward with the write-ahead log of a member
+/// Bring a snapshot forward with the write-ahead log of a member
 ///
 /// NEW is an ordinary snapshot, with the original revisions, users and leases. The member may be running; its files are
 /// only read.
@@ -53,12 +53,12 @@ replay differs. For kubeadm and k3s, which have no etcd in PATH, see `etcdtool h
 #[command(after_help = EXAMPLES)]
 pub struct ReplayArgs {
     /// Snapshot to begin with
-    #[arg(value_name = "BACKUP", value_hint = clap::ValueHint::AnyPath)]
+    #[arg(value_name = "OLD", value_hint = clap::ValueHint::AnyPath)]
     backup: Address,
     /// Snapshot to write
     #[arg(value_name = "NEW", value_parser = OsStringValueParser::new().map(PathBuf::from))]
     new: PathBuf,
-    /// Data directory of a member, or the directory of its log
+    /// Data directory of a member, or the directory of its write-ahead log
     #[arg(long, value_name = "DATA_DIR", value_hint = clap::ValueHint::DirPath)]
     wal: PathBuf,
     /// Directory of the write-ahead log, if etcd runs with --wal-dir

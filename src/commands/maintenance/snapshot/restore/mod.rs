@@ -1,4 +1,4 @@
-//! `snapshot restore`: data directories for a new cluster from a backup.
+//! `snapshot restore`: data directories for a new cluster from a snapshot.
 
 mod backup;
 mod bump;
@@ -47,13 +47,13 @@ A restored snapshot starts a new cluster: restore all of its members from the
 same snapshot. To replace one member of a running cluster, do not restore it,
 but use `etcdtool member replace`.";
 
-/// Make the data directories of a new cluster from a backup
+/// Make the data directories of a new cluster from a snapshot
 ///
 /// FILE is a snapshot, also compressed by gzip, zstd, xz or zip; - is standard input. With --skip-hash-check it can also be
 /// the `db` file or the data directory of a stopped member.
 ///
-/// If the backup has objects of Kubernetes, its revision is raised, and marked as compacted: otherwise controllers would
-/// continue with data from after the backup. Each later restore has a higher revision. --bump-revision 0 turns this off.
+/// If the snapshot has objects of Kubernetes, its revision is raised, and marked as compacted: otherwise controllers would
+/// continue with data from after the snapshot. Each later restore has a higher revision. --bump-revision 0 turns this off.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct RestoreArgs {
@@ -78,7 +78,7 @@ pub struct RestoreOptions {
     /// All members of the new cluster, as NAME=URL,… [default: only this one]
     #[arg(long, value_name = "MEMBERS")]
     initial_cluster: Option<String>,
-    /// Text that makes the new cluster's ID unique [default: from the backup]
+    /// Text that makes the new cluster's ID unique [default: from the snapshot]
     #[arg(long, value_name = "TOKEN")]
     initial_cluster_token: Option<String>,
     /// Peer URLs of the member [default: those in --initial-cluster]
@@ -94,6 +94,9 @@ pub struct RestoreOptions {
     #[arg(long)]
     skip_hash_check: bool,
     /// Raise the revision by N and mark it as compacted
+    ///
+    /// By default, only a snapshot with objects of Kubernetes is raised: to 10,000 for each second since 2020. It is raised by
+    /// 1,000,000,000 instead if it is above that number, or if --initial-cluster has several members.
     #[arg(long, value_name = "N")]
     bump_revision: Option<u64>,
     /// Accepted as in etcdutl: a raised revision is always marked

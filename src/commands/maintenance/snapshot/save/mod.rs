@@ -37,7 +37,7 @@ The checksum that etcd sends is verified. FILE appears only once it is complete,
 owner may read it. On a terminal, it asks before it replaces a file. With -, the data is already written when the checksum arrives: exit code 1 if
 it is damaged. There is no time limit except --command-timeout.";
 
-/// Save a backup of the database to a file
+/// Save a snapshot of the database to a file
 ///
 /// With several endpoints, it uses a healthy member that has caught up, preferably a follower.
 #[derive(Args, Clone, Debug)]

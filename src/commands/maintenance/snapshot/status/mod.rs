@@ -16,7 +16,7 @@ use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;
 
-/// Show what a backup contains, without a server
+/// Show what a snapshot contains, without a server
 ///
 /// FILE is a snapshot, the `db` file of a member, or a member's data directory. It can be compressed by gzip, zstd, xz or
 /// zip; - is standard input.

@@ -6,3 +6,4 @@ pub(crate) mod flags;
 mod help;
 mod man;
 mod playground;
+mod short_help;

@@ -5,6 +5,11 @@ use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 /// Breaks a line at the width. Styles and spaces stay.
 pub(crate) fn wrap(line: &Line<'_>, width: usize) -> Vec<Line<'static>> {
+    wrap_hanging(line, width, 0)
+}
+
+/// Like [`wrap`], but each line after the first one leaves room for an indentation, which the caller adds.
+pub(crate) fn wrap_hanging(line: &Line<'_>, width: usize, indent: usize) -> Vec<Line<'static>> {
     let mut lines = Vec::new();
     let (mut spans, mut used) = (Vec::new(), 0);
     for span in &line.spans {
@@ -14,7 +19,7 @@ pub(crate) fn wrap(line: &Line<'_>, width: usize) -> Vec<Line<'static>> {
             if used + needed > width && used > 0 {
                 spans.push(Span::styled(std::mem::take(&mut text), span.style));
                 lines.push(Line::from(std::mem::take(&mut spans)));
-                used = 0;
+                used = indent;
             }
             used += needed;
             text.push(c);

@@ -1,6 +1,7 @@
 //! `browse` in terminals of three sizes, on real servers.
 
 mod changes;
+mod counts;
 mod finding;
 
 use rustix::process::Signal;
@@ -22,6 +23,15 @@ fn browse(server: &Cluster, line: &str) -> Program {
 /// The screen from this command on.
 fn start(server: &Cluster, line: &str) -> Screen {
     Screen::start(browse(server, line))
+}
+
+/// Writes keys such as `PREFIX00007` with values such as `v7`.
+fn import(server: &Cluster, prefix: &str, count: usize) {
+    let lines: String = (0..count)
+        .map(|n| format!("{{\"key\":\"{prefix}{n:05}\",\"value\":\"v{n}\"}}\n"))
+        .collect();
+    let import = tool(server, words("import - --format jsonl --yes"));
+    import.stdin(&*lines).run().expect(0);
 }
 
 /// The status, with the space after it.
@@ -56,11 +66,7 @@ fn tree_and_values_fit_into_each_terminal() {
 #[test]
 fn long_levels_are_loaded_on_the_way() {
     SERVERS.each(|server| {
-        let lines: String = (0..3_000)
-            .map(|n| format!("{{\"key\":\"many/{n:05}\",\"value\":\"v{n}\"}}\n"))
-            .collect();
-        let import = tool(server, words("import - --format jsonl --yes"));
-        import.stdin(&*lines).run().expect(0);
+        import(server, "many/", 3_000);
         let mut screen = start(server, "many/");
         screen.wait_for("00000");
         screen.press(END);
@@ -168,12 +174,12 @@ fn wide_window_has_previews_and_json_has_colors() {
     );
     let program = browse(server, "wide/ --color always");
     let mut screen = Screen::with_size(program, 50, 200);
-    screen.wait_for("b  first second");
-    let shown = screen.wait_for("c  Secret, 55 B");
+    screen.wait_for("b   first second");
+    let shown = screen.wait_for("c   Secret, 55 B");
     assert!(!shown.contains("cHc"), "{shown}");
     assert_ne!(screen.color_of("\"port\": "), screen.color_of(": 8080"));
     put(server, "wide/b", "changed");
-    screen.wait_for("b  changed");
+    screen.wait_for("b ● changed");
     screen.press("q");
     assert_eq!(screen.end(), 0);
 }
@@ -264,6 +270,7 @@ fn user_sees_the_keys_of_the_own_roles() {
     let mut screen = guest("");
     let shown = screen.wait_for("mine/");
     assert!(!shown.contains("other"), "{shown}");
+    screen.wait_for("3 keys readable");
     screen.press("lj");
     screen.wait_for("visible");
     screen.press("jl");
@@ -283,9 +290,11 @@ fn help_and_directories_by_keys() {
     put(server, "keys/a/b", "1");
     put(server, "keys/c", "1");
     let mut screen = start(server, "keys/");
-    screen.wait_for("1 key");
+    screen.wait_for("1 key with this prefix");
     screen.press("?");
-    screen.wait_for("undo your last change");
+    for text in ["search in the value", "undo your last change", "●  changed"] {
+        screen.wait_for(text);
+    }
     screen.press("?");
     screen.wait_for("▸ a/");
     screen.press("l");
@@ -316,18 +325,18 @@ fn keys_are_deleted_after_a_question() {
     screen.press("y\r");
     screen.wait_for("not deleted");
     screen.press("j");
-    screen.wait_for("2 keys");
+    screen.wait_for("2 keys with this prefix");
     screen.press("d");
     screen.wait_for("Delete 2 keys with the prefix 'gone/b/'? [y/N]");
     put(server, "gone/b/3", "unseen");
-    screen.wait_for("3 keys");
+    screen.wait_for("3 keys with this prefix");
     screen.press("y\r");
     screen.wait_for("nothing was deleted");
     screen.press("d");
     screen.wait_for("Delete 3 keys with the prefix 'gone/b/'? [y/N]");
     screen.press("y\r");
     screen.wait_for("deleted 3 keys");
-    screen.wait_for_loss("b/");
+    screen.wait_for_loss("▸ b/");
     screen.press("q");
     assert_eq!(screen.end(), 0);
     assert_eq!(
@@ -359,7 +368,7 @@ fn editor_has_the_terminal_until_it_ends() {
         "{shown}"
     );
     screen.press("y\r");
-    screen.wait_for("written");
+    screen.wait_for("edited 'edit/text'; u undoes it");
     screen.press("h");
     screen.wait_for("2 changes");
     screen.press("q");
@@ -390,4 +399,37 @@ fn protected_context_is_confirmed_by_its_name() {
     screen.wait_for("no keys");
     screen.press("q");
     assert_eq!(screen.end(), 0);
+}
+
+#[test]
+fn wrapped_json_keeps_its_indentation() {
+    let server = SERVERS.newest();
+    let value = format!(r#"{{"a":{{"b":"{}"}}}}"#, "x".repeat(100));
+    put(server, "indent/a", &value);
+    let mut screen = start(server, "indent/");
+    screen.wait_for("JSON");
+    screen.press("f");
+    let (first, rest) = ("x".repeat(70), "x".repeat(30));
+    let expected = [format!("    \"b\": \"{first}"), format!("      {rest}\"")];
+    screen.wait_until("indented lines", |shown| {
+        let lines = shown.replace(&expected[0], &format!("{}\n", expected[0]));
+        let has = |wanted: &String| lines.lines().any(|line| line.trim_end() == wanted);
+        expected.iter().all(has)
+    });
+}
+
+#[test]
+fn tiny_terminals_are_survived() {
+    let server = SERVERS.newest();
+    put(server, "tiny/a/界", r#"{"a":{"b":"界界界"}}"#);
+    put(server, "tiny/b", "1");
+    for (rows, columns) in [(2, 2), (3, 9), (5, 20)] {
+        let mut screen = Screen::with_size(browse(server, "tiny/"), 24, 80);
+        screen.wait_for("▸ a/");
+        screen.press("lj");
+        screen.wait_for("JSON");
+        screen.resize_terminal(rows, columns);
+        screen.press("sb\rnN?j\t/a\rq");
+        assert_eq!(screen.end(), 0);
+    }
 }

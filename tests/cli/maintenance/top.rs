@@ -1,5 +1,7 @@
 //! `top`: the live view of all members, and its lines in a pipe.
 
+mod charts;
+
 use rustix::process::Signal;
 use serde_json::Value;
 

@@ -34,14 +34,19 @@ impl Screen {
 
     /// Waits until the screen has this text; returns all of it.
     pub(crate) fn wait_for(&mut self, text: &str) -> String {
+        self.wait_until(&format!("{text:?}"), |shown| shown.contains(text))
+    }
+
+    /// Waits until the text of the screen meets the condition; returns that text.
+    pub(crate) fn wait_until(&mut self, name: &str, condition: impl Fn(&str) -> bool) -> String {
         let end = Instant::now() + TIMEOUT;
         loop {
             self.update();
             let shown = self.content.screen().contents();
-            if shown.contains(text) {
+            if condition(&shown) {
                 return shown;
             }
-            assert!(Instant::now() < end, "no {text:?} on the screen:\n{shown}");
+            assert!(Instant::now() < end, "no {name} on the screen:\n{shown}");
             std::thread::sleep(Duration::from_millis(20));
         }
     }
@@ -82,6 +87,11 @@ impl Screen {
 
     pub(crate) fn resize(&mut self, rows: u16, columns: u16) {
         self.content.screen_mut().set_size(rows, columns);
+        self.resize_terminal(rows, columns);
+    }
+
+    /// Changes the size only for the program, since the parser fails with the smallest sizes.
+    pub(crate) fn resize_terminal(&self, rows: u16, columns: u16) {
         let size = Winsize {
             ws_row: rows,
             ws_col: columns,

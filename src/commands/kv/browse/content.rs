@@ -5,7 +5,7 @@ use ratatui::style::{Color, Style};
 use ratatui::text::{Line, Span};
 use serde_json::Value;
 
-use crate::base::{counted, printable, without_controls};
+use crate::base::{grouped, printable, without_controls};
 use crate::keys::kubernetes::is_object;
 use crate::keys::syntax::Syntax;
 use crate::output::json_text::{Token, indented, tokens};
@@ -14,6 +14,8 @@ use crate::output::readable_size;
 /// The maximum size of a text, and that of a binary value, in bytes.
 pub(super) const MAX_TEXT: usize = 1 << 20;
 const MAX_BINARY: usize = 64 << 10;
+/// From this number of keys on, the content of a prefix is not read again after each change.
+pub(super) const MAX_COUNTED: i64 = 1_000;
 const BYTES_PER_LINE: usize = 8;
 /// The maximum length of a value beside its key, in characters.
 const MAX_PREVIEW: usize = 300;
@@ -26,6 +28,8 @@ pub(super) struct Content {
     pub summary: String,
     /// Without control characters.
     pub lines: Vec<Line<'static>>,
+    /// Whether the lines have all of a value.
+    pub is_whole: bool,
     /// What `Y` copies; none for binary values.
     pub copied: Option<String>,
     /// The revision of the last write of the key, or the one at which the directory was read.
@@ -73,6 +77,7 @@ impl Content {
         let is_original = text.is_some() && !syntax.starts_with("Kubernetes");
         let original = std::str::from_utf8(&kv.value).ok();
         Self {
+            is_whole: is_original && text.as_ref().is_some_and(|it| it.len() <= MAX_TEXT),
             copied: original.filter(|_| is_original).map(str::to_owned).or(text),
             revision: kv.mod_revision,
             lease: kv.lease,
@@ -90,12 +95,24 @@ impl Content {
         if keys.more {
             lines.push("…".into());
         }
+        let revision = keys.header.map_or(0, |header| header.revision);
+        let count = u64::try_from(keys.count).unwrap_or_default();
+        let mut summary = format!("{} with this prefix", number_of_keys(count));
+        if keys.count >= MAX_COUNTED {
+            summary += &format!(" at revision {revision}");
+        }
         Self {
             keys: keys.count,
-            revision: keys.header.map_or(0, |header| header.revision),
-            ..Self::of_lines(counted(keys.count, "key", "keys"), lines)
+            revision,
+            ..Self::of_lines(summary, lines)
         }
     }
+}
+
+/// "1 key", "1,200 keys".
+pub(super) fn number_of_keys(count: u64) -> String {
+    let noun = if count == 1 { "key" } else { "keys" };
+    format!("{} {noun}", grouped(count))
 }
 
 /// The lines of a text, which is shortened to a size that a terminal can show.

@@ -6,21 +6,25 @@ use ratatui::style::{Color, Modifier, Style};
 use ratatui::text::{Line, Span, Text};
 use ratatui::widgets::{Block, Borders, Paragraph};
 
+use super::content::number_of_keys;
+use super::counts::ALL;
 use super::rows;
 use super::state::{Focus, State};
-use crate::base::printable;
+use crate::base::{grouped, printable};
+use crate::commands::shared::wrap::without_middle;
 
 const HELP: &str = "\
 Move
   arrows, j k       one line            Space, PageUp   one page
   Home End, g G     first, last row     Tab             tree or value
-  Right, l          open a directory    Left            close it, or go up
+  Right, l          open a prefix       Left            close it, or go up
   Enter, f          full-screen value   Esc             back
   mouse             click and wheel; it selects text in a full-screen value
 Find
-  /                 filter by key; Tab in the prompt: also by value
+  /                 filter by key as you type; Tab: also by value
   Esc               show all keys again, at the selected one
-  n  N              next, previous match
+  s                 search in the value
+  n  N              next, previous match of the search or the filter
 Read
   h                 history of the key
   y  Y              copy the key, the value
@@ -28,11 +32,12 @@ Read
 Change, after a question
   e                 edit the value in $VISUAL or $EDITOR
   a                 add a key
-  m  d              rename, delete the key or all keys of the directory
+  m  d              rename, delete the key or all keys with the prefix
   Enter             in the history: revert to the selected value
   u                 undo your last change
 Other
-  r  reload    q  quit    ?  this help";
+  r  reload    q  quit    ?  this help
+  ●  changed in the last 5 seconds    200+  more keys are not searched yet";
 
 /// The first line.
 pub(super) struct Heading {
@@ -73,9 +78,6 @@ pub(super) fn draw(frame: &mut Frame<'_>, state: &State, heading: &Heading) {
             frame.render_widget(Block::new().borders(Borders::LEFT), between);
         }
         frame.render_widget(Paragraph::new(pane_lines(state)), pane);
-        if let Some(position) = state.pane.position().filter(|_| !pane.is_empty()) {
-            frame.render_widget(Line::from(format!("  {position}%")).right_aligned(), top);
-        }
         frame.render_widget(Paragraph::new(state.bottom_lines(whole.as_size())), bottom);
     }
     if !heading.has_colors {
@@ -107,8 +109,49 @@ fn top_line(state: &State, heading: &Heading) -> Line<'static> {
         line.push_span(Span::styled(text, Modifier::REVERSED));
         line.push_span("  ");
     }
-    line.push_span(Span::styled(heading.source.clone(), Modifier::BOLD));
+    let position = state
+        .pane
+        .position()
+        .filter(|_| !state.areas.pane.is_empty());
+    let position = position.map(|position| format!("{position}%"));
+    let numbers = counts(state).into_iter().chain(position);
+    let mut numbers: String = numbers.map(|it| format!("  {it}")).collect();
+    let mut room = usize::from(state.areas.top.width).saturating_sub(line.width());
+    // A part of a number would be a wrong number.
+    if numbers.len() > room {
+        numbers.clear();
+    }
+    room -= numbers.len();
+    if room > 0 {
+        let source = Span::styled(without_middle(&heading.source, room), Modifier::BOLD);
+        let space = " ".repeat(room.saturating_sub(source.width()));
+        line.extend([source, Span::raw(space)]);
+    }
+    line.push_span(numbers);
     line
+}
+
+/// The numbers of matches and of keys, as far as they are known.
+fn counts(state: &State) -> Option<String> {
+    let scope = if state.is_limited { " readable" } else { "" };
+    let keys = state.counts.get(ALL).map(|it| number_of_keys(it) + scope);
+    if state.filter.is_none() {
+        return keys;
+    }
+    let rows = state.tree.rows().iter();
+    let matches = match (
+        rows.filter(|it| !it.is_gap()).count(),
+        state.has_all_matches(),
+    ) {
+        (0, false) if !state.has_unread_keys => return Some("searching".to_owned()),
+        (1, true) => "1 match".to_owned(),
+        (count, true) => format!("{} matches", grouped(count as u64)),
+        (count, false) => format!("{}+ matches", grouped(count as u64)),
+    };
+    Some(match keys {
+        Some(keys) => format!("{matches} in {keys}"),
+        None => matches,
+    })
 }
 
 fn pane_lines(state: &State) -> Vec<Line<'static>> {
@@ -130,7 +173,7 @@ fn pane_lines(state: &State) -> Vec<Line<'static>> {
             (_, true) => Modifier::REVERSED,
             _ => Modifier::empty(),
         };
-        line.clone().style(style)
+        line.style(style)
     });
     heading.chain(lines).collect()
 }

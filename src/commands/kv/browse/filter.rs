@@ -1,5 +1,7 @@
 //! The text that keys must contain to be shown.
 
+use std::ops::Range;
+
 use regex::bytes::{Regex, RegexBuilder};
 
 use crate::base::error::{Error, Result};
@@ -10,6 +12,8 @@ pub(super) struct Filter {
     pub(super) text: String,
     /// Whether the text may also be in the value.
     pub(super) has_values: bool,
+    /// Whether the text is still being typed. Only the first keys are searched then.
+    pub(super) is_draft: bool,
 }
 
 impl Filter {
@@ -23,7 +27,13 @@ impl Filter {
             pattern: pattern.map_err(|error| Error::usage(error.to_string()))?,
             text: text.to_owned(),
             has_values,
+            is_draft: false,
         })
+    }
+
+    /// The bytes of each match.
+    pub(super) fn find_in(&self, text: &str) -> impl Iterator<Item = Range<usize>> {
+        self.pattern.find_iter(text.as_bytes()).map(|it| it.range())
     }
 
     pub(super) fn matches(&self, key: &[u8], value: &[u8]) -> bool {

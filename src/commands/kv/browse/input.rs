@@ -11,7 +11,7 @@ use super::state::{Focus, State};
 use super::tree::{Kind, Tree};
 use crate::base::{counted, printable};
 
-const READ_ONLY: &str = "read-only: a backup or an earlier revision";
+const READ_ONLY: &str = "read-only: a snapshot or an earlier revision";
 /// The number of lines for a step of the mouse wheel.
 const WHEEL: isize = 3;
 
@@ -24,6 +24,10 @@ pub(super) enum Action {
     Reload,
     /// The user has answered a prompt.
     Answer(Purpose, Vec<u8>),
+    /// The text in the prompt of the filter may have changed.
+    DraftFilter,
+    /// The user has left the prompt of the filter with Esc.
+    DiscardFilter,
     /// Stop the search, and show all keys.
     Unfilter,
     Find {
@@ -80,6 +84,16 @@ impl State {
             KeyCode::Char('x') => self.shows_secrets = !self.shows_secrets,
             KeyCode::Char('r') => return Action::Reload,
             KeyCode::Char('/') => self.prompt = Some(Prompt::filter(false, b"")),
+            KeyCode::Char('s') => {
+                self.prompt = Some(Prompt::new(Purpose::Search, "Search in the value: ", b""));
+                self.pane.search("");
+                if is_in_tree {
+                    self.focus = Focus::Pane;
+                }
+            }
+            KeyCode::Char(c @ ('n' | 'N')) if self.pane.has_search() => {
+                self.pane.next_match(c == 'N')
+            }
             KeyCode::Char(c @ ('n' | 'N')) => {
                 return Action::Find {
                     is_backward: c == 'N',
@@ -101,11 +115,24 @@ impl State {
     }
 
     /// Only a prompt takes pasted text.
-    pub(super) fn paste(&mut self, text: &str) {
-        match &mut self.prompt {
-            Some(prompt) => prompt.paste(text),
-            None => "pasted text is ignored: / opens the filter".clone_into(&mut self.notice),
+    pub(super) fn paste(&mut self, text: &str) -> Action {
+        let Some(mut prompt) = self.prompt.take() else {
+            "pasted text is ignored: / opens the filter".clone_into(&mut self.notice);
+            return Action::Draw;
+        };
+        prompt.paste(text);
+        self.apply_typed(prompt)
+    }
+
+    /// Keeps the prompt open. A search and a filter apply while their text is typed.
+    fn apply_typed(&mut self, prompt: Prompt) -> Action {
+        let prompt = self.prompt.insert(prompt);
+        match prompt.purpose {
+            Purpose::Filter { .. } => return Action::DraftFilter,
+            Purpose::Search => self.pane.search(&prompt.text()),
+            _ => {}
         }
+        Action::Draw
     }
 
     fn type_answer(&mut self, mut prompt: Prompt, key: KeyEvent) -> Action {
@@ -121,6 +148,11 @@ impl State {
                     Purpose::Confirm(write) | Purpose::Context(write) => {
                         Action::Answer(Purpose::Confirm(write), Vec::new())
                     }
+                    Purpose::Filter { .. } => Action::DiscardFilter,
+                    Purpose::Search => {
+                        self.pane.search("");
+                        Action::Draw
+                    }
                     _ => Action::Draw,
                 };
             }
@@ -129,7 +161,10 @@ impl State {
             KeyCode::Up => self.pane.scroll(-1),
             KeyCode::PageDown => self.pane.scroll(page),
             KeyCode::PageUp => self.pane.scroll(-page),
-            _ => prompt.press(key),
+            _ => {
+                prompt.press(key);
+                return self.apply_typed(prompt);
+            }
         }
         self.prompt = Some(prompt);
         Action::Draw
@@ -184,6 +219,7 @@ impl State {
     pub(super) fn go_to_tree(&mut self) {
         self.focus = Focus::Tree;
         self.history = None;
+        self.pane.search("");
     }
 
     fn toggle_history(&mut self) {

@@ -24,6 +24,14 @@ pub(super) struct Live {
     filter: Option<Filter>,
 }
 
+/// A written or deleted key.
+pub(super) struct Change {
+    /// For the tree, a key that does not pass the filter is deleted.
+    pub(super) shown: TreeChange,
+    /// 1 for a new key, -1 for a deleted one, otherwise 0.
+    pub(super) added_keys: i64,
+}
+
 /// The end of the watch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Ended {
@@ -59,7 +67,7 @@ impl Live {
     }
 
     /// The next changes.
-    pub(super) async fn next(&mut self) -> std::result::Result<Vec<TreeChange>, Ended> {
+    pub(super) async fn next(&mut self) -> std::result::Result<Vec<Change>, Ended> {
         let first = self.watcher.next().await;
         let mut changes = self.changes(first)?;
         let end = Instant::now() + PAUSE;
@@ -69,7 +77,7 @@ impl Live {
         Ok(changes)
     }
 
-    fn changes(&self, message: Result<Message>) -> std::result::Result<Vec<TreeChange>, Ended> {
+    fn changes(&self, message: Result<Message>) -> std::result::Result<Vec<Change>, Ended> {
         let message = message.map_err(|error| match error.kind() {
             Kind::Unreachable => Ended::Lost(error.reason()),
             _ => Ended::Refused(error.reason()),
@@ -87,10 +95,15 @@ impl Live {
                 .filter
                 .as_ref()
                 .is_none_or(|it| it.matches(&kv.key, &kv.value));
-            Some(TreeChange {
-                key: kv.key.to_vec(),
-                is_deletion: event.r#type == DELETE || !is_shown,
-                revision: kv.mod_revision,
+            let is_deletion = event.r#type == DELETE;
+            let is_new = kv.create_revision == kv.mod_revision;
+            Some(Change {
+                shown: TreeChange {
+                    key: kv.key.to_vec(),
+                    is_deletion: is_deletion || !is_shown,
+                    revision: kv.mod_revision,
+                },
+                added_keys: if is_deletion { -1 } else { is_new.into() },
             })
         });
         Ok(changes.collect())

@@ -9,12 +9,13 @@ use tokio::time::sleep;
 
 use super::changes::history;
 use super::content::{Content, preview};
+use super::counts::Counted;
 use super::filter::Filter;
-use super::live::{Ended, Live, wait_for_cluster};
+use super::live::{Change, Ended, Live, wait_for_cluster};
 use super::pane::Subject;
 use super::reader::Reader;
 use super::state::State;
-use super::tree::{Page, TreeChange};
+use super::tree::Page;
 use crate::base::error::{Error, Kind, Result};
 use crate::client::request::KeyRange;
 use crate::client::{self, Connection};
@@ -31,10 +32,12 @@ pub(super) enum Message {
     Page(Result<Page>),
     /// None if the key or the directory does not exist any more.
     Content(Subject, Result<Option<Content>>),
-    Changes(Vec<TreeChange>),
+    Changes(Vec<Change>),
     Unwatched(Ended),
     /// The number of keys in a directory that can be empty.
     Counted(Vec<u8>, i64),
+    /// Prefixes and their numbers of keys; none after an error.
+    Counts(Vec<(Vec<u8>, Option<Counted>)>),
     Found(Result<Option<Vec<u8>>>),
     /// Keys and the starts of their values.
     Previews(Vec<(Vec<u8>, String)>),
@@ -53,6 +56,9 @@ pub(super) struct Loads {
     has_failed: bool,
     content: Option<(Subject, Task)>,
     previews: Option<Task>,
+    counts: Option<Task>,
+    /// The watch begins after the first page, so it would miss changes after an earlier count.
+    has_page: bool,
     lease: Option<(i64, Task)>,
     check: Option<Task>,
     search: Option<Task>,
@@ -80,6 +86,8 @@ impl Loads {
             has_failed: false,
             content: None,
             previews: None,
+            counts: None,
+            has_page: false,
             lease: None,
             check: None,
             search: None,
@@ -101,7 +109,10 @@ impl Loads {
 
     /// Requests what the screen lacks.
     pub(super) fn request(&mut self, state: &mut State) {
+        // A draft of a filter gets a single page.
+        let is_draft = self.reader.filter.as_ref().is_some_and(|it| it.is_draft);
         if self.page.is_none()
+            && !(is_draft && self.has_page)
             && let Some(wanted) = state.wanted()
         {
             state.tree.expect_page();
@@ -115,6 +126,7 @@ impl Loads {
         }
         self.request_content(state);
         self.request_previews(state);
+        self.request_counts(state);
         self.request_lease(state.pane.content.lease);
         if self.check.is_none()
             && let Some(directory) = state.tree.take_doubtful()
@@ -172,6 +184,26 @@ impl Loads {
         self.previews = Some(self.start(async move {
             sleep(PREVIEW_DELAY).await;
             Message::Previews(reads.buffered(CONCURRENT_READS).collect().await)
+        }));
+    }
+
+    /// Counts one prefix after the other, since the server visits each key.
+    fn request_counts(&mut self, state: &mut State) {
+        if self.counts.is_some() || !self.has_page {
+            return;
+        }
+        let (reader, prefixes) = (self.reader.clone(), state.take_missing_counts());
+        if prefixes.is_empty() {
+            return;
+        }
+        self.counts = Some(self.start(async move {
+            sleep(PREVIEW_DELAY).await;
+            let mut counts = Vec::new();
+            for prefix in prefixes {
+                let counted = reader.count(&prefix).await.ok();
+                counts.push((prefix, counted));
+            }
+            Message::Counts(counts)
         }));
     }
 
@@ -281,6 +313,7 @@ impl Loads {
         match message {
             Message::Page(page) => {
                 self.has_failed = page.is_err();
+                self.has_page |= page.is_ok();
                 self.page = None;
             }
             Message::Content(_, content) => {
@@ -290,6 +323,7 @@ impl Loads {
                 self.content = None;
             }
             Message::Previews(_) => self.previews = None,
+            Message::Counts(_) => self.counts = None,
             Message::Counted(..) => self.check = None,
             Message::Found(_) => self.search = None,
             Message::Unwatched(_) => self.live = None,

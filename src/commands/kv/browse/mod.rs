@@ -2,11 +2,13 @@
 
 mod changes;
 mod content;
+mod counts;
 mod draw;
 mod filter;
 mod input;
 mod live;
 mod loads;
+mod marks;
 mod pane;
 mod plan;
 mod previews;
@@ -14,6 +16,7 @@ mod prompt;
 mod reader;
 mod rows;
 mod run;
+mod search;
 mod split;
 mod state;
 mod tree;

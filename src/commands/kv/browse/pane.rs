@@ -5,13 +5,15 @@ use std::time::Duration;
 use etcd_client::proto::PbKeyValue;
 use ratatui::text::Line;
 
-use super::content::Content;
+use super::content::{Content, MAX_COUNTED};
+use super::filter::Filter;
+use super::search::{Search, highlighted};
 use crate::client::lease::hex_id;
-use crate::commands::shared::wrap::{wrap, wrap_words};
+use crate::commands::shared::wrap::{wrap_hanging, wrap_words};
 use crate::output::go_duration;
 
-/// The number of keys in a directory that are counted again after each change.
-const MAX_COUNTED: i64 = 1_000;
+/// The rest of an indented line is indented by this many further columns.
+const HANGING: usize = 2;
 
 /// What the pane is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,14 +40,23 @@ impl Subject {
     }
 }
 
+/// A part of a line of the content that fits into the pane.
+struct Part {
+    /// The number of the line, and the first byte of the part in that line.
+    original: usize,
+    start: usize,
+    indent: usize,
+    line: Line<'static>,
+}
+
 #[derive(Default)]
 pub(super) struct Pane {
     pub(super) subject: Option<Subject>,
     pub(super) content: Content,
     /// The remaining time of the key's lease, if it is known.
     pub(super) time_to_live: Option<Duration>,
-    /// The lines of the content, broken at the width of the pane, each with the number of its original.
-    lines: Vec<(usize, Line<'static>)>,
+    lines: Vec<Part>,
+    search: Option<Search>,
     /// The index of the selected version in a history.
     version: usize,
     width: usize,
@@ -70,6 +81,9 @@ impl Pane {
         }
         self.subject = subject;
         self.content = content;
+        if let Some(search) = &mut self.search {
+            search.update(&self.content.lines);
+        }
         self.wrap();
     }
 
@@ -87,7 +101,41 @@ impl Pane {
             );
             lines.extend(wrap_words(&lease, self.width));
         }
+        if let Some(search) = &self.search {
+            let summary = search.summary(self.content.is_whole);
+            lines.extend(wrap_words(&summary, self.width));
+        }
         lines
+    }
+
+    /// Marks the text in the lines, and scrolls to the first match. An empty text ends the search.
+    pub(super) fn search(&mut self, text: &str) {
+        let text = Filter::new(text, true).ok().filter(|_| !text.is_empty());
+        self.search = text.map(|text| Search::new(text, &self.content.lines));
+        self.show_match();
+    }
+
+    pub(super) fn has_search(&self) -> bool {
+        self.search.is_some()
+    }
+
+    pub(super) fn next_match(&mut self, is_backward: bool) {
+        if let Some(search) = &mut self.search {
+            search.step(is_backward);
+        }
+        self.show_match();
+    }
+
+    fn show_match(&mut self) {
+        let Some(position) = self.search.as_ref().and_then(Search::position) else {
+            return;
+        };
+        let is_reached = |part: &Part| (part.original, part.start) <= position;
+        let line = self.lines.partition_point(is_reached).saturating_sub(1);
+        // The last line can still give way to the summary of the search.
+        if line < self.first || line + 1 >= self.first + self.height {
+            self.first = line.saturating_sub(self.height.saturating_sub(1) / 2);
+        }
     }
 
     /// The selected version of a history.
@@ -105,7 +153,7 @@ impl Pane {
                 .versions
                 .get(version)
                 .map_or(usize::MAX, |it| it.0);
-            self.lines.partition_point(|(original, _)| *original < line)
+            self.lines.partition_point(|part| part.original < line)
         };
         let (start, end) = (start(self.version), start(self.version + 1));
         self.first = self.first.max(end.saturating_sub(self.height)).min(start);
@@ -136,8 +184,22 @@ impl Pane {
     fn wrap(&mut self) {
         self.lines.clear();
         for (number, line) in self.content.lines.iter().enumerate() {
-            let parts = wrap(line, self.width).into_iter();
-            self.lines.extend(parts.map(|part| (number, part)));
+            let text = line.spans.iter().flat_map(|span| span.content.bytes());
+            let indent = match text.take_while(|byte| *byte == b' ').count() {
+                0 => 0,
+                spaces => (spaces + HANGING).min(self.width / 2),
+            };
+            let mut start = 0;
+            for line in wrap_hanging(line, self.width, indent) {
+                let length: usize = line.spans.iter().map(|span| span.content.len()).sum();
+                self.lines.push(Part {
+                    original: number,
+                    start,
+                    indent: if start == 0 { 0 } else { indent },
+                    line,
+                });
+                start += length;
+            }
         }
         self.scroll(0);
     }
@@ -149,10 +211,16 @@ impl Pane {
     }
 
     /// The lines on the screen, and whether each one names the selected version.
-    pub(super) fn visible(&self) -> impl Iterator<Item = (&Line<'static>, bool)> {
+    pub(super) fn visible(&self) -> impl Iterator<Item = (Line<'static>, bool)> {
         let selected = self.content.versions.get(self.version).map(|it| it.0);
         let lines = self.lines.iter().skip(self.first).take(self.height);
-        lines.map(move |(original, line)| (line, Some(*original) == selected))
+        lines.map(move |part| {
+            let search = self.search.iter();
+            let matches = search.flat_map(|search| search.matches_in(part.original));
+            let mut line = Line::from(" ".repeat(part.indent));
+            line.extend(highlighted(&part.line.spans, part.start, matches));
+            (line, Some(part.original) == selected)
+        })
     }
 
     /// The visible part of the lines in percent, if there are more.

@@ -11,6 +11,7 @@ use crate::base::{counted, printable};
 use crate::client::request::{CompareTarget, GetRequest, KeyRange};
 use crate::client::{Batch, Connection, OPERATIONS, Write};
 use crate::commands::kv::shared::condition;
+use crate::commands::shared::wrap::without_middle;
 use crate::keys::diff::KeyDifference;
 use crate::keys::kubernetes::is_object;
 use crate::keys::past::earlier::replace_ended_leases;
@@ -37,6 +38,30 @@ pub(super) enum Intent {
 pub(super) struct Written {
     pub(super) ranges: Vec<KeyRange>,
     pub(super) revision: i64,
+    pub(super) description: Description,
+}
+
+/// Names a change in notices and questions.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Description {
+    /// As in "deleted 'a'".
+    pub(super) done: String,
+    /// As in "the deletion of 'a'".
+    name: String,
+}
+
+impl Description {
+    pub(super) fn new(verb: &str, noun: &str, object: &str) -> Self {
+        Self {
+            done: format!("{verb} {object}"),
+            name: format!("the {noun} of {object}"),
+        }
+    }
+}
+
+/// A key or a prefix for a description, which must not fill the screen.
+pub(super) fn quoted(name: &[u8]) -> String {
+    format!("'{}'", without_middle(&printable(name), 70))
 }
 
 impl Written {
@@ -51,8 +76,7 @@ pub(super) struct Plan {
     /// From the current state of each key to the wanted one.
     changes: Vec<KeyDifference>,
     pub(super) question: String,
-    /// The notice after the write.
-    pub(super) done: &'static str,
+    pub(super) description: Description,
     pub(super) is_undo: bool,
     /// The number of keys that come back without their lease.
     lost_leases: usize,
@@ -65,13 +89,18 @@ impl Plan {
         match intent {
             Intent::Create { key, value } => {
                 require_absent(connection, &[KeyRange::single(&*key)]).await?;
+                let description = Description::new("created", "creation", &quoted(&key));
                 let new = Some(PbKeyValue {
                     key,
                     value,
                     ..PbKeyValue::default()
                 });
                 let changes = vec![KeyDifference { old: None, new }];
-                Ok(Self::of(changes, "Create this key?".to_owned(), "created"))
+                Ok(Self::of(
+                    changes,
+                    "Create this key?".to_owned(),
+                    description,
+                ))
             }
             Intent::Rename {
                 from,
@@ -83,11 +112,11 @@ impl Plan {
         }
     }
 
-    fn of(changes: Vec<KeyDifference>, question: String, done: &'static str) -> Self {
+    fn of(changes: Vec<KeyDifference>, question: String, description: Description) -> Self {
         Self {
             changes,
             question,
-            done,
+            description,
             is_undo: false,
             lost_leases: 0,
         }
@@ -163,6 +192,7 @@ impl Plan {
                 .map(|it| KeyRange::single(it.key()))
                 .collect(),
             revision: answer.revision,
+            description: self.description.clone(),
         })
     }
 }
@@ -199,7 +229,9 @@ async fn rename(
         changes.push(KeyDifference { old: None, new });
     }
     require_absent(connection, &names).await?;
-    Ok(Plan::of(changes, question, "renamed"))
+    let object = format!("{} to {}", quoted(from), quoted(to));
+    let description = Description::new("renamed", "renaming", &object);
+    Ok(Plan::of(changes, question, description))
 }
 
 /// The key keeps its lease, as in an edit.
@@ -215,6 +247,12 @@ async fn revert(connection: &Connection, earlier: PbKeyValue) -> Result<Plan> {
         "Write the value of revision {} again?",
         earlier.mod_revision
     );
+    let object = format!(
+        "{} to revision {}",
+        quoted(&earlier.key),
+        earlier.mod_revision
+    );
+    let description = Description::new("reverted", "revert", &object);
     let new = Some(PbKeyValue {
         lease: current.lease,
         ..earlier
@@ -223,7 +261,7 @@ async fn revert(connection: &Connection, earlier: PbKeyValue) -> Result<Plan> {
         old: Some(current),
         new,
     }];
-    Ok(Plan::of(changes, question, "reverted"))
+    Ok(Plan::of(changes, question, description))
 }
 
 async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
@@ -273,7 +311,9 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
     if changes.is_empty() {
         return Err(refusal("your last write has changed no key"));
     }
-    let plan = Plan::of(changes, "Undo your last change?".to_owned(), "undone");
+    let name = &written.description.name;
+    let description = Description::new("undone:", "undo", name);
+    let plan = Plan::of(changes, format!("Undo {name}?"), description);
     Ok(Plan {
         is_undo: true,
         lost_leases,

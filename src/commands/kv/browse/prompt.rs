@@ -1,8 +1,11 @@
 //! A question in the last line, and the typed answer.
 
 use ratatui::crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
+use ratatui::style::Modifier;
+use ratatui::text::{Line, Span};
 
 use crate::base::printable;
+use crate::commands::shared::wrap::{wrap, wrap_words};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Prompt {
@@ -19,6 +22,8 @@ pub(super) enum Purpose {
     Filter {
         has_values: bool,
     },
+    /// A text to find in the value.
+    Search,
     NewKey,
     /// The value of this new key.
     NewValue(Vec<u8>),
@@ -71,10 +76,21 @@ impl Prompt {
         [&*self.before, &self.after].concat()
     }
 
-    /// The text before and after the cursor.
-    pub(super) fn shown(&self) -> (String, String) {
-        let before = format!("{}{}", self.question, printable(&self.before));
-        (before, printable(&self.after).into_owned())
+    pub(super) fn text(&self) -> String {
+        String::from_utf8_lossy(&self.answer()).into_owned()
+    }
+
+    /// The question, broken between words, and the answer with the cursor.
+    pub(super) fn lines(&self, width: usize) -> Vec<Line<'static>> {
+        let mut question = wrap_words(self.question.trim_end(), width);
+        let last = question.pop().unwrap_or_default();
+        let before = format!("{last} {}", printable(&self.before));
+        let after = printable(&self.after);
+        let mut after = after.chars();
+        let cursor = Span::styled(after.next().unwrap_or(' ').to_string(), Modifier::REVERSED);
+        let answer = Line::from(vec![before.into(), cursor, after.as_str().into()]);
+        let question = question.into_iter().map(Line::from);
+        question.chain(wrap(&answer, width)).collect()
     }
 
     /// Inserts the text without the line breaks at its end. Terminals send a line break as a carriage return.

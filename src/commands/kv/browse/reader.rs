@@ -6,6 +6,7 @@ use std::time::Duration;
 use etcd_client::proto::{PbKeyValue, PbRangeResponse};
 use futures_util::future::join_all;
 
+use super::counts::Counted;
 use super::filter::Filter;
 use super::split::{split, split_at_prefixes};
 use super::tree::{Page, Tree, Wanted, end_of};
@@ -19,6 +20,10 @@ use crate::keys::{KeySource, ReadMode, Scan, ScanOptions};
 const MAX_STEPS: usize = 200;
 /// The number of keys that show the content of a directory.
 const PREVIEW: i64 = 100;
+/// A filter that is still being typed reads at most this many keys, values and bytes.
+const DRAFT_KEYS: i64 = 10_000;
+const DRAFT_VALUES: i64 = 1_000;
+const DRAFT_BYTES: usize = 16 << 20;
 
 #[derive(Clone)]
 pub(super) struct Reader {
@@ -89,9 +94,16 @@ impl Reader {
         from_end: bool,
     ) -> Result<PbRangeResponse> {
         let (mut response, mut found) = (PbRangeResponse::default(), VecDeque::new());
+        let (mut keys_left, mut bytes_left) = match (filter.is_draft, filter.has_values) {
+            (true, true) => (DRAFT_VALUES, DRAFT_BYTES),
+            (true, false) => (DRAFT_KEYS, DRAFT_BYTES),
+            (false, _) => (i64::MAX, usize::MAX),
+        };
         'ranges: for range in self.readable(range) {
             let request = GetRequest {
                 range,
+                // One more key shows that the search is incomplete.
+                limit: if filter.is_draft { keys_left + 1 } else { 0 },
                 keys_only: !filter.has_values,
                 ..self.request.clone()
             };
@@ -101,6 +113,12 @@ impl Reader {
             while let Some(piece) = scan.next().await? {
                 for pair in piece.pairs() {
                     let pair = pair?;
+                    if keys_left == 0 || bytes_left == 0 {
+                        response.more = true;
+                        break 'ranges;
+                    }
+                    keys_left -= 1;
+                    bytes_left = bytes_left.saturating_sub(pair.key.len() + pair.value.len());
                     if !filter.matches(pair.key, pair.value) {
                         continue;
                     }
@@ -185,6 +203,14 @@ impl Reader {
         self.keys(KeyRange::prefix(directory), PREVIEW).await
     }
 
+    pub(super) async fn count(&self, prefix: &[u8]) -> Result<Counted> {
+        let found = self.keys(KeyRange::prefix(prefix), 1).await?;
+        Ok(Counted {
+            keys: found.count,
+            revision: found.header.map_or(0, |header| header.revision),
+        })
+    }
+
     /// The parts of a range that can be read.
     fn readable(&self, range: &KeyRange) -> Vec<KeyRange> {
         self.ranges
@@ -196,8 +222,11 @@ impl Reader {
     async fn keys(&self, range: KeyRange, limit: i64) -> Result<PbRangeResponse> {
         let mut found = PbRangeResponse::default();
         for range in self.readable(&range) {
+            // The counts of all parts must be of one revision.
+            let first = found.header.filter(|_| self.live_cluster().is_some());
             let request = GetRequest {
                 range,
+                revision: first.map_or(self.request.revision, |header| header.revision),
                 limit,
                 keys_only: true,
                 ..self.request.clone()

@@ -1,15 +1,19 @@
 //! The lines of the tree.
 
-use ratatui::style::{Modifier, Style};
+use ratatui::style::{Color, Modifier, Style};
 use ratatui::text::{Line, Span};
 
+use super::content::number_of_keys;
+use super::search::{MATCH, highlighted};
 use super::state::{Focus, State};
 use super::tree::{Kind, Row};
-use crate::base::printable;
+use crate::base::{grouped, printable};
 use crate::commands::shared::wrap::without_middle;
 
-/// The columns between a name and the start of its value.
-const SPACE: usize = 2;
+/// The columns between a name and the start of its value, with room for the mark.
+const SPACE: usize = 3;
+/// Follows the name of a row that has just changed.
+const MARK: &str = " ●";
 
 pub(super) fn lines(state: &State) -> Vec<Line<'static>> {
     let width = usize::from(state.areas.tree.width);
@@ -17,6 +21,7 @@ pub(super) fn lines(state: &State) -> Vec<Line<'static>> {
     let selected = state.tree.selected_row();
     let Some(selected) = selected else {
         let text = match &state.filter {
+            Some(_) if state.has_unread_keys => "no match so far: Enter searches all keys",
             Some(filter) if !filter.has_values => "no match: Tab searches the values, too",
             Some(_) => "no match",
             None => "no keys",
@@ -25,25 +30,30 @@ pub(super) fn lines(state: &State) -> Vec<Line<'static>> {
     };
     let deepest = rows.clone().map(|row| row.depth).max().unwrap_or(0);
     let indent = Indent::new(width, deepest, selected.depth);
-    let room = if state.is_wide() {
-        width * 2 / 3
-    } else {
-        width
-    };
-    let mut lines = Vec::from_iter(rows.clone().map(|row| name_line(row, indent.of(row), room)));
-    let keys = lines
-        .iter()
-        .zip(rows.clone())
-        .filter(|(_, row)| row.kind == Kind::Key);
-    let column = keys.map(|(line, _)| line.width()).max().unwrap_or(0) + SPACE;
+    let count = |row: &Row| state.counts.get(&row.name).filter(|_| row.is_directory());
+    let mut lines = Vec::from_iter(rows.clone().map(|row| {
+        let room = match count(row) {
+            _ if state.is_wide() => width * 2 / 3,
+            Some(keys) => width.saturating_sub(SPACE + grouped(keys).len() + 1),
+            None => width.saturating_sub(SPACE - 1),
+        };
+        name_line(state, row, indent.of(row), room)
+    }));
+    let column = lines.iter().map(Line::width).max().unwrap_or(0) + SPACE;
     for (line, row) in lines.iter_mut().zip(rows) {
-        if state.is_wide() && row.kind == Kind::Key {
-            pad(line, column);
-            line.push_span(Span::styled(
-                state.previews.get(&row.name).to_owned(),
-                Modifier::DIM,
-            ));
+        if state.marks.is_marked(row) {
+            line.push_span(Span::styled(MARK, Color::Yellow));
         }
+        let (start, detail) = match count(row) {
+            Some(keys) if state.is_wide() => (column, number_of_keys(keys)),
+            Some(keys) => (width.saturating_sub(grouped(keys).len() + 1), grouped(keys)),
+            None if state.is_wide() && row.kind == Kind::Key => {
+                (column, state.previews.get(&row.name).to_owned())
+            }
+            None => (0, String::new()),
+        };
+        pad(line, start);
+        line.push_span(Span::styled(detail, Modifier::DIM));
         if row == selected {
             // The mark has the width of the tree.
             pad(line, width);
@@ -93,7 +103,7 @@ impl Indent {
 }
 
 /// Long names keep their ends, by which pods differ.
-fn name_line(row: &Row, indent: String, width: usize) -> Line<'static> {
+fn name_line(state: &State, row: &Row, indent: String, width: usize) -> Line<'static> {
     let own = printable(row.name.get(row.known..).unwrap_or_default());
     let (sign, name, style) = match row.kind {
         Kind::Directory { is_open: true } => ("▾ ", &*own, Modifier::BOLD),
@@ -105,5 +115,9 @@ fn name_line(row: &Row, indent: String, width: usize) -> Line<'static> {
     };
     let indent = Span::styled(indent, Modifier::DIM);
     let name = without_middle(name, width.saturating_sub(indent.width() + 2));
-    Line::from(vec![indent, Span::styled(format!("{sign}{name}"), style)])
+    let found = state.filter.iter().flat_map(|it| it.find_in(&name));
+    let found = found.map(|bytes| (bytes, MATCH));
+    let mut line = Line::from(vec![indent, Span::styled(sign, style)]);
+    line.extend(highlighted(&[Span::styled(&*name, style)], 0, found));
+    line
 }

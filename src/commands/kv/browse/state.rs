@@ -5,11 +5,14 @@ use ratatui::style::{Modifier, Style};
 use ratatui::text::{Line, Span};
 
 use super::content::Content;
+use super::counts::{ALL, Counts};
 use super::filter::Filter;
+use super::live::Change;
+use super::marks::Marks;
 use super::pane::{Pane, Subject};
 use super::previews::Previews;
 use super::prompt::{Confirmed, Prompt, Purpose};
-use super::tree::{Kind, Page, Row, Tree, TreeChange, Wanted};
+use super::tree::{Kind, Page, Row, Tree, Wanted};
 use crate::base::printable;
 use crate::commands::shared::wrap::{without_middle, wrap, wrap_words};
 
@@ -22,8 +25,8 @@ const TREE_KEYS: &str =
     "q quit  ? help  / filter  e edit  a add  m rename  d delete  u undo  h history";
 const FILTER_KEYS: &str =
     "Esc all keys  ? help  / filter  e edit  m rename  d delete  u undo  h history";
-const VALUE_KEYS: &str =
-    "Esc back  ? help  f full screen  e edit  h history  y copy key  Y copy value";
+const VALUE_KEYS: &str = "Esc back  ? help  s search  f full screen  e edit  h history  y Y copy";
+const SEARCH_KEYS: &str = "Esc back  ? help  n N next, previous match  s search  f full screen";
 const HISTORY_KEYS: &str =
     "Esc back  ? help  j k select  Enter revert to it  Space scroll  f full screen";
 
@@ -31,6 +34,8 @@ pub(super) struct State {
     pub(super) tree: Tree,
     pub(super) pane: Pane,
     pub(super) previews: Previews,
+    pub(super) counts: Counts,
+    pub(super) marks: Marks,
     pub(super) focus: Focus,
     pub(super) shows_help: bool,
     /// Whether the pane must be loaded again, since the key has changed.
@@ -42,6 +47,10 @@ pub(super) struct State {
     pub(super) problem: Option<String>,
     /// The filter of the shown keys.
     pub(super) filter: Option<Filter>,
+    /// Whether the draft of a filter has left keys unread.
+    pub(super) has_unread_keys: bool,
+    /// Whether only the keys that the user may read are shown.
+    pub(super) is_limited: bool,
     pub(super) shows_secrets: bool,
     /// The key whose history is shown instead of its value.
     pub(super) history: Option<Vec<u8>>,
@@ -77,6 +86,8 @@ impl State {
             tree,
             pane: Pane::default(),
             previews: Previews::default(),
+            counts: Counts::default(),
+            marks: Marks::default(),
             focus: Focus::Tree,
             shows_help: false,
             is_outdated: false,
@@ -84,6 +95,8 @@ impl State {
             notice: String::new(),
             problem: None,
             filter: None,
+            has_unread_keys: false,
+            is_limited: false,
             shows_secrets: false,
             history: None,
             is_read_only,
@@ -144,11 +157,7 @@ impl State {
         let mut lines = wrap(&Span::styled(name, Modifier::BOLD).into(), width);
         let notice = Some(&self.notice).filter(|it| !it.is_empty());
         if let Some(prompt) = &self.prompt {
-            let (before, after) = prompt.shown();
-            let mut after = after.chars();
-            let cursor = Span::styled(after.next().unwrap_or(' ').to_string(), Modifier::REVERSED);
-            let line = Line::from(vec![before.into(), cursor, after.as_str().into()]);
-            lines.extend(wrap(&line, width));
+            lines.extend(prompt.lines(width));
         } else if let Some(text) = notice.or(self.problem.as_ref()) {
             lines.extend(
                 wrap_words(&printable(text.as_bytes()), width)
@@ -159,6 +168,7 @@ impl State {
             let keys = match self.focus {
                 Focus::Tree if self.filter.is_some() => FILTER_KEYS,
                 Focus::Tree => TREE_KEYS,
+                _ if self.pane.has_search() => SEARCH_KEYS,
                 _ if self.is_in_history() => HISTORY_KEYS,
                 _ => VALUE_KEYS,
             };
@@ -208,6 +218,19 @@ impl State {
         self.previews.take_missing(&keys)
     }
 
+    /// The prefixes whose keys must be counted for the screen.
+    pub(super) fn take_missing_counts(&mut self) -> Vec<Vec<u8>> {
+        let rows = self.tree.rows().iter().skip(self.first_row());
+        let rows = rows.take(self.height()).filter(|row| row.is_directory());
+        let prefixes = [ALL].into_iter().chain(rows.map(|row| row.name.as_slice()));
+        self.counts.take_missing(&Vec::from_iter(prefixes))
+    }
+
+    /// Whether the rows have every key that passes the filter.
+    pub(super) fn has_all_matches(&self) -> bool {
+        !self.has_unread_keys && !self.tree.rows().iter().any(Row::is_gap)
+    }
+
     /// What the pane should show.
     pub(super) fn subject(&self) -> Option<Subject> {
         if self.is_proposing() {
@@ -238,12 +261,16 @@ impl State {
 
     /// Shows a change, and asks whether to write it.
     pub(super) fn propose(&mut self, key: &[u8], change: Content, question: &str) {
+        self.pane.search("");
         self.pane
             .show(Some(Subject::Proposal(key.to_vec())), change);
         self.prompt = Some(Prompt::confirmation(Confirmed::Proposal, question));
     }
 
-    pub(super) fn apply(&mut self, change: TreeChange) {
+    pub(super) fn apply(&mut self, change: Change) {
+        let (added_keys, change) = (change.added_keys, change.shown);
+        self.counts.add(&change.key, change.revision, added_keys);
+        self.marks.add(&change.key);
         self.is_outdated |= self.pane.is_changed_by(&change.key);
         self.previews.outdate(&change.key);
         self.tree.apply(change);
@@ -262,6 +289,7 @@ impl State {
 
     /// Adds loaded rows, and takes the steps that have waited for them.
     pub(super) fn fill(&mut self, page: Page) {
+        self.has_unread_keys = page.has_more && self.filter.as_ref().is_some_and(|it| it.is_draft);
         self.tree.fill(page);
         let steps = self.steps;
         if steps != 0 {

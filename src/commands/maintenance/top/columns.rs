@@ -1,7 +1,6 @@
 //! The columns of the member table: their values, order and thresholds.
 
-use super::output::{MemberLoad, latency, rate};
-use crate::base::golang::humanize;
+use super::output::{MemberLoad, latency, rate, size};
 use crate::cluster::health::Level;
 use crate::cluster::thresholds::{self, Threshold};
 
@@ -36,8 +35,7 @@ impl Cell {
     }
 
     fn size(bytes: Option<u64>) -> Self {
-        let format = |bytes: f64| humanize::bytes(bytes as i64).replace(' ', "");
-        Self::number(bytes.map(|bytes| bytes as f64), format)
+        Self::number(bytes.map(|bytes| bytes as f64), size)
     }
 
     fn judged(value: Option<f64>, format: impl Fn(f64) -> String, threshold: Threshold) -> Self {

@@ -6,11 +6,12 @@ use ratatui::style::{Color, Modifier, Style};
 use ratatui::text::{Line, Span, Text};
 use ratatui::widgets::{Paragraph, Row, Table};
 
+use super::charts::Charts;
 use super::columns::{COLUMNS, Column, sorted};
+use super::history::History;
 use super::notes::notes;
-use super::output::{MemberLoad, TopOutput, Writes, rate};
+use super::output::{MemberLoad, TopOutput, Writes, rate, size};
 use super::state::State;
-use crate::base::golang::humanize;
 use crate::base::printable;
 use crate::cluster::health::{Level, QUORUM};
 use crate::commands::shared::wrap::wrap_words;
@@ -20,11 +21,15 @@ use crate::output::go_duration;
 const EXPENDABLE: [&str; 9] = [
     "IN-USE", "MEM", "CPU", "VERSION", "WATCH", "DB", "READ", "PEERS", "ROLE",
 ];
+/// The lines that the charts leave to the writes by prefix: a third of the free ones, within these limits.
+const MIN_WRITES: u16 = 2;
+const MAX_WRITES: u16 = 9;
 const MIN_NAME: usize = 8;
 /// Begins the further lines of a finding.
 const INDENT: &str = "  ";
 
-const KEYS: &str = "q quit  ? help  space pause  s sort  +/- interval  w writes on/off  l levels";
+const KEYS: &str =
+    "q quit  ? help  space pause  s sort  +/- interval  c charts  w writes  l levels";
 
 /// Styles that are readable on light and on dark backgrounds, and without colours.
 #[derive(Clone, Copy, Debug)]
@@ -51,6 +56,7 @@ pub(super) fn draw(
     frame: &mut Frame<'_>,
     cluster: &str,
     load: &TopOutput,
+    history: &History,
     state: &State,
     styles: Styles,
 ) {
@@ -69,7 +75,7 @@ pub(super) fn draw(
     });
     let notes: Vec<_> = notes.collect();
     let height = |lines: usize| u16::try_from(lines).unwrap_or(u16::MAX);
-    let [top, members, problems, writes, keys] = Layout::vertical([
+    let [top, members, problems, rest, keys] = Layout::vertical([
         Constraint::Length(3),
         Constraint::Length(height(load.members.len() + 2)),
         Constraint::Length(height(notes.len() + usize::from(!notes.is_empty()))),
@@ -83,8 +89,21 @@ pub(super) fn draw(
         Paragraph::new(vec![name, summary(load, state, styles)]),
         top,
     );
-    draw_members(frame, members, load, state, styles);
+    let sort = COLUMNS.get(state.sort).unwrap_or(&COLUMNS[0]);
+    let sorted = sorted(&load.members, sort);
+    draw_members(frame, members, &sorted, sort, styles);
     frame.render_widget(Paragraph::new(notes), problems);
+    let mut writes = rest;
+    let kept = [(rest.height / 3).clamp(MIN_WRITES, MAX_WRITES), MIN_WRITES];
+    let fitting = |kept| Charts::fitting(&sorted, rest.width, rest.height.saturating_sub(kept));
+    let charts = kept.into_iter().find_map(fitting);
+    if let Some(charts) = charts.filter(|_| state.shows_charts && !history.is_empty()) {
+        let space = u16::from(rest.height - charts.lines() > 4);
+        let layout = Layout::vertical([Constraint::Length(charts.lines()), Constraint::Fill(1)]);
+        let [above, below] = layout.spacing(space).areas(rest);
+        charts.draw(frame, above, history, styles.has_colors);
+        writes = below;
+    }
     draw_writes(frame, writes, load.writes.as_ref());
     frame.render_widget(Paragraph::new(KEYS), keys);
 }
@@ -121,13 +140,11 @@ fn summary(load: &TopOutput, state: &State, styles: Styles) -> Line<'static> {
 fn draw_members(
     frame: &mut Frame<'_>,
     area: Rect,
-    load: &TopOutput,
-    state: &State,
+    members: &[&MemberLoad],
+    sort: &Column,
     styles: Styles,
 ) {
-    let sort = COLUMNS.get(state.sort).unwrap_or(&COLUMNS[0]);
-    let members = sorted(&load.members, sort);
-    let columns = fitting(&members, sort, area.width.into());
+    let columns = fitting(members, sort, area.width.into());
     let headings = columns.iter().map(|(column, _)| {
         let heading = Line::styled(column.heading, HEADING).alignment(alignment(column));
         if column.heading == sort.heading {
@@ -195,8 +212,7 @@ fn draw_writes(frame: &mut Frame<'_>, area: Rect, writes: Option<&Writes>) {
     };
     let row = |writes: f64, bytes: f64, prefix: String| {
         let right = |text: String| Line::from(text).right_aligned();
-        let bytes = humanize::bytes(bytes as i64).replace(' ', "");
-        Row::new([right(rate(writes)), right(bytes), Line::from(prefix)])
+        Row::new([right(rate(writes)), right(size(bytes)), Line::from(prefix)])
     };
     let total = row(
         writes.writes_per_second,
@@ -222,26 +238,25 @@ fn draw_writes(frame: &mut Frame<'_>, area: Rect, writes: Option<&Writes>) {
 }
 
 fn help(styles: Styles) -> Text<'static> {
-    let mut lines = vec![Line::styled("Columns", HEADING)];
+    let mut lines = vec![Line::from(vec![
+        Span::styled("Columns    ", HEADING),
+        Span::styled("warning", styles.of(Level::Warn)),
+        "  ".into(),
+        Span::styled("critical", styles.of(Level::Critical)),
+    ])];
     let columns = COLUMNS.iter();
     lines.extend(columns.map(|it| Line::from(format!("  {:8} {}", it.heading, it.about))));
-    let warning = Span::styled("warning", styles.of(Level::Warn));
-    let critical = Span::styled("critical", styles.of(Level::Critical));
-    lines.push(Line::from(vec![
-        "  ".into(),
-        warning,
-        "  ".into(),
-        critical,
-    ]));
     lines.extend([
+        Line::from(vec![
+            Span::styled("Charts     ", HEADING),
+            "a bar is the highest value of its time; a gap has no value".into(),
+        ]),
+        Line::from("  WRITES/S puts and deletions that the member has applied per second"),
         Line::styled("Keys", HEADING),
-        Line::from("  space, p   pause            + -        longer or shorter interval"),
-        Line::from("  s S        sort by the next or the previous column"),
-        Line::from(
-            "  w          count writes with a watch of all keys, which receives their values",
-        ),
-        Line::from("  l          number of levels in the prefixes: 1 to 4"),
-        Line::from("  q, Esc     quit             ?          close this help"),
+        Line::from("  space, p pause                       + -     longer or shorter interval"),
+        Line::from("  s S      sort by next, previous      c       show or hide the charts"),
+        Line::from("  l        levels of prefixes: 1 to 4  q, Esc  quit    ?  close this help"),
+        Line::from("  w        count writes with a watch of all keys, which receives their values"),
     ]);
     Text::from(lines)
 }

@@ -29,6 +29,7 @@ struct Latest {
     /// The latest known value, since most intervals have none.
     peer_round_trip: Option<f64>,
     cpu_cores: Option<f64>,
+    writes_per_second: Option<f64>,
 }
 
 /// What an endpoint returned.
@@ -105,13 +106,14 @@ impl<'c> Members<'c> {
         Observation::of(&survey, members.collect(), interval)
     }
 
-    /// Adds the CPU time and the memory of the member's process.
+    /// Adds the writes, the CPU time and the memory of the member's process.
     pub(super) fn add_usage(&self, member: &mut MemberLoad) {
         let id = u64::from_str_radix(&member.id, 16).ok();
         if let Some(latest) = id.and_then(|id| self.samples.get(&id)) {
             let memory = latest.sample.value("process_resident_memory_bytes");
             member.memory_bytes = memory.map(|bytes| bytes as u64);
             member.cpu_cores = latest.cpu_cores;
+            member.writes_per_second = latest.writes_per_second;
         }
     }
 
@@ -162,9 +164,10 @@ impl<'c> Members<'c> {
     /// The activity of a member since its last sample, which this one replaces.
     fn metrics(&mut self, id: u64, sample: Sample, earlier: Option<Latest>) -> Metrics {
         let mut metrics = Metrics::new(earlier.as_ref().map(|it| &it.sample), &sample);
-        let cpu_cores = earlier
-            .as_ref()
-            .and_then(|it| sample.rate_since(&it.sample, "process_cpu_seconds_total"));
+        let rate = |name: &str| sample.rate_since(&earlier.as_ref()?.sample, name);
+        let cpu_cores = rate("process_cpu_seconds_total");
+        let writes = ["etcd_mvcc_put_total", "etcd_mvcc_delete_total"];
+        let writes_per_second: Option<f64> = writes.map(rate).into_iter().sum();
         let mut peer_round_trip = earlier.and_then(|it| it.peer_round_trip);
         let activity = &mut metrics.activity;
         peer_round_trip = activity.peer_round_trip_p99.or(peer_round_trip);
@@ -173,6 +176,7 @@ impl<'c> Members<'c> {
             sample,
             peer_round_trip,
             cpu_cores,
+            writes_per_second,
         };
         self.samples.insert(id, latest);
         metrics

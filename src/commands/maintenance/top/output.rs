@@ -6,6 +6,7 @@ use std::io::{self, Write};
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
+use crate::base::golang::humanize;
 use crate::base::{printable, time};
 use crate::cluster::Presence;
 use crate::cluster::health::{
@@ -87,6 +88,9 @@ pub struct MemberLoad {
     /// Whether the failed requests need attention.
     #[serde(skip)]
     pub failures: Level,
+    /// Puts and deletions that the member has applied per second, for the live view.
+    #[serde(skip)]
+    pub writes_per_second: Option<f64>,
     /// Number of watchers.
     pub watchers: Option<u64>,
     /// CPU time of the process per second: 1 is a whole core.
@@ -243,6 +247,11 @@ pub fn latency(seconds: f64) -> String {
         ms if ms < 999.5 => format!("{ms:.0}ms"),
         ms => format!("{:.1}s", ms / 1e3),
     }
+}
+
+/// A size without a space, for example `1.8GB`.
+pub fn size(bytes: f64) -> String {
+    humanize::bytes(bytes as i64).replace(' ', "")
 }
 
 /// A number per second, or another number, in at most five characters: `0.5`, `1234`, `12k`.

@@ -1,9 +1,11 @@
 //! The live view on a terminal.
 
 use std::pin::pin;
+use std::time::Instant;
 
 use super::collect::{Collector, Options};
 use super::draw::{Styles, draw};
+use super::history::History;
 use super::state::{Action, State};
 use crate::base::Outcome;
 use crate::base::error::Result;
@@ -20,13 +22,21 @@ pub(super) async fn run(
     let mut screen = Screen::open()?;
     let mut state = State::new(options);
     let mut load = None;
+    let (start, mut history) = (Instant::now(), History::default());
+    // A pause stops the charts, but not the history.
+    let mut paused: Option<History> = None;
     loop {
         let options = state.options;
         let mut next = pin!(collector.next(options));
         // A key that changes the options starts the interval again.
         while state.options == options {
             if let Some(load) = &load {
-                screen.draw(|frame| draw(frame, cluster, load, &state, styles))?;
+                let earlier = paused.take();
+                paused = state
+                    .is_paused
+                    .then(|| earlier.unwrap_or_else(|| history.clone()));
+                let history = paused.as_ref().unwrap_or(&history);
+                screen.draw(|frame| draw(frame, cluster, load, history, &state, styles))?;
             }
             tokio::select! {
                 input = screen.next() => match input? {
@@ -38,6 +48,7 @@ pub(super) async fn run(
                     Input::End(outcome) => return Ok(outcome),
                 },
                 new = &mut next => {
+                    history.add(&new.members, start.elapsed(), options.interval);
                     let is_first = load.is_none();
                     if !state.is_paused || is_first {
                         load = Some(new);

@@ -17,6 +17,7 @@ pub(super) struct State {
     /// Index of the column that sorts the members.
     pub(super) sort: usize,
     pub(super) is_paused: bool,
+    pub(super) shows_charts: bool,
     pub(super) shows_help: bool,
 }
 
@@ -33,6 +34,7 @@ impl State {
             options,
             sort: 0,
             is_paused: false,
+            shows_charts: true,
             shows_help: false,
         }
     }
@@ -56,6 +58,7 @@ impl State {
             }
             KeyCode::Char('+' | '=') => options.interval = longer(options.interval),
             KeyCode::Char('-') => options.interval = shorter(options.interval),
+            KeyCode::Char('c') => self.shows_charts = !self.shows_charts,
             KeyCode::Char('w') => options.counts_writes = !options.counts_writes,
             KeyCode::Char('l') => options.levels = options.levels % MAX_LEVELS + 1,
             _ => {}

@@ -13,8 +13,13 @@ fn confirm(screen: &mut Screen, keys: &str, question: &str, result: &str) {
     screen.wait_for(result);
 }
 
-fn undo(screen: &mut Screen) {
-    confirm(screen, "u", "Undo your last change?", "undone");
+fn undo(screen: &mut Screen, change: &str) {
+    confirm(
+        screen,
+        "u",
+        &format!("Undo {change}"),
+        &format!("undone: {change}"),
+    );
 }
 
 /// All keys and values, separated by spaces.
@@ -30,9 +35,9 @@ fn changes_are_undone_in_reverse_order() {
         put(server, "undo/z", "2");
         let program = browse(server, "undo/").env("VISUAL", "sed -i s/3/4/");
         let mut screen = Screen::start(program);
-        screen.wait_for("1 key");
+        screen.wait_for("1 key with this prefix");
         confirm(&mut screen, "ab\r3\r", "Create this key?", "created");
-        confirm(&mut screen, "e", "Write this value?", "written");
+        confirm(&mut screen, "e", "Write this value?", "edited");
         confirm(
             &mut screen,
             &format!("m{LEFT}é\r"),
@@ -43,20 +48,28 @@ fn changes_are_undone_in_reverse_order() {
         // The separator at the end of a directory is added.
         confirm(&mut screen, "gm\x15undo/new\r", "Rename 2 keys?", "renamed");
         assert_eq!(all(server, "undo/"), "undo/new/a 1 undo/new/éb 4 undo/z 2");
-        screen.wait_for_loss("dir/");
+        screen.wait_for_loss("▾ dir/");
         screen.press("g");
-        screen.wait_for("2 keys");
+        screen.wait_for("2 keys with this prefix");
         confirm(&mut screen, "d", "Delete 2 keys", "deleted 2 keys");
         // It is not a part of any change.
         put(server, "undo/new/other", "5");
-        for expected in [
+        let changes = [
+            "the deletion of 2 keys with the prefix 'undo/new/'",
+            "the renaming of 'undo/dir/' to 'undo/new/'",
+            "the renaming of 'undo/dir/b' to 'undo/dir/éb'",
+            "the edit of 'undo/dir/b'",
+            "the creation of 'undo/dir/b'",
+        ];
+        let states = [
             "undo/new/a 1 undo/new/other 5 undo/new/éb 4 undo/z 2",
             "undo/dir/a 1 undo/dir/éb 4 undo/new/other 5 undo/z 2",
             "undo/dir/a 1 undo/dir/b 4 undo/new/other 5 undo/z 2",
             "undo/dir/a 1 undo/dir/b 3 undo/new/other 5 undo/z 2",
             "undo/dir/a 1 undo/new/other 5 undo/z 2",
-        ] {
-            undo(&mut screen);
+        ];
+        for (change, expected) in changes.into_iter().zip(states) {
+            undo(&mut screen, change);
             assert_eq!(all(server, "undo/"), expected);
         }
         screen.press("u");
@@ -130,7 +143,7 @@ fn earlier_value_is_written_from_the_history_and_the_lease_stays() {
         confirm(&mut screen, "jj\r", "again? [y/N]", "reverted");
         assert_eq!(all(server, "past/"), "past/a one");
         screen.wait_for("expires in");
-        undo(&mut screen);
+        undo(&mut screen, "the revert of 'past/a' to revision");
         assert_eq!(all(server, "past/"), "past/a three");
         screen.press("q");
         assert_eq!(screen.end(), 0);
@@ -146,7 +159,7 @@ fn large_deletion_names_the_command_that_restores_it() {
     let import = tool(server, words("import - --format jsonl --yes"));
     import.stdin(&*lines).run().expect(0);
     let mut screen = Screen::with_size(browse(server, "large/"), 24, 160);
-    screen.wait_for("200 keys");
+    screen.wait_for("200 keys with this prefix");
     screen.press("m2\r");
     screen.wait_for("too many for one transaction");
     confirm(&mut screen, "d", "Delete 200 keys", "deleted 200 keys");

@@ -1,7 +1,7 @@
 //! Finding a key: depth, chains, the filter and the mouse.
 
-use super::{SERVERS, browse, start};
-use crate::support::{Screen, put, stdout_of, tool};
+use super::{SERVERS, browse, import, start};
+use crate::support::{Cluster, Screen, newest, put, stdout_of, successful_calls, tool};
 
 const ESC: &str = "\x1b";
 
@@ -30,7 +30,7 @@ fn key_twelve_levels_deep_is_found_read_and_changed() {
     screen.press("e");
     screen.wait_for("Write this value? [y/N]");
     screen.press("y\r");
-    screen.wait_for("written");
+    screen.wait_for("edited");
     screen.press("q");
     assert_eq!(screen.end(), 0);
     assert_eq!(stdout_of(server, &format!("get {key} --raw")), "45s");
@@ -140,4 +140,69 @@ fn mouse_selects_and_scrolls_but_not_in_a_full_screen_value() {
     screen.wait_for("▾ a/");
     screen.press("q");
     assert_eq!(screen.end(), 0);
+}
+
+#[test]
+fn filter_applies_while_typing_and_escape_returns() {
+    let server = SERVERS.newest();
+    for key in ["a/one", "b/one", "b/only", "c"] {
+        put(server, &format!("typing/{key}"), &format!("value-of-{key}"));
+    }
+    let mut screen = start(server, "typing/");
+    screen.wait_for("▸ b/");
+    screen.press("jj");
+    screen.wait_for("value-of-c");
+    screen.press("/on");
+    screen.wait_for("3 matches in 4 keys");
+    screen.press("l");
+    let shown = screen.wait_for("1 match in 4 keys");
+    assert!(shown.contains("Filter by key"), "{shown}");
+    screen.press("\x7f");
+    screen.wait_for("3 matches in 4 keys");
+    screen.press(ESC);
+    screen.wait_for("▸ b/");
+    screen.wait_for("value-of-c");
+}
+
+#[test]
+fn typed_filter_reads_only_the_first_keys_and_not_for_each_letter() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    import(&cluster, "k", 1_100);
+    let mut screen = start(&cluster, "");
+    screen.wait_for("1,100 keys");
+    let before = successful_calls(&cluster, "Range");
+    screen.press(&format!("/\t{}\x15v1099", "x".repeat(100)));
+    screen.wait_for("has 'v1099'");
+    screen.wait_for("0+ matches in 1,100 keys");
+    screen.wait_for("no match so far: Enter searches all keys");
+    let calls = successful_calls(&cluster, "Range") - before;
+    assert!(calls < 20, "{calls}");
+    screen.press("\r");
+    screen.wait_for("1 match in 1,100 keys");
+}
+
+#[test]
+fn text_is_searched_in_the_value() {
+    let server = SERVERS.newest();
+    let mut lines: String = (1..=90).map(|n| format!("line {n:02}\n")).collect();
+    lines = lines.replace("line 40", "first Needle");
+    // This match is far down in a wrapped line.
+    lines += &format!("{} needle last\n", "x".repeat(46 * 40));
+    tool(server, ["put", "search/a", &lines]).run().expect(0);
+    let mut screen = Screen::start(browse(server, "search/ --color always"));
+    screen.wait_for("line 01");
+    screen.press("sneedle");
+    screen.wait_for("'needle': match 1 of 2");
+    assert_ne!(screen.color_of("Needle"), screen.color_of("first"));
+    screen.press("\rn");
+    screen.wait_for("match 2 of 2");
+    screen.wait_for("needle last");
+    screen.press("n");
+    screen.wait_for("first Needle");
+    screen.press("N");
+    screen.wait_for("needle last");
+    put(server, "search/a", "hay");
+    screen.wait_for("'needle': no match");
+    screen.press(ESC);
+    screen.wait_for_loss("needle");
 }

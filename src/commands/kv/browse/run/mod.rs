@@ -1,5 +1,6 @@
 //! The event loop: keys and responses change the state, which is then drawn.
 
+mod filter;
 mod write;
 
 use std::pin::Pin;
@@ -7,10 +8,12 @@ use std::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use tokio::time::sleep;
+use tokio::time::{Instant, sleep, sleep_until};
 
+use self::filter::Replaced;
 use self::write::{Proposal, Step};
 use super::content::Content;
+use super::counts::Counts;
 use super::draw::{Heading, Status, draw};
 use super::filter::Filter;
 use super::input::Action;
@@ -54,8 +57,9 @@ pub(super) struct Browser<'c> {
     first_directory: Option<Vec<u8>>,
     /// The state of the watch; none before its start.
     watch: Option<Status>,
-    /// Whether only the keys that the user may read are shown.
-    is_limited: bool,
+    /// When the text in the prompt of the filter applies.
+    draft_due: Option<Instant>,
+    replaced: Option<Replaced>,
 }
 
 impl<'c> Browser<'c> {
@@ -77,7 +81,8 @@ impl<'c> Browser<'c> {
             search: None,
             first_directory: Some(first_directory),
             watch: None,
-            is_limited: false,
+            draft_due: None,
+            replaced: None,
         }
     }
 
@@ -89,6 +94,7 @@ impl<'c> Browser<'c> {
             if let Some(edit) = self.opened.take() {
                 self.open_editor(edit, &mut screen).await?;
             }
+            self.state.marks.expire();
             self.state.fit(screen.size()?);
             self.loads.request(&mut self.state);
             self.heading.status = self.status();
@@ -100,13 +106,19 @@ impl<'c> Browser<'c> {
                         Action::Quit => return Ok(Outcome::DONE),
                         action => self.act(action, &mut screen)?,
                     },
-                    Input::Paste(text) => self.state.paste(&text),
+                    Input::Paste(text) => {
+                        let action = self.state.paste(&text);
+                        self.act(action, &mut screen)?;
+                    }
                     Input::Mouse(mouse) => self.state.point(mouse),
                     Input::Stop => screen.stop().await?,
                     Input::Draw => {}
                     Input::End(outcome) => return Ok(outcome),
                 },
                 () = sleep(CHECK_INTERVAL), if !self.state.is_read_only => {}
+                () = sleep_until(self.draft_due.unwrap_or_else(Instant::now)), if self.draft_due.is_some() => {
+                    self.apply_draft();
+                }
                 step = finished(&mut self.write) => {
                     self.write = None;
                     self.finish(step)?;
@@ -135,6 +147,8 @@ impl<'c> Browser<'c> {
         match action {
             Action::Draw | Action::Quit => {}
             Action::Reload => self.reload(),
+            Action::DraftFilter => self.delay_draft(),
+            Action::DiscardFilter => self.discard_draft(),
             Action::Unfilter => self.filter("", false),
             Action::Answer(purpose, typed) => self.answer(purpose, typed),
             Action::Edit(key) => self.start_edit(key),
@@ -165,26 +179,6 @@ impl<'c> Browser<'c> {
         }
     }
 
-    /// Shows only the keys with this text; all keys if it is empty.
-    fn filter(&mut self, text: &str, has_values: bool) {
-        self.loads.stop_search();
-        if text.is_empty() {
-            if self.loads.reader.filter.take().is_some() {
-                self.reload();
-            }
-            return;
-        }
-        match Filter::new(text, has_values) {
-            Ok(filter) => {
-                self.search = Some(filter.clone());
-                self.loads.reader.filter = Some(filter);
-                self.state.go_to_tree();
-                self.restart();
-            }
-            Err(error) => self.report(&error),
-        }
-    }
-
     fn find(&mut self, is_backward: bool) {
         let (Some(filter), Some(row)) = (&self.search, self.state.tree.selected_row()) else {
             return "/ sets the text to find".clone_into(&mut self.state.notice);
@@ -198,7 +192,7 @@ impl<'c> Browser<'c> {
     fn explain(&mut self, error: Error) -> Result<()> {
         let settings = &self.cx.settings().connection;
         match client::user_name(settings) {
-            Some(user) if error.kind() == Kind::Refused && !self.is_limited => {
+            Some(user) if error.kind() == Kind::Refused && !self.state.is_limited => {
                 let connection = self.cx.endless_connection();
                 self.loads.find_permitted(connection, user, error);
                 Ok(())
@@ -209,9 +203,16 @@ impl<'c> Browser<'c> {
 
     /// Loads everything again; the selected row stays selected.
     fn reload(&mut self) {
-        let selected = self.state.tree.selected_row();
-        let selected = selected.filter(|row| !row.is_gap());
-        let selected = selected.map(|row| (row.name.clone(), row.is_directory()));
+        self.restart_at(self.selection());
+    }
+
+    /// The name of the selected row, and whether the row is a prefix.
+    fn selection(&self) -> Option<(Vec<u8>, bool)> {
+        let row = self.state.tree.selected_row().filter(|row| !row.is_gap())?;
+        Some((row.name.clone(), row.is_directory()))
+    }
+
+    fn restart_at(&mut self, selected: Option<(Vec<u8>, bool)>) {
         self.restart();
         if let Some((name, is_directory)) = selected {
             self.state.reveal(&name, is_directory);
@@ -225,6 +226,8 @@ impl<'c> Browser<'c> {
         self.state.tree = self.loads.reader.tree();
         self.state.filter.clone_from(&self.loads.reader.filter);
         self.state.previews = Previews::default();
+        self.state.counts = Counts::default();
+        self.state.has_unread_keys = false;
         self.state.is_outdated = true;
     }
 
@@ -248,7 +251,7 @@ impl<'c> Browser<'c> {
                 if ranges.is_empty() {
                     return Err(error);
                 }
-                self.is_limited = true;
+                self.state.is_limited = true;
                 self.loads.reader.ranges = ranges;
                 self.restart();
                 "only the keys that you may read".clone_into(&mut self.state.notice);
@@ -268,6 +271,11 @@ impl<'c> Browser<'c> {
             Message::Previews(previews) => {
                 for (key, text) in previews {
                     self.state.previews.set(&key, text);
+                }
+            }
+            Message::Counts(counts) => {
+                for (prefix, counted) in counts {
+                    self.state.counts.set(prefix, counted);
                 }
             }
             Message::Lease(id, left) => {

@@ -7,7 +7,7 @@ use crate::client::request::KeyRange;
 use crate::client::{OPERATIONS, Protection};
 use crate::commands::kv::browse::changes::{DiffText, diff_line};
 use crate::commands::kv::browse::content::{Content, lines};
-use crate::commands::kv::browse::plan::{Intent, Plan, Written};
+use crate::commands::kv::browse::plan::{Description, Intent, Plan, Written, quoted};
 use crate::commands::kv::browse::prompt::{Confirmed, Prompt, Purpose};
 use crate::commands::kv::del::output::DelOutput;
 use crate::commands::kv::del::{delete_unchanged, delete_unchanged_prefix};
@@ -41,6 +41,8 @@ impl Browser<'_> {
         let text = String::from_utf8_lossy(&typed).into_owned();
         match purpose {
             Purpose::Filter { has_values } => self.filter(&text, has_values),
+            // The search has applied while its text was typed.
+            Purpose::Search => {}
             Purpose::NewKey | Purpose::Rename { .. } if typed.is_empty() => {}
             Purpose::NewKey => {
                 self.state.prompt = Some(Prompt::new(Purpose::NewValue(typed), "Value: ", b""))
@@ -194,13 +196,11 @@ impl Browser<'_> {
             }
             Step::Edited(edit, Ok(Some(put))) => {
                 let ranges = vec![KeyRange::single(edit.key())];
-                self.record(
-                    "written",
-                    Written {
-                        ranges,
-                        revision: put.header.revision,
-                    },
-                );
+                self.record(Written {
+                    ranges,
+                    revision: put.header.revision,
+                    description: Description::new("edited", "edit", &quoted(edit.key())),
+                });
             }
             // The revision is then that of another client's write, which `u` must not undo.
             Step::Deleted(_, Ok(deleted)) if deleted.deleted == 0 => {
@@ -208,13 +208,20 @@ impl Browser<'_> {
                 self.state.go_to_tree();
             }
             Step::Deleted(range, Ok(deleted)) => {
-                let done = format!("deleted {}", counted(deleted.deleted, "key", "keys"));
+                let mut object = quoted(range.key());
+                if !range.is_single() {
+                    let keys = counted(deleted.deleted, "key", "keys");
+                    object = format!("{keys} with the prefix {object}");
+                }
+                let description = Description::new("deleted", "deletion", &object);
+                let done = description.done.clone();
                 let written = Written {
                     ranges: vec![range],
                     revision: deleted.header.revision,
+                    description,
                 };
                 let hint = written.undelete_hint();
-                self.record(&done, written);
+                self.record(written);
                 if deleted.deleted > OPERATIONS as i64 {
                     self.state.notice = format!("{done}; {hint}");
                 }
@@ -223,14 +230,17 @@ impl Browser<'_> {
             Step::Written(plan, Ok(written)) => {
                 if plan.is_undo {
                     self.written.pop();
-                    plan.done.clone_into(&mut self.state.notice);
+                    self.state.notice = written.description.done;
                 } else {
-                    self.record(plan.done, written);
+                    self.record(written);
                 }
                 self.state.go_to_tree();
                 let ranges = &self.loads.reader.ranges;
+                // A row that does not pass the filter would count as a match.
+                let filter = self.state.filter.as_ref();
                 if let Some(key) = plan
                     .first_written()
+                    .filter(|key| filter.is_none_or(|it| it.matches(key, b"")))
                     .filter(|key| ranges.iter().any(|it| it.contains(key)))
                 {
                     self.state.reveal(key, false);
@@ -245,8 +255,8 @@ impl Browser<'_> {
         Ok(())
     }
 
-    fn record(&mut self, done: &str, written: Written) {
-        self.state.notice = format!("{done}; u undoes it");
+    fn record(&mut self, written: Written) {
+        self.state.notice = format!("{}; u undoes it", written.description.done);
         self.written.push(written);
     }
 }

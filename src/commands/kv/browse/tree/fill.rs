@@ -27,6 +27,8 @@ pub(in crate::commands::kv::browse) struct Page {
     pub after: Option<KeyRange>,
     /// The number of keys to load next.
     pub next: i64,
+    /// Whether keys of the gap were not read.
+    pub has_more: bool,
     pub revision: i64,
 }
 
@@ -79,6 +81,7 @@ impl Page {
             before: first.and_then(|first| range_before(range, &first.name)),
             after: last.and_then(|last| range_from(range, &end_of(&last.name, last.is_directory))),
             next: next.min(MAX_PAGE),
+            has_more,
             revision,
             found,
             wanted,

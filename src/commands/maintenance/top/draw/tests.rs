@@ -81,7 +81,16 @@ fn drawn(width: u16, height: u16, state: &State, has_colors: bool) -> (Vec<Strin
     let mut terminal = Terminal::new(TestBackend::new(width, height)).unwrap();
     let styles = Styles { has_colors };
     terminal
-        .draw(|frame| draw(frame, "context prod", &load(), state, styles))
+        .draw(|frame| {
+            draw(
+                frame,
+                "context prod",
+                &load(),
+                &History::default(),
+                state,
+                styles,
+            )
+        })
         .unwrap();
     let buffer = terminal.backend().buffer().clone();
     let rows = buffer.content().chunks(width.into());

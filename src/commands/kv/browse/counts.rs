@@ -1,0 +1,77 @@
+//! The number of keys with each prefix on the screen. The server counts once; the watch then keeps the number exact.
+
+use std::collections::HashMap;
+
+/// The prefix of all keys.
+pub(super) const ALL: &[u8] = b"";
+
+#[derive(Default)]
+pub(super) struct Counts(HashMap<Vec<u8>, Count>);
+
+enum Count {
+    /// The revisions and numbers of added keys since the request, whose response can be older.
+    Requested(Vec<(i64, i64)>),
+    Known(Counted),
+    Failed,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Counted {
+    pub keys: i64,
+    /// The revision at which the server counted.
+    pub revision: i64,
+}
+
+impl Counted {
+    fn add(&mut self, revision: i64, keys: i64) {
+        if revision > self.revision {
+            self.keys += keys;
+        }
+    }
+}
+
+impl Counts {
+    pub(super) fn get(&self, prefix: &[u8]) -> Option<u64> {
+        match self.0.get(prefix)? {
+            Count::Known(counted) => u64::try_from(counted.keys).ok(),
+            Count::Requested(_) | Count::Failed => None,
+        }
+    }
+
+    /// Forgets all other prefixes, and returns those that must be counted. Each one is returned once.
+    pub(super) fn take_missing(&mut self, visible: &[&[u8]]) -> Vec<Vec<u8>> {
+        self.0.retain(|it, _| visible.contains(&it.as_slice()));
+        let missing = visible.iter().filter(|it| !self.0.contains_key(**it));
+        let missing = Vec::from_iter(missing.map(|it| it.to_vec()));
+        for prefix in &missing {
+            self.0.insert(prefix.clone(), Count::Requested(Vec::new()));
+        }
+        missing
+    }
+
+    /// Takes the response of the server; none after an error.
+    pub(super) fn set(&mut self, prefix: Vec<u8>, counted: Option<Counted>) {
+        let count = match (self.0.remove(&prefix), counted) {
+            (Some(Count::Requested(changes)), Some(mut counted)) => {
+                for (revision, keys) in changes {
+                    counted.add(revision, keys);
+                }
+                Count::Known(counted)
+            }
+            _ => Count::Failed,
+        };
+        self.0.insert(prefix, count);
+    }
+
+    /// Counts a created key for 1, and a deleted one for -1.
+    pub(super) fn add(&mut self, key: &[u8], revision: i64, keys: i64) {
+        let counts = self.0.iter_mut();
+        for (_, count) in counts.filter(|(prefix, _)| keys != 0 && key.starts_with(prefix)) {
+            match count {
+                Count::Requested(changes) => changes.push((revision, keys)),
+                Count::Known(counted) => counted.add(revision, keys),
+                Count::Failed => {}
+            }
+        }
+    }
+}

@@ -1,0 +1,48 @@
+//! The keys that have just changed.
+
+use std::collections::BTreeMap;
+use std::ops::Bound;
+use std::time::{Duration, Instant};
+
+use super::tree::{Kind, Row};
+
+const LIFETIME: Duration = Duration::from_secs(5);
+/// Beyond this number of keys, the older half loses its marks early.
+const MAX_MARKS: usize = 10_000;
+
+#[derive(Default)]
+pub(super) struct Marks {
+    /// The time and the number of the last change of each key.
+    keys: BTreeMap<Vec<u8>, (Instant, usize)>,
+    changes: usize,
+}
+
+impl Marks {
+    pub(super) fn add(&mut self, key: &[u8]) {
+        self.changes += 1;
+        if self.keys.len() >= MAX_MARKS {
+            let oldest = self.changes.saturating_sub(MAX_MARKS / 2);
+            self.keys.retain(|_, (_, number)| *number > oldest);
+        }
+        let change = (Instant::now(), self.changes);
+        self.keys.insert(key.to_vec(), change);
+    }
+
+    pub(super) fn expire(&mut self) {
+        let now = Instant::now();
+        self.keys.retain(|_, (time, _)| now - *time < LIFETIME);
+    }
+
+    /// A closed prefix has the marks of its keys, also of deleted ones.
+    pub(super) fn is_marked(&self, row: &Row) -> bool {
+        match row.kind {
+            Kind::Key => self.keys.contains_key(&row.name),
+            Kind::Directory { is_open: false } => {
+                let from = (Bound::Included(&row.name), Bound::Unbounded);
+                let next = self.keys.range::<Vec<u8>, _>(from).next();
+                next.is_some_and(|(key, _)| key.starts_with(&row.name))
+            }
+            Kind::Directory { is_open: true } | Kind::Gap(_) => false,
+        }
+    }
+}

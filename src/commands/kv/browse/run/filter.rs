@@ -1,0 +1,91 @@
+//! The filter, which applies while its text is typed.
+
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+use super::Browser;
+use crate::commands::kv::browse::filter::Filter;
+use crate::commands::kv::browse::prompt::Purpose;
+
+/// A draft applies after this time without a key, so that not each letter starts a search.
+const TYPING_PAUSE: Duration = Duration::from_millis(200);
+
+/// The view that a draft has replaced.
+pub(super) struct Replaced {
+    filter: Option<Filter>,
+    selection: Option<(Vec<u8>, bool)>,
+}
+
+impl Browser<'_> {
+    pub(super) fn delay_draft(&mut self) {
+        self.draft_due = Some(Instant::now() + TYPING_PAUSE);
+    }
+
+    /// Shows the matches of the text in the prompt, among the first keys. The search for the text before it is cancelled.
+    pub(super) fn apply_draft(&mut self) {
+        self.draft_due = None;
+        let Some(prompt) = &self.state.prompt else {
+            return;
+        };
+        let (Purpose::Filter { has_values }, text) = (prompt.purpose.clone(), prompt.text()) else {
+            return;
+        };
+        if text.is_empty() {
+            return self.discard_draft();
+        }
+        if self.is_draft(&text, has_values) {
+            return;
+        }
+        // Enter reports the error.
+        let Ok(mut draft) = Filter::new(&text, has_values) else {
+            return;
+        };
+        draft.is_draft = true;
+        let (filter, selection) = (self.loads.reader.filter.replace(draft), self.selection());
+        self.replaced.get_or_insert(Replaced { filter, selection });
+        self.state.go_to_tree();
+        self.restart();
+    }
+
+    fn is_draft(&self, text: &str, has_values: bool) -> bool {
+        let shown = self.state.filter.as_ref();
+        shown.is_some_and(|it| it.is_draft && it.text == text && it.has_values == has_values)
+    }
+
+    /// Returns to the view before the prompt.
+    pub(super) fn discard_draft(&mut self) {
+        if let Some(Replaced { filter, selection }) = self.replaced.take() {
+            self.loads.reader.filter = filter;
+            self.restart_at(selection);
+        }
+    }
+
+    /// Shows only the keys with this text; all keys if it is empty.
+    pub(super) fn filter(&mut self, text: &str, has_values: bool) {
+        self.loads.stop_search();
+        let filter = match Filter::new(text, has_values) {
+            Ok(filter) if !text.is_empty() => filter,
+            Ok(_) => {
+                self.discard_draft();
+                if self.loads.reader.filter.take().is_some() {
+                    self.reload();
+                }
+                return;
+            }
+            Err(error) => {
+                self.discard_draft();
+                return self.report(&error);
+            }
+        };
+        let is_shown = self.is_draft(text, has_values) && self.state.has_all_matches();
+        self.replaced = None;
+        self.search = Some(filter.clone());
+        self.loads.reader.filter = Some(filter.clone());
+        self.state.filter = Some(filter);
+        self.state.go_to_tree();
+        if !is_shown {
+            self.restart();
+        }
+    }
+}

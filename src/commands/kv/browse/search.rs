@@ -1,0 +1,108 @@
+//! The search for a text in the lines of the pane.
+
+use std::ops::Range;
+
+use ratatui::style::{Color, Modifier, Style};
+use ratatui::text::{Line, Span};
+
+use super::filter::Filter;
+use crate::base::{grouped, printable};
+
+/// The search ends after this number of matches.
+const MAX_MATCHES: usize = 10_000;
+
+pub(super) const MATCH: Style = Style::new()
+    .fg(Color::Cyan)
+    .add_modifier(Modifier::UNDERLINED);
+const CURRENT: Style = Style::new()
+    .fg(Color::Cyan)
+    .add_modifier(Modifier::REVERSED);
+
+pub(super) struct Search {
+    text: Filter,
+    /// The number of the line, and the bytes in that line.
+    matches: Vec<(usize, Range<usize>)>,
+    current: usize,
+}
+
+impl Search {
+    pub(super) fn new(text: Filter, lines: &[Line<'_>]) -> Self {
+        let mut search = Self {
+            text,
+            matches: Vec::new(),
+            current: 0,
+        };
+        search.update(lines);
+        search
+    }
+
+    /// Finds the matches in new lines.
+    pub(super) fn update(&mut self, lines: &[Line<'_>]) {
+        self.matches.clear();
+        for (number, line) in lines.iter().enumerate() {
+            let line = line.to_string();
+            let found = self.text.find_in(&line).map(|bytes| (number, bytes));
+            let room = MAX_MATCHES - self.matches.len();
+            self.matches.extend(found.take(room));
+        }
+        self.current = self.current.min(self.matches.len().saturating_sub(1));
+    }
+
+    /// Selects the next or the previous match, and continues at the other end.
+    pub(super) fn step(&mut self, is_backward: bool) {
+        let count = self.matches.len().max(1);
+        self.current = (self.current + if is_backward { count - 1 } else { 1 }) % count;
+    }
+
+    /// The line and the first byte of the selected match.
+    pub(super) fn position(&self) -> Option<(usize, usize)> {
+        let (line, bytes) = self.matches.get(self.current)?;
+        Some((*line, bytes.start))
+    }
+
+    /// `is_whole` is whether the lines have the whole value.
+    pub(super) fn summary(&self, is_whole: bool) -> String {
+        let (text, count) = (printable(self.text.text.as_bytes()), self.matches.len());
+        let scope = if is_whole { "" } else { " in the shown lines" };
+        if count == 0 {
+            return format!("'{text}': no match{scope}");
+        }
+        let more = if count == MAX_MATCHES { "+" } else { "" };
+        let [current, count] = [self.current + 1, count].map(|it| grouped(it as u64));
+        format!("'{text}': match {current} of {count}{more}{scope}")
+    }
+
+    /// The matches in a line, with their styles.
+    pub(super) fn matches_in(&self, line: usize) -> impl Iterator<Item = (Range<usize>, Style)> {
+        let first = self.matches.partition_point(|it| it.0 < line);
+        let matches = self.matches.iter().enumerate().skip(first);
+        let matches = matches.take_while(move |(_, it)| it.0 == line);
+        matches.map(|(number, (_, bytes))| {
+            let is_current = number == self.current;
+            (bytes.clone(), if is_current { CURRENT } else { MATCH })
+        })
+    }
+}
+
+/// Adds styles to sorted ranges of bytes. The spans begin at the byte `start`.
+pub(super) fn highlighted(
+    spans: &[Span<'_>],
+    mut start: usize,
+    ranges: impl Iterator<Item = (Range<usize>, Style)>,
+) -> Vec<Span<'static>> {
+    let mut ranges = ranges.peekable();
+    let mut parts: Vec<Span<'static>> = Vec::new();
+    for span in spans {
+        for c in span.content.chars() {
+            while ranges.next_if(|(bytes, _)| bytes.end <= start).is_some() {}
+            let added = ranges.peek().filter(|(bytes, _)| bytes.contains(&start));
+            let style = added.map_or(span.style, |(_, style)| span.style.patch(*style));
+            match parts.last_mut() {
+                Some(last) if last.style == style => last.content.to_mut().push(c),
+                _ => parts.push(Span::styled(c.to_string(), style)),
+            }
+            start += c.len_utf8();
+        }
+    }
+    parts
+}

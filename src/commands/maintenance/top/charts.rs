@@ -1,0 +1,177 @@
+//! Draws the history: a chart for each member and metric. All members share the scale of a metric.
+
+use std::time::Duration;
+
+use ratatui::Frame;
+use ratatui::layout::{Constraint, Layout, Rect};
+use ratatui::style::{Color, Modifier};
+use ratatui::text::{Line, Span};
+use ratatui::widgets::{RenderDirection, Sparkline};
+
+use super::history::{History, METRICS, Metric};
+use super::output::MemberLoad;
+use crate::commands::shared::wrap::without_middle;
+use crate::output::go_duration;
+
+/// The columns before each chart.
+const SPACE: u16 = 2;
+const MIN_WIDTH: u16 = 14;
+const MAX_NAME: u16 = 20;
+/// The columns of the current value beside a chart of one line.
+const VALUE: u16 = 6;
+/// The headings above a band of charts, and the times below.
+const FRAME: u16 = 2;
+/// The number of heights that a character can show.
+const EIGHTHS: f64 = 8.0;
+
+/// The metrics stand side by side, in one band or in two. A band has a row for each member.
+pub(super) struct Charts<'a> {
+    members: &'a [&'a MemberLoad],
+    bands: u16,
+    per_band: u16,
+    name_width: u16,
+    /// The size of a chart with its current value.
+    width: u16,
+    height: u16,
+}
+
+impl<'a> Charts<'a> {
+    /// The largest charts within this size; none if not every member fits.
+    pub(super) fn fitting(members: &'a [&'a MemberLoad], width: u16, height: u16) -> Option<Self> {
+        let count = u16::try_from(members.len()).ok()?;
+        let names = members.iter().map(|it| Span::raw(it.label()).width());
+        let name_width = u16::try_from(names.max()?).unwrap_or(u16::MAX);
+        let name_width = name_width.min(MAX_NAME).min(width / 6);
+        // A single member would get narrow towers in one band.
+        let mut bands = if count == 1 { [2, 1] } else { [1, 2] }.into_iter();
+        bands.find_map(|bands| {
+            let per_band = METRICS.len() as u16 / bands;
+            let charts = Self {
+                members,
+                bands,
+                per_band,
+                name_width,
+                width: ((width - name_width) / per_band).checked_sub(SPACE)?,
+                height: (height / bands).checked_sub(FRAME)? / count,
+            };
+            (charts.width >= MIN_WIDTH && charts.height > 0).then_some(charts)
+        })
+    }
+
+    pub(super) fn lines(&self) -> u16 {
+        self.bands * (FRAME + self.height * self.members.len() as u16)
+    }
+
+    pub(super) fn draw(
+        &self,
+        frame: &mut Frame<'_>,
+        area: Rect,
+        history: &History,
+        has_colors: bool,
+    ) {
+        let mut metrics = METRICS.iter().enumerate();
+        let bands = Layout::vertical((0..self.bands).map(|_| Constraint::Fill(1)));
+        let widths = (0..self.per_band).map(|_| self.width);
+        let columns = Layout::horizontal([self.name_width].into_iter().chain(widths));
+        let columns = columns.spacing(SPACE);
+        for band in bands.split(area).iter() {
+            let columns = columns.split(*band);
+            let Some((names, columns)) = columns.split_first() else {
+                return;
+            };
+            for (member, row) in self.members.iter().zip(self.rows(*names)) {
+                let name = without_middle(&member.label(), self.name_width.into());
+                frame.render_widget(Line::from(name), row);
+            }
+            for (column, (number, metric)) in columns.iter().zip(&mut metrics) {
+                let members = self.members.iter();
+                let bars = members.map(|it| history.bars(&it.id, number, self.bars()));
+                let color = if has_colors {
+                    metric.color
+                } else {
+                    Color::Reset
+                };
+                self.draw_metric(frame, *column, metric, &Vec::from_iter(bars), color);
+                self.draw_times(frame, *column, history.bar_time(self.bars()));
+            }
+        }
+    }
+
+    /// The number of bars in a chart.
+    fn bars(&self) -> u16 {
+        self.width - if self.height == 1 { VALUE } else { 0 }
+    }
+
+    /// The areas of the members, below the heading.
+    fn rows(&self, column: Rect) -> impl Iterator<Item = Rect> {
+        let height = self.height;
+        let starts = (column.y + 1..column.bottom()).step_by(height.into());
+        starts.map(move |y| {
+            Rect {
+                y,
+                height,
+                ..column
+            }
+            .intersection(column)
+        })
+    }
+
+    fn draw_metric(
+        &self,
+        frame: &mut Frame<'_>,
+        column: Rect,
+        metric: &Metric,
+        bars: &[Vec<Option<f64>>],
+        color: Color,
+    ) {
+        let values = bars.iter().flatten().flatten().copied();
+        let scale = round_up(values.fold(metric.min_scale, f64::max));
+        let heading = Line::from(vec![
+            Span::styled(metric.heading, Modifier::BOLD),
+            Span::styled(format!(" 0–{}", (metric.format)(scale)), Modifier::DIM),
+        ]);
+        frame.render_widget(heading, column);
+        for ((member, bars), row) in self.members.iter().zip(bars).zip(self.rows(column)) {
+            let current = (metric.value)(member).map_or_else(|| "-".to_owned(), metric.format);
+            frame.render_widget(Line::from(current).right_aligned(), row);
+            // The value is above a chart with more lines, and separates the members.
+            let chart = Rect {
+                y: row.y + u16::from(self.height > 1),
+                width: self.bars(),
+                ..row
+            };
+            let chart = chart.intersection(row);
+            let steps = f64::from(chart.height) * EIGHTHS;
+            // Zero has the lowest bar, so that only a missing value is a gap.
+            let height = |value: f64| ((value / scale * steps).round() as u64).max(1);
+            let bars = Sparkline::default()
+                .data(bars.iter().map(|bar| bar.map(height)))
+                .max(steps as u64)
+                .direction(RenderDirection::RightToLeft)
+                .style(color);
+            frame.render_widget(bars, chart);
+        }
+    }
+
+    fn draw_times(&self, frame: &mut Frame<'_>, column: Rect, bar_time: Duration) {
+        let Some(mut area) = column.rows().next_back() else {
+            return;
+        };
+        area.width = area.width.min(self.bars());
+        let seconds = bar_time.saturating_mul(self.bars().into()).as_secs();
+        let start = format!("-{} ", go_duration(Duration::from_secs(seconds)));
+        let width = usize::from(area.width);
+        let line = match width.checked_sub(start.len() + " now".len()) {
+            Some(rest) => format!("{start}{} now", "─".repeat(rest)),
+            None => start,
+        };
+        frame.render_widget(Line::styled(line, Modifier::DIM), area);
+    }
+}
+
+/// The next one of 1, 2, 5, 10, 20 and so on, so that the scale seldom changes.
+fn round_up(value: f64) -> f64 {
+    let power = 10_f64.powf(value.log10().floor());
+    let mut steps = [1.0, 2.0, 5.0].into_iter().map(|step| step * power);
+    steps.find(|step| *step >= value).unwrap_or(10.0 * power)
+}

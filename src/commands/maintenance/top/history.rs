@@ -1,0 +1,127 @@
+//! The recent values of each member, for the charts.
+
+use std::collections::{HashMap, VecDeque};
+use std::time::Duration;
+
+use ratatui::style::Color;
+
+use super::output::{MemberLoad, latency, rate, size};
+
+/// The charts grow until they show this time, or more with long intervals.
+const PERIOD: Duration = Duration::from_secs(5 * 60);
+/// Enough for the period at the shortest interval.
+const MAX_POINTS: usize = 3_000;
+/// Members that do not respond prolong an interval. After a longer delay, as after Ctrl-Z, the time between is a gap.
+const MAX_DELAY: Duration = Duration::from_secs(5);
+
+pub(super) struct Metric {
+    pub(super) heading: &'static str,
+    pub(super) value: fn(&MemberLoad) -> Option<f64>,
+    pub(super) format: fn(f64) -> String,
+    /// The smallest upper end of the scale.
+    pub(super) min_scale: f64,
+    pub(super) color: Color,
+}
+
+pub(super) const METRICS: [Metric; 4] = [
+    Metric {
+        heading: "WRITES/S",
+        value: |member| member.writes_per_second,
+        format: rate,
+        min_scale: 10.0,
+        color: Color::Green,
+    },
+    Metric {
+        heading: "READ",
+        value: |member| member.read_seconds,
+        format: latency,
+        min_scale: 0.001,
+        color: Color::Cyan,
+    },
+    Metric {
+        heading: "FSYNC",
+        value: |member| member.wal_fsync_p99_seconds,
+        format: latency,
+        min_scale: 0.001,
+        color: Color::Magenta,
+    },
+    Metric {
+        heading: "DB",
+        value: |member| member.db_size.map(|bytes| bytes as f64),
+        format: size,
+        min_scale: 1_000.0,
+        color: Color::Blue,
+    },
+];
+
+/// All times count from the start of the command.
+#[derive(Clone, Default)]
+pub(super) struct History {
+    /// By member ID, the oldest point first.
+    members: HashMap<String, VecDeque<Point>>,
+    now: Duration,
+    interval: Duration,
+}
+
+/// The values of an interval, in the order of the metrics.
+#[derive(Clone, Copy)]
+struct Point {
+    start: Duration,
+    end: Duration,
+    values: [Option<f64>; METRICS.len()],
+}
+
+impl History {
+    /// Adds an interval that ends `now`, and forgets removed members.
+    pub(super) fn add(&mut self, members: &[MemberLoad], now: Duration, interval: Duration) {
+        let is_late = now > (self.now + MAX_DELAY).saturating_add(interval.saturating_mul(2));
+        let start = if is_late { now } else { self.now };
+        (self.now, self.interval) = (now, interval);
+        let is_listed = |id: &String| members.iter().any(|member| member.id == *id);
+        self.members.retain(|id, _| is_listed(id));
+        for member in members {
+            let points = self.members.entry(member.id.clone()).or_default();
+            if points.len() == MAX_POINTS {
+                points.pop_front();
+            }
+            points.push_back(Point {
+                start,
+                end: now,
+                values: METRICS.map(|metric| (metric.value)(member)),
+            });
+        }
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.members.is_empty()
+    }
+
+    /// The time of one bar in a chart of this width: a whole number of intervals.
+    pub(super) fn bar_time(&self, bars: u16) -> Duration {
+        let shortest = self.interval.as_millis() * u128::from(bars);
+        let intervals = self.now.min(PERIOD).as_millis().div_ceil(shortest.max(1));
+        let intervals = u32::try_from(intervals).unwrap_or(u32::MAX);
+        self.interval.saturating_mul(intervals.max(1))
+    }
+
+    /// The highest value in the time of each bar, the newest one first; none without a value.
+    pub(super) fn bars(&self, member: &str, metric: usize, bars: u16) -> Vec<Option<f64>> {
+        let bar_time = self.bar_time(bars).as_millis().max(1);
+        // Bars begin at fixed times, so that they keep their heights while they move.
+        let age = |time: Duration| {
+            let age = self.now.as_millis() / bar_time - time.as_millis() / bar_time;
+            usize::try_from(age).unwrap_or(usize::MAX)
+        };
+        let mut bars: Vec<Option<f64>> = vec![None; bars.into()];
+        for point in self.members.get(member).into_iter().flatten() {
+            let Some(value) = point.values.get(metric).copied().flatten() else {
+                continue;
+            };
+            let (first, end) = (age(point.end), age(point.start));
+            for bar in bars.iter_mut().skip(first).take((end - first).max(1)) {
+                *bar = Some(bar.map_or(value, |highest| highest.max(value)));
+            }
+        }
+        bars
+    }
+}

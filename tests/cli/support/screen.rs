@@ -87,11 +87,17 @@ impl Screen {
 
     pub(crate) fn resize(&mut self, rows: u16, columns: u16) {
         self.content.screen_mut().set_size(rows, columns);
-        self.resize_terminal(rows, columns);
+        self.set_size(rows, columns);
     }
 
-    /// Changes the size only for the program, since the parser fails with the smallest sizes.
-    pub(crate) fn resize_terminal(&self, rows: u16, columns: u16) {
+    /// Changes the size only for the program, since the parser fails with the smallest sizes. Waits until the program
+    /// clears the screen: crossterm can overlook keys that arrive together with a new size.
+    pub(crate) fn resize_terminal(&mut self, rows: u16, columns: u16) {
+        self.set_size(rows, columns);
+        self.terminal.wait_for("\x1b[2J");
+    }
+
+    fn set_size(&self, rows: u16, columns: u16) {
         let size = Winsize {
             ws_row: rows,
             ws_col: columns,

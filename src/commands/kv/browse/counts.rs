@@ -75,3 +75,25 @@ impl Counts {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn change_counts_once_whether_it_arrives_before_or_after_the_response() {
+        let mut counts = Counts::default();
+        assert_eq!(counts.take_missing(&[b"a/", b"b/"]).len(), 2);
+        counts.add(b"a/1", 4, 1);
+        counts.add(b"a/2", 6, 1);
+        assert_eq!(counts.get(b"a/"), None);
+        for (prefix, revision) in [("a/", 5), ("b/", 7)] {
+            counts.set(prefix.into(), Some(Counted { keys: 10, revision }));
+        }
+        counts.add(b"b/1", 7, -1);
+        counts.add(b"b/2", 8, -1);
+        assert_eq!((counts.get(b"a/"), counts.get(b"b/")), (Some(11), Some(9)));
+        assert!(counts.take_missing(&[b"a/"]).is_empty());
+        assert_eq!(counts.get(b"b/"), None);
+    }
+}

@@ -35,9 +35,8 @@ Change, after a question
   m  d              rename, delete the key or all keys with the prefix
   Enter             in the history: revert to the selected value
   u                 undo your last change
-Other
-  r  reload    q  quit    ?  this help
-  ●  changed in the last 5 seconds    200+  more keys are not searched yet";
+Other               r  reload    q  quit    ?  this help
+Signs               ●  changed within 5 seconds    200+  not all keys searched";
 
 /// The first line.
 pub(super) struct Heading {

@@ -46,3 +46,18 @@ impl Marks {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_newest_marks_are_kept() {
+        let mut marks = Marks::default();
+        for number in 0..30_000 {
+            marks.add(number.to_string().as_bytes());
+            assert!(marks.keys.len() <= MAX_MARKS);
+        }
+        assert!(marks.keys.contains_key(b"26000".as_slice()));
+    }
+}

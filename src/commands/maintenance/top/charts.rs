@@ -15,7 +15,8 @@ use crate::output::go_duration;
 
 /// The columns before each chart.
 const SPACE: u16 = 2;
-const MIN_WIDTH: u16 = 14;
+/// The longest heading: a part of its scale would be a wrong number.
+const MIN_WIDTH: u16 = 15;
 const MAX_NAME: u16 = 20;
 /// The columns of the current value beside a chart of one line.
 const VALUE: u16 = 6;
@@ -41,7 +42,7 @@ impl<'a> Charts<'a> {
         let count = u16::try_from(members.len()).ok()?;
         let names = members.iter().map(|it| Span::raw(it.label()).width());
         let name_width = u16::try_from(names.max()?).unwrap_or(u16::MAX);
-        let name_width = name_width.min(MAX_NAME).min(width / 6);
+        let name_width = name_width.min(MAX_NAME).min(width / 7);
         // A single member would get narrow towers in one band.
         let mut bands = if count == 1 { [2, 1] } else { [1, 2] }.into_iter();
         bands.find_map(|bands| {

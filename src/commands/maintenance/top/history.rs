@@ -125,3 +125,44 @@ impl History {
         bars
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SECOND: Duration = Duration::from_secs(1);
+
+    fn add(history: &mut History, second: u32, writes_per_second: Option<f64>) {
+        let member = MemberLoad {
+            writes_per_second,
+            ..MemberLoad::default()
+        };
+        history.add(&[member], SECOND * second, SECOND);
+    }
+
+    #[test]
+    fn missing_values_and_stops_are_gaps_but_slow_intervals_are_not() {
+        let mut history = History::default();
+        for (second, value) in [(1, Some(0.0)), (2, None), (4, Some(7.0)), (14, Some(1.0))] {
+            add(&mut history, second, value);
+        }
+        let bars = history.bars("", 0, 15);
+        assert_eq!(bars[0], Some(1.0));
+        assert_eq!(bars[1..10], [None; 9]);
+        assert_eq!(bars[10..], [Some(7.0), Some(7.0), None, Some(0.0), None]);
+    }
+
+    #[test]
+    fn history_is_bounded_and_keeps_peaks() {
+        let mut history = History::default();
+        for second in 1..=5_000 {
+            let value = if second == 4_993 { 9.0 } else { 1.0 };
+            add(&mut history, second, Some(value));
+        }
+        assert_eq!(history.members[""].len(), MAX_POINTS);
+        assert_eq!(history.bar_time(30) * 30, PERIOD);
+        assert_eq!(history.bars("", 0, 30)[..3], [1.0, 9.0, 1.0].map(Some));
+        history.add(&[], SECOND * 5_001, SECOND);
+        assert!(history.is_empty());
+    }
+}

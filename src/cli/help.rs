@@ -8,7 +8,6 @@ use clap::{Arg, ArgAction, Command};
 use super::flag_groups::{common, grouped};
 use super::grammar::{grammar_for, root, whole};
 use super::groups::{GROUPS, Origin};
-use super::own_flags::is_own;
 use super::placement::subcommand;
 use crate::base::mode::Mode;
 use crate::commands::local::help::topics;
@@ -45,22 +44,6 @@ More:
 const WIDTH: usize = 80;
 /// `-h` has as many examples as fit into these lines, and at least one.
 const HEIGHT: usize = 22;
-/// Our words in the help that both programs share, and the words that the drop-in keeps.
-const WORDS_OF_DROP_IN: &[(&str, &str)] = &[
-    ("and salvage snapshots", "and salvage backups"),
-    ("a snapshot of the database", "a backup of the database"),
-    ("keys from a snapshot instead", "keys from a backup instead"),
-];
-/// Details of the options of all commands that the drop-in's help does not have.
-#[rustfmt::skip]
-const DETAILS: &[(&str, &str)] = &[
-    ("discovery-srv", "On Windows, the DNS server must be given, too."),
-    ("cacert", "It can also be a server's self-signed certificate. Without the flag, SSL_CERT_FILE and SSL_CERT_DIR apply."),
-    ("cert", "Intermediate certificates follow it in the file."),
-    ("key", "PKCS#1, PKCS#8 or SEC1; RSA with 2048, 3072 or 4096 bits, P-256, P-384, P-521 or Ed25519."),
-    ("tls-server-name", "For a Unix socket, the default is the file name up to a colon."),
-    ("output", "auto is a table for lists on a terminal, and otherwise plain. Streams have no table. `health` also has metrics, and `kube get` has name."),
-];
 /// Where the explanations of options begin.
 const COLUMN: usize = 28;
 /// The minimum width of the names in a list of commands.
@@ -102,7 +85,7 @@ pub(super) fn help_for(line: &[OsString], mode: Mode, color: bool) -> String {
         Mode::Native if !is_long => first_screen(),
         _ => overview(mode, is_long),
     });
-    shown(&text, mode, color)
+    shown(&text, color)
 }
 
 /// The help of the command that the words name; words after its name are ignored. None if there is no such command.
@@ -110,8 +93,8 @@ pub fn help_of(words: &[String], mode: Mode, color: bool) -> Option<String> {
     let words = words.iter().map(OsString::from);
     let line: Vec<_> = [mode.program().into()].into_iter().chain(words).collect();
     match line.len() {
-        1 => Some(shown(&overview(mode, false), mode, color)),
-        _ => help_of_command(&line, mode, true).map(|text| shown(&text, mode, color)),
+        1 => Some(shown(&overview(mode, false), color)),
+        _ => help_of_command(&line, mode, true).map(|text| shown(&text, color)),
     }
 }
 
@@ -159,14 +142,7 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
     let own = command.get_arguments().filter(|it| !is_of_program(it));
     let mut own = Vec::from_iter(own.filter(|it| it.get_id() != "help").cloned());
     if mode.is_drop_in() {
-        let brief = |it: Arg| {
-            if is_own(&path, &it) {
-                it.long_help(None::<&str>)
-            } else {
-                it
-            }
-        };
-        let own = own.into_iter().filter(|it| !it.is_global_set()).map(brief);
+        let own = own.into_iter().filter(|it| !it.is_global_set());
         text += &arguments(own.chain([help_flag()]), styles);
     } else {
         own.sort_by_key(|it| !it.is_positional());
@@ -392,32 +368,19 @@ pub fn options_of_all(mode: Mode, color: bool) -> String {
         .args(
             root(mode)
                 .get_arguments()
-                .filter(|option| option.is_global_set())
-                .map(|option| with_details(option.clone(), mode)),
+                .filter(|option| option.is_global_set()),
         )
         .disable_help_flag(true)
         .term_width(WIDTH)
         .help_template("Every command takes these options.\n\n{all-args}")
         .render_long_help();
-    shown(&text, mode, color)
+    shown(&text, color)
 }
 
-fn with_details(option: Arg, mode: Mode) -> Arg {
-    let mut rows = DETAILS.iter().filter(|_| mode.is_native());
-    let Some((_, details)) = rows.find(|(name, _)| option.get_long() == Some(*name)) else {
-        return option;
-    };
-    let text = option.get_long_help().map(ToString::to_string);
-    let text = text.unwrap_or_default();
-    option.long_help(text.replacen('\n', &format!("\n{details}\n"), 1))
-}
-
-fn shown(text: &StyledStr, mode: Mode, color: bool) -> String {
-    let text = if color {
+fn shown(text: &StyledStr, color: bool) -> String {
+    if color {
         text.ansi().to_string()
     } else {
         text.to_string()
-    };
-    let words = WORDS_OF_DROP_IN.iter().filter(|_| mode.is_drop_in());
-    words.fold(text, |text, (ours, theirs)| text.replace(ours, theirs))
+    }
 }

@@ -23,7 +23,7 @@ pub(super) fn has_own_flag(root: &Command, line: &ArgMatches) -> bool {
     flags.any(|flag| is_own(&path, flag) && is_given(flag, matches))
 }
 
-pub(super) fn is_own(path: &str, flag: &Arg) -> bool {
+fn is_own(path: &str, flag: &Arg) -> bool {
     let Some(name) = flag.get_long().filter(|_| !flag.is_global_set()) else {
         return false;
     };

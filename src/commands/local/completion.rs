@@ -13,7 +13,10 @@ const EXAMPLES: &str = "\
 Examples:
   source <(etcdtool completion bash)
   etcdtool completion zsh > \"${fpath[1]}/_etcdtool\"
-  etcdtool completion fish > ~/.config/fish/completions/etcdtool.fish";
+  etcdtool completion fish > ~/.config/fish/completions/etcdtool.fish
+  etcdtool completion powershell | Out-String | Invoke-Expression
+
+In zsh, the script can also be sourced after compinit. In elvish, use `eval (etcdtool completion elvish | slurp)`. Nushell gets a module for `use`, which completes only commands, flags and fixed values.";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Shell {

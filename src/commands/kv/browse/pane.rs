@@ -10,7 +10,7 @@ use super::filter::Filter;
 use super::search::{Search, highlighted};
 use crate::client::lease::hex_id;
 use crate::commands::shared::wrap::{wrap_hanging, wrap_words};
-use crate::output::go_duration;
+use crate::output::human_duration;
 
 /// The rest of an indented line is indented by this many further columns.
 const HANGING: usize = 2;
@@ -91,9 +91,12 @@ impl Pane {
     pub(super) fn heading(&self) -> Vec<String> {
         let mut lines = wrap_words(&self.content.summary, self.width);
         if self.content.lease != 0 {
-            let left = self
-                .time_to_live
-                .map(|left| format!(", expires in {}", go_duration(left)));
+            let left = self.time_to_live.map(|left| {
+                format!(
+                    ", expires in {}",
+                    human_duration(left.as_secs().cast_signed())
+                )
+            });
             let lease = format!(
                 "lease {}{}",
                 hex_id(self.content.lease),

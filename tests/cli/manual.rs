@@ -117,7 +117,7 @@ fn session(block: &str) -> Vec<Step> {
 }
 
 /// Removes a line from a terminal, such as a progress bar.
-const ERASED: &str = "\u{1b}[2K";
+pub(crate) const ERASED: &str = "\u{1b}[2K";
 
 /// Replaces IDs, ports, times and sizes, which differ between runs, and the widths of columns, which depend on them.
 fn normal(text: &str) -> Vec<String> {

@@ -2,10 +2,11 @@
 
 use std::path::Path;
 
-use crate::support::{Members, Program, newest, words};
+use crate::manual::ERASED;
+use crate::support::{Members, Program, Terminal, newest, words};
 
 /// The deletion in the page, and the entry before it.
-const DELETION: &str = " delete app/";
+const DELETION: &str = ": delete app/";
 const BEFORE_DELETION: &str = "4710";
 
 /// A cluster after the deletion of `app/` and a later write.
@@ -38,17 +39,20 @@ fn blocks(heading: &str) -> Vec<&'static str> {
     section.split("```").skip(1).step_by(2).collect()
 }
 
-/// Runs a command of the page in a shell; returns stdout and stderr.
+/// Runs a command of the page on a terminal, and returns what that shows.
 fn shell(members: &Members, command: &str) -> String {
     let program = Path::new(env!("CARGO_BIN_EXE_etcdtool"));
     let folders =
         [program, &newest().program("etcd")].map(|it| it.parent().unwrap().display().to_string());
     let path = format!("{}:{}", folders.join(":"), std::env::var("PATH").unwrap());
-    let script = format!("{} 2>&1", command.replace("/var/lib/etcd", "m1"));
+    let script = command.replace("/var/lib/etcd", "m1");
     let shell = Program::new("sh", ["-c", &script]).env("PATH", path);
     let shell = shell.env("ETCDTOOL_ENDPOINTS", &members.client_urls[0]);
-    let finished = shell.in_folder(members.folder()).run().expect(0);
-    finished.stdout_text().to_owned()
+    let shell = shell.in_folder(members.folder()).env("NO_COLOR", "1");
+    let (shown, code) = Terminal::start(shell).end();
+    assert_eq!(code, 0, "{shown}");
+    let lines = shown.lines().filter_map(|line| line.rsplit(ERASED).next());
+    Vec::from_iter(lines).join("\n")
 }
 
 /// Runs a block. A `console` block must print what it shows, except for the numbers. Returns the last output.
@@ -77,7 +81,7 @@ fn last_nights_backup_and_the_log_bring_back_the_cluster() {
     };
     let history = carry_out(&members, find);
     let deletion = history.lines().find_map(|line| line.split_once(DELETION));
-    let before = deletion.unwrap().0.parse::<u64>().unwrap() - 1;
+    let before = deletion.unwrap().0.trim_start_matches("entry ").parse::<u64>().unwrap() - 1;
     carry_out(
         &members,
         &replay.replace(BEFORE_DELETION, &before.to_string()),

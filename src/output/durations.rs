@@ -29,6 +29,8 @@ pub(crate) fn with_human_durations(sentence: &str) -> String {
         let nanos = duration::parse(text).ok();
         let nanos = nanos.filter(|nanos| duration::format(*nanos) == text);
         match nanos.map(|nanos| nanos / 1_000_000_000) {
+            // Whole minutes are usually a limit that the user has typed, which must not be rounded to hours.
+            Some(seconds @ 86_400..) if seconds % 60 == 0 && seconds % 3600 != 0 => word.to_owned(),
             Some(seconds @ 60..) => word.replacen(text, &human_duration(seconds), 1),
             _ => word.to_owned(),
         }
@@ -54,8 +56,8 @@ mod tests {
             assert_eq!(human_duration(seconds), text);
         }
         assert_eq!(
-            with_human_durations("2h29m58s, 1.5s, 90m, `a 1m0s b` or '1m0s'"),
-            "2h 30m, 1.5s, 90m, `a 1m0s b` or '1m0s'"
+            with_human_durations("2h29m58s, 1.5s, 90m, 47h40m0s, `a 1m0s b` or '1m0s'"),
+            "2h 30m, 1.5s, 90m, 47h40m0s, `a 1m0s b` or '1m0s'"
         );
     }
 }

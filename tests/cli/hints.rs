@@ -67,9 +67,11 @@ fn wrong_flags_and_subcommands_lead_on() {
         ("snapshot diff a b", "`etcdtool diff`"),
         ("backup /var/backups", "are: create, follow, list"),
         // The table.
-        ("snapshot restore a.db --prefix app/", "`etcdtool undelete --prefix --from`"),
+        ("snapshot restore a.db --prefix app/", "--from FILE, `etcdtool undelete` brings"),
         ("user add app --prefix app/", "--readwrite"),
         ("lock a --timeout 5s", "--wait"),
+        ("backup create b --every 1h", "`etcdtool help schedule`"),
+        ("space --dry-run", "`etcdtool space reclaim --dry-run`"),
         ("lock a curl -k", "write -- before a command"),
         ("get k -w", "`etcdtool watch`"),
         ("get a b c", "--each"),
@@ -93,6 +95,8 @@ fn hints_for_wrong_lines_change_no_more_than_was_typed() {
         ("backup list dir --keep-last 1", "prune"),
         ("member list --force", "remove"),
         ("alarm delete", "user"),
+        ("member remove m1 -f", "--force"),
+        ("del events/ --until 2026", "RANGE_END"),
         ("compaction 5 6", "did you mean"),
     ] {
         let (_, hint) = refusal(line);

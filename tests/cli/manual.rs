@@ -53,11 +53,13 @@ pub(crate) fn run_examples(cluster: &Cluster, text: &str) {
 
 fn run_steps(steps: &[Step], shell: impl FnOnce(&str) -> Program) {
     assert!(!steps.is_empty(), "there is no example");
-    let script: String = steps.iter().map(|step| marked(&step.command)).collect();
+    let commands = steps.iter().map(|step| step.command.as_str());
+    let script = String::from_iter(commands.chain(["true"]).map(marked));
     let program = shell(&script).with_columns(COLUMNS).env("NO_COLOR", "1");
     let (printed, _) = Terminal::start(program).end();
+    // What follows the last mark is no output of a step.
     let outputs: Vec<_> = printed.split(MARK).skip(1).collect();
-    assert_eq!(outputs.len(), steps.len(), "an example ended its shell");
+    assert_eq!(outputs.len(), steps.len() + 1, "an example ended its shell");
     let wrong = steps.iter().zip(outputs);
     let wrong = wrong.filter(|(step, output)| normal(output) != normal(&step.printed));
     let wrong = wrong.map(|(step, output)| format!("$ {}\n{output}", step.command));

@@ -261,3 +261,25 @@ fn backups_have_an_age_on_a_terminal() {
         "{piped}"
     );
 }
+
+#[test]
+fn declined_edit_names_the_file_with_the_text() {
+    let server = SERVERS.newest();
+    put(server, "declined", "old");
+    let folder = tempfile::tempdir().unwrap();
+    let edit = tool(server, words("edit declined")).env("EDITOR", "sed -i s/old/new/");
+    let mut terminal = start(edit.env("TMPDIR", folder.path()), 200);
+    terminal.wait_for("[y/N] ");
+    terminal.type_line("n");
+    let (rest, _) = terminal.end();
+    assert!(rest.contains("hint: your text is in "), "{rest}");
+}
+
+#[test]
+fn restored_secret_of_any_api_server_shows_only_its_size() {
+    let server = SERVERS.newest();
+    put(server, "/k3s/secrets/shop/db", "hunter2");
+    run(server, "del /k3s/secrets/shop/db").expect(0);
+    let line = "undelete /k3s/secrets/shop/db";
+    result(server, line, "  /k3s/secrets/shop/db (7 B)\n");
+}

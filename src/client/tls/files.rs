@@ -24,7 +24,7 @@ pub(super) fn read(file: &Path, is_pem_only: bool) -> Result<Vec<u8>> {
     let bytes = if is_pem_only { bytes } else { decoded(bytes) };
     if memmem::find(bytes.get(..10).unwrap_or_default(), PKCS12).is_some() {
         let name = quoted(file);
-        let hint = format!("convert it to PEM: openssl pkcs12 -in {name} -out NEWFILE");
+        let hint = format!("convert it to PEM: `openssl pkcs12 -in {name} -out NEWFILE`");
         return Err(unreadable(file, "it is a PKCS#12 file").hint(hint));
     }
     if is_pem_only && memmem::find(&bytes, b"-----BEGIN ").is_none() {

@@ -86,7 +86,7 @@ fn decrypt(
 fn unsupported_encryption(file: &Path) -> Error {
     let name = files::quoted(file);
     unreadable(file, "the encryption of the key is not supported").hint(format!(
-        "convert it, with the same passphrase: openssl pkcs8 -topk8 -in {name} -out NEWFILE"
+        "convert it, with the same passphrase: `openssl pkcs8 -topk8 -in {name} -out NEWFILE`"
     ))
 }
 

@@ -105,7 +105,7 @@ enum Form<'a> {
         has_begun: bool,
     },
     Single(&'a mut Printer),
-    List(ShowList<'a, KubeGetOutput>, &'static KubeGetOutput),
+    List(Box<ShowList<'a, KubeGetOutput>>, &'static KubeGetOutput),
 }
 
 static OBJECTS: KubeGetOutput = KubeGetOutput::new(false);
@@ -158,7 +158,7 @@ impl<'a> ShowObjects<'a> {
             (printer.list()?, &OBJECTS)
         };
         show.begin(output)?;
-        Ok(Self(Form::List(show, output)))
+        Ok(Self(Form::List(Box::new(show), output)))
     }
 
     /// Whether each object is written with its content.

@@ -57,7 +57,16 @@ pub async fn run(args: &PlaygroundArgs, cx: &Context, printer: &mut Printer) -> 
         }
         run_until_signal(&mut cluster, &mut signals, cx, printer).await
     } else {
+        // A shell looks the same inside and outside of the playground.
+        let note = |text: &str| {
+            if cx.reporter().is_for_people() {
+                cx.reporter().status(&format!("playground: {text}"));
+            }
+        };
+        let endpoints = cluster.endpoints().join(", ");
+        note(&format!("the cluster runs at {endpoints}"));
         let ran = playground::run_command(&cluster, &args.command, &mut signals).await;
+        note("stopping the cluster");
         ran.map(Outcome::exit_code).map_err(explain)
     };
     cluster.stop().await.map_err(explain)?;

@@ -1,5 +1,6 @@
 //! Fits text into the width of a terminal.
 
+use ratatui::style::Style;
 use ratatui::text::{Line, Span};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
@@ -16,15 +17,16 @@ pub(crate) fn wrap_hanging(line: &Line<'_>, width: usize, indent: usize) -> Vec<
     let (mut spans, mut used) = (Vec::new(), 0);
     for span in &line.spans {
         let mut text = String::new();
-        for c in span.content.chars() {
-            let needed = c.width().unwrap_or(0);
+        // The width of an emoji is not the sum of the widths of its characters.
+        for grapheme in span.styled_graphemes(Style::new()) {
+            let needed = grapheme.symbol.width();
             if used + needed > width && used > 0 {
                 spans.push(Span::styled(std::mem::take(&mut text), span.style));
                 lines.push(Line::from(std::mem::take(&mut spans)));
                 used = indent;
             }
             used += needed;
-            text.push(c);
+            text.push_str(grapheme.symbol);
         }
         spans.push(Span::styled(text, span.style));
     }
@@ -65,6 +67,7 @@ mod tests {
     #[test]
     fn text_fits_into_the_width() {
         assert_eq!(wrap_words("a b cdefgh i", 4), ["a b", "cdef", "gh", "i"]);
+        assert_eq!(wrap_words("❤️❤️abc", 4), ["❤️❤️", "abc"]);
         assert_eq!(without_middle("abcdefgh", 5), "ab…gh");
         assert_eq!(without_middle("界界界界", 5), "界…界");
     }

@@ -67,9 +67,9 @@ pub fn open_text<'r>(
 fn refuse_other_compression(start: &[u8]) -> Result<(), RecordError> {
     let (kind, hint) = match start {
         [b'B', b'Z', b'h', _, b'1', b'A', b'Y', b'&', b'S', b'Y', ..] => {
-            ("a bzip2 file", "bzip2 -dc FILE | etcdtool import -")
+            ("a bzip2 file", "`bzip2 -dc FILE | etcdtool import -`")
         }
-        [0x04, 0x22, 0x4d, 0x18, ..] => ("an lz4 file", "lz4 -dc FILE | etcdtool import -"),
+        [0x04, 0x22, 0x4d, 0x18, ..] => ("an lz4 file", "`lz4 -dc FILE | etcdtool import -`"),
         [b'P', b'K', 3, 4, ..] => {
             let name = start.get(ZIPPED_NAME..).unwrap_or_default();
             if WORKBOOK.iter().any(|known| name.starts_with(known)) {

@@ -85,6 +85,9 @@ pub fn report(error: &Error, style: Style, reporter: &Reporter) {
         reporter.verbatim(&without_url_secrets(&json));
     } else if error.is_declined() && reporter.is_for_people() {
         reporter.line("cancelled, nothing was changed");
+        if let Some(advice) = error.hint_text() {
+            reporter.line(&without_url_secrets(&format!("hint: {advice}")));
+        }
     } else {
         reporter.text(&text(error, style.color, reporter));
     }

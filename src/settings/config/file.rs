@@ -97,7 +97,7 @@ pub(super) fn text_of(path: &Path) -> Result<Option<String>> {
                 let hint = if cfg!(windows) {
                     "name another file by --config".to_owned()
                 } else {
-                    format!("chmod u+r {shown}, or name another file by --config")
+                    format!("run `chmod u+r {shown}`, or name another file by --config")
                 };
                 return Err(unreadable("permission denied").hint(hint));
             }
@@ -145,7 +145,7 @@ fn check_owner(path: &Path, file: &File) -> Result<()> {
     if metadata.mode() & 0o022 != 0 {
         let reason =
             "other users can change it, and could redirect your password to another server";
-        return Err(refused(reason).hint(format!("chmod go-w {shown}")));
+        return Err(refused(reason).hint(format!("run `chmod go-w {shown}`")));
     }
     Ok(())
 }

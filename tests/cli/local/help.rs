@@ -207,6 +207,7 @@ fn long_topic_opens_in_the_pager_on_a_terminal() {
     };
     let marking = "sed 's/^/paged: /'";
     assert!(shown("restore", marking).starts_with("paged: Restore a cluster"));
+    assert!(shown("restore", &format!("cat | {marking}")).starts_with("paged: "));
     // A pager can end before it has read the text.
     assert!(shown("restore", "true").is_empty());
     assert!(!shown("rpcs", marking).contains("paged"));

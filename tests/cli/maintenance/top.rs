@@ -230,3 +230,10 @@ fn in_shell(program: Program) -> Program {
     let script = "set -m; \"$@\"; echo \"stopped $?\"; read -r _; fg; echo \"ended $?\"";
     program.started_by(&["bash", "-c", script, "bash"])
 }
+
+#[test]
+fn short_command_timeout_is_accepted() {
+    let ran = run(SERVERS.newest(), "top --count 1 --command-timeout 500ms");
+    // A slow machine can miss the timeout.
+    assert!(matches!(ran.code, 0 | 3), "{ran}");
+}

@@ -81,7 +81,13 @@ fn last_nights_backup_and_the_log_bring_back_the_cluster() {
     };
     let history = carry_out(&members, find);
     let deletion = history.lines().find_map(|line| line.split_once(DELETION));
-    let before = deletion.unwrap().0.trim_start_matches("entry ").parse::<u64>().unwrap() - 1;
+    let before = deletion
+        .unwrap()
+        .0
+        .trim_start_matches("entry ")
+        .parse::<u64>()
+        .unwrap()
+        - 1;
     carry_out(
         &members,
         &replay.replace(BEFORE_DELETION, &before.to_string()),

@@ -98,7 +98,8 @@ fn der_base64_and_byte_order_marks_are_read() {
 fn hints_convert_pkcs12_and_keys_with_other_encryption() {
     let setup = Setup::new("conversions");
     let convert = |hint: &str| {
-        let (_, command) = hint.split_once(": openssl ").unwrap();
+        let (_, command) = hint.split_once(": `openssl ").unwrap();
+        let command = command.trim_end_matches('`');
         setup.openssl(&format!(
             "{command} -passin pass:secret -passout pass:secret"
         ));

@@ -61,7 +61,7 @@ impl Report<'_> {
         if self.plan.objects.iter().any(has_data) && is_output_shared() {
             let file = output_file().unwrap_or_else(|| "FILE".to_owned());
             warn(&format!(
-                "the manifest has secrets, and other users can read it: chmod 600 {file}"
+                "the manifest has secrets, and other users can read it: run `chmod 600 {file}`"
             ));
         }
     }

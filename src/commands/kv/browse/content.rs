@@ -77,7 +77,10 @@ impl Content {
         let is_original = text.is_some() && !syntax.starts_with("Kubernetes");
         let original = std::str::from_utf8(&kv.value).ok();
         Self {
-            is_whole: is_original && text.as_ref().is_some_and(|it| it.len() <= MAX_TEXT),
+            is_whole: text.as_deref() == original
+                && original.is_some_and(|it| {
+                    it.len() <= MAX_TEXT && !it.contains(|c: char| c.is_control() && c != '\n')
+                }),
             copied: original.filter(|_| is_original).map(str::to_owned).or(text),
             revision: kv.mod_revision,
             lease: kv.lease,

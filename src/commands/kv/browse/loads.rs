@@ -336,7 +336,11 @@ impl Loads {
 async fn content(reader: &Reader, subject: &Subject) -> Result<Option<Content>> {
     match subject {
         Subject::Value { key, shows_secrets } => {
-            let Some(kv) = reader.value(key).await? else {
+            // A reload keeps the selected row, whose value may no longer pass the filter.
+            let filter = reader.filter.as_ref();
+            let kv = reader.value(key).await?;
+            let Some(kv) = kv.filter(|kv| filter.is_none_or(|it| it.matches(&kv.key, &kv.value)))
+            else {
                 return Ok(None);
             };
             let shows_secrets = *shows_secrets;

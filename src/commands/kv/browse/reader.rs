@@ -23,7 +23,7 @@ const PREVIEW: i64 = 100;
 /// A filter that is still being typed reads at most this many keys, values and bytes.
 const DRAFT_KEYS: i64 = 10_000;
 const DRAFT_VALUES: i64 = 1_000;
-const DRAFT_BYTES: usize = 16 << 20;
+const DRAFT_BYTES: usize = 2 << 20;
 
 #[derive(Clone)]
 pub(super) struct Reader {
@@ -236,6 +236,10 @@ impl Reader {
             found.count += part.count;
             found.more |= part.more;
             found.kvs.extend(part.kvs);
+        }
+        // The header has the current revision, also in a read of an earlier one.
+        if let Some(header) = found.header.as_mut().filter(|_| self.request.revision > 0) {
+            header.revision = self.request.revision;
         }
         let limit = usize::try_from(limit).unwrap_or(usize::MAX);
         found.more |= found.kvs.len() > limit;

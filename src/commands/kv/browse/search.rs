@@ -63,7 +63,11 @@ impl Search {
     /// `is_whole` is whether the lines have the whole value.
     pub(super) fn summary(&self, is_whole: bool) -> String {
         let (text, count) = (printable(self.text.text.as_bytes()), self.matches.len());
-        let scope = if is_whole { "" } else { " in the shown lines" };
+        let scope = if is_whole {
+            ""
+        } else {
+            " in the formatted text"
+        };
         if count == 0 {
             return format!("'{text}': no match{scope}");
         }

@@ -55,7 +55,10 @@ impl RestoredKeys {
 fn value(kv: &PbKeyValue) -> String {
     let size = readable_size(kv.value.len() as u64);
     let text = str::from_utf8(&kv.value).ok();
-    let text = text.filter(|it| !it.contains('\0') && KeyNames::object(&kv.key).is_none());
+    // The API server can have any prefix.
+    let is_secret = memchr::memmem::find(&kv.key, b"/secrets/").is_some();
+    let is_hidden = is_secret || KeyNames::object(&kv.key).is_some();
+    let text = text.filter(|it| !it.contains('\0') && !is_hidden);
     let Some(text) = text.filter(|it| !it.is_empty()) else {
         return format!("({size})");
     };

@@ -20,7 +20,7 @@ Examples:
   etcdtool help tutorial
   etcdtool help exit-codes
 
-A topic is a page of the manual, or a part of one. If a command has the same name, the topic follows its help. On a terminal, a long topic opens in PAGER, by default less; an empty PAGER turns that off.";
+A topic is a page of the manual, or a part of one. If a command has the same name, the topic follows its help. On a terminal, a long text opens in PAGER, by default less; an empty PAGER turns that off.";
 
 /// The width of a page in a pipe.
 const WIDTH: usize = 100;
@@ -35,7 +35,7 @@ pub struct HelpArgs {
     pub(crate) command: Vec<String>,
 }
 
-/// `help_of` returns the help of a command. The drop-in has no topics.
+/// `help_of` returns the help of a command. The drop-in has no topics and no pager.
 pub async fn run(
     args: &HelpArgs,
     help_of: impl Fn(&[String], bool) -> Option<String>,
@@ -44,8 +44,8 @@ pub async fn run(
 ) -> Result<Outcome> {
     let color = printer.is_colorful();
     let width = printer.columns().unwrap_or(WIDTH);
-    let topic = topics::text(&args.command.join("-")).filter(|_| cx.settings().mode.is_native());
-    let is_topic = topic.is_some();
+    let is_native = cx.settings().mode.is_native();
+    let topic = topics::text(&args.command.join("-")).filter(|_| is_native);
     let topic = topic.map(|topic| markdown::render(&topic, width, color));
     let parts = Vec::from_iter(help_of(&args.command, color).into_iter().chain(topic));
     if parts.is_empty() {
@@ -54,7 +54,7 @@ pub async fn run(
     let text = parts.join("\n");
     let is_long = printer.rows().is_some_and(|it| text.lines().count() >= it);
     // Without a keyboard, nobody could close the pager.
-    let is_paged = is_topic && is_long && cx.has_keyboard();
+    let is_paged = is_native && is_long && cx.has_keyboard();
     if !is_paged || pager::show(&text, cx.environment()).await.is_none() {
         // For its colours.
         printer.allow_controls();
@@ -71,6 +71,6 @@ fn unknown(command: &[String]) -> Error {
     let similar = || nearest(name, topics::names()).map(|topic| format!("did you mean {topic}?"));
     let lists = || "`etcdtool help` lists the commands and topics".to_owned();
     let command = command.join(" ");
-    Error::usage(format!("there is no command '{command}'"))
+    Error::usage(format!("there is no command or topic '{command}'"))
         .hint(advice.or_else(similar).unwrap_or_else(lists))
 }

@@ -1,5 +1,6 @@
 //! Shows a long text in the pager of the user.
 
+use std::ffi::OsString;
 use std::process::Stdio;
 
 use tokio::io::AsyncWriteExt;
@@ -12,7 +13,13 @@ const LESS: &str = "-FX";
 
 /// Waits until the user has closed the pager. Returns `None` if there is no pager, or if it has failed.
 pub(super) async fn show(text: &str, environment: &Environment) -> Option<()> {
-    let command = process::split_command(environment.pager()?.as_ref());
+    let line = environment.pager()?;
+    // As for git and man, the variable can be a command of the shell.
+    let command = if cfg!(unix) && line.contains(['|', '&', ';', '<', '>', '$', '=', '~']) {
+        Vec::from(["sh", "-c", line].map(OsString::from))
+    } else {
+        process::split_command(line.as_ref())
+    };
     let (program, arguments) = command.split_first()?;
     let mut pager = process::command(program, arguments);
     // -R shows the colours.

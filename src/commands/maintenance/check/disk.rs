@@ -133,7 +133,7 @@ impl Output for CheckDiskOutput {
                 limit => out.sentence(&format!("{figure}: {value} (must be {limit})"))?,
             }
         }
-        out.sentence(&self.verdict())
+        out.sentence(self.verdict())
     }
 
     fn table(&self) -> Table {

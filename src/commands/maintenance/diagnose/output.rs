@@ -125,7 +125,8 @@ impl FoundCause {
         for (label, steps) in [("now: ", &self.remedy.now), ("then:", &self.remedy.then)] {
             for (index, step) in steps.iter().enumerate() {
                 let label = if index == 0 { label } else { "     " };
-                if step.is_command {
+                // Wrapping could separate a command within advice from its last flags.
+                if step.is_command || step.text.contains("run etcdtool ") {
                     writeln!(out, "{label} {}", printable(step.text.as_bytes()))?;
                 } else {
                     line(out, label, &step.text)?;

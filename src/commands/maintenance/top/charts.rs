@@ -11,7 +11,7 @@ use ratatui::widgets::{RenderDirection, Sparkline};
 use super::history::{History, METRICS, Metric};
 use super::output::MemberLoad;
 use crate::commands::shared::wrap::without_middle;
-use crate::output::go_duration;
+use crate::output::human_duration;
 
 /// The columns before each chart.
 const SPACE: u16 = 2;
@@ -160,7 +160,7 @@ impl<'a> Charts<'a> {
         };
         area.width = area.width.min(self.bars());
         let seconds = bar_time.saturating_mul(self.bars().into()).as_secs();
-        let start = format!("-{} ", go_duration(Duration::from_secs(seconds)));
+        let start = format!("-{} ", human_duration(seconds.cast_signed()));
         let width = usize::from(area.width);
         let line = match width.checked_sub(start.len() + " now".len()) {
             Some(rest) => format!("{start}{} now", "─".repeat(rest)),

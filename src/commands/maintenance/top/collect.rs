@@ -60,7 +60,9 @@ impl<'c> Collector<'c> {
         } else {
             self.writes.stop();
         }
-        let timeout = (options.interval / 2).clamp(MIN_TIMEOUT, self.cx.command_timeout());
+        let timeout = (options.interval / 2)
+            .max(MIN_TIMEOUT)
+            .min(self.cx.command_timeout());
         let (last, members) = (self.last, &mut self.members);
         let collect = async {
             if let Some(last) = last {

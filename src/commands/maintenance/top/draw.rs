@@ -251,7 +251,7 @@ fn help(styles: Styles) -> Text<'static> {
             Span::styled("Charts     ", HEADING),
             "a bar is the highest value of its time; a gap has no value".into(),
         ]),
-        Line::from("  WRITES/S puts and deletions that the member has applied per second"),
+        Line::from("  WRITES/S applied puts and deletes; the deletion of a prefix counts once"),
         Line::styled("Keys", HEADING),
         Line::from("  space, p pause                       + -     longer or shorter interval"),
         Line::from("  s S      sort by next, previous      c       show or hide the charts"),

@@ -114,7 +114,7 @@ pub struct Writes {
     pub prefixes: Vec<PrefixWrites>,
 }
 
-/// Writes of the keys in one directory: with a common prefix that ends with `/`.
+/// Writes of the keys with a common prefix that ends with `/`.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct PrefixWrites {
     /// The prefix; empty for keys without a `/`.

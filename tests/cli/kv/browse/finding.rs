@@ -206,3 +206,56 @@ fn text_is_searched_in_the_value() {
     screen.press(ESC);
     screen.wait_for_loss("needle");
 }
+
+#[test]
+fn selection_that_no_longer_passes_the_filter_is_not_restored() {
+    let server = SERVERS.newest();
+    put(server, "stale/a", "hit");
+    put(server, "stale/b", "hit");
+    let mut screen = start(server, "stale/");
+    screen.wait_for("2 keys");
+    screen.press("/\thit\r");
+    screen.wait_for("2 matches");
+    screen.press("//b");
+    screen.wait_for("1 match in");
+    put(server, "stale/a", "other");
+    screen.press(ESC);
+    screen.wait_for("has 'hit'");
+    screen.wait_for("1 match in 2 keys");
+}
+
+#[test]
+fn discarded_filter_leaves_the_prefixes_open() {
+    let server = SERVERS.newest();
+    put(server, "opened/a/inner", "1");
+    put(server, "opened/c", "1");
+    let mut screen = start(server, "opened/");
+    screen.wait_for("▸ a/");
+    screen.press("l");
+    screen.wait_for("inner");
+    screen.press("jj/inn");
+    screen.wait_for("1 match in");
+    screen.press(ESC);
+    screen.wait_until("the open prefix", |shown| {
+        shown.contains("▾ a/") && !shown.contains("1 match in")
+    });
+}
+
+#[test]
+fn search_without_a_match_mentions_the_formatting() {
+    let server = SERVERS.newest();
+    put(server, "compact/k", r#"{"port":8080}"#);
+    let mut screen = start(server, "compact/");
+    screen.wait_for(r#""port": 8080"#);
+    screen.press(r#"s":8080"#);
+    screen.wait_for("no match in the formatted text");
+}
+
+#[test]
+fn count_of_an_earlier_revision_names_that_revision() {
+    let server = SERVERS.newest();
+    let revision = put(server, "earlier/a/1", "1");
+    put(server, "earlier/a/2", "1");
+    let mut screen = start(server, &format!("earlier --rev {revision}"));
+    screen.wait_for(&format!("with this prefix at revision {revision}"));
+}

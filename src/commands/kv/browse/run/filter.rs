@@ -7,6 +7,7 @@ use tokio::time::Instant;
 use super::Browser;
 use crate::commands::kv::browse::filter::Filter;
 use crate::commands::kv::browse::prompt::Purpose;
+use crate::commands::kv::browse::tree::Kind;
 
 /// A draft applies after this time without a key, so that not each letter starts a search.
 const TYPING_PAUSE: Duration = Duration::from_millis(200);
@@ -15,11 +16,17 @@ const TYPING_PAUSE: Duration = Duration::from_millis(200);
 pub(super) struct Replaced {
     filter: Option<Filter>,
     selection: Option<(Vec<u8>, bool)>,
+    /// The open prefixes, each before those below it.
+    open: Vec<Vec<u8>>,
 }
 
 impl Browser<'_> {
     pub(super) fn delay_draft(&mut self) {
-        self.draft_due = Some(Instant::now() + TYPING_PAUSE);
+        let purpose = self.state.prompt.as_ref().map(|it| &it.purpose);
+        // A search in values transfers them.
+        let reads_values = matches!(purpose, Some(Purpose::Filter { has_values: true }));
+        let pause = TYPING_PAUSE * if reads_values { 3 } else { 1 };
+        self.draft_due = Some(Instant::now() + pause);
     }
 
     /// Shows the matches of the text in the prompt, among the first keys. The search for the text before it is cancelled.
@@ -43,7 +50,14 @@ impl Browser<'_> {
         };
         draft.is_draft = true;
         let (filter, selection) = (self.loads.reader.filter.replace(draft), self.selection());
-        self.replaced.get_or_insert(Replaced { filter, selection });
+        let rows = self.state.tree.rows().iter();
+        let open = rows.filter(|row| row.kind == Kind::Directory { is_open: true });
+        let open = open.map(|row| row.name.clone()).collect();
+        self.replaced.get_or_insert(Replaced {
+            filter,
+            selection,
+            open,
+        });
         self.state.go_to_tree();
         self.restart();
     }
@@ -55,9 +69,21 @@ impl Browser<'_> {
 
     /// Returns to the view before the prompt.
     pub(super) fn discard_draft(&mut self) {
-        if let Some(Replaced { filter, selection }) = self.replaced.take() {
+        if let Some(Replaced {
+            filter,
+            selection,
+            open,
+        }) = self.replaced.take()
+        {
             self.loads.reader.filter = filter;
-            self.restart_at(selection);
+            self.restart();
+            for name in open {
+                self.state.reveal(&name, true);
+                self.state.tree.open();
+            }
+            if let Some((name, is_directory)) = selection {
+                self.state.reveal(&name, is_directory);
+            }
         }
     }
 

@@ -203,20 +203,17 @@ impl<'c> Browser<'c> {
 
     /// Loads everything again; the selected row stays selected.
     fn reload(&mut self) {
-        self.restart_at(self.selection());
+        let selected = self.selection();
+        self.restart();
+        if let Some((name, is_directory)) = selected {
+            self.state.reveal(&name, is_directory);
+        }
     }
 
     /// The name of the selected row, and whether the row is a prefix.
     fn selection(&self) -> Option<(Vec<u8>, bool)> {
         let row = self.state.tree.selected_row().filter(|row| !row.is_gap())?;
         Some((row.name.clone(), row.is_directory()))
-    }
-
-    fn restart_at(&mut self, selected: Option<(Vec<u8>, bool)>) {
-        self.restart();
-        if let Some((name, is_directory)) = selected {
-            self.state.reveal(&name, is_directory);
-        }
     }
 
     /// Forgets everything that was loaded.

@@ -144,7 +144,7 @@ impl Output for SpaceReclaimOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if self.is_dry_run {
-            return self.plan().iter().try_for_each(|line| out.sentence(&line));
+            return self.plan().iter().try_for_each(|line| out.sentence(line));
         }
         for member in &self.members {
             let [before, after] = [member.target.status.db_size, member.size()].map(size);

@@ -239,7 +239,7 @@ impl Command {
             Self::Help(args) => {
                 let mode = cx.settings().mode;
                 let help = move |words: &[String], color| help_of(words, mode, color);
-                Box::pin(help_command::run(args, help, cx, printer))
+                Box::pin(help_command::run(args, help, mode.is_native(), cx, printer))
             }
         }
     }

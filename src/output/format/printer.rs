@@ -116,6 +116,11 @@ impl Printer {
         self.is_terminal
     }
 
+    /// Whether the output goes to a terminal, and need not have the bytes of etcdctl.
+    pub fn is_for_people(&self) -> bool {
+        self.out.escapes_controls()
+    }
+
     /// The width of the terminal, if there is one.
     pub fn columns(&self) -> Option<usize> {
         let size = self.is_terminal.then(terminal_size::terminal_size)?;

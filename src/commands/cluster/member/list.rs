@@ -38,7 +38,7 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
     let listed = client::list_members(&connection, linearizable).await?;
     let mut output = MemberListOutput::from(listed.clone());
     let mut note = None;
-    if printer.is_terminal_table::<MemberListOutput>() && cx.settings().mode.is_native() {
+    if printer.is_terminal_table::<MemberListOutput>() && printer.is_for_people() {
         output.terminal_table = Some(if client::is_of_kine(&listed) {
             states::unchecked(&listed.members)
         } else if client::is_of_proxy(&listed) {

@@ -15,7 +15,7 @@ use crate::output::undecided::UndecidedKey;
 use crate::settings::context::Context;
 
 const LOG: Terms = Terms {
-    source: "log",
+    source: "write-ahead log",
     step: "entry",
     steps: "entries",
     flag: "--until-index",

@@ -39,13 +39,13 @@ pub struct HelpArgs {
 pub async fn run(
     args: &HelpArgs,
     help_of: impl Fn(&[String], bool) -> Option<String>,
+    has_topics: bool,
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
     let color = printer.is_colorful();
     let width = printer.columns().unwrap_or(WIDTH);
-    let is_native = cx.settings().mode.is_native();
-    let topic = topics::text(&args.command.join("-")).filter(|_| is_native);
+    let topic = topics::text(&args.command.join("-")).filter(|_| has_topics);
     let topic = topic.map(|topic| markdown::render(&topic, width, color));
     let parts = Vec::from_iter(help_of(&args.command, color).into_iter().chain(topic));
     if parts.is_empty() {
@@ -54,7 +54,7 @@ pub async fn run(
     let text = parts.join("\n");
     let is_long = printer.rows().is_some_and(|it| text.lines().count() >= it);
     // Without a keyboard, nobody could close the pager.
-    let is_paged = is_native && is_long && cx.has_keyboard();
+    let is_paged = printer.is_for_people() && is_long && cx.has_keyboard();
     if !is_paged || pager::show(&text, cx.environment()).await.is_none() {
         // For its colours.
         printer.allow_controls();

@@ -254,6 +254,8 @@ fn search_without_a_match_mentions_the_formatting() {
 #[test]
 fn count_of_an_earlier_revision_names_that_revision() {
     let server = SERVERS.newest();
+    // Only the count of a large prefix has a revision.
+    import(server, "earlier/a/k", 1_200);
     let revision = put(server, "earlier/a/1", "1");
     put(server, "earlier/a/2", "1");
     let mut screen = start(server, &format!("earlier --rev {revision}"));

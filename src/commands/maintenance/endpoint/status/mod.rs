@@ -45,7 +45,7 @@ pub(super) async fn run(
         endpoints: answers,
         names,
     };
-    if printer.is_terminal_table::<EndpointStatusOutput>() && cx.settings().mode.is_native() {
+    if printer.is_terminal_table::<EndpointStatusOutput>() {
         let limit = || Deadline::after(cx.command_timeout() / 5);
         Box::pin(limit().limit(add_names(&mut statuses, &endpoints, cx))).await;
         Box::pin(limit().limit(add_quotas(&mut statuses, &endpoints, cx))).await;

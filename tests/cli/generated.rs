@@ -53,9 +53,10 @@ fn table_of_settings_is_up_to_date() {
     let mut table = "| setting | given by | default |\n|---|---|---|\n".to_owned();
     for setting in settings() {
         let sources = setting.sources;
-        let variable = match sources.etcdctl {
-            true => "both variables",
-            false => "variable",
+        let variable = if sources.etcdctl {
+            "both variables"
+        } else {
+            "variable"
         };
         let given = [
             (sources.flag, "flag"),
@@ -90,16 +91,12 @@ fn list_of_commands_is_up_to_date() {
             continue;
         };
         let subcommands = command.get_subcommands().filter(|it| !it.is_hide_set());
-        let subcommands = Vec::from_iter(subcommands.map(|it| format!("`{}`", it.get_name())));
-        let about = command.get_about().unwrap();
-        list += &match subcommands.is_empty() {
-            true => format!("| `{}` | {about} |\n", command.get_name()),
-            false => format!(
-                "| `{}` | {about}: {} |\n",
-                command.get_name(),
-                subcommands.join(", ")
-            ),
-        };
+        let mut purpose = command.get_about().unwrap().to_string();
+        for (place, subcommand) in subcommands.enumerate() {
+            let before = if place == 0 { ":" } else { "," };
+            purpose += &format!("{before} `{}`", subcommand.get_name());
+        }
+        list += &format!("| `{}` | {purpose} |\n", command.get_name());
     }
     assert_page_up_to_date("commands", &list);
 }

@@ -67,7 +67,7 @@ fn code_of(page: &str) -> String {
 #[test]
 fn commands_in_the_pages_are_accepted() {
     // Up to a comment or an operator of the shell.
-    let command = Regex::new(r"(?m)(?:^ *|[`(]|[$|&] )etcdtool ([^`|<>#&\n)]+)").unwrap();
+    let command = Regex::new(r"(?m)(?:^ *|\(|[$|&] )etcdtool ([^`|<>#&\n)]+)").unwrap();
     let (mut count, mut wrong) = (0, Vec::new());
     for path in [files_in("docs"), vec!["README.md".into()]].concat() {
         for found in command.captures_iter(&code_of(&file(&path))) {

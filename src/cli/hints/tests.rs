@@ -30,7 +30,7 @@ fn texts(folder: &Path, found: &mut Vec<String>) {
     }
 }
 
-/// The sources have placeholders in braces where a hint names a key, a user or a member.
+/// The sources have placeholders in braces where a hint names a key, a user, a member or the connection flags.
 #[test]
 fn each_command_in_a_hint_can_be_run() {
     let mut all = Vec::new();
@@ -44,6 +44,7 @@ fn each_command_in_a_hint_can_be_run() {
             .join("\n");
         for command in code.split("`etcdtool ").skip(1) {
             let command = command.split('`').next().unwrap();
+            let command = command.replace("{flags}", "--endpoints a:1 ");
             let mut filled = String::new();
             for (place, part) in command.split(['{', '}']).enumerate() {
                 filled += if place % 2 == 0 { part } else { "1" };

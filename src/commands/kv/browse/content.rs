@@ -30,6 +30,8 @@ pub(super) struct Content {
     pub lines: Vec<Line<'static>>,
     /// Whether the lines have all of a value.
     pub is_whole: bool,
+    /// The stored bytes of a value, for a search that the lines do not match.
+    pub stored: Vec<u8>,
     /// What `Y` copies; none for binary values.
     pub copied: Option<String>,
     /// The revision of the last write of the key, or the one at which the directory was read.
@@ -81,6 +83,7 @@ impl Content {
                 && original.is_some_and(|it| {
                     it.len() <= MAX_TEXT && !it.contains(|c: char| c.is_control() && c != '\n')
                 }),
+            stored: kv.value.clone(),
             copied: original.filter(|_| is_original).map(str::to_owned).or(text),
             revision: kv.mod_revision,
             lease: kv.lease,

@@ -104,7 +104,10 @@ fn top_line(state: &State, heading: &Heading) -> Line<'static> {
         } else {
             "key"
         };
-        let text = format!("{part} has '{}'", printable(filter.text.as_bytes()));
+        // Leaves room for the number of matches.
+        let room = usize::from(state.areas.top.width) / 4;
+        let text = without_middle(&printable(filter.text.as_bytes()), room);
+        let text = format!("{part} has '{text}'");
         line.push_span(Span::styled(text, Modifier::REVERSED));
         line.push_span("  ");
     }

@@ -5,6 +5,7 @@ use std::ops::Range;
 use regex::bytes::{Regex, RegexBuilder};
 
 use crate::base::error::{Error, Result};
+use crate::base::printable;
 
 #[derive(Clone, Debug)]
 pub(super) struct Filter {
@@ -32,11 +33,14 @@ impl Filter {
     }
 
     /// The bytes of each match.
-    pub(super) fn find_in(&self, text: &str) -> impl Iterator<Item = Range<usize>> {
-        self.pattern.find_iter(text.as_bytes()).map(|it| it.range())
+    pub(super) fn find_in(&self, text: &[u8]) -> impl Iterator<Item = Range<usize>> {
+        self.pattern.find_iter(text).map(|it| it.range())
     }
 
+    /// A key also matches in its displayed form, since other bytes cannot be typed.
     pub(super) fn matches(&self, key: &[u8], value: &[u8]) -> bool {
-        self.pattern.is_match(key) || self.has_values && self.pattern.is_match(value)
+        self.pattern.is_match(key)
+            || self.text.contains('\\') && self.pattern.is_match(printable(key).as_bytes())
+            || self.has_values && self.pattern.is_match(value)
     }
 }

@@ -6,10 +6,11 @@ use ratatui::crossterm::event::{
 };
 use ratatui::layout::Position;
 
+use super::content::{MAX_COUNTED, number_of_keys};
 use super::prompt::{Confirmed, Prompt, Purpose};
 use super::state::{Focus, State};
 use super::tree::{Kind, Tree};
-use crate::base::{counted, printable};
+use crate::base::printable;
 
 const READ_ONLY: &str = "read-only: a snapshot or an earlier revision";
 /// The number of lines for a step of the mouse wheel.
@@ -254,6 +255,11 @@ impl State {
                 ""
             }
             _ if !is_loaded => "still loading",
+            (KeyCode::Char('d'), Some(row)) if self.has_outdated_list(&row.name) => {
+                "the keys have changed and are read again: d deletes them"
+                    .clone_into(&mut self.notice);
+                return Action::Reload;
+            }
             // Also for a single key: a key is pressed by accident sooner than a command is typed.
             (KeyCode::Char('d'), Some(row)) => {
                 let (content, name) = (&self.pane.content, printable(&row.name));
@@ -261,7 +267,7 @@ impl State {
                 let question = match keys {
                     Some(keys) => format!(
                         "Delete {} with the prefix '{name}'?",
-                        counted(keys, "key", "keys")
+                        number_of_keys(keys.unsigned_abs())
                     ),
                     None => format!("Delete '{name}'?"),
                 };
@@ -284,6 +290,16 @@ impl State {
         };
         notice.clone_into(&mut self.notice);
         Action::Draw
+    }
+
+    /// Whether the pane lists a large prefix, whose number of keys has changed since.
+    fn has_outdated_list(&self, prefix: &[u8]) -> bool {
+        let listed = self.pane.content.keys;
+        listed >= MAX_COUNTED
+            && self
+                .counts
+                .get(prefix)
+                .is_some_and(|now| now != listed.unsigned_abs())
     }
 
     /// Opens a directory, or goes to the value. Enter closes an open directory, and shows a value in the whole screen.

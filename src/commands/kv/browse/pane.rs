@@ -82,7 +82,7 @@ impl Pane {
         self.subject = subject;
         self.content = content;
         if let Some(search) = &mut self.search {
-            search.update(&self.content.lines);
+            search.update(&self.content);
         }
         self.wrap();
     }
@@ -114,8 +114,8 @@ impl Pane {
     /// Marks the text in the lines, and scrolls to the first match. An empty text ends the search.
     pub(super) fn search(&mut self, text: &str) {
         let text = Filter::new(text, true).ok().filter(|_| !text.is_empty());
-        self.search = text.map(|text| Search::new(text, &self.content.lines));
-        self.show_match();
+        self.search = text.map(|text| Search::new(text, &self.content));
+        self.select_match();
     }
 
     pub(super) fn has_search(&self) -> bool {
@@ -126,6 +126,15 @@ impl Pane {
         if let Some(search) = &mut self.search {
             search.step(is_backward);
         }
+        self.select_match();
+    }
+
+    /// In a history, Enter must revert to the version that is on the screen.
+    fn select_match(&mut self) {
+        if let Some((line, _)) = self.search.as_ref().and_then(Search::position) {
+            let begun = self.content.versions.partition_point(|it| it.0 <= line);
+            self.version = begun.saturating_sub(1);
+        }
         self.show_match();
     }
 
@@ -135,8 +144,7 @@ impl Pane {
         };
         let is_reached = |part: &Part| (part.original, part.start) <= position;
         let line = self.lines.partition_point(is_reached).saturating_sub(1);
-        // The last line can still give way to the summary of the search.
-        if line < self.first || line + 1 >= self.first + self.height {
+        if line < self.first || line >= self.first + self.height {
             self.first = line.saturating_sub(self.height.saturating_sub(1) / 2);
         }
     }
@@ -177,10 +185,14 @@ impl Pane {
     }
 
     pub(super) fn fit(&mut self, width: usize, height: usize) {
+        let size = (self.width, self.height);
         if std::mem::replace(&mut self.width, width) != width {
             self.wrap();
         }
         self.height = height.saturating_sub(self.heading().len());
+        if size != (self.width, self.height) {
+            self.show_match();
+        }
         self.scroll(0);
     }
 
@@ -258,5 +270,42 @@ mod tests {
         pane.fit(10, 9);
         assert_eq!(visible(&pane), "abcdef|界界界||z");
         assert_eq!(pane.position(), None);
+    }
+
+    #[test]
+    fn match_stays_visible_at_another_size() {
+        let filler = format!("{}\n", "x".repeat(60)).repeat(30);
+        let mut pane = Pane::default();
+        pane.fit(20, 9);
+        pane.show(
+            None,
+            Content::of_text(String::new(), &format!("{filler}needle\n{filler}")),
+        );
+        pane.search("needle");
+        for (width, height) in [(20, 9), (80, 9), (80, 3)] {
+            pane.fit(width, height);
+            assert!(visible(&pane).contains("needle"), "{width}x{height}");
+        }
+    }
+
+    #[test]
+    fn search_selects_the_version_of_its_match() {
+        let mut history = Content::of_text(String::new(), "3\nnew\n2\nold\n1\nolder");
+        for (line, mod_revision) in [(0, 3), (2, 2), (4, 1)] {
+            history.versions.push((
+                line,
+                PbKeyValue {
+                    mod_revision,
+                    ..PbKeyValue::default()
+                },
+            ));
+        }
+        let mut pane = Pane::default();
+        pane.fit(80, 9);
+        pane.show(None, history);
+        pane.search("old");
+        assert_eq!(pane.version().unwrap().mod_revision, 2);
+        pane.next_match(false);
+        assert_eq!(pane.version().unwrap().mod_revision, 1);
     }
 }

@@ -123,10 +123,8 @@ impl Plan {
     }
 
     /// The first key that exists after the write.
-    pub(super) fn first_written(&self) -> Option<&[u8]> {
-        self.changes
-            .iter()
-            .find_map(|it| Some(it.new.as_ref()?.key.as_slice()))
+    pub(super) fn first_written(&self) -> Option<&PbKeyValue> {
+        self.changes.iter().find_map(|it| it.new.as_ref())
     }
 
     pub(super) fn first_key(&self) -> &[u8] {

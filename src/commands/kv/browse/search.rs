@@ -3,8 +3,9 @@
 use std::ops::Range;
 
 use ratatui::style::{Color, Modifier, Style};
-use ratatui::text::{Line, Span};
+use ratatui::text::Span;
 
+use super::content::Content;
 use super::filter::Filter;
 use crate::base::{grouped, printable};
 
@@ -23,25 +24,32 @@ pub(super) struct Search {
     /// The number of the line, and the bytes in that line.
     matches: Vec<(usize, Range<usize>)>,
     current: usize,
+    /// The first match in the stored value, which formatting or shortening can hide.
+    stored_at: Option<usize>,
 }
 
 impl Search {
-    pub(super) fn new(text: Filter, lines: &[Line<'_>]) -> Self {
+    pub(super) fn new(text: Filter, content: &Content) -> Self {
         let mut search = Self {
             text,
             matches: Vec::new(),
             current: 0,
+            stored_at: None,
         };
-        search.update(lines);
+        search.update(content);
         search
     }
 
-    /// Finds the matches in new lines.
-    pub(super) fn update(&mut self, lines: &[Line<'_>]) {
+    /// Finds the matches in a new content.
+    pub(super) fn update(&mut self, content: &Content) {
+        self.stored_at = self.text.find_in(&content.stored).next().map(|it| it.start);
         self.matches.clear();
-        for (number, line) in lines.iter().enumerate() {
+        for (number, line) in content.lines.iter().enumerate() {
             let line = line.to_string();
-            let found = self.text.find_in(&line).map(|bytes| (number, bytes));
+            let found = self
+                .text
+                .find_in(line.as_bytes())
+                .map(|bytes| (number, bytes));
             let room = MAX_MATCHES - self.matches.len();
             self.matches.extend(found.take(room));
         }
@@ -69,7 +77,10 @@ impl Search {
             " in the formatted text"
         };
         if count == 0 {
-            return format!("'{text}': no match{scope}");
+            return match self.stored_at {
+                Some(byte) => format!("'{text}': at byte {byte} of the stored value, not{scope}"),
+                None => format!("'{text}': no match{scope}"),
+            };
         }
         let more = if count == MAX_MATCHES { "+" } else { "" };
         let [current, count] = [self.current + 1, count].map(|it| grouped(it as u64));

@@ -28,6 +28,12 @@ fn keys_are_counted_and_the_counts_follow_changes() {
         screen.wait_for("1,102 keys");
         wait_for_count(&mut screen, "▸ big/", "1,100");
         wait_for_count(&mut screen, "▸ small/", "2");
+        // The question must not have the number of the old list.
+        screen.press("d");
+        screen.wait_for("the keys have changed");
+        screen.wait_for("1,100 keys with this prefix");
+        screen.press("d");
+        screen.wait_for("Delete 1,100 keys");
     });
 }
 

@@ -242,13 +242,29 @@ fn discarded_filter_leaves_the_prefixes_open() {
 }
 
 #[test]
-fn search_without_a_match_mentions_the_formatting() {
+fn search_finds_text_that_the_formatting_has_changed() {
     let server = SERVERS.newest();
     put(server, "compact/k", r#"{"port":8080}"#);
     let mut screen = start(server, "compact/");
     screen.wait_for(r#""port": 8080"#);
     screen.press(r#"s":8080"#);
+    screen.wait_for("at byte 6 of the stored value");
+    screen.press("0");
     screen.wait_for("no match in the formatted text");
+}
+
+#[test]
+fn long_filter_finds_a_key_by_its_displayed_name_and_keeps_the_count() {
+    let server = SERVERS.newest();
+    let end = "x".repeat(60);
+    tool(server, ["put", &format!("escaped/\x01{end}"), "1"])
+        .run()
+        .expect(0);
+    put(server, "escaped/other", "1");
+    let mut screen = start(server, "escaped/");
+    screen.wait_for("2 keys");
+    screen.press(&format!("/\\x01{end}\r"));
+    screen.wait_for("1 match in 2 keys");
 }
 
 #[test]

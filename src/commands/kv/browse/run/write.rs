@@ -238,12 +238,12 @@ impl Browser<'_> {
                 let ranges = &self.loads.reader.ranges;
                 // A row that does not pass the filter would count as a match.
                 let filter = self.state.filter.as_ref();
-                if let Some(key) = plan
+                if let Some(kv) = plan
                     .first_written()
-                    .filter(|key| filter.is_none_or(|it| it.matches(key, b"")))
-                    .filter(|key| ranges.iter().any(|it| it.contains(key)))
+                    .filter(|kv| filter.is_none_or(|it| it.matches(&kv.key, &kv.value)))
+                    .filter(|kv| ranges.iter().any(|it| it.contains(&kv.key)))
                 {
-                    self.state.reveal(key, false);
+                    self.state.reveal(&kv.key, false);
                 }
             }
             Step::Edited(edit, Err(error)) => self.report(&edit.keep_text(error)),

@@ -14,7 +14,7 @@ use super::output::{MemberLoad, TopOutput, Writes, rate, size};
 use super::state::State;
 use crate::base::printable;
 use crate::cluster::health::{Level, QUORUM};
-use crate::commands::shared::wrap::wrap_words;
+use crate::commands::shared::wrap::{without_middle, wrap_words};
 use crate::output::go_duration;
 
 /// The columns that a narrow terminal hides, in this order.
@@ -84,7 +84,8 @@ pub(super) fn draw(
     ])
     .areas(area);
     let id = load.cluster_id.as_deref().unwrap_or("-");
-    let name = Line::styled(format!("cluster {id}  {cluster}"), HEADING);
+    let name = without_middle(&format!("cluster {id}  {cluster}"), area.width.into());
+    let name = Line::styled(name, HEADING);
     frame.render_widget(
         Paragraph::new(vec![name, summary(load, state, styles)]),
         top,
@@ -110,19 +111,26 @@ pub(super) fn draw(
 
 fn summary(load: &TopOutput, state: &State, styles: Styles) -> Line<'static> {
     let (healthy, voters) = (load.healthy_voters, load.voters);
+    let findings = load.findings.iter().filter(|it| it.check == QUORUM);
+    let level = findings.map(|it| it.level).max().unwrap_or(Level::Ok);
     // Without a quorum, a finding has the number of voters.
     let quorum = if load.has_quorum {
-        let findings = load.findings.iter().filter(|it| it.check == QUORUM);
-        let level = findings.map(|it| it.level).max().unwrap_or(Level::Ok);
         let left = load.fault_tolerance;
         let text = format!("{healthy} of {voters} voters healthy, {left} more may fail");
         Span::styled(text, styles.of(level))
+    } else if level == Level::Unknown {
+        Span::styled("quorum unknown", styles.of(level))
     } else {
         Span::styled("no quorum", styles.of(Level::Critical))
     };
+    let absent = if level == Level::Unknown {
+        "unknown"
+    } else {
+        "none"
+    };
     let leader = load
         .leader()
-        .map_or_else(|| "none".to_owned(), MemberLoad::label);
+        .map_or_else(|| absent.to_owned(), MemberLoad::label);
     let time = load.time.split_once('T').map_or("", |(_, time)| time);
     let pace = if state.is_paused {
         Span::styled("PAUSED", Style::new().add_modifier(Modifier::REVERSED))
@@ -208,7 +216,8 @@ fn draw_writes(frame: &mut Frame<'_>, area: Rect, writes: Option<&Writes>) {
     let Some(writes) = writes.filter(|_| reason.is_none()) else {
         let reason = reason.unwrap_or_default();
         let line = format!("Writes by prefix are not counted: {reason}");
-        return frame.render_widget(Paragraph::new(line), area);
+        let lines = Text::from_iter(wrap_words(&line, area.width.into()));
+        return frame.render_widget(lines, area);
     };
     let row = |writes: f64, bytes: f64, prefix: String| {
         let right = |text: String| Line::from(text).right_aligned();
@@ -227,12 +236,12 @@ fn draw_writes(frame: &mut Frame<'_>, area: Rect, writes: Option<&Writes>) {
         row(it.writes_per_second, it.bytes_per_second, prefix)
     });
     let widths = [
-        Constraint::Length(8),
+        Constraint::Length(6),
         Constraint::Length(7),
         Constraint::Fill(1),
     ];
     let rows = std::iter::once(total).chain(prefixes);
-    let headings = Row::new(["WRITES/S", "BYTES/S", "PREFIX"]).style(HEADING);
+    let headings = Row::new(["KEYS/S", "BYTES/S", "PREFIX"]).style(HEADING);
     let table = Table::new(rows, widths).header(headings);
     frame.render_widget(table.column_spacing(1), area);
 }
@@ -251,7 +260,9 @@ fn help(styles: Styles) -> Text<'static> {
             Span::styled("Charts     ", HEADING),
             "a bar is the highest value of its time; a gap has no value".into(),
         ]),
-        Line::from("  WRITES/S applied puts and deletes; the deletion of a prefix counts once"),
+        Line::from(
+            "  WRITES/S applied puts and deletes; a delete counts once for any number of keys",
+        ),
         Line::styled("Keys", HEADING),
         Line::from("  space, p pause                       + -     longer or shorter interval"),
         Line::from("  s S      sort by next, previous      c       show or hide the charts"),

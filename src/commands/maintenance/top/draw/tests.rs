@@ -115,9 +115,9 @@ fn everything_fits_into_80_columns() {
         "",
         "m3 does not respond: connection refused",
         "",
-        "WRITES/S BYTES/S PREFIX",
-        "     300   1.0MB all keys",
-        r"     200   500kB /registry/\x1b[2J/",
+        "KEYS/S BYTES/S PREFIX",
+        "   300   1.0MB all keys",
+        r"   200   500kB /registry/\x1b[2J/",
     ];
     assert_eq!(lines[..expected.len()], expected, "{}", lines.join("\n"));
     assert_eq!(lines[23], KEYS);
@@ -164,4 +164,21 @@ fn help_explains_every_column_on_one_screen() {
         assert!(lines.iter().any(|line| line.contains(column.heading)));
     }
     assert!(lines.iter().any(|line| line.contains("quit")));
+}
+
+#[test]
+fn refused_reads_are_no_lost_quorum() {
+    for (level, start) in [
+        (Level::Unknown, "quorum unknown  leader unknown"),
+        (Level::Critical, "no quorum  leader none"),
+    ] {
+        let load = TopOutput {
+            has_quorum: false,
+            findings: vec![Finding::new(level, QUORUM, "")],
+            members: Vec::new(),
+            ..load()
+        };
+        let line = summary(&load, &state(), Styles { has_colors: false }).to_string();
+        assert!(line.starts_with(start), "{line}");
+    }
 }

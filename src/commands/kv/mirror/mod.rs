@@ -17,7 +17,7 @@ use self::output::MirrorOutput;
 use self::progress::{Mirroring, show_until_end};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::golang::duration;
-use crate::base::{Outcome, counted};
+use crate::base::{Outcome, counted, printable};
 use crate::client::watcher::RetryPolicy;
 use crate::client::{Connection, can_pass, list_members};
 use crate::keys::PrefixRewrite;
@@ -144,6 +144,18 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
     let destination = connect(settings, cx).await?;
     let source = cx.endless_connection();
     check(&source, &destination, &plan, args.guard.dry_run, cx).await?;
+    if plan.prune
+        && plan
+            .rewrite
+            .to()
+            .last()
+            .is_some_and(|it| !it.is_ascii_punctuation())
+    {
+        let prefix = printable(plan.rewrite.to());
+        cx.reporter().warn(&format!(
+            "--prune can also delete keys outside of '{prefix}/': the prefix '{prefix}' does not end with a slash"
+        ));
+    }
     let mirror = ContinuousMirror {
         source,
         destination: destination.clone(),

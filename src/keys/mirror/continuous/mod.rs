@@ -361,6 +361,11 @@ impl ContinuousMirror {
             differences.revision
         );
         self.reporter.status(&message);
+        if differences.removed > 0 {
+            let keys = counted(differences.removed, "key", "keys");
+            self.reporter
+                .status(&format!("deleted {keys} that only the destination had"));
+        }
         self.warn_of_leases(differences.leases_dropped);
         if differences.extra > differences.removed {
             self.reporter.status(&counted(

@@ -106,6 +106,21 @@ fn mirror_prune_refuses_an_empty_source() {
     run(&source, &line).expect(0);
 }
 
+#[test]
+fn mirror_prune_reports_deletions_and_warns_of_a_missing_slash() {
+    let (source, destination) = (cluster(), cluster());
+    run(&source, "put app/a 1").expect(0);
+    run(&destination, "put app/extra 1").expect(0);
+    let planned = once(&source, &destination, "--prefix app --prune --dry-run").expect(0);
+    assert!(
+        planned.stderr_text().contains("outside of 'app/'"),
+        "{planned}"
+    );
+    let pruned = once(&source, &destination, "--prefix app/ --prune").expect(0);
+    assert!(pruned.stderr_text().contains("deleted 1 key "), "{pruned}");
+    assert!(!pruned.stderr_text().contains("warning"), "{pruned}");
+}
+
 /// The key of the `etcdtool del` command in a message.
 fn key_to_delete(message: &str) -> &str {
     let (_, command) = message.split_once("del ").expect(message);

@@ -138,6 +138,11 @@ fn inline(text: &str) -> String {
 }
 
 fn link(label: &str, target: &str) -> String {
+    if let Some(heading) = target.strip_prefix('#').map(|it| it.replace('-', " "))
+        && !label.eq_ignore_ascii_case(&heading)
+    {
+        return format!("{label} (see '{heading}')");
+    }
     let file = target.split('#').next().unwrap_or_default();
     let topic = file.strip_suffix(".md");
     match topic.filter(|topic| topics::names().any(|name| name == *topic)) {
@@ -150,6 +155,12 @@ fn link(label: &str, target: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn link_within_a_page_names_its_section() {
+        assert_eq!(link("go on", "#one-member"), "go on (see 'one member')");
+        assert_eq!(link("Errors", "#errors"), "Errors");
+    }
 
     #[test]
     fn a_page_becomes_narrow_text() {

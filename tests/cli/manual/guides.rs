@@ -5,8 +5,8 @@ use std::path::Path;
 
 use super::{page, scripts, section};
 use crate::support::{
-    Authority, Cluster, Members, Program, count_keys, installed, newest, put, run, stdout_of,
-    wait_for, words, write_keys,
+    Authority, Cluster, Members, Program, Terminal, count_keys, installed, newest, put, run,
+    stdout_of, wait_for, words, write_keys,
 };
 
 fn steps(page: &str, heading: &str) -> Vec<String> {
@@ -79,6 +79,18 @@ impl TlsCluster {
         let pinged = self.sh("etcdtool ping -o json").run().expect(0).json();
         let endpoints = pinged["endpoints"].as_array().unwrap().iter();
         endpoints.map(|it| it["tls"]["chain"][0].clone()).collect()
+    }
+}
+
+#[test]
+fn renewal_without_the_key_of_the_ca_keeps_the_working_keys() {
+    let folder = tempfile::tempdir().unwrap();
+    let renew = steps("security", "Renew the certificates");
+    for (step, name) in renew.iter().zip(["m1-key.pem", "client-key.pem"]) {
+        let key = folder.path().join(name);
+        fs::write(&key, "working").unwrap();
+        shell(step, folder.path()).run().expect(1);
+        assert_eq!(fs::read_to_string(key).unwrap(), "working");
     }
 }
 
@@ -223,6 +235,8 @@ fn three_members_are_restored_as_documented() {
         let url = format!("http://10.0.0.{}:2380", place + 1);
         print = print.replace(&url, &members.peer_urls[place]);
     }
+    let (shown, _) = Terminal::start(super::shell(&folder, &print)).end();
+    assert!(shown.contains("not restored yet"), "{shown}");
     let printed = shell(&print, &folder).run().expect(0);
     let restores = printed.stdout_text().lines();
     let restores = restores.filter(|line| line.starts_with("etcdtool snapshot restore"));

@@ -79,6 +79,7 @@ fn last_nights_backup_and_the_log_bring_back_the_cluster() {
     let [find, replay, undelete] = blocks("Replay up to the mistake")[..] else {
         panic!("the story has other blocks");
     };
+    carry_out(&members, blocks("From the write-ahead log")[0]);
     let history = carry_out(&members, find);
     let deletion = history.lines().find_map(|line| line.split_once(DELETION));
     let before = deletion

@@ -127,7 +127,7 @@ pub(super) async fn run(
         }
         let location = address.to_string();
         let location = shell_word(&location);
-        error.hint(format!("that is a place with backups: `etcdtool backup restore {location}` takes the newest good one"))
+        error.hint(format!("this location has backups: `etcdtool backup restore {location}` takes the newest good one"))
     })
 }
 

@@ -96,10 +96,13 @@ impl Output for SnapshotRestoreOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let (keys, revision) = (self.keys, self.revision);
         let file = printable(self.file.as_os_str().as_encoded_bytes());
-        writeln!(
-            out,
-            "# {file}: {keys} keys, restored at revision {revision}"
-        )?;
+        let is_plan = self.members.iter().all(|it| it.restore.is_some());
+        let state = if is_plan && out.is_for_people() {
+            "not restored yet; these commands restore them"
+        } else {
+            "restored"
+        };
+        writeln!(out, "# {file}: {keys} keys, {state} at revision {revision}")?;
         for note in &self.notes {
             writeln!(out, "# Note: {}", printable(note.as_bytes()))?;
         }

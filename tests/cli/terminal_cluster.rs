@@ -124,7 +124,7 @@ fn member_list_claims_only_what_is_seen_from_here() {
 #[test]
 #[ignore = "slow: waits for the leader to step down"]
 fn without_a_quorum_health_has_one_command() {
-    let mut members = Members::start(&newest(), 3, &[]);
+    let mut members = Members::start(&newest_since(&[3, 5]), 3, &[]);
     members.kill(1);
     members.kill(2);
     let piped = || members.tool(words("health --sample 0")).run().expect(6);
@@ -143,6 +143,10 @@ fn without_a_quorum_health_has_one_command() {
     ] {
         assert!(piped.stdout_text().contains(command), "{piped}");
     }
+    let table = screen(members.tool(words("health --sample 0 -o table")), 6);
+    assert_eq!(table.concat().matches("etcdtool ").count(), 1, "{table:#?}");
+    let refused = screen(members.tool(words("member list --command-timeout 2s")), 3);
+    assert_in_order(&refused, &["member list --consistency s` needs no quorum"]);
     let line = format!("member list --consistency s {PATIENT}");
     let shown = screen(members.tool(words(&line)), 0);
     assert_in_order(

@@ -108,6 +108,29 @@ fn findings_wrap_only_on_a_terminal() {
 }
 
 #[test]
+fn tables_break_quoted_values_but_no_commands() {
+    let url = free_url();
+    let shown = screen(offline(["health", "-o", "table", "--endpoints", &url]), 100);
+    assert!(
+        shown.contains(&format!("etcdtool --endpoints {url} ping")),
+        "{shown}"
+    );
+
+    let server = SERVERS.newest();
+    let value = format!(
+        "'{}end' `a command in the middle` and more",
+        "word ".repeat(30)
+    );
+    tool(server, ["put", "quoted", &value]).run().expect(0);
+    for columns in [60, 70, 80] {
+        assert_wrapped(
+            &screen(tool(server, words("history quoted -o table")), columns),
+            columns,
+        );
+    }
+}
+
+#[test]
 fn question_wraps_but_not_its_keys_and_declining_is_no_error() {
     let server = SERVERS.newest();
     let key = "asked/a key with many words in it";
@@ -153,6 +176,11 @@ fn revert_and_undelete_name_keys_and_values() {
     let secret = "/registry/secrets/shop/db";
     for (key, value, shown) in [
         (secret, "hidden".to_owned(), format!("{secret} (6 B)\n")),
+        (
+            "db/Password",
+            "hidden".to_owned(),
+            "db/Password (6 B)\n".to_owned(),
+        ),
         (
             "long",
             "x".repeat(99),

@@ -8,7 +8,7 @@ use unicode_width::UnicodeWidthStr;
 
 use super::layout::{self, Column};
 use super::{Cell, Sink, Table, Tone};
-use crate::base::wrap::{fill, words};
+use crate::base::wrap::fill;
 
 /// The maximum width of a column without a terminal. Only the row of a longer cell is longer.
 const MAX_WIDTH: usize = 1000;
@@ -109,9 +109,9 @@ impl Drawing {
 
     /// A row for a terminal. A word that is wider than its column stays whole, and moves the rest of its line.
     fn without_borders(&self, row: &[Cell]) -> String {
-        let Some(last) = self.columns.last() else {
+        if self.columns.is_empty() {
             return self.flow(row);
-        };
+        }
         // Each line with its width.
         let mut lines: Vec<(String, usize)> = Vec::new();
         let mut start = 0_usize;
@@ -120,15 +120,8 @@ impl Drawing {
                 continue;
             };
             let width = self.terminal.map_or(usize::MAX, |_| column.width);
-            // Only in the last column can a command be wider without moving other cells.
-            let parts = cell.text.lines().flat_map(|line| {
-                if column == last {
-                    fill(words(line), width, 0)
-                } else {
-                    fill(line.split_inclusive(' '), width, 0)
-                }
-            });
-            let parts = Vec::from_iter(parts);
+            let wrap = |line| fill(layout::unbreakable(line), width, 0);
+            let parts = Vec::from_iter(cell.text.lines().flat_map(wrap));
             lines.resize(lines.len().max(parts.len()), (String::new(), 0));
             for ((line, used), part) in lines.iter_mut().zip(parts) {
                 let gap = start.saturating_sub(*used).max(GAP.min(start));

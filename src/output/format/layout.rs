@@ -2,10 +2,14 @@
 
 use unicode_width::UnicodeWidthStr;
 
+use crate::base::wrap::words;
+
 /// The minimum width of a column with long text, which wraps between words.
 const MIN_TEXT: usize = 24;
 /// The width of a column's border and of the spaces around its content.
 const PADDING: usize = 3;
+/// A line that begins with one of these is a command. Its first half alone could be another valid command.
+const PROGRAMS: [&str; 2] = ["etcdtool ", "kubectl "];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Column {
@@ -22,7 +26,10 @@ impl Column {
         let (mut width, mut needed) = (0, 0);
         for line in cells.flat_map(str::lines) {
             let whole = line.width();
-            let longest_word = line.split(' ').map(UnicodeWidthStr::width).max();
+            let longest_word = unbreakable(line)
+                .iter()
+                .map(|it| it.trim_end().width())
+                .max();
             needed = needed.max(whole);
             width = width.max(longest_word.unwrap_or(0).max(whole.min(MIN_TEXT)));
         }
@@ -38,6 +45,17 @@ impl Column {
         let width = self.needed.min(most);
         Self { width, ..self }
     }
+}
+
+/// The words and commands of a line, each with the space behind it. Other quotations can be long values, and may be broken.
+pub(super) fn unbreakable(line: &str) -> Vec<&str> {
+    if PROGRAMS.iter().any(|it| line.starts_with(it)) {
+        return vec![line];
+    }
+    let parts = words(line).into_iter();
+    parts
+        .flat_map(|part| part.split_inclusive(move |c| c == ' ' && !part.starts_with('`')))
+        .collect()
 }
 
 /// Removes columns in the order of `expendable` until the others fit, and distributes the remaining width. Returns `None`

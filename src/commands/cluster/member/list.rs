@@ -7,7 +7,7 @@ use clap::Args;
 use super::output::MemberListOutput;
 use super::states;
 use crate::base::Outcome;
-use crate::base::error::Result;
+use crate::base::error::{Kind, Result};
 use crate::client;
 use crate::cluster::Survey;
 use crate::output::Printer;
@@ -35,7 +35,17 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
     printer.check::<MemberListOutput>()?;
     let linearizable = !args.consistency.is_serializable();
     let (connection, start) = (cx.connection(), Instant::now());
-    let listed = client::list_members(&connection, linearizable).await?;
+    let listed = client::list_members(&connection, linearizable).await;
+    let listed = listed.map_err(|error| {
+        if !linearizable || error.kind() != Kind::Unreachable || error.is_unconnected() {
+            return error;
+        }
+        let first = error
+            .hint_text()
+            .map(|it| format!("{it}; "))
+            .unwrap_or_default();
+        error.hint(first + "`etcdtool member list --consistency s` needs no quorum")
+    })?;
     let mut output = MemberListOutput::from(listed.clone());
     let mut note = None;
     if printer.is_terminal_table::<MemberListOutput>() && printer.is_for_people() {
@@ -50,7 +60,10 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
             let patience = (start.elapsed() * 2).clamp(timeout / 10, timeout / 5);
             let lister = connection.endpoint();
             let survey = Survey::brief(listed, lister.as_deref(), cx.connector(), patience);
+            // The table shows which members are slow.
+            cx.reporter().set_silent(true);
             let survey = Box::pin(survey).await;
+            cx.reporter().set_silent(false);
             note = states::note(&survey, &cx.settings().cluster_flags());
             states::surveyed(&survey)
         });

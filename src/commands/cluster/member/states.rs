@@ -70,11 +70,12 @@ fn sorted<'a>(rows: impl Iterator<Item = (&'a PbMember, Cell)>) -> Table {
         "CLIENT URLS" => member.client_ur_ls.join("\n"),
         "PEER URLS" => member.peer_ur_ls.join("\n"),
     });
-    table.expendable(
-        ["PEER URLS"]
-            .into_iter()
-            .chain(has_unique_names.then_some("ID")),
-    )
+    if has_unique_names {
+        table.expendable(["PEER URLS", "ID"])
+    } else {
+        // A member that has not started has only its ID and its peer URLs.
+        table.expendable(["CLIENT URLS", "PEER URLS"])
+    }
 }
 
 /// Sorts `etcd-2` before `etcd-10`, and members without a name last.

@@ -125,9 +125,8 @@ async fn delete(
     }
     if changed > 0 {
         let keys = counted(changed, "key was", "keys were");
-        let message = format!(
-            "deleted: {deleted}; {keys} not deleted, because other clients have changed them"
-        );
+        let message =
+            format!("deleted: {deleted}; {keys} not deleted, because of changes by other clients");
         return Err(Error::new(Kind::ConditionNotMet, message));
     }
     printer.print(&DelOutput::from(PbDeleteResponse {

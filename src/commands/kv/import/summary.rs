@@ -13,6 +13,16 @@ use crate::output::{Text, readable_size};
 
 /// Maximum number of characters of a value that is shown.
 const MAX_VALUE: usize = 60;
+/// The value of a key with one of these in its name is not shown: the user has not asked to see it.
+const SECRET_WORDS: [&str; 7] = [
+    "secret",
+    "passw",
+    "token",
+    "credential",
+    "private",
+    "apikey",
+    "api_key",
+];
 
 /// The plan of a command that restores keys, as far as its output needs it.
 #[derive(Debug, Default)]
@@ -51,12 +61,12 @@ impl RestoredKeys {
     }
 }
 
-/// The value in one short line. Binary values and Kubernetes objects, which may be secrets, have only their size.
+/// The value in one short line. Binary values, Kubernetes objects and likely secrets have only their size.
 fn value(kv: &PbKeyValue) -> String {
     let size = readable_size(kv.value.len() as u64);
     let text = str::from_utf8(&kv.value).ok();
-    // The API server can have any prefix.
-    let is_secret = memchr::memmem::find(&kv.key, b"/secrets/").is_some();
+    let name = String::from_utf8_lossy(&kv.key).to_lowercase();
+    let is_secret = SECRET_WORDS.iter().any(|word| name.contains(word));
     let is_hidden = is_secret || KeyNames::object(&kv.key).is_some();
     let text = text.filter(|it| !it.contains('\0') && !is_hidden);
     let Some(text) = text.filter(|it| !it.is_empty()) else {

@@ -113,7 +113,8 @@ fn is_stdin(path: &Path) -> bool {
 
 fn read_log(path: &Path, cx: &Context) -> Result<MemberLog> {
     let name = if is_stdin(path) {
-        "the log output".to_owned()
+        // Scripts see this name in the results.
+        "the log".to_owned()
     } else {
         path.display().to_string()
     };

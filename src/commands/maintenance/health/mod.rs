@@ -144,8 +144,10 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
     };
     let flags = cx.settings().cluster_flags();
     let mut health = HealthOutput::new(&seen, &flags);
+    let is_for_person =
+        checked::is_read_by_person(printer) || printer.is_terminal_table::<HealthOutput>();
     // `diagnose` cannot look behind the gRPC proxy.
-    if checked::is_read_by_person(printer) && seen.proxy.is_none() {
+    if is_for_person && seen.proxy.is_none() {
         health.reduce_commands(&flags);
     }
     health.is_for_plugin = args.exit_codes == ExitCodes::Nagios;

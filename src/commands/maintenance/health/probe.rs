@@ -127,8 +127,12 @@ async fn ready(connection: &Connection) -> Probed {
     };
     Ok(match (has_status, unless_refused(read.await)?.is_some()) {
         (true, true) => "it has a leader and no CORRUPT alarm, and serves reads",
-        (true, false) => "it has a leader and no CORRUPT alarm; a read needs a user",
+        (true, false) => {
+            "it has a leader and no CORRUPT alarm; reads were not checked, because a probe does not log in"
+        }
         (false, true) => "it serves reads",
-        (false, false) => "it responds; its status and a read need a user",
+        (false, false) => {
+            "it responds; its status and reads were not checked, because a probe does not log in"
+        }
     })
 }

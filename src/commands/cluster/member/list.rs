@@ -33,11 +33,13 @@ pub struct ListArgs {
 
 pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<MemberListOutput>()?;
+    let shows_states = printer.is_terminal_table::<MemberListOutput>() && printer.is_for_people();
     let linearizable = !args.consistency.is_serializable();
     let (connection, start) = (cx.connection(), Instant::now());
     let listed = client::list_members(&connection, linearizable).await;
     let listed = listed.map_err(|error| {
-        if !linearizable || error.kind() != Kind::Unreachable || error.is_unconnected() {
+        let may_lack_quorum = error.kind() == Kind::Unreachable && !error.is_unconnected();
+        if !(shows_states && linearizable && may_lack_quorum) {
             return error;
         }
         let first = error
@@ -48,7 +50,7 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
     })?;
     let mut output = MemberListOutput::from(listed.clone());
     let mut note = None;
-    if printer.is_terminal_table::<MemberListOutput>() && printer.is_for_people() {
+    if shows_states {
         output.terminal_table = Some(if client::is_of_kine(&listed) {
             states::unchecked(&listed.members)
         } else if client::is_of_proxy(&listed) {

@@ -18,7 +18,7 @@ use super::waiting::{Waiting, is_unsettled};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::files::Draft;
 use crate::base::{Outcome, printable, shell_word};
-use crate::client::Connection;
+use crate::client::{Connection, read_from_majority};
 use crate::cluster::joining_member::{EnvironmentFile, JoiningMember};
 use crate::cluster::plan::Plan;
 use crate::cluster::{Survey, naming, peer_urls};
@@ -294,6 +294,9 @@ async fn replace(
         waiting.repeat(connection, cx, is_unsettled, remove).await?;
         cx.reporter()
             .status(&format!("removed member {}", naming::name(old)));
+        // A follower can respond before the leader has finished the removal. Until then, the leader drops further changes of
+        // members without an error, and confirms no read. If the read fails, the addition can still succeed.
+        let _ = read_from_majority(&connection.with_command_timeout()).await;
     }
     let before: Vec<_> = others.iter().map(|it| it.id).collect();
     let add = async |connection: &Connection| add(urls, true, &before, connection, cx).await;

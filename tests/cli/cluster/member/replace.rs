@@ -10,8 +10,8 @@ use serde_json::Value;
 use crate::maintenance::snapshot::Folder;
 use crate::schema::check;
 use crate::support::{
-    self, Cluster, Program, Running, Version, free_url, in_parallel, installed, newest, run,
-    signal, spawn, tool, versions, wait_for, words,
+    self, Cluster, Members, Program, Running, SlowDisk, Version, free_url, in_parallel, installed,
+    newest, run, signal, spawn, tool, versions, wait_for, words,
 };
 
 /// A new member, started by the documented command.
@@ -337,4 +337,32 @@ fn running_member_is_not_replaced() {
     }
     assert_eq!(voters(&cluster), ["m1", "m2", "m3"]);
     assert!(folder.names().is_empty());
+}
+
+/// Under load, the leader syncs other entries before it finishes the removal, which the follower has confirmed by then.
+#[test]
+#[ignore = "slow: faults and timeouts"]
+fn slow_leader_does_not_drop_the_new_member() {
+    for version in versions() {
+        let flags = ["--election-timeout=5000", "--unsafe-no-fsync=false"];
+        let mut members = Members::start(&version, 3, &flags);
+        members.tool(words("move-leader m2")).run().expect(0);
+        // etcd adds no member in the first 5 seconds, and the retry would give the leader time.
+        std::thread::sleep(Duration::from_secs(5));
+        members.kill(2);
+        // The leader also accepts connections slowly, so that the changes go to the follower.
+        let _slow = SlowDisk::of_calls(members.pid(1), "fdatasync,accept4", "400ms");
+        let replace = members.tool(words("member replace m3 --command-timeout 10s"));
+        let mut replace = Running::start(replace.in_folder(members.folder()));
+        let added = std::thread::spawn(move || replace.wait_for_stderr("added learner"));
+        // Each sync needs a new write, so the writes do not wait for each other.
+        let mut writes = Vec::new();
+        while !added.is_finished() {
+            let put = members.tool(["put", "k", "v", "--endpoints", &members.client_urls[0]]);
+            writes.insert(0, Running::start(put));
+            writes.truncate(20);
+            std::thread::sleep(Duration::from_millis(100));
+        }
+        added.join().unwrap();
+    }
 }

@@ -125,8 +125,9 @@ async fn delete(
     }
     if changed > 0 {
         let keys = counted(changed, "key was", "keys were");
-        let message =
-            format!("deleted: {deleted}; {keys} not deleted, because of changes by other clients");
+        let message = format!(
+            "deleted: {deleted}; {keys} not deleted, because other clients have changed them"
+        );
         return Err(Error::new(Kind::ConditionNotMet, message));
     }
     printer.print(&DelOutput::from(PbDeleteResponse {

@@ -134,7 +134,7 @@ pub(super) fn check_tally(tally: &ImportStats) -> Result<()> {
     }
     if tally.conflicts > 0 {
         let keys = counted(tally.conflicts, "key was", "keys were");
-        let message = format!("{keys} not written, because of changes by other clients");
+        let message = format!("{keys} not written, because other clients have changed them");
         return Err(Error::new(Kind::ConditionNotMet, message));
     }
     Ok(())

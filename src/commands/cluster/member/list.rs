@@ -63,7 +63,7 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
             let lister = connection.endpoint();
             let survey = Survey::brief(listed, lister.as_deref(), cx.connector(), patience);
             // The table shows which members are slow.
-            cx.reporter().set_silent(true);
+            cx.reporter().set_silent(cx.settings().output.verbose == 0);
             let survey = Box::pin(survey).await;
             cx.reporter().set_silent(false);
             note = states::note(&survey, &cx.settings().cluster_flags());

@@ -66,6 +66,8 @@ fn member_list_shows_the_leader_and_members_without_a_response() {
         &["m1 follower", "m2 leader", "m3 no response", note],
     );
     assert_eq!(members.tool(words(&line)).run().snapshot(), before);
+    let verbose = format!("{line} -v --endpoints {}", members.client_urls[0]);
+    assert_in_order(&screen(offline(words(&verbose)), 0), &["refused", "NAME"]);
 
     // The endpoints are written differently from the client URLs.
     let endpoints = members.client_urls.join(",").replace("http://", "");
@@ -79,6 +81,30 @@ fn member_list_shows_the_leader_and_members_without_a_response() {
     assert_in_order(&screen(status(PATIENT), 6), &["m1", "m2", "m3", "refused"]);
     let document = status("-o json").run().expect(6).json();
     assert!(document["endpoints"][2]["name"].is_null());
+}
+
+#[test]
+fn narrow_tables_keep_what_the_next_command_needs() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let url = free_url();
+    run(
+        &cluster,
+        &format!("member add new --learner --peer-urls {url}"),
+    )
+    .expect(0);
+    let shown = on_screen(&cluster, "member list", 0);
+    assert_in_order(&shown, &["ID", "m1", "unstarted", &url]);
+
+    let health = format!("health --sample 0 --endpoints {}", cluster.endpoints[0]);
+    let health = |format| offline(words(&format!("{health} --fail-on critical -o {format}")));
+    let report = health("json").run().json();
+    let mut findings = report["findings"].as_array().unwrap().iter();
+    let command = findings.find_map(|it| it["command"].as_str()).unwrap();
+    let shown = screen(health("table"), 0).concat();
+    assert!(
+        shown.contains(command) && !shown.contains("COMMAND"),
+        "{shown}"
+    );
 }
 
 #[test]

@@ -131,7 +131,17 @@ impl Drawing {
             }
             start += column.width + GAP;
         }
-        Vec::from_iter(lines.into_iter().map(|(line, _)| line)).join("\n")
+        let lines = lines.into_iter().map(|(line, _)| line);
+        Vec::from_iter(lines.chain(self.hidden_commands(row))).join("\n")
+    }
+
+    /// A line for each command whose column does not fit: the reader needs it for the next step.
+    fn hidden_commands(&self, row: &[Cell]) -> impl Iterator<Item = String> {
+        let is_hidden = |index| self.columns.iter().all(|it| it.index != index);
+        let cells = row.iter().enumerate();
+        cells
+            .filter(move |(index, cell)| is_hidden(*index) && layout::is_command(&cell.text))
+            .map(|(_, cell)| format!("  {}", cell.text))
     }
 
     /// The result of [`Drawing::row`] for a row of one line, many times faster. `None` for other rows.

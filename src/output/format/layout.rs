@@ -8,8 +8,6 @@ use crate::base::wrap::words;
 const MIN_TEXT: usize = 24;
 /// The width of a column's border and of the spaces around its content.
 const PADDING: usize = 3;
-/// A line that begins with one of these is a command. Its first half alone could be another valid command.
-const PROGRAMS: [&str; 2] = ["etcdtool ", "kubectl "];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Column {
@@ -47,9 +45,14 @@ impl Column {
     }
 }
 
+pub(super) fn is_command(line: &str) -> bool {
+    line.starts_with("etcdtool ") || line.starts_with("kubectl ")
+}
+
 /// The words and commands of a line, each with the space behind it. Other quotations can be long values, and may be broken.
 pub(super) fn unbreakable(line: &str) -> Vec<&str> {
-    if PROGRAMS.iter().any(|it| line.starts_with(it)) {
+    // The first half of a command could be another valid command.
+    if is_command(line) {
         return vec![line];
     }
     let parts = words(line).into_iter();

@@ -1,4 +1,4 @@
-//! Where a snapshot is, or a place with backups.
+//! Where a snapshot is, or a location of backups.
 
 use std::ffi::OsString;
 use std::fmt;

@@ -20,7 +20,7 @@ use crate::base::to_hex;
 /// The names of files, with their sizes if the listing has them.
 pub type Files = BTreeMap<String, Option<u64>>;
 
-/// The place of backups.
+/// Where backups are stored.
 #[derive(Clone, Debug)]
 pub enum Location {
     Directory(PathBuf),

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use super::{page, scripts, section};
 use crate::support::{
-    Authority, Cluster, Members, Program, Terminal, count_keys, installed, newest, put, run,
+    Authority, Cluster, Members, Program, Store, Terminal, count_keys, installed, newest, put, run,
     stdout_of, wait_for, words, write_keys,
 };
 
@@ -214,19 +214,45 @@ fn users_are_moved_to_another_cluster_as_documented() {
     run(&new, "put motd 1 --user alice:pw").expect(7);
 }
 
-/// Each member has a directory of its own as its machine.
 #[test]
 fn three_members_are_restored_as_documented() {
-    let [check, stop, print, verify] = &steps("restore", "Three members")[..] else {
+    let steps = steps("restore", "Three members");
+    let save = format!("etcdtool snapshot save backup.db\n{}", steps[0]);
+    restore_three_members(&save, &steps[2], shell);
+}
+
+#[test]
+#[ignore = "slow: MinIO"]
+fn three_members_are_restored_from_a_bucket_as_documented() {
+    let [encrypt, upload] = ["Encryption", "Object stores"].map(|it| steps("backup", it).remove(0));
+    let save = [
+        encrypt.lines().next().unwrap(),
+        upload.lines().last().unwrap(),
+        "etcdtool backup check s3://backups/etcd --identity key.txt",
+    ];
+    let print = steps("restore", "From a bucket or a directory of backups").remove(1);
+    restore_three_members(&save.join("\n"), &print, |script, folder| {
+        let script = script.replace("s3://backups/etcd", "s3://backups/three-members");
+        Store::minio().serve(shell(&script, folder))
+    });
+}
+
+/// `save` saves and checks a snapshot, and `print` prints the commands for the members. Each member has a directory of its own
+/// as its machine.
+fn restore_three_members(save: &str, print: &str, shell: fn(&str, &Path) -> Program) {
+    let [_, stop, _, verify] = &steps("restore", "Three members")[..] else {
         panic!("the section has other steps");
     };
     let mut members = Members::start(&newest(), 3, &[]);
     let folder = members.folder().to_owned();
-    for line in ["put k saved", "snapshot save backup.db", "put k later"] {
-        members.tool(words(line)).in_folder(&folder).run().expect(0);
-    }
-    shell(check, &folder).run().expect(0);
-    let mut print = print.clone();
+    let save = shell(
+        &format!("etcdtool put k saved\n{save}\netcdtool put k later"),
+        &folder,
+    );
+    save.env("ETCDTOOL_ENDPOINTS", members.client_urls.join(","))
+        .run()
+        .expect(0);
+    let mut print = print.to_owned();
     for place in 0..3 {
         members.stop(place);
         let stop = stop.replace("systemctl stop etcd", "true");
@@ -235,11 +261,12 @@ fn three_members_are_restored_as_documented() {
         let url = format!("http://10.0.0.{}:2380", place + 1);
         print = print.replace(&url, &members.peer_urls[place]);
     }
-    let (shown, _) = Terminal::start(super::shell(&folder, &print)).end();
+    let (shown, _) = Terminal::start(shell(&print, &folder)).end();
     assert!(shown.contains("not restored yet"), "{shown}");
     let printed = shell(&print, &folder).run().expect(0);
     let restores = printed.stdout_text().lines();
-    let restores = restores.filter(|line| line.starts_with("etcdtool snapshot restore"));
+    let restores =
+        restores.filter(|line| line.starts_with("etcdtool ") && line.contains(" restore "));
     for (place, restore) in restores.enumerate() {
         let restore = restore.replace("/var/lib/etcd", &format!("m{}", place + 1));
         shell(&restore, &folder).run().expect(0);
@@ -272,4 +299,16 @@ fn one_member_is_restored_as_documented_and_only_once() {
     members.start_one(0, &newest(), &[]);
     let get = members.tool(words("get k --raw --wait-for-server 1m"));
     assert_eq!(get.run().expect(0).stdout_text(), "saved");
+}
+
+#[test]
+fn machine_without_data_does_not_continue_a_cluster() {
+    let folder = tempfile::tempdir().unwrap();
+    fs::create_dir(folder.path().join("data")).unwrap();
+    let start = steps("restore", "The majority is lost")[1].replace("/var/lib/etcd", "data");
+    // Like a terminal, the shell continues after an error.
+    let script = format!("set +e; etcd() {{ echo started; }}\n{start}");
+    let refused = shell(&script, folder.path()).run().expect(1);
+    assert!(refused.stderr_text().contains("data/member"), "{refused}");
+    assert_eq!(refused.stdout_text(), "");
 }

@@ -348,7 +348,12 @@ fn slow_leader_does_not_drop_the_new_member() {
         let mut members = Members::start(&version, 3, &flags);
         members.tool(words("move-leader m2")).run().expect(0);
         // etcd adds no member in the first 5 seconds, and the retry would give the leader time.
-        std::thread::sleep(Duration::from_secs(5));
+        let (client, peer) = (&members.client_urls[0], &members.peer_urls[0]);
+        let again = format!("member add m1 --learner --peer-urls {peer} --endpoints {client}");
+        wait_for("another refusal than that of an unhealthy cluster", || {
+            let refused = Program::new(version.program("etcdctl"), words(&again)).run();
+            refused.stderr_text().contains("already exists")
+        });
         members.kill(2);
         // The leader also accepts connections slowly, so that the changes go to the follower.
         let _slow = SlowDisk::of_calls(members.pid(1), "fdatasync,accept4", "400ms");

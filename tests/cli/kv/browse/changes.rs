@@ -201,3 +201,21 @@ fn screens_turn_bracketed_paste_on_and_off() {
         assert_eq!(terminal.end().1, 0);
     }
 }
+
+#[test]
+fn undo_selects_a_key_that_matches_only_by_its_value() {
+    let server = SERVERS.newest();
+    put(server, "chosen/a", "needle");
+    put(server, "chosen/b", "needle");
+    let mut screen = start(server, "chosen/");
+    screen.wait_for("version 1");
+    screen.press("/\tneedle\r");
+    screen.wait_for("2 matches");
+    confirm(&mut screen, "m1\r", "? [y/N]", "renamed");
+    // A late event of the renaming would remove the row that the undo has selected.
+    screen.wait_for("a1 ●");
+    screen.press("G");
+    undo(&mut screen, "the renaming of 'chosen/a'");
+    screen.press("m");
+    screen.wait_for("New name: chosen/a");
+}

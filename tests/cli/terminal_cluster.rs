@@ -108,6 +108,19 @@ fn narrow_tables_keep_what_the_next_command_needs() {
 }
 
 #[test]
+fn narrow_table_keeps_the_commands_of_other_programs() {
+    let cluster = Cluster::start(&newest_since(&[3, 6]), 1, &[]);
+    let version = cluster.version.to_string();
+    let (minor, _) = version.rsplit_once('.').unwrap();
+    let shown = on_screen(
+        &cluster,
+        &format!("upgrade check --to {minor}.99 -o table"),
+        0,
+    );
+    assert_in_order(&shown, &["systemctl restart etcd"]);
+}
+
+#[test]
 fn member_list_in_a_pipe_sends_one_request() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let calls = || ["MemberList", "Status"].map(|it| successful_calls(&cluster, it));

@@ -15,6 +15,9 @@ const MAX_WIDTH: usize = 1000;
 /// The maximum width of a column in comfy-table, which breaks longer words.
 const MAX_DRAWN: usize = u16::MAX as usize - 2;
 
+/// The column that never wraps: the first half of a command could be another valid command.
+const COMMAND: &str = "COMMAND";
+
 /// The space between columns without borders.
 const GAP: usize = 3;
 /// The columns of a terminal that the outer borders take.
@@ -52,7 +55,11 @@ impl Drawing {
         };
         let columns = (0..table.header.len()).filter(is_shown).map(|index| {
             let heading = table.header.get(index).copied();
-            Column::new(index, heading.into_iter().chain(texts(table, index)))
+            let column = Column::new(index, heading.into_iter().chain(texts(table, index)));
+            match heading {
+                Some(COMMAND) => column.whole(usize::MAX),
+                _ => column,
+            }
         });
         let spare = if has_borders { 0 } else { OUTER_BORDERS };
         let columns = match terminal {
@@ -135,13 +142,15 @@ impl Drawing {
         Vec::from_iter(lines.chain(self.hidden_commands(row))).join("\n")
     }
 
-    /// A line for each command whose column does not fit: the reader needs it for the next step.
+    /// The lines of the row's command if its column does not fit: the reader needs them for the next step.
     fn hidden_commands(&self, row: &[Cell]) -> impl Iterator<Item = String> {
-        let is_hidden = |index| self.columns.iter().all(|it| it.index != index);
-        let cells = row.iter().enumerate();
-        cells
-            .filter(move |(index, cell)| is_hidden(*index) && layout::is_command(&cell.text))
-            .map(|(_, cell)| format!("  {}", cell.text))
+        let index = self.header.iter().position(|it| *it == COMMAND);
+        let hidden = index.filter(|index| self.columns.iter().all(|it| it.index != *index));
+        let text = hidden
+            .and_then(|index| row.get(index))
+            .filter(|cell| cell.tone != Tone::Heading)
+            .map_or("", |cell| &cell.text);
+        text.lines().map(|line| format!("  {line}"))
     }
 
     /// The result of [`Drawing::row`] for a row of one line, many times faster. `None` for other rows.

@@ -45,16 +45,8 @@ impl Column {
     }
 }
 
-pub(super) fn is_command(line: &str) -> bool {
-    line.starts_with("etcdtool ") || line.starts_with("kubectl ")
-}
-
 /// The words and commands of a line, each with the space behind it. Other quotations can be long values, and may be broken.
 pub(super) fn unbreakable(line: &str) -> Vec<&str> {
-    // The first half of a command could be another valid command.
-    if is_command(line) {
-        return vec![line];
-    }
     let parts = words(line).into_iter();
     parts
         .flat_map(|part| part.split_inclusive(move |c| c == ' ' && !part.starts_with('`')))

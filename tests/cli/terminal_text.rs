@@ -118,7 +118,7 @@ fn tables_break_quoted_values_but_no_commands() {
 
     let server = SERVERS.newest();
     let value = format!(
-        "'{}end' `a command in the middle` and more",
+        "kubectl '{}end' `a command in the middle` and more",
         "word ".repeat(30)
     );
     tool(server, ["put", "quoted", &value]).run().expect(0);
@@ -176,6 +176,9 @@ fn revert_and_undelete_name_keys_and_values() {
     let secret = "/registry/secrets/shop/db";
     for (key, value, shown) in [
         (secret, "hidden".to_owned(), format!("{secret} (6 B)\n")),
+        ("url", "pg://u:x@db".to_owned(), "url (11 B)\n".to_owned()),
+        ("conf", "pwd=x".to_owned(), "conf (5 B)\n".to_owned()),
+        ("tls.key", "x".to_owned(), "tls.key (1 B)\n".to_owned()),
         (
             "db/Password",
             "hidden".to_owned(),

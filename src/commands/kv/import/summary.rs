@@ -13,15 +13,18 @@ use crate::output::{Text, readable_size};
 
 /// Maximum number of characters of a value that is shown.
 const MAX_VALUE: usize = 60;
-/// The value of a key with one of these in its name is not shown: the user has not asked to see it.
-const SECRET_WORDS: [&str; 7] = [
+/// A value is not shown if it or its key contains one of these: the user has not asked to see it.
+const SECRET_WORDS: [&str; 10] = [
     "secret",
-    "passw",
+    "pass",
+    "pwd",
     "token",
     "credential",
     "private",
     "apikey",
-    "api_key",
+    "_key",
+    "-key",
+    ".key",
 ];
 
 /// The plan of a command that restores keys, as far as its output needs it.
@@ -61,12 +64,19 @@ impl RestoredKeys {
     }
 }
 
+fn may_be_secret(bytes: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(bytes).to_lowercase();
+    let has_login = text
+        .split_once("://")
+        .is_some_and(|(_, url)| url.contains('@'));
+    has_login || SECRET_WORDS.iter().any(|word| text.contains(word))
+}
+
 /// The value in one short line. Binary values, Kubernetes objects and likely secrets have only their size.
 fn value(kv: &PbKeyValue) -> String {
     let size = readable_size(kv.value.len() as u64);
     let text = str::from_utf8(&kv.value).ok();
-    let name = String::from_utf8_lossy(&kv.key).to_lowercase();
-    let is_secret = SECRET_WORDS.iter().any(|word| name.contains(word));
+    let is_secret = may_be_secret(&kv.key) || may_be_secret(&kv.value);
     let is_hidden = is_secret || KeyNames::object(&kv.key).is_some();
     let text = text.filter(|it| !it.contains('\0') && !is_hidden);
     let Some(text) = text.filter(|it| !it.is_empty()) else {

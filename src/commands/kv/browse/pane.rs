@@ -131,11 +131,14 @@ impl Pane {
 
     /// In a history, Enter must revert to the version that is on the screen.
     fn select_match(&mut self) {
-        if let Some((line, _)) = self.search.as_ref().and_then(Search::position) {
-            let begun = self.content.versions.partition_point(|it| it.0 <= line);
-            self.version = begun.saturating_sub(1);
-        }
+        self.version = self.version_of_match().unwrap_or(self.version);
         self.show_match();
+    }
+
+    fn version_of_match(&self) -> Option<usize> {
+        let (line, _) = self.search.as_ref()?.position()?;
+        let begun = self.content.versions.partition_point(|it| it.0 <= line);
+        Some(begun.saturating_sub(1))
     }
 
     fn show_match(&mut self) {
@@ -191,7 +194,10 @@ impl Pane {
         }
         self.height = height.saturating_sub(self.heading().len());
         if size != (self.width, self.height) {
-            self.show_match();
+            match self.version_of_match() {
+                Some(version) if version != self.version => self.step(0),
+                _ => self.show_match(),
+            }
         }
         self.scroll(0);
     }
@@ -307,5 +313,9 @@ mod tests {
         assert_eq!(pane.version().unwrap().mod_revision, 2);
         pane.next_match(false);
         assert_eq!(pane.version().unwrap().mod_revision, 1);
+        // Another size must not bring back a match that the user has left.
+        pane.step(-2);
+        pane.fit(70, 4);
+        assert!(visible(&pane).starts_with("3|new"), "{}", visible(&pane));
     }
 }

@@ -68,7 +68,8 @@ impl Written {
     /// For a deletion of more keys than one transaction can restore.
     pub(super) fn undelete_hint(&self) -> String {
         let revision = self.revision - 1;
-        format!("`etcdtool undelete --rev {revision} --prefix` with their prefix restores them")
+        let prefix = quoted(self.ranges.first().map_or(&[], KeyRange::key));
+        format!("`etcdtool undelete --rev {revision} --prefix` with {prefix} restores them")
     }
 }
 

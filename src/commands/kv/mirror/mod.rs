@@ -144,17 +144,8 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
     let destination = connect(settings, cx).await?;
     let source = cx.endless_connection();
     check(&source, &destination, &plan, args.guard.dry_run, cx).await?;
-    if plan.prune
-        && plan
-            .rewrite
-            .to()
-            .last()
-            .is_some_and(|it| !it.is_ascii_punctuation())
-    {
-        let prefix = printable(plan.rewrite.to());
-        cx.reporter().warn(&format!(
-            "--prune can also delete keys outside of '{prefix}/': the prefix '{prefix}' does not end with a slash"
-        ));
+    if plan.prune {
+        warn_of_missing_slash(&plan.rewrite, cx);
     }
     let mirror = ContinuousMirror {
         source,
@@ -282,4 +273,18 @@ async fn check(
         return Err(destination::loop_error());
     }
     Ok(())
+}
+
+fn warn_of_missing_slash(rewrite: &PrefixRewrite, cx: &Context) {
+    let is_open = |prefix: &[u8]| prefix.last().is_some_and(|it| !it.is_ascii_punctuation());
+    let [from, to] = [rewrite.from(), rewrite.to()].map(printable);
+    if is_open(rewrite.to()) {
+        cx.reporter().warn(&format!(
+            "--prune can also delete keys outside of '{to}/': the prefix '{to}' does not end with a slash"
+        ));
+    } else if is_open(rewrite.from()) {
+        cx.reporter().warn(&format!(
+            "'{from}/a' would become '{to}/a', and --prune would delete '{to}a': the prefix '{from}' does not end with a slash"
+        ));
+    }
 }

@@ -70,6 +70,7 @@ impl ContinuousMirror {
         let mut must_compare = self.options.once || self.options.prune;
         loop {
             if std::mem::take(&mut must_compare) || checkpoint.data().revision == 0 {
+                let earlier_deletes = self.stats.get().deletes;
                 let differences = loop {
                     match self.write_differences(&mut checkpoint).await? {
                         Some(differences) => break differences,
@@ -77,6 +78,13 @@ impl ContinuousMirror {
                         None => checkpoint = self.claim(source_cluster).await?,
                     }
                 };
+                // The differences are only those of the last attempt.
+                let deleted = self.stats.get().deletes - earlier_deletes;
+                if deleted > 0 {
+                    let keys = counted(deleted, "key", "keys");
+                    self.reporter
+                        .status(&format!("deleted {keys} that only the destination had"));
+                }
                 if self.options.once {
                     return Ok(differences);
                 }
@@ -361,11 +369,6 @@ impl ContinuousMirror {
             differences.revision
         );
         self.reporter.status(&message);
-        if differences.removed > 0 {
-            let keys = counted(differences.removed, "key", "keys");
-            self.reporter
-                .status(&format!("deleted {keys} that only the destination had"));
-        }
         self.warn_of_leases(differences.leases_dropped);
         if differences.extra > differences.removed {
             self.reporter.status(&counted(

@@ -1,7 +1,9 @@
 //! `mirror`: its checkpoint decides which keys at the destination it may delete.
 
 use super::{cluster, keys, once};
-use crate::support::{Cluster, Running, run, tool, versions, wait_for};
+use crate::support::{
+    Cluster, Running, run, tool, versions, wait_for, write_keys, write_revisions,
+};
 
 #[test]
 fn mirror_once_makes_both_equal() {
@@ -116,6 +118,9 @@ fn mirror_prune_reports_deletions_and_warns_of_a_missing_slash() {
         planned.stderr_text().contains("outside of 'app/'"),
         "{planned}"
     );
+    let flags = "--prefix app --dest-prefix copy/ --prune --dry-run";
+    let planned = once(&source, &destination, flags).expect(0);
+    assert!(planned.stderr_text().contains("'copy//a'"), "{planned}");
     let pruned = once(&source, &destination, "--prefix app/ --prune").expect(0);
     assert!(pruned.stderr_text().contains("deleted 1 key "), "{pruned}");
     assert!(!pruned.stderr_text().contains("warning"), "{pruned}");
@@ -260,4 +265,38 @@ fn mirror_refuses_contradictory_arguments() {
             .contains("the checkpoint of another mirror"),
         "{refused}"
     );
+}
+
+#[test]
+fn mirror_prune_counts_the_deletions_of_repeated_comparisons() {
+    let (source, destination) = (cluster(), cluster());
+    run(&source, "put app/a 1").expect(0);
+    write_keys(
+        &destination,
+        (0..300).map(|it| format!("app/e{it}").into()),
+        b"1",
+    );
+    let folder = tempfile::tempdir().unwrap();
+    let flags = format!(
+        "--prefix app/ --prune --checkpoint-file {}/file",
+        folder.path().display()
+    );
+    let pruned = std::thread::scope(|scope| {
+        // A key that changes before its deletion causes another comparison.
+        let mirror = scope.spawn(|| {
+            wait_for("the writer", || {
+                run(&destination, "get app/z").stdout_text().contains('z')
+            });
+            once(&source, &destination, &flags).expect(0)
+        });
+        // The first batch of deletions shows that a comparison has read the key.
+        let has_first = || run(&destination, "get app/e0").stdout_text().contains("e0");
+        while !mirror.is_finished() && has_first() {
+            write_revisions(&destination, "app/z", 2_000);
+        }
+        mirror.join().unwrap()
+    });
+    let (_, rest) = pruned.stderr_text().split_once("deleted ").unwrap();
+    let deleted: u64 = rest.split(' ').next().unwrap().parse().unwrap();
+    assert!(deleted >= 300, "{pruned}");
 }

@@ -92,6 +92,10 @@ fn renewal_without_the_key_of_the_ca_keeps_the_working_keys() {
         shell(step, folder.path()).run().expect(1);
         assert_eq!(fs::read_to_string(key).unwrap(), "working");
     }
+    // The member's certificate is missing.
+    let install = renew[2].replace("/etc/etcd/tls", ".");
+    assert_ne!(shell(&install, folder.path()).run().code, 0);
+    assert!(!folder.path().join("member-key.pem").exists());
 }
 
 #[test]
@@ -261,8 +265,11 @@ fn restore_three_members(save: &str, print: &str, shell: fn(&str, &Path) -> Prog
         let url = format!("http://10.0.0.{}:2380", place + 1);
         print = print.replace(&url, &members.peer_urls[place]);
     }
-    let (shown, _) = Terminal::start(shell(&print, &folder)).end();
-    assert!(shown.contains("not restored yet"), "{shown}");
+    for end in ["", "-o table", "| cat"] {
+        let (shown, _) =
+            Terminal::start(shell(&format!("{} {end}", print.trim_end()), &folder)).end();
+        assert_eq!(shown.matches("not restored yet").count(), 1, "{shown}");
+    }
     let printed = shell(&print, &folder).run().expect(0);
     let restores = printed.stdout_text().lines();
     let restores =

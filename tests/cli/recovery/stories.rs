@@ -46,6 +46,8 @@ fn shell(members: &Members, command: &str) -> String {
         [program, &newest().program("etcd")].map(|it| it.parent().unwrap().display().to_string());
     let path = format!("{}:{}", folders.join(":"), std::env::var("PATH").unwrap());
     let script = command.replace("/var/lib/etcd", "m1");
+    // The commands of the page share a variable.
+    let script = format!("copy=$(cat variable 2>/dev/null); {script} && echo \"$copy\" >variable");
     let shell = Program::new("sh", ["-c", &script]).env("PATH", path);
     let shell = shell.env("ETCDTOOL_ENDPOINTS", &members.client_urls[0]);
     let shell = shell.in_folder(members.folder()).env("NO_COLOR", "1");
@@ -109,6 +111,8 @@ fn last_nights_backup_and_the_log_bring_back_the_cluster() {
 #[test]
 fn the_log_alone_brings_back_the_keys() {
     let members = after_the_mistake();
+    // The copy of an earlier incident must not be in the way.
+    carry_out(&members, blocks("From the write-ahead log")[0]);
     run(&members, "compaction --latest --physical");
     members
         .tool(words("undelete app/ --prefix"))

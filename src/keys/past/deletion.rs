@@ -52,6 +52,11 @@ impl Deleted {
         [OPERATIONS, OPERATIONS / 2].contains(&self.keys.len()) || bytes > MANY_BYTES
     }
 
+    /// Whether it deletes all keys of the other one again. One command deletes each key once.
+    fn repeats(&self, other: &Self) -> bool {
+        other.keys.iter().all(|key| self.keys.contains(key))
+    }
+
     /// Whether all its keys are before those of the other one.
     fn is_below(&self, other: &Self) -> bool {
         self.keys.iter().max() < other.keys.iter().min()
@@ -231,6 +236,7 @@ fn start_of_unmarked(recent: &[Deleted]) -> usize {
     let earlier = Vec::from_iter(recent.iter().rev().skip(1).take_while(is_part));
     let is_divided = match &*earlier {
         [previous, ..] if previous.is_full() || recent.last().is_some_and(Deleted::is_full) => true,
+        [previous, ..] if recent.last().is_some_and(|last| last.repeats(previous)) => false,
         [one, other, ..] => one.keys.len().abs_diff(other.keys.len()) <= 1,
         _ => false,
     };
@@ -293,6 +299,8 @@ mod tests {
         for (earlier, last) in [
             (range(0..1), range(1..2)),
             (range(0..30), range(30..32)),
+            ([range(0..3), range(0..3)].concat(), range(0..3)),
+            ([range(0..2), range(0..3)].concat(), range(0..4)),
             (range(0..128), range(128..900)),
             (range(0..1), vec![vec![5, 4]]),
             (marked(10..300, 128), range(0..5)),

@@ -59,7 +59,7 @@ impl TlsCluster {
                 continue;
             }
             for place in 0..3 {
-                let step = step.replace("cp m1", &format!("cp m{}", place + 1));
+                let step = step.replace(" m1", &format!(" m{}", place + 1));
                 let step = step.replace("/etc/etcd/tls", &self.tls_folder(place));
                 for (number, part) in step.split("systemctl restart etcd\n").enumerate() {
                     if number > 0 {
@@ -92,10 +92,36 @@ fn renewal_without_the_key_of_the_ca_keeps_the_working_keys() {
         shell(step, folder.path()).run().expect(1);
         assert_eq!(fs::read_to_string(key).unwrap(), "working");
     }
-    // The member's certificate is missing.
+}
+
+#[test]
+fn renewal_installs_a_key_only_with_its_certificate() {
+    let folder = tempfile::tempdir().unwrap();
+    Authority::new(folder.path(), "CA");
+    let renew = steps("security", "Renew the certificates");
     let install = renew[2].replace("/etc/etcd/tls", ".");
-    assert_ne!(shell(&install, folder.path()).run().code, 0);
-    assert!(!folder.path().join("member-key.pem").exists());
+    for (mistake, code) in [("rm m1.pem", 1), ("cp m2.pem m1.pem", 1), ("", 0)] {
+        let script = format!("{}\n{mistake}\n{install}", renew[0]);
+        shell(&script, folder.path()).run().expect(code);
+        assert_eq!(folder.path().join("member-key.pem").exists(), code == 0);
+    }
+}
+
+/// A new file would have another owner and mode, so that the client could not read its key.
+#[test]
+fn renewal_writes_into_the_existing_key_file() {
+    let folder = tempfile::tempdir().unwrap();
+    Authority::new(folder.path(), "CA");
+    let key = folder.path().join("client-key.pem");
+    fs::write(&key, "old").unwrap();
+    let existing = fs::File::open(key).unwrap();
+    let renew = steps("security", "Renew the certificates");
+    shell(&renew[1], folder.path()).run().expect(0);
+    assert!(
+        std::io::read_to_string(existing)
+            .unwrap()
+            .contains("PRIVATE KEY")
+    );
 }
 
 #[test]

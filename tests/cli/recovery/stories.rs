@@ -12,8 +12,10 @@ const BEFORE_DELETION: &str = "4710";
 /// A cluster after the deletion of `app/` and a later write.
 fn after_the_mistake() -> Members {
     let members = Members::start(&newest(), 1, &[]);
+    run(&members, "put app/color red");
+    // The copy of an earlier incident has outdated values, and must not be used again.
+    carry_out(&members, blocks("From the write-ahead log")[0]);
     for line in [
-        "put app/color red",
         "snapshot save last-night.db",
         "put app/color blue",
         "put app/size large",
@@ -111,8 +113,6 @@ fn last_nights_backup_and_the_log_bring_back_the_cluster() {
 #[test]
 fn the_log_alone_brings_back_the_keys() {
     let members = after_the_mistake();
-    // The copy of an earlier incident must not be in the way.
-    carry_out(&members, blocks("From the write-ahead log")[0]);
     run(&members, "compaction --latest --physical");
     members
         .tool(words("undelete app/ --prefix"))

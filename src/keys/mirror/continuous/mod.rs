@@ -79,11 +79,16 @@ impl ContinuousMirror {
                     }
                 };
                 // The differences are only those of the last attempt.
-                let deleted = self.stats.get().deletes - earlier_deletes;
-                if deleted > 0 {
-                    let keys = counted(deleted, "key", "keys");
-                    self.reporter
-                        .status(&format!("deleted {keys} that only the destination had"));
+                let stats = self.stats.get();
+                if stats.deletes > earlier_deletes {
+                    let keys = counted(stats.deletes - earlier_deletes, "key", "keys");
+                    let bound = if stats.is_lower_bound {
+                        "at least "
+                    } else {
+                        ""
+                    };
+                    let message = format!("deleted {bound}{keys} that only the destination had");
+                    self.reporter.status(&message);
                 }
                 if self.options.once {
                     return Ok(differences);

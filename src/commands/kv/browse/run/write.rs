@@ -1,12 +1,11 @@
 //! Changes: questions, confirmations, the editor and the writes.
 
 use super::Browser;
-use crate::base::counted;
 use crate::base::error::{Error, Kind, Result};
 use crate::client::request::KeyRange;
 use crate::client::{OPERATIONS, Protection};
 use crate::commands::kv::browse::changes::{DiffText, diff_line};
-use crate::commands::kv::browse::content::{Content, lines};
+use crate::commands::kv::browse::content::{Content, lines, number_of_keys};
 use crate::commands::kv::browse::plan::{Description, Intent, Plan, Written, quoted};
 use crate::commands::kv::browse::prompt::{Confirmed, Prompt, Purpose};
 use crate::commands::kv::del::output::DelOutput;
@@ -210,7 +209,7 @@ impl Browser<'_> {
             Step::Deleted(range, Ok(deleted)) => {
                 let mut object = quoted(range.key());
                 if !range.is_single() {
-                    let keys = counted(deleted.deleted, "key", "keys");
+                    let keys = number_of_keys(deleted.deleted.unsigned_abs());
                     object = format!("{keys} with the prefix {object}");
                 }
                 let description = Description::new("deleted", "deletion", &object);

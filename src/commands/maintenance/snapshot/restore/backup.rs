@@ -146,7 +146,7 @@ pub(super) fn notes(
     let old = old.count();
     if members.len() < old {
         notes.push(format!(
-            "the new cluster has {} of {old} members: add the others with `etcdtool member add`, or restore all with --members",
+            "the new cluster has {} of {old} members: add the others with `etcdtool member add`, or restore again with all {old} in --members",
             members.len()
         ));
     }

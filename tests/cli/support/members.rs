@@ -39,12 +39,11 @@ impl Members {
 
     /// Members that have their addresses, and do not run yet.
     pub(crate) fn planned(size: usize) -> Self {
-        let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR"));
         let urls = || (0..size).map(|_| free_url()).collect();
         Self {
             client_urls: urls(),
             peer_urls: urls(),
-            folder: folder.unwrap().keep(),
+            folder: tempfile::tempdir().unwrap().keep(),
             processes: (0..size).map(|_| None).collect(),
         }
     }

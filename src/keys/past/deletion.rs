@@ -52,9 +52,10 @@ impl Deleted {
         [OPERATIONS, OPERATIONS / 2].contains(&self.keys.len()) || bytes > MANY_BYTES
     }
 
-    /// Whether it deletes all keys of the other one again. One command deletes each key once.
+    /// Whether it deletes most keys of the other one again. One command repeats only the few that a client creates meanwhile.
     fn repeats(&self, other: &Self) -> bool {
-        other.keys.iter().all(|key| self.keys.contains(key))
+        let repeated = other.keys.iter().filter(|key| self.keys.contains(key));
+        repeated.count() * 2 > other.keys.len()
     }
 
     /// Whether all its keys are before those of the other one.
@@ -235,8 +236,8 @@ fn start_of_unmarked(recent: &[Deleted]) -> usize {
     let is_part = |it: &&Deleted| it.keys.len() > 1 && !it.is_beginning() && !it.is_continuation();
     let earlier = Vec::from_iter(recent.iter().rev().skip(1).take_while(is_part));
     let is_divided = match &*earlier {
-        [previous, ..] if previous.is_full() || recent.last().is_some_and(Deleted::is_full) => true,
         [previous, ..] if recent.last().is_some_and(|last| last.repeats(previous)) => false,
+        [previous, ..] if previous.is_full() || recent.last().is_some_and(Deleted::is_full) => true,
         [one, other, ..] => one.keys.len().abs_diff(other.keys.len()) <= 1,
         _ => false,
     };
@@ -300,6 +301,8 @@ mod tests {
             (range(0..1), range(1..2)),
             (range(0..30), range(30..32)),
             ([range(0..3), range(0..3)].concat(), range(0..3)),
+            ([range(0..20), range(0..20)].concat(), range(0..18)),
+            (range(0..128), range(0..128)),
             ([range(0..2), range(0..3)].concat(), range(0..4)),
             (range(0..128), range(128..900)),
             (range(0..1), vec![vec![5, 4]]),
@@ -335,6 +338,8 @@ mod tests {
         for parts in [
             unmarked(128),
             unmarked(8),
+            // A client has created one key again.
+            [range(0..128), range(127..200)].concat(),
             interrupted,
             seen_in_part,
             at_once,

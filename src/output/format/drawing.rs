@@ -15,9 +15,6 @@ const MAX_WIDTH: usize = 1000;
 /// The maximum width of a column in comfy-table, which breaks longer words.
 const MAX_DRAWN: usize = u16::MAX as usize - 2;
 
-/// The column that never wraps: the first half of a command could be another valid command.
-const COMMAND: &str = "COMMAND";
-
 /// The space between columns without borders.
 const GAP: usize = 3;
 /// The columns of a terminal that the outer borders take.
@@ -56,10 +53,8 @@ impl Drawing {
         let columns = (0..table.header.len()).filter(is_shown).map(|index| {
             let heading = table.header.get(index).copied();
             let column = Column::new(index, heading.into_iter().chain(texts(table, index)));
-            match heading {
-                Some(COMMAND) => column.whole(usize::MAX),
-                _ => column,
-            }
+            let commands = cells(table, index).filter(|cell| cell.is_command);
+            column.fitting(commands.map(|cell| cell.text.as_str()))
         });
         let spare = if has_borders { 0 } else { OUTER_BORDERS };
         let columns = match terminal {
@@ -142,15 +137,14 @@ impl Drawing {
         Vec::from_iter(lines.chain(self.hidden_commands(row))).join("\n")
     }
 
-    /// The lines of the row's command if its column does not fit: the reader needs them for the next step.
+    /// The lines of the row's commands whose columns do not fit: the reader needs them for the next step.
     fn hidden_commands(&self, row: &[Cell]) -> impl Iterator<Item = String> {
-        let index = self.header.iter().position(|it| *it == COMMAND);
-        let hidden = index.filter(|index| self.columns.iter().all(|it| it.index != *index));
-        let text = hidden
-            .and_then(|index| row.get(index))
-            .filter(|cell| cell.tone != Tone::Heading)
-            .map_or("", |cell| &cell.text);
-        text.lines().map(|line| format!("  {line}"))
+        let is_hidden = |index| self.columns.iter().all(|it| it.index != index);
+        let cells = row.iter().enumerate();
+        cells
+            .filter(move |(index, cell)| cell.is_command && is_hidden(*index))
+            .flat_map(|(_, cell)| cell.text.lines())
+            .map(|line| format!("  {line}"))
     }
 
     /// The result of [`Drawing::row`] for a row of one line, many times faster. `None` for other rows.
@@ -231,9 +225,12 @@ fn draw(mut table: comfy_table::Table, widths: impl IntoIterator<Item = usize>) 
     table.force_no_tty().to_string()
 }
 
+fn cells(table: &Table, column: usize) -> impl Iterator<Item = &Cell> {
+    table.rows.iter().filter_map(move |row| row.get(column))
+}
+
 fn texts(table: &Table, column: usize) -> impl Iterator<Item = &str> {
-    let cells = table.rows.iter().filter_map(move |row| row.get(column));
-    cells.map(|cell| cell.text.as_str())
+    cells(table, column).map(|cell| cell.text.as_str())
 }
 
 /// The columns to hide, in this order: first those without any content.

@@ -38,6 +38,13 @@ impl Column {
         }
     }
 
+    /// The column with enough room for each line of these texts.
+    pub(super) fn fitting<'a>(self, texts: impl Iterator<Item = &'a str>) -> Self {
+        let widths = texts.flat_map(str::lines).map(str::width);
+        let width = widths.fold(self.width, usize::max);
+        Self { width, ..self }
+    }
+
     /// The column at the width at which no cell wraps, up to `most`.
     pub(super) fn whole(self, most: usize) -> Self {
         let width = self.needed.min(most);

@@ -39,6 +39,7 @@ impl Tone {
 pub struct Cell {
     pub(super) text: String,
     pub(super) tone: Tone,
+    pub(super) is_command: bool,
     /// Replaces the text on a terminal.
     for_people: Option<String>,
 }
@@ -48,7 +49,16 @@ impl Cell {
         Self {
             text: printable_lines(text.to_string()),
             tone,
+            is_command: false,
             for_people: None,
+        }
+    }
+
+    /// A cell that is never hidden, and never wraps: the first half of a command could be another valid command.
+    pub fn command(text: impl ToString) -> Self {
+        Self {
+            is_command: true,
+            ..Self::from(text)
         }
     }
 

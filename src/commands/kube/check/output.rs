@@ -8,7 +8,7 @@ use serde::Serialize;
 use crate::base::counted;
 use crate::base::error::Kind;
 use crate::kubernetes::check::ObjectProblem;
-use crate::output::{Auto, Lines, Output, Table, Text, table};
+use crate::output::{Auto, Cell, Lines, Output, Table, Text, table};
 
 /// The output of `kube check`.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -75,8 +75,8 @@ impl Output for KubeCheckOutput {
             "OBJECT" => &problem.object,
             "REASON" => &problem.reason,
             "COMMAND" => match &problem.fallback {
-                Some(fallback) => format!("{} {fallback}", problem.command),
-                None => problem.command.clone(),
+                Some(fallback) => Cell::command(format!("{} {fallback}", problem.command)),
+                None => Cell::command(&problem.command),
             },
         })
     }

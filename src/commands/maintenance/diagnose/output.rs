@@ -8,7 +8,7 @@ use serde::Serialize;
 use crate::base::error::Kind;
 use crate::base::printable;
 use crate::cluster::causes::{Cause, Diagnosis, Step};
-use crate::output::{Output, Table, Text, Tone, table};
+use crate::output::{Cell, Output, Table, Text, Tone, table};
 
 /// The output of `diagnose`.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -176,7 +176,10 @@ impl Output for DiagnoseOutput {
             "CAUSE" => cause.cause,
             "MEMBER" => cause.member.as_deref().unwrap_or_default(),
             "SUMMARY" => &cause.summary,
-            "NOW" => cause.remedy.now.first().map_or("", |step| step.text.as_str()),
+            "NOW" => match cause.remedy.now.first() {
+                Some(step) if step.is_command => Cell::command(&step.text),
+                step => step.map_or("", |it| &it.text).into(),
+            },
         })
     }
 

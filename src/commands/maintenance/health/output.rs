@@ -183,7 +183,7 @@ pub(crate) fn finding_rows(findings: &[CheckResult]) -> Table {
         "CHECK" => finding.check,
         "FINDING" => &finding.message,
         "SINCE" => finding.since.as_deref().unwrap_or_default(),
-        "COMMAND" => finding.command.as_deref().unwrap_or_default(),
+        "COMMAND" => Cell::command(finding.command.as_deref().unwrap_or_default()),
     });
     table.expendable(["COMMAND", "SINCE"])
 }

@@ -14,17 +14,15 @@ use crate::output::{Text, readable_size};
 /// Maximum number of characters of a value that is shown.
 const MAX_VALUE: usize = 60;
 /// A value is not shown if it or its key contains one of these: the user has not asked to see it.
-const SECRET_WORDS: [&str; 10] = [
+const SECRET_WORDS: [&str; 8] = [
     "secret",
     "pass",
     "pwd",
     "token",
     "credential",
     "private",
-    "apikey",
-    "_key",
-    "-key",
-    ".key",
+    "auth",
+    "key",
 ];
 
 /// The plan of a command that restores keys, as far as its output needs it.
@@ -67,8 +65,8 @@ impl RestoredKeys {
 fn may_be_secret(bytes: &[u8]) -> bool {
     let text = String::from_utf8_lossy(bytes).to_lowercase();
     let has_login = text
-        .split_once("://")
-        .is_some_and(|(_, url)| url.contains('@'));
+        .split_once(':')
+        .is_some_and(|(_, rest)| rest.contains('@'));
     has_login || SECRET_WORDS.iter().any(|word| text.contains(word))
 }
 

@@ -256,7 +256,7 @@ impl State {
             }
             _ if !is_loaded => "still loading",
             (KeyCode::Char('d'), Some(row)) if self.has_outdated_list(&row.name) => {
-                "the keys have changed: press d again; if this repeats, stop their writers"
+                "the keys have changed: press d again; if this repeats, use `etcdtool del`"
                     .clone_into(&mut self.notice);
                 return Action::Reload;
             }

@@ -267,7 +267,7 @@ fn help(styles: Styles) -> Text<'static> {
         Line::from("  space, p pause                       + -     longer or shorter interval"),
         Line::from("  s S      sort by next, previous      c       show or hide the charts"),
         Line::from("  l        levels of prefixes: 1 to 4  q, Esc  quit    ?  close this help"),
-        Line::from("  w        KEYS/S written by prefix: watches all keys, with their values"),
+        Line::from("  w        start or stop counting KEYS/S; this watches all keys and values"),
     ]);
     Text::from(lines)
 }

@@ -213,8 +213,7 @@ pub(in crate::commands) async fn restore(
     }
     // Only plain text on a terminal says this itself.
     if is_plan && reporter.is_for_people() && (!printer.is_terminal() || printer.shows_fields()) {
-        reporter
-            .status("note: not restored yet; the plain output has the commands for each machine");
+        reporter.status("note: not restored yet; `-o plain` prints the commands for each machine");
     }
     restored.sort_by(|a, b| a.member.name.cmp(&b.member.name));
     let is_file = built_by.is_none() && !source.address().is_object();

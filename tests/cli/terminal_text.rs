@@ -115,6 +115,13 @@ fn tables_break_quoted_values_but_no_commands() {
         shown.contains(&format!("etcdtool --endpoints {url} ping")),
         "{shown}"
     );
+    let full = Cluster::start(&newest(), 1, &["--etcd-arg=--quota-backend-bytes=1"]);
+    assert_ne!(run(&full, "put k v").code, 0);
+    let flags = format!("--endpoints {}", full.endpoints[0]);
+    let diagnose = format!("diagnose --sample 0 -o table {flags}");
+    let shown = screen(offline(words(&diagnose)), 80);
+    let reclaim = format!("etcdtool {flags} space reclaim");
+    assert!(shown.contains(&reclaim), "{shown}");
 
     let server = SERVERS.newest();
     let value = format!(
@@ -178,6 +185,13 @@ fn revert_and_undelete_name_keys_and_values() {
         (secret, "hidden".to_owned(), format!("{secret} (6 B)\n")),
         ("url", "pg://u:x@db".to_owned(), "url (11 B)\n".to_owned()),
         ("conf", "pwd=x".to_owned(), "conf (5 B)\n".to_owned()),
+        ("dsn", "u:x@tcp(db)".to_owned(), "dsn (11 B)\n".to_owned()),
+        ("basicAuth", "x".to_owned(), "basicAuth (1 B)\n".to_owned()),
+        (
+            "signingKey",
+            "x".to_owned(),
+            "signingKey (1 B)\n".to_owned(),
+        ),
         ("tls.key", "x".to_owned(), "tls.key (1 B)\n".to_owned()),
         (
             "db/Password",

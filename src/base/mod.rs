@@ -17,6 +17,8 @@ pub mod prompt;
 mod reporter;
 pub mod runtime;
 mod server_error;
+#[cfg(test)]
+pub mod simulation;
 pub mod time;
 pub mod wrap;
 

@@ -2,6 +2,7 @@
 
 mod proof;
 mod reading;
+mod recorded;
 mod writing;
 
 use std::path::{Path, PathBuf};

@@ -15,10 +15,10 @@ use crate::support::{Finished, offline_line, wait_for};
 const SNAPSHOT: &str = "etcd-20261226T202843Z-cdf818194e3a8c32";
 
 /// A copy of the files of the first format in `b`: a snapshot of revision 2, and changes up to revision 6.
-struct Copied(Folder);
+pub(super) struct Copied(pub(super) Folder);
 
 impl Copied {
-    fn new() -> Self {
+    pub(super) fn new() -> Self {
         let source = Path::new(env!("CARGO_MANIFEST_DIR"));
         let source = source.join("tests/cli/maintenance/backup/follow/format-1");
         let folder = Folder::new();
@@ -33,13 +33,13 @@ impl Copied {
         Self(folder)
     }
 
-    fn run(&self, line: &str) -> Finished {
+    pub(super) fn run(&self, line: &str) -> Finished {
         let _ = fs::remove_dir_all(self.0.path("default.etcd"));
         offline_line(line).in_folder(&self.0.path("")).run()
     }
 
     /// Adds the same snapshot with another time of that day.
-    fn add_snapshot(&self, time: &str) {
+    pub(super) fn add_snapshot(&self, time: &str) {
         let name = SNAPSHOT.replace("202843", &time.replace(':', ""));
         let path = |name: &str, end: &str| self.0.path(&format!("b/{name}.{end}"));
         fs::copy(path(SNAPSHOT, "db.zst"), path(&name, "db.zst")).unwrap();

@@ -67,6 +67,11 @@ impl Backup {
             .filter(|it| it.kind() != Kind::Refused)
     }
 
+    /// Whether it is good, or the store does not return it.
+    pub fn may_be_good(&self) -> bool {
+        self.problem.is_none() || self.failure.is_some()
+    }
+
     /// Why it cannot be restored from here.
     pub(super) fn obstacle(&self) -> Option<&str> {
         let piped = self.is_piped.then_some("it was piped to a command");
@@ -206,11 +211,8 @@ impl Location {
         Ok(self.sha256(&backup.file(), record.file_size())? == record.file_sha256())
     }
 
-    /// Writes the number of its history into the JSON file of a backup, if only other backups show that number.
+    /// Writes the number of its history into the JSON file of a backup.
     pub fn record_history(&self, backup: &Backup) -> Result<()> {
-        if backup.history == backup.recorded_history {
-            return Ok(());
-        }
         let mut record = self.read_record(backup.name)?.map_err(Error::failed)?;
         record.history = backup.history;
         self.write_record(backup.name, &record)

@@ -3,6 +3,7 @@
 mod backup;
 mod location;
 mod name;
+mod prune;
 mod record;
 mod retention;
 mod timeline;
@@ -15,8 +16,9 @@ use std::thread;
 pub use self::backup::Backup;
 pub use self::location::{Files, Location};
 pub use self::name::BackupName;
+pub use self::prune::{PrunePlan, PruneStep};
 pub use self::record::BackupRecord;
-pub use self::retention::{Kept, RetentionPolicy, UNCHECKED};
+pub use self::retention::{Kept, RetentionPolicy};
 pub use self::timeline::{KnownTime, Timeline};
 pub use self::verification::Verdict;
 use super::snapshot::open::Content;
@@ -91,7 +93,7 @@ impl Catalog {
         Ok(Self::new(location, backups, files))
     }
 
-    fn new(location: &Location, mut backups: Vec<Backup>, files: Files) -> Self {
+    pub(super) fn new(location: &Location, mut backups: Vec<Backup>, files: Files) -> Self {
         backups.sort_by_key(|backup| backup.name);
         number_histories(&mut backups);
         Self {
@@ -158,7 +160,7 @@ impl Catalog {
     /// The clusters that have a good backup, or one that the store does not return.
     pub fn clusters(&self) -> BTreeSet<u64> {
         let backups = self.backups.iter();
-        let good = backups.filter(|it| it.problem.is_none() || it.failure.is_some());
+        let good = backups.filter(|backup| backup.may_be_good());
         good.map(|it| it.name.cluster).collect()
     }
 

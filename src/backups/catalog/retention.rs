@@ -16,10 +16,12 @@ pub struct RetentionPolicy {
     pub yearly: u32,
     /// Counted from the newest backup.
     pub within: Option<Duration>,
+    /// The time for which changes are kept, counted from the newest file.
+    pub changes: Option<Duration>,
 }
 
 /// The reason to keep a backup that the policy would remove.
-pub const UNCHECKED: &str = "the next backup was not checked";
+pub(super) const UNCHECKED: &str = "the next backup was not checked";
 
 /// The name of a period, the number of backups to keep, and the period of a backup.
 type Rule = (&'static str, u32, &'static str);

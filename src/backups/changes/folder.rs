@@ -8,21 +8,19 @@ use std::thread;
 use super::content::{Content, id_of};
 use super::name::ChangeFile;
 use crate::backups::Storage;
-use crate::backups::catalog::{Catalog, Location};
+use crate::backups::catalog::Location;
 use crate::backups::snapshot::error::cannot_read;
+use crate::base::Unit;
 use crate::base::error::{Error, Kind, Result, Stage, system_reason};
 use crate::base::files::Compression;
-use crate::base::{Unit, time};
 
-const FOLDER: &str = "changes";
+pub(super) const FOLDER: &str = "changes";
 /// Shows in the listing of a bucket that the folder exists.
-const SIGN: &str = "changes.json";
+pub(super) const SIGN: &str = "changes.json";
 /// The number of files that are read or removed at the same time.
 const AT_ONCE: usize = 8;
 /// More than a protobuf message can have.
 const MAX_SIZE: u64 = 2 << 30;
-/// In seconds, between the machines that write and read the files.
-const MAX_CLOCK_DIFFERENCE: i64 = 600;
 
 #[derive(Clone)]
 pub struct ChangeFolder {
@@ -38,10 +36,6 @@ impl ChangeFolder {
         };
         let backups = backups.clone();
         Self { backups, changes }
-    }
-
-    pub(super) fn exists_in(catalog: &Catalog) -> bool {
-        catalog.has_file(SIGN) || catalog.has_file(FOLDER)
     }
 
     pub(super) fn backups(&self) -> &Location {
@@ -74,18 +68,12 @@ impl ChangeFolder {
         }
     }
 
-    /// The files of a cluster, the oldest first. Those from the future are in the second list: they would hide that a follower
-    /// has stopped.
-    pub fn list(&self, cluster: u64) -> Result<(Vec<ChangeFile>, Vec<ChangeFile>)> {
+    pub fn list(&self) -> Result<Vec<ChangeFile>> {
         if self.is_missing() {
-            return Ok(Default::default());
+            return Ok(Vec::new());
         }
-        let latest = (time::now() + MAX_CLOCK_DIFFERENCE) * 1000;
-        // The names begin with the time.
         let names = self.changes.files()?.into_keys();
-        let files = names.filter_map(|name| ChangeFile::parse(&name));
-        let files = files.filter(|it| it.cluster == cluster);
-        Ok(files.partition(|it| it.until <= latest))
+        Ok(names.filter_map(|name| ChangeFile::parse(&name)).collect())
     }
 
     /// The name has the checksum, so a repeated write changes nothing.

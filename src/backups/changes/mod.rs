@@ -4,32 +4,53 @@
 //! some files name a snapshot. A follower writes such a link only after it has verified that the history is the same, and readers
 //! combine only linked files. Each follower writes its own branch.
 
+mod build;
 mod content;
 mod folder;
+pub mod follow;
 mod lineage;
+mod listing;
 mod name;
 mod position;
 mod proof;
+mod restore;
 mod retention;
 mod route;
+mod status;
 
 use std::collections::HashMap;
 
-pub use self::content::{Batch, Content, EncodedEvents, ReceivedRevision};
+pub use self::content::Content;
 pub use self::folder::ChangeFolder;
 pub use self::lineage::{Lineage, Receipt, SavedEvents};
 pub use self::name::ChangeFile;
 pub use self::position::Position;
+pub use self::restore::ChosenBackup;
 pub use self::route::{Route, Target};
-use super::catalog::{Backup, Catalog};
-use crate::base::error::Result;
+pub use self::status::ChangeStatus;
+use super::catalog::Backup;
 use crate::base::time::date_and_time;
+
+/// In seconds, between the machines that write and read the files.
+const MAX_CLOCK_DIFFERENCE: i64 = 600;
+
+/// The names of the files of changes in a location.
+pub struct ChangeListing {
+    folder: ChangeFolder,
+    /// Whether a follower has used the location.
+    is_followed: bool,
+    /// Of all clusters, in the order of their names.
+    files: Vec<ChangeFile>,
+    /// The Unix second of the listing.
+    time: i64,
+}
 
 /// The files of changes of one cluster, with their links.
 pub struct Changes {
     folder: ChangeFolder,
     /// The oldest first, so that each one follows its parent.
     nodes: Vec<Node>,
+    is_followed: bool,
     has_future_files: bool,
     /// The cluster's backups, the oldest first.
     backups: Vec<Backup>,
@@ -65,23 +86,18 @@ impl Period {
 }
 
 impl Changes {
-    /// Reads only names. Nothing is requested from a location that was never followed.
-    pub fn read(catalog: &Catalog, cluster: u64) -> Result<Self> {
-        Self::with_backups(catalog, catalog.backups(), cluster)
-    }
-
-    fn with_backups(catalog: &Catalog, backups: &[Backup], cluster: u64) -> Result<Self> {
-        let folder = ChangeFolder::of(catalog.location());
-        let (files, future) = if ChangeFolder::exists_in(catalog) {
-            folder.list(cluster)?
-        } else {
-            Default::default()
-        };
+    /// Links the files of a cluster. Files from the future are left out: they would hide that a follower has stopped.
+    pub fn new(listing: &ChangeListing, backups: &[Backup], cluster: u64) -> Self {
+        let latest = (listing.time + MAX_CLOCK_DIFFERENCE) * 1000;
+        let files = listing.files.iter().filter(|file| file.cluster == cluster);
+        let (files, future): (Vec<_>, Vec<ChangeFile>) =
+            files.partition(|file| file.until <= latest);
         let backups = backups.iter();
-        let backups = backups.filter(|it| it.name.cluster == cluster && !it.is_piped);
+        let backups = backups.filter(|backup| backup.name.cluster == cluster && !backup.is_piped);
         let mut changes = Self {
-            folder,
+            folder: listing.folder.clone(),
             nodes: Vec::new(),
+            is_followed: listing.is_followed,
             has_future_files: !future.is_empty(),
             backups: backups.cloned().collect(),
         };
@@ -92,7 +108,7 @@ impl Changes {
             changes.nodes.push(node);
             places.insert(file.id, place);
         }
-        Ok(changes)
+        changes
     }
 
     fn link(&self, file: ChangeFile, parent: Option<usize>) -> Node {
@@ -149,6 +165,11 @@ impl Changes {
             };
             Some((place, span))
         })
+    }
+
+    /// The file that a new follower continues.
+    pub fn last_file(&self) -> Option<ChangeFile> {
+        self.nodes.last().map(|node| node.file)
     }
 
     pub fn is_empty(&self) -> bool {

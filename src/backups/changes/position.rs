@@ -19,7 +19,7 @@ pub struct Position {
     /// A lower bound of the surplus.
     pub surplus: i64,
     /// An upper bound; none if different members have answered.
-    max_surplus: Option<i64>,
+    pub(super) max_surplus: Option<i64>,
 }
 
 impl Position {

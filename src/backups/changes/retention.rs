@@ -1,11 +1,10 @@
 //! Which files of changes to keep, and which snapshots they need.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::time::Duration;
 
-use super::{ChangeFile, Changes, Node};
-use crate::backups::catalog::{Catalog, Kept};
-use crate::base::error::Result;
+use super::{ChangeFile, ChangeListing, Changes, Node};
+use crate::backups::catalog::Kept;
 
 const NEEDED: &str = "kept changes begin with it";
 const USERS: &str = "users or roles have changed";
@@ -18,18 +17,19 @@ impl Changes {
     /// Adds the snapshots that kept changes need to the plan, and returns the files to remove. Changes are kept from the oldest
     /// kept snapshot of their history on. With a `limit`, they are kept from the last snapshot before that.
     pub fn retain(
-        catalog: &Catalog,
+        listing: &ChangeListing,
         plan: &mut [Kept],
         limit: Option<Duration>,
-    ) -> Result<Vec<ChangeFile>> {
+    ) -> Vec<ChangeFile> {
         // The plan has the results of verifications.
-        let backups = Vec::from_iter(plan.iter().map(|it| it.backup.clone()));
+        let backups = Vec::from_iter(plan.iter().map(|kept| kept.backup.clone()));
+        let good = backups.iter().filter(|backup| backup.may_be_good());
         let mut old = Vec::new();
-        for cluster in catalog.clusters() {
-            let changes = Self::with_backups(catalog, &backups, cluster)?;
+        for cluster in BTreeSet::from_iter(good.map(|backup| backup.name.cluster)) {
+            let changes = Self::new(listing, &backups, cluster);
             old.extend(changes.removable(cluster, plan, limit));
         }
-        Ok(old)
+        old
     }
 
     fn removable(

@@ -1,24 +1,13 @@
 //! The state at a time or a revision: a snapshot with the changes that follow it.
 
-use std::collections::HashMap;
-use std::ops::ControlFlow;
-use std::sync::Arc;
-
-use etcd_files::{Backend, Extension, MappedFile, Record, Revision};
-
 use super::content::ReceivedRevision;
 use super::{ChangeFile, ChangeFolder, Changes, Node, Period};
-use crate::backups::Storage;
-use crate::backups::catalog::{Backup, BackupName, Catalog};
-use crate::backups::snapshot::error::damaged;
-use crate::backups::snapshot::{Snapshot, Verify, check_complete};
-use crate::base::error::{Error, Kind, Result, Stage, system_reason};
+use crate::backups::catalog::{Backup, BackupName};
+use crate::base::counted;
+use crate::base::error::{Error, Kind, Result};
 use crate::base::time::date_and_time;
-use crate::base::{Reporter, counted};
-use crate::client::DELETE;
 
-/// In seconds, for a lease that had ended before the follower asked for its time to live.
-const UNKNOWN_TTL: i64 = 60;
+const NEWER_USERS: &str = "the users and roles are those of that snapshot, and have changed since";
 /// In seconds. A follower writes a file long before that, also if it is killed right after its snapshot.
 const ABANDONED_AFTER: i64 = 600;
 
@@ -34,17 +23,24 @@ pub struct Target {
 
 /// A snapshot, and the files that lead from there to a target.
 pub struct Route {
-    folder: ChangeFolder,
+    pub(super) folder: ChangeFolder,
     pub base: Backup,
-    files: Vec<ChangeFile>,
+    pub(super) files: Vec<ChangeFile>,
     pub end: ChangeFile,
     target: Target,
     /// The way from the snapshot before `base`, in case that one is damaged.
-    detour: Option<Box<Route>>,
+    pub(super) detour: Option<Box<Route>>,
     /// The snapshots after `base` up to the target's time. In an outage, one of them is nearer than the changes.
     later: Vec<Backup>,
-    /// Whether the follower has seen a change of users or roles after `base`.
-    has_newer_users: bool,
+    /// The ways in which the state can differ from the cluster's.
+    pub(super) warnings: Vec<String>,
+}
+
+/// The target's time is in an outage of the follower, whose revisions have no exact times.
+pub(super) struct Outage {
+    pub(super) warning: String,
+    /// A snapshot from the outage, which is nearer to the target than the changes.
+    pub(super) nearer: Option<Route>,
 }
 
 impl Changes {
@@ -109,7 +105,7 @@ impl Changes {
             target,
             detour: None,
             later: later.map(|(_, it)| it.clone()).collect(),
-            has_newer_users,
+            warnings: Vec::from_iter(has_newer_users.then(|| NEWER_USERS.to_owned())),
         })
     }
 
@@ -160,12 +156,12 @@ impl Changes {
     }
 
     /// A warning if the latest state can lack saved changes.
-    pub fn loss(&self, catalog: &Catalog) -> Option<String> {
+    pub fn loss(&self) -> Option<String> {
         if self.has_future_files {
             let message = "ignoring saved changes whose time is in the future: check the clock";
             return Some(message.to_owned());
         }
-        if self.is_empty() && ChangeFolder::exists_in(catalog) {
+        if self.is_empty() && self.is_followed {
             let message =
                 "`backup follow` has used this location, but changes/ has no file of this cluster";
             return Some(message.to_owned());
@@ -266,130 +262,51 @@ fn is_in_outage(snapshot: &Backup, late: &ReceivedRevision) -> bool {
     snapshot.revision >= Some(late.revision) && late.late_since < start && start + 1000 <= late.time
 }
 
-/// `known` is the second up to which the state for `at` is complete.
-fn warn_of_outage(late: &ReceivedRevision, at: i64, known: i64, reporter: &Reporter) {
-    let [from, to, at, known] =
-        [late.late_since / 1000, late.time / 1000, at, known].map(date_and_time);
-    reporter.warn_always(&format!(
-        "the times of the changes in the outage from {from} to {to} are upper bounds: this state can lack changes from {known} to {at}"
-    ));
-}
-
-type Built = (MappedFile, i64, Option<ReceivedRevision>);
-
 impl Route {
-    /// Builds the database in a temporary file, and reports which state it has. Above `max_size` bytes it is compacted.
-    pub fn open(&self, max_size: u64, storage: &Storage) -> Result<Snapshot> {
-        let reporter = storage.reporter();
-        let base = match (self.read_base(storage), &self.detour) {
-            (Err(error), Some(detour)) if error.kind() == Kind::Unhealthy => {
-                reporter.warn_always(&format!(
-                    "{}; the keys are built from the snapshot before it, whose users and roles can be older",
-                    error.message()
-                ));
-                return detour.open(max_size, storage);
-            }
-            (base, _) => base?,
-        };
-        let (mut file, revision, next) = self.extend(&base, storage)?;
-        let time = self.target.at.unwrap_or(self.end.until / 1000);
-        let late = next.filter(|it| (1..time.saturating_mul(1000)).contains(&it.late_since));
-        if let Some(late) = late.filter(|_| self.target.at.is_some()) {
-            if let Some(snapshot) = self.later.iter().rfind(|it| is_in_outage(it, &late)) {
-                let route = Self {
-                    folder: self.folder.clone(),
-                    base: snapshot.clone(),
-                    files: Vec::new(),
-                    detour: None,
-                    later: Vec::new(),
-                    has_newer_users: false,
-                    ..*self
-                };
-                warn_of_outage(&late, time, snapshot.name.time.as_second(), reporter);
-                return route.open(max_size, storage);
-            }
-            warn_of_outage(&late, time, late.late_since / 1000, reporter);
+    /// `next` is the first revision that [`Route::is_beyond`] the target.
+    pub(super) fn outage(&self, next: &ReceivedRevision) -> Option<Outage> {
+        let at = self.target.at?;
+        if !(1..at.saturating_mul(1000)).contains(&next.late_since) {
+            return None;
         }
+        let snapshot = self.later.iter().rfind(|later| is_in_outage(later, next));
+        let since = next.late_since / 1000;
+        // The second up to which the state is complete.
+        let known = snapshot.map_or(since, |snapshot| snapshot.name.time.as_second());
+        let [from, to, at, known] = [since, next.time / 1000, at, known].map(date_and_time);
+        Some(Outage {
+            warning: format!(
+                "the times of the changes in the outage from {from} to {to} are upper bounds: this state can lack changes from {known} to {at}"
+            ),
+            nearer: snapshot.map(|snapshot| Self {
+                folder: self.folder.clone(),
+                base: snapshot.clone(),
+                files: Vec::new(),
+                detour: None,
+                later: Vec::new(),
+                warnings: Vec::new(),
+                ..*self
+            }),
+        })
+    }
+
+    /// A status line for the state, which has this revision.
+    pub(super) fn describe(&self, revision: i64) -> String {
+        let time = self.target.at.unwrap_or(self.end.until / 1000);
         let time = match self.target.revision {
             Some(_) => String::new(),
             None => format!(" of {}", date_and_time(time)),
         };
-        let added = counted(
-            revision - self.base.revision.unwrap_or(revision),
-            "revision",
-            "revisions",
-        );
-        reporter.status(&format!(
-            "state{time} (revision {revision}): the snapshot of {} and {added} after it",
-            self.base.name.timestamp()
-        ));
-        if self.has_newer_users {
-            reporter.warn_always(
-                "the users and roles are those of that snapshot, and have changed since",
-            );
-        }
-        if file.len() as u64 > max_size {
-            reporter.status(&format!("compacting the history before revision {revision}, so that the database fits into etcd's quota"));
-            let backend = Backend::parse(&file).map_err(|it| self.failed(it.into()))?;
-            file = backend.compacted().map_err(|it| self.failed(it))?;
-        }
-        let base = self.folder.backups().address_of(&self.base.file());
-        let name = format!("{base} with changes");
-        Ok(Snapshot::of_file(name.as_ref(), file, reporter))
-    }
-
-    /// The database, its revision, and the next revision if the files have that.
-    pub(super) fn build(&self, storage: &Storage) -> Result<Built> {
-        self.extend(&self.read_base(storage)?, storage)
-    }
-
-    fn read_base(&self, storage: &Storage) -> Result<(Snapshot, Arc<MappedFile>)> {
-        let location = self.folder.backups();
-        let snapshot = self.base.snapshot(location, storage);
-        let checked = snapshot.inspect(Verify::Checksum, |_: &Backend<'_>| Ok(()));
-        let checked = checked.and_then(|it| it.sound());
-        let (file, ()) = checked.map_err(|error| self.base.explain(error, location))?;
-        Ok((snapshot, file))
-    }
-
-    fn extend(
-        &self,
-        (snapshot, file): &(Snapshot, Arc<MappedFile>),
-        storage: &Storage,
-    ) -> Result<Built> {
-        let base = Backend::parse(file).map_err(|it| self.failed(it.into()))?;
-        let mut extension = Extension::new(&base).map_err(|it| self.failed(it))?;
-        if Some(extension.revision()) != self.base.revision {
-            return Err(damaged(
-                snapshot.path(),
-                "its revision differs from its JSON file",
-            ));
-        }
-        let (mut ttls, mut next) = (HashMap::new(), None);
-        let read = self.folder.read_each(&self.files, storage, |content| {
-            ttls.extend(content.ttls);
-            for revision in content.revisions {
-                if revision.revision <= extension.revision() {
-                    continue;
-                }
-                if self.is_beyond(&revision) {
-                    next = Some(revision);
-                    return Ok(ControlFlow::Break(()));
-                }
-                append(&revision, &mut extension).map_err(|it| self.failed(it.into()))?;
-            }
-            Ok(ControlFlow::Continue(()))
-        });
-        let revision = extension.revision();
-        read.map_err(|error| self.name_last_state(error, revision))?;
-        let built = extension.finish(&base, &ttls, UNKNOWN_TTL);
-        let built = built.map_err(|it| self.failed(it))?;
-        check_complete(snapshot.path(), file)?;
-        Ok((built, revision, next))
+        let added = revision - self.base.revision.unwrap_or(revision);
+        format!(
+            "state{time} (revision {revision}): the snapshot of {} and {} after it",
+            self.base.name.timestamp(),
+            counted(added, "revision", "revisions")
+        )
     }
 
     /// Adds to the error of a damaged file how to get `revision`, the last one before it.
-    fn name_last_state(&self, error: Error, revision: i64) -> Error {
+    pub(super) fn name_last_state(&self, error: Error, revision: i64) -> Error {
         if error.kind() != Kind::Unhealthy {
             return error;
         }
@@ -409,47 +326,9 @@ impl Route {
             .map(|it| it.id)
     }
 
-    fn is_beyond(&self, received: &ReceivedRevision) -> bool {
+    pub(super) fn is_beyond(&self, received: &ReceivedRevision) -> bool {
         let Target { at, revision, .. } = self.target;
         revision.is_some_and(|it| received.revision > it)
             || at.is_some_and(|it| received.time >= it.saturating_mul(1000))
     }
-
-    pub(super) fn failed(&self, error: etcd_files::Error) -> Error {
-        match error {
-            etcd_files::Error::Damage(damage) => {
-                let snapshot = self.folder.backups().address_of(&self.base.file());
-                damaged(snapshot.as_written(), &damage.to_string())
-            }
-            etcd_files::Error::Io(error) => {
-                let folder = std::env::temp_dir();
-                Error::failed(format!(
-                    "cannot apply the changes in a temporary file in {}",
-                    folder.display()
-                ))
-                .cause(Stage::Local, None, system_reason(&error))
-                .hint("the variable TMPDIR names another directory")
-            }
-        }
-    }
-}
-
-fn append(revision: &ReceivedRevision, extension: &mut Extension) -> std::io::Result<()> {
-    // A watch of all keys has the events of a revision in the order of the database.
-    for (sub, event) in (0..).zip(&revision.events) {
-        let Some(kv) = &event.kv else { continue };
-        extension.add(&Record {
-            revision: Revision {
-                main: revision.revision,
-                sub,
-            },
-            is_deletion: event.r#type == DELETE,
-            key: &kv.key,
-            value: &kv.value,
-            create_revision: kv.create_revision,
-            version: kv.version,
-            lease: kv.lease,
-        })?;
-    }
-    Ok(())
 }

@@ -97,9 +97,7 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
             "`etcdtool backup create {directory}` saves one; with --pipe, snapshots are stored elsewhere"
         )));
     }
-    let mut is_good = backups
-        .iter()
-        .all(|it| it.problem.is_none() || it.failure.is_some());
+    let mut is_good = backups.iter().all(Backup::may_be_good);
     for (cluster, catalog) in whole
         .iter()
         .flat_map(|it| it.clusters().into_iter().zip(repeat(it)))

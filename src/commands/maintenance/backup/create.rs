@@ -6,12 +6,12 @@ use etcd_files::{Backend, MappedFile};
 use super::in_thread;
 use super::output::BackupCreateOutput;
 use super::pipe::pipe;
-use super::prune::{KeepOptions, removable, remove_all, warn_of_unchecked};
+use super::prune::{KeepOptions, remove};
 use super::reserved_name::ReservedName;
 use super::sender::Sender;
 use crate::backups::Address;
 use crate::backups::catalog::{BackupName, BackupRecord, Catalog, Location};
-use crate::backups::changes::Changes;
+use crate::backups::changes::ChangeListing;
 use crate::backups::save::{self, Destination};
 use crate::backups::snapshot::{damage_of, summarize};
 use crate::base::error::{Error, Kind, Result, Stage};
@@ -259,19 +259,14 @@ fn remove_old(
     if let Some(problems) = catalog.problems() {
         reporter.warn(&problems);
     }
-    // A store can lose or replace the new backup. The policy of another job with a newer one can have removed it, too.
-    if catalog.newest().is_none_or(|newest| newest.name < new) {
-        let message = "no old backup was removed, because the new one cannot be read back";
-        return Err(Error::failed(message).hint("`etcdtool backup list` shows the problem"));
+    let plan = keep
+        .policy()
+        .prune_after(new, &catalog, &ChangeListing::of(&catalog)?)?;
+    if let Some(warning) = plan.warning() {
+        reporter.warn_always(&warning);
     }
-    let mut plan = keep.policy().apply(catalog.backups().to_vec());
-    let changes = Changes::retain(&catalog, &mut plan, keep.keep_changes)?;
-    warn_of_unchecked(&plan, reporter);
-    let mut old = removable(&plan);
-    // The new one is not the newest if the clock was set back.
-    old.retain(|it| it.name != new);
-    remove_all(&plan, &old, &changes, location)?;
-    Ok(old.iter().map(|it| it.name).collect())
+    remove(&plan, location)?;
+    Ok(plan.removed().map(|backup| backup.name).collect())
 }
 
 /// Saves and checks a snapshot. The caller finishes the file.

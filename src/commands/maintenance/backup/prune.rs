@@ -1,18 +1,16 @@
 //! `backup prune`, and the options for retention that `backup create` has as well.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use clap::Args;
 
 use super::SelectionArgs;
 use super::output::BackupPruneOutput;
-use crate::backups::catalog::{
-    Backup, BackupName, Kept, Location, RetentionPolicy, UNCHECKED, Verdict,
-};
-use crate::backups::changes::{ChangeFile, ChangeFolder, Changes};
+use crate::backups::catalog::{Catalog, Location, PrunePlan, PruneStep, RetentionPolicy, Verdict};
+use crate::backups::changes::{ChangeFolder, ChangeListing};
 use crate::base::error::{Error, Result};
-use crate::base::{Outcome, Reporter, counted};
+use crate::base::{Outcome, counted};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, positive};
@@ -69,7 +67,7 @@ pub(super) struct KeepOptions {
     keep_within: Option<Duration>,
     /// Keep the changes of `backup follow` only for the last DURATION
     #[arg(long, value_name = "DURATION", value_parser = positive)]
-    pub(super) keep_changes: Option<Duration>,
+    keep_changes: Option<Duration>,
 }
 
 impl KeepOptions {
@@ -82,6 +80,7 @@ impl KeepOptions {
             monthly: self.keep_monthly,
             yearly: self.keep_yearly,
             within: self.keep_within,
+            changes: self.keep_changes,
         };
         // Alone, the limit for changes removes no snapshot.
         if policy.is_empty() && self.keep_changes.is_some() {
@@ -101,132 +100,86 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
         );
     }
     let catalog = args.selection.catalog(cx)?;
-    let (location, backups) = (catalog.location(), catalog.backups().to_vec());
-    let mut backups = verified_plan(args, &policy, location, backups, cx)?;
-    let changes = Changes::retain(&catalog, &mut backups, args.keep.keep_changes)?;
-    let files = counted(changes.len(), "file", "files");
-    warn_of_unchecked(&backups, cx.reporter());
+    let (plan, reporter) = (verified_plan(args, &policy, &catalog, cx)?, cx.reporter());
+    if let Some(warning) = plan.warning() {
+        reporter.warn_always(&warning);
+    }
     if let Some(problems) = catalog.problems() {
-        cx.reporter().warn(&problems);
+        reporter.warn(&problems);
     }
-    let old = removable(&backups);
-    let has_old = !old.is_empty() || !changes.is_empty();
-    if !args.guard.dry_run && has_old {
+    let (old, changes) = (plan.removed().count(), plan.changes.len());
+    let files = counted(changes, "file", "files");
+    if !args.guard.dry_run && old + changes > 0 {
         if cx.must_ask(args.guard) {
-            for Backup { name, .. } in &old {
-                cx.reporter().line(&format!("  {name}"));
+            for backup in plan.removed() {
+                reporter.line(&format!("  {}", backup.name));
             }
-            let count = counted(old.len(), "backup", "backups");
-            let more = (!changes.is_empty()).then(|| format!(", and {files} of changes"));
+            let count = counted(old, "backup", "backups");
+            let more = (changes > 0).then(|| format!(", and {files} of changes"));
             let more = more.unwrap_or_default();
-            cx.agree(&format!("Remove {count} of {}{more}?", backups.len()))?;
+            cx.agree(&format!("Remove {count} of {}{more}?", plan.backups.len()))?;
         }
-        remove_all(&backups, &old, &changes, location)?;
+        remove(&plan, catalog.location())?;
     }
-    if !changes.is_empty() {
+    if changes > 0 {
         let action = if args.guard.dry_run {
             "would remove"
         } else {
             "removed"
         };
-        cx.reporter()
-            .status(&format!("{action} {files} of changes"));
+        reporter.status(&format!("{action} {files} of changes"));
     }
     printer.print(&BackupPruneOutput::new(
         args.guard.dry_run,
-        backups,
-        changes.len(),
+        plan.backups,
+        changes,
     ))?;
     Ok(Outcome::DONE)
 }
 
-/// Applies the policy until each backup that it removes has a newer one that is intact: that may have decayed since it was made.
+/// Verifies each backup that the policy asks for.
 fn verified_plan(
     args: &PruneArgs,
     policy: &RetentionPolicy,
-    location: &Location,
-    mut backups: Vec<Backup>,
+    catalog: &Catalog,
     cx: &Context,
-) -> Result<Vec<Kept>> {
-    let mut verified = BTreeSet::new();
-    // The verification also checks the pages of the backups of earlier releases.
-    let as_checked = |backup: &Backup| Backup {
-        checked: Some(0),
-        ..backup.clone()
-    };
+) -> Result<PrunePlan> {
+    let (location, listing) = (catalog.location(), ChangeListing::of(catalog)?);
+    let (mut backups, mut verified) = (catalog.backups().to_vec(), BTreeSet::new());
     loop {
-        let if_checked = policy.apply(backups.iter().map(as_checked).collect());
-        let plan = policy.apply(backups.clone());
-        let unverified = successors(&if_checked)
-            .chain(successors(&plan))
-            .find(|name| !verified.contains(name));
-        let Some(backup) = backups.iter_mut().find(|it| Some(it.name) == unverified) else {
-            return Ok(plan);
+        let name = match policy.prune(&backups, &verified, &listing) {
+            PruneStep::Verify(name) => name,
+            PruneStep::Remove(plan) => return Ok(plan),
         };
-        let verdict = backup.verify(location, &cx.storage())?;
-        if let Verdict::Damaged(damage) = &verdict {
-            let warning = format!("{} does not count as a good backup: {damage}", backup.name);
-            cx.reporter().warn_always(&warning);
+        for backup in backups.iter_mut().filter(|backup| backup.name == name) {
+            let verdict = backup.verify(location, &cx.storage())?;
+            if let Verdict::Damaged(damage) = &verdict {
+                let warning = format!("{name} does not count as a good backup: {damage}");
+                cx.reporter().warn_always(&warning);
+            }
+            if !args.guard.dry_run {
+                backup.record(&verdict, location, cx.reporter());
+            }
+            backup.apply(&verdict);
         }
-        if !args.guard.dry_run {
-            backup.record(&verdict, location, cx.reporter());
-        }
-        backup.apply(&verdict);
-        verified.insert(backup.name);
+        verified.insert(name);
     }
 }
 
-/// For each snapshot that the plan removes, the next good one of its cluster that it keeps.
-fn successors(plan: &[Kept]) -> impl Iterator<Item = BackupName> {
-    let mut next = HashMap::new();
-    let good = plan
-        .iter()
-        .rev()
-        .filter(|it| it.backup.problem.is_none() && !it.backup.is_piped);
-    good.filter_map(move |Kept { backup, reasons }| {
-        if reasons.is_empty() {
-            return next.get(&backup.name.cluster).copied();
-        }
-        next.insert(backup.name.cluster, backup.name);
-        None
-    })
-}
-
-pub(super) fn removable(backups: &[Kept]) -> Vec<Backup> {
-    let old = backups.iter().filter(|it| it.reasons.is_empty());
-    old.map(|it| it.backup.clone()).collect()
-}
-
-pub(super) fn warn_of_unchecked(plan: &[Kept], reporter: &Reporter) {
-    let count = plan.iter().filter(|it| it.reasons == [UNCHECKED]).count();
-    if count > 0 {
-        let backups = counted(count, "backup", "backups");
-        reporter.warn_always(&format!(
-            "keeping {backups} beyond the policy, because an earlier release has not checked the pages of the next one; `etcdtool backup check` with --all does that"
-        ));
+/// Runs a plan. If one backup cannot be removed, such as a locked one, the others still are.
+pub(super) fn remove(plan: &PrunePlan, location: &Location) -> Result<()> {
+    for backup in plan.unrecorded() {
+        location.record_history(backup).map_err(|error| {
+            error.about(&format!(
+                "no backup was removed, since the JSON file of {} must first record a restore of the cluster",
+                backup.name
+            ))
+        })?;
     }
-}
-
-/// Removes these backups of a plan, and these changes. If one cannot be removed, such as a locked one, the others still are.
-pub(super) fn remove_all(
-    plan: &[Kept],
-    old: &[Backup],
-    changes: &[ChangeFile],
-    location: &Location,
-) -> Result<()> {
-    // The removed backups may be the only ones that show a restore of the cluster.
-    for Kept { backup, reasons } in plan.iter().filter(|_| !old.is_empty()) {
-        if backup.problem.is_none() && !reasons.is_empty() {
-            location.record_history(backup).map_err(|error| {
-                error.about(&format!(
-                    "no backup was removed, since the JSON file of {} must first record a restore of the cluster",
-                    backup.name
-                ))
-            })?;
-        }
-    }
-    let failure = ChangeFolder::of(location).remove(changes).err();
-    let errors = old.iter().filter_map(|it| location.remove(it).err());
+    let failure = ChangeFolder::of(location).remove(&plan.changes).err();
+    let errors = plan
+        .removed()
+        .filter_map(|backup| location.remove(backup).err());
     let errors = Vec::from_iter(errors.take(MAX_FAILED_REMOVALS));
     errors.into_iter().next().or(failure).map_or(Ok(()), Err)
 }

@@ -3,8 +3,8 @@
 use clap::Args;
 
 use super::SelectionArgs;
-use crate::backups::catalog::{Backup, Verdict};
-use crate::backups::changes::{Changes, Route, Target};
+use crate::backups::catalog::Verdict;
+use crate::backups::changes::{Changes, ChosenBackup, Route, Target};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, shell_word, time};
 use crate::commands::maintenance::snapshot::restore::{RestoreOptions, restore};
@@ -61,56 +61,19 @@ pub(super) async fn run(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     let catalog = args.selection.catalog_until(args.at, cx)?;
-    let timeline = catalog.restorable(args.at)?;
-    let choice = timeline.last_before(None);
-    catalog.check_newer(choice.as_ref().map(|it| it.chosen.name), args.at)?;
-    let is_chosen = |it: &&Backup| {
-        choice
-            .as_ref()
-            .is_some_and(|choice| choice.chosen.name == it.name)
-    };
-    let backup = catalog.backups().iter().find(is_chosen);
-    let (choice, backup) = choice.zip(backup).ok_or_else(|| nothing_to_restore(args))?;
-    let (name, reporter) = (choice.chosen.name, cx.reporter());
-    let changes = Changes::read(&catalog, name.cluster)?;
+    let chosen = ChosenBackup::of(&catalog, args.at)?.ok_or_else(|| nothing_to_restore(args))?;
+    let (backup, name, reporter) = (chosen.backup, chosen.backup.name, cx.reporter());
     let target = Target {
         at: args.at,
         revision: args.rev.filter(|it| *it > 0),
         file: args.last_file,
     };
-    let route = changes.route(target)?;
-    let skipped = catalog.skipped(name, args.at).into_iter();
-    for warning in skipped.chain(catalog.archived_cluster(name.cluster)) {
-        reporter.warn_always(&warning);
+    let plan = chosen.plan(&Changes::read(&catalog, name.cluster)?, target)?;
+    for warning in &plan.warnings {
+        reporter.warn_always(warning);
     }
-    let is_latest = target.at.or(target.revision).is_none() && target.file.is_none();
-    if let Some(loss) = changes.loss(&catalog).filter(|_| is_latest) {
-        reporter.warn_always(&loss);
-    }
-    if let Some(before) = choice.last_before_restore()
-        && target.revision.is_none()
-        && target.file.is_none()
-    {
-        let flag = match changes.last_file_after(before.name) {
-            Some(file) => format!("--last-file {:016x}", file.id),
-            None => format!("--at {}", before.name.timestamp()),
-        };
-        reporter.warn_always(&format!(
-            "the cluster was restored or has started empty before this backup; {flag} selects the last one before that"
-        ));
-    }
-    if let Some(route) = route {
+    if let Some(route) = plan.route {
         return restore_changes(args, &route, cx, printer).await;
-    }
-    // The names do not show whether the snapshot is older than the last changes, or of a restored cluster.
-    if let Some(file) = changes.last_file_after(name)
-        && is_latest
-        && file.last > choice.chosen.revision
-    {
-        reporter.warn_always(&format!(
-            "the saved changes reach revision {}, and the newest snapshot only {}: unless the cluster was restored before that snapshot, --last-file {:016x} selects a later state",
-            file.last, choice.chosen.revision, file.id
-        ));
     }
     let requested = args.at.map(time::date_and_time);
     let requested = requested.map(|it| format!("; the requested time is {it}"));
@@ -130,9 +93,9 @@ pub(super) async fn run(
     let verdict = Verdict::Damaged(error.reason());
     backup.record(&verdict, catalog.location(), reporter);
     // An older backup has less data, so the user decides.
-    Err(match choice.previous() {
+    Err(match chosen.previous {
         Some(previous) => {
-            let time = previous.name.timestamp();
+            let time = previous.timestamp();
             error.hint(format!("--at {time} selects the backup before this one"))
         }
         None => error,

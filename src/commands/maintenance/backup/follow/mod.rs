@@ -1,9 +1,9 @@
 //! `backup follow`: saves snapshots and all changes between them.
 //!
-//! Three loops run side by side, so that neither a snapshot nor a slow store delays the watch: `recorder.rs` makes files of the
-//! events, `outbox.rs` stores them, and [`run_jobs`] saves snapshots and applies the retention.
+//! Three loops run side by side, so that neither a snapshot nor a slow store delays the watch: `recorder.rs` passes the events to
+//! the rules of `backups/changes/follow/`, `outbox.rs` stores the files, and [`run_jobs`] saves snapshots and applies
+//! the retention.
 
-mod leases;
 mod outbox;
 mod recorder;
 mod session;
@@ -23,6 +23,7 @@ use super::prune::KeepOptions;
 use crate::backups::Address;
 use crate::backups::catalog::{BackupName, Location};
 use crate::backups::changes::ChangeFolder;
+use crate::backups::changes::follow::{Event, SavedSnapshot};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::process::Signals;
 use crate::base::{Outcome, counted};
@@ -82,14 +83,6 @@ enum Job {
     Retention(BackupName),
 }
 
-/// A complete snapshot.
-#[derive(Clone, Copy)]
-struct Saved {
-    period: u64,
-    name: BackupName,
-    revision: i64,
-}
-
 /// What the loops share.
 struct Follower<'a> {
     args: &'a FollowArgs,
@@ -122,7 +115,7 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
         error = &mut storing => return Err(error),
         signal = signals.next() => signal,
     };
-    recorder.save_rest()?;
+    recorder.handle(Event::Stalled)?;
     tokio::select! {
         _ = timeout(LAST_WRITES, outbox.emptied()) => {}
         _ = storing => {}
@@ -141,7 +134,7 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
 async fn run_jobs(
     follower: &Follower<'_>,
     mut jobs: UnboundedReceiver<Job>,
-    saved: UnboundedSender<Saved>,
+    saved: UnboundedSender<SavedSnapshot>,
 ) -> Error {
     let (Follower { args, cx, .. }, reporter) = (follower, follower.cx.reporter());
     let args = CreateArgs::new(&args.location, &args.encoding, &args.keep);
@@ -161,7 +154,7 @@ async fn run_jobs(
                 };
                 reporter.status(&format!("saved {name}: revision {revision}"));
                 // The recorder outlives this loop.
-                let _ = saved.send(Saved {
+                let _ = saved.send(SavedSnapshot {
                     period,
                     name,
                     revision,

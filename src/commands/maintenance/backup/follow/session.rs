@@ -6,7 +6,8 @@ use std::time::Duration;
 
 use tokio::time::timeout;
 
-use crate::backups::changes::{ChangeFile, EncodedEvents, Position};
+use crate::backups::changes::Position;
+use crate::backups::changes::follow::{FollowState, Start, WatchedRevision};
 use crate::base::Reporter;
 use crate::base::error::{Result, ServerError};
 use crate::client::request::{GetRequest, KeyRange, WatchRequest};
@@ -16,7 +17,7 @@ use crate::keys::count_keys;
 
 /// The wait for the events of a saved revision. After a compaction at a deletion there are none.
 const VERIFICATION: Duration = Duration::from_secs(15);
-/// The same where a file without a mark is the only loss.
+/// Timeout for a new watch's first events. Without them, its first file only lacks a mark.
 const FIRST_EVENTS: Duration = Duration::from_secs(1);
 
 pub(super) struct Session {
@@ -25,61 +26,42 @@ pub(super) struct Session {
     /// A message that was read for the check.
     first: Option<Received>,
     /// The last revision of a fragment, which can continue in the next one.
-    partial: Option<Revision>,
+    partial: Option<WatchedRevision>,
     /// The member's revision when it sent the last message.
     member_revision: i64,
 }
 
-#[derive(Default)]
-pub(super) struct Revision {
-    pub(super) number: i64,
-    pub(super) events: EncodedEvents,
-    pub(super) leases: Vec<i64>,
-    /// Whether the member has begun to read its database at this revision, because the watch was behind.
-    is_first_of_read: bool,
-}
-
 pub(super) enum Received {
     /// At least one.
-    Revisions(Vec<Revision>),
+    Revisions(Vec<WatchedRevision>),
     Compacted,
     /// The cluster can have been restored meanwhile.
     Reconnected,
 }
 
-/// How a session relates to the last file.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Start {
-    Continued,
-    Compacted,
-    /// The cluster has another history, or nothing shows that it has the same.
-    Unrelated,
-}
-
 impl Session {
-    /// Watches from the last revision of `tip` if the cluster has the same events there, and else from `position`. None if the
-    /// connection was lost meanwhile. `digest` is the mark with values, which the name of an encrypted file lacks.
+    /// Watches from the last saved revision if the cluster has the same events there, and else from `position`. None if the
+    /// connection was lost meanwhile.
     pub(super) async fn start(
         cluster: &Connection,
-        tip: Option<&ChangeFile>,
-        digest: Option<u32>,
+        state: &FollowState,
         position: &Position,
         reporter: &Reporter,
     ) -> Result<Option<(Self, Start)>> {
         let mut start = Start::Unrelated;
         // A cluster without any change sends nothing.
         let is_empty = position.revision == 1;
-        if let Some(tip) =
-            tip.filter(|it| position.can_follow(it) && (it.mark != 0 || it.last == 1))
-        {
+        if let Some(revision) = state.resume_revision(position) {
             let wait = (!is_empty).then_some(VERIFICATION);
-            let session = Self::watch(cluster, tip.last, wait, reporter).await?;
+            let session = Self::watch(cluster, revision, wait, reporter).await?;
             match &session.first {
                 Some(Received::Reconnected) => return Ok(None),
                 Some(Received::Compacted) => start = Start::Compacted,
                 None if is_empty => return Ok(Some((session, Start::Continued))),
-                Some(Received::Revisions(it))
-                    if it.first().is_some_and(|it| it.continues(tip, digest)) =>
+                Some(Received::Revisions(revisions))
+                    if revisions
+                        .first()
+                        .is_some_and(|first| state.is_continued_by(first)) =>
                 {
                     return Ok(Some((session, Start::Continued)));
                 }
@@ -153,7 +135,7 @@ impl Session {
         }
     }
 
-    fn whole_revisions(&mut self, response: &WatchResponse) -> Vec<Revision> {
+    fn whole_revisions(&mut self, response: &WatchResponse) -> Vec<WatchedRevision> {
         let mut revisions = Vec::from_iter(self.partial.take());
         let now = response.header.map_or(0, |it| it.revision);
         let before = std::mem::replace(&mut self.member_revision, now);
@@ -163,10 +145,10 @@ impl Session {
                 .as_ref()
                 .map_or((0, 0), |it| (it.mod_revision, it.lease));
             if revisions.last().is_none_or(|it| it.number != number) {
-                revisions.push(Revision {
+                revisions.push(WatchedRevision {
                     number,
                     is_first_of_read: revisions.is_empty() && (number < now || number <= before),
-                    ..Revision::default()
+                    ..WatchedRevision::default()
                 });
             }
             if let Some(revision) = revisions.last_mut() {
@@ -179,33 +161,22 @@ impl Session {
     }
 }
 
-impl Revision {
-    /// Whether a session that begins with this revision has the history of the file.
-    fn continues(&self, tip: &ChangeFile, digest: Option<u32>) -> bool {
-        // All histories begin without keys.
-        tip.last == 1
-            || self.number == tip.last
-                && self.events.mark(tip.form.is_encrypted) == tip.mark
-                && digest.is_none_or(|it| it == self.events.mark(false))
+/// Before 3.6, etcd continues a watch at the very revision that was compacted, and leaves out its deletions without an error.
+/// That has not happened if the revision before is still readable.
+pub(super) async fn may_lack_deletions(
+    revision: &WatchedRevision,
+    cluster: &Connection,
+    timeout: Duration,
+) -> Result<bool> {
+    if !revision.is_first_of_read {
+        return Ok(false);
     }
-
-    /// Before 3.6, etcd continues a watch at the very revision that was compacted, and leaves out its deletions without an error.
-    /// That has not happened if the revision before is still readable.
-    pub(super) async fn may_lack_deletions(
-        &self,
-        cluster: &Connection,
-        timeout: Duration,
-    ) -> Result<bool> {
-        if !self.is_first_of_read {
-            return Ok(false);
-        }
-        let request = GetRequest {
-            revision: self.number - 1,
-            ..GetRequest::of(KeyRange::single(HEALTH_KEY))
-        };
-        match count_keys(cluster.clone(), request, timeout).await {
-            Err(error) if error.is(ServerError::Compacted) => Ok(true),
-            counted => counted.map(|_| false),
-        }
+    let request = GetRequest {
+        revision: revision.number - 1,
+        ..GetRequest::of(KeyRange::single(HEALTH_KEY))
+    };
+    match count_keys(cluster.clone(), request, timeout).await {
+        Err(error) if error.is(ServerError::Compacted) => Ok(true),
+        counted => counted.map(|_| false),
     }
 }

@@ -12,8 +12,8 @@ use self::output::{BackupStatusOutput, NewestBackup};
 use self::periods::SavedChanges;
 use super::SelectionArgs;
 use crate::backups::changes::Changes;
-use crate::base::Outcome;
 use crate::base::error::{Kind, Result};
+use crate::base::{Outcome, time};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::positive;
@@ -57,12 +57,15 @@ pub(super) fn run(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Res
     let newest = |cluster| {
         let backups = backups.iter().filter(|it| it.name.cluster == cluster);
         let changes = Changes::read(&catalog, cluster)?;
-        let changes = SavedChanges::new(&changes, args.max_lag, cx.reporter());
+        let status = changes.status(time::now(), args.max_lag);
+        if let Some(warning) = status.as_ref().and_then(|status| status.warning.as_ref()) {
+            cx.reporter().warn(warning);
+        }
         Ok(NewestBackup::new(
             cluster,
             &Vec::from_iter(backups),
             args.max_age,
-            changes,
+            status.map(SavedChanges::from),
         ))
     };
     let clusters = clusters.into_iter().map(newest).collect::<Result<_>>()?;

@@ -5,10 +5,8 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::backups::changes::{Changes, Period};
-use crate::base::{Reporter, go_duration, time};
-
-const DEFAULT_LAG: Duration = Duration::from_secs(600);
+use crate::backups::changes::{ChangeStatus, Period};
+use crate::base::{go_duration, time};
 
 /// The changes of a cluster.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -42,42 +40,26 @@ struct RestorablePeriod {
     last_revision: i64,
 }
 
-impl SavedChanges {
-    /// None without changes, unless `max_lag` demands them.
-    pub(super) fn new(
-        changes: &Changes,
-        max_lag: Option<Duration>,
-        reporter: &Reporter,
-    ) -> Option<Self> {
-        if changes.is_empty() && max_lag.is_none() {
-            return None;
-        }
-        let is_required = max_lag.is_some() || !changes.is_abandoned();
-        let problem = changes.problem();
-        if !is_required {
-            reporter.warn("`backup follow` has stopped, and only snapshots are saved; with --max-lag, that is a failure");
-        } else if let Some(problem) = &problem {
-            reporter.warn(problem);
-        }
-        let (periods, max_lag) = (changes.periods(), max_lag.unwrap_or(DEFAULT_LAG));
-        let last_seconds = periods.last().map(Period::seconds);
-        let lag_seconds = last_seconds.map(|(_, to)| u64::try_from(time::now() - to).unwrap_or(0));
-        let periods = periods.iter().map(|it| RestorablePeriod {
-            from: time::date_and_time(it.seconds().0),
-            to: time::date_and_time(it.seconds().1),
-            first_revision: it.first_revision,
-            last_revision: it.last_revision,
+impl From<ChangeStatus> for SavedChanges {
+    fn from(status: ChangeStatus) -> Self {
+        let periods = status.periods.iter().map(|period| RestorablePeriod {
+            from: time::date_and_time(period.seconds().0),
+            to: time::date_and_time(period.seconds().1),
+            first_revision: period.first_revision,
+            last_revision: period.last_revision,
         });
-        Some(Self {
-            ok: problem.is_none() && lag_seconds.is_some_and(|lag| lag <= max_lag.as_secs()),
-            lag_seconds,
+        Self {
+            ok: status.is_ok,
+            lag_seconds: status.lag,
             periods: periods.collect(),
-            last_seconds,
-            max_lag,
-            is_required,
-        })
+            last_seconds: status.periods.last().map(Period::seconds),
+            max_lag: status.max_lag,
+            is_required: status.is_required,
+        }
     }
+}
 
+impl SavedChanges {
     pub(super) fn gaps(&self) -> usize {
         self.periods.len().saturating_sub(1)
     }

@@ -1,0 +1,123 @@
+//! Which backups and files of changes are removed, and what must be verified before that.
+
+use std::collections::{BTreeSet, HashMap};
+
+use super::retention::{Kept, RetentionPolicy, UNCHECKED};
+use super::{Backup, BackupName, Catalog};
+use crate::backups::changes::{ChangeFile, ChangeListing, Changes};
+use crate::base::counted;
+use crate::base::error::{Error, Result};
+
+pub enum PruneStep {
+    /// The plan depends on this backup, which may have decayed since it was made.
+    Verify(BackupName),
+    Remove(PrunePlan),
+}
+
+#[derive(Debug)]
+pub struct PrunePlan {
+    /// All backups with the reasons to keep them, the oldest first.
+    pub backups: Vec<Kept>,
+    /// The files of changes to remove, the oldest first.
+    pub changes: Vec<ChangeFile>,
+}
+
+impl RetentionPolicy {
+    /// The next step of `backup prune`. The caller repeats it with the result of each verification in `backups`, until each
+    /// backup that is removed has a newer one that is intact.
+    pub fn prune(
+        &self,
+        backups: &[Backup],
+        verified: &BTreeSet<BackupName>,
+        listing: &ChangeListing,
+    ) -> PruneStep {
+        // The verification also checks the pages of the backups of earlier releases.
+        let as_checked = |backup: &Backup| Backup {
+            checked: Some(0),
+            ..backup.clone()
+        };
+        let if_checked = self.apply(backups.iter().map(as_checked).collect());
+        let kept = self.apply(backups.to_vec());
+        let needed = successors(&if_checked).chain(successors(&kept));
+        match Vec::from_iter(needed)
+            .into_iter()
+            .find(|name| !verified.contains(name))
+        {
+            Some(name) => PruneStep::Verify(name),
+            None => PruneStep::Remove(self.with_changes(kept, listing)),
+        }
+    }
+
+    /// The plan after a `new` backup, whose pages have just been checked. `catalog` has only its cluster.
+    pub fn prune_after(
+        &self,
+        new: BackupName,
+        catalog: &Catalog,
+        listing: &ChangeListing,
+    ) -> Result<PrunePlan> {
+        // A store can lose or replace the new backup. The policy of another job with a newer one can have removed it, too.
+        if catalog.newest().is_none_or(|newest| newest.name < new) {
+            let message = "no old backup was removed, because the new one cannot be read back";
+            return Err(Error::failed(message).hint("`etcdtool backup list` shows the problem"));
+        }
+        let mut plan = self.with_changes(self.apply(catalog.backups().to_vec()), listing);
+        // The new one is not the newest if the clock was set back.
+        for kept in plan
+            .backups
+            .iter_mut()
+            .filter(|kept| kept.backup.name == new)
+        {
+            kept.reasons.push("new".to_owned());
+        }
+        Ok(plan)
+    }
+
+    fn with_changes(&self, mut backups: Vec<Kept>, listing: &ChangeListing) -> PrunePlan {
+        let changes = Changes::retain(listing, &mut backups, self.changes);
+        PrunePlan { backups, changes }
+    }
+}
+
+/// For each snapshot that the plan removes, the next good one of its cluster that it keeps.
+fn successors(plan: &[Kept]) -> impl Iterator<Item = BackupName> {
+    let mut next = HashMap::new();
+    let good = plan.iter().rev();
+    let good = good.filter(|kept| kept.backup.problem.is_none() && !kept.backup.is_piped);
+    good.filter_map(move |Kept { backup, reasons }| {
+        if reasons.is_empty() {
+            return next.get(&backup.name.cluster).copied();
+        }
+        next.insert(backup.name.cluster, backup.name);
+        None
+    })
+}
+
+impl PrunePlan {
+    /// The backups to remove, the oldest first.
+    pub fn removed(&self) -> impl Iterator<Item = &Backup> {
+        let removed = self.backups.iter().filter(|kept| kept.reasons.is_empty());
+        removed.map(|kept| &kept.backup)
+    }
+
+    /// The kept backups whose JSON files must first record their history: the removed ones may be the only ones that show a
+    /// restore of the cluster.
+    pub fn unrecorded(&self) -> impl Iterator<Item = &Backup> {
+        let removes_backups = self.removed().next().is_some();
+        let kept = self.backups.iter().filter(|kept| !kept.reasons.is_empty());
+        kept.map(|kept| &kept.backup).filter(move |backup| {
+            removes_backups && backup.problem.is_none() && backup.history != backup.recorded_history
+        })
+    }
+
+    pub fn warning(&self) -> Option<String> {
+        let unchecked = self
+            .backups
+            .iter()
+            .filter(|kept| kept.reasons == [UNCHECKED]);
+        let count = Some(unchecked.count()).filter(|count| *count > 0)?;
+        let backups = counted(count, "backup", "backups");
+        Some(format!(
+            "keeping {backups} beyond the policy, because an earlier release has not checked the pages of the next one; `etcdtool backup check` with --all does that"
+        ))
+    }
+}

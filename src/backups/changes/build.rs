@@ -1,0 +1,144 @@
+//! Builds the database of a [`Route`] from its snapshot and its files.
+
+use std::collections::HashMap;
+use std::ops::ControlFlow;
+use std::sync::Arc;
+
+use etcd_files::{Backend, Extension, MappedFile, Record, Revision};
+
+use super::content::ReceivedRevision;
+use super::route::Route;
+use crate::backups::Storage;
+use crate::backups::snapshot::error::damaged;
+use crate::backups::snapshot::{Snapshot, Verify, check_complete};
+use crate::base::error::{Error, Kind, Result, Stage, system_reason};
+use crate::client::DELETE;
+
+/// In seconds, for a lease that had ended before the follower asked for its time to live.
+const UNKNOWN_TTL: i64 = 60;
+
+type Built = (MappedFile, i64, Option<ReceivedRevision>);
+
+impl Route {
+    /// Builds the database in a temporary file, and reports which state it has. Above `max_size` bytes it is compacted.
+    pub fn open(&self, max_size: u64, storage: &Storage) -> Result<Snapshot> {
+        let reporter = storage.reporter();
+        let base = match (self.read_base(storage), &self.detour) {
+            (Err(error), Some(detour)) if error.kind() == Kind::Unhealthy => {
+                reporter.warn_always(&format!(
+                    "{}; the keys are built from the snapshot before it, whose users and roles can be older",
+                    error.message()
+                ));
+                return detour.open(max_size, storage);
+            }
+            (base, _) => base?,
+        };
+        let (mut file, revision, next) = self.extend(&base, storage)?;
+        if let Some(outage) = next.and_then(|next| self.outage(&next)) {
+            reporter.warn_always(&outage.warning);
+            if let Some(nearer) = outage.nearer {
+                return nearer.open(max_size, storage);
+            }
+        }
+        reporter.status(&self.describe(revision));
+        for warning in &self.warnings {
+            reporter.warn_always(warning);
+        }
+        if file.len() as u64 > max_size {
+            reporter.status(&format!("compacting the history before revision {revision}, so that the database fits into etcd's quota"));
+            let backend = Backend::parse(&file).map_err(|it| self.failed(it.into()))?;
+            file = backend.compacted().map_err(|it| self.failed(it))?;
+        }
+        let base = self.folder.backups().address_of(&self.base.file());
+        let name = format!("{base} with changes");
+        Ok(Snapshot::of_file(name.as_ref(), file, reporter))
+    }
+
+    /// The database, its revision, and the next revision if the files have that.
+    pub(super) fn build(&self, storage: &Storage) -> Result<Built> {
+        self.extend(&self.read_base(storage)?, storage)
+    }
+
+    fn read_base(&self, storage: &Storage) -> Result<(Snapshot, Arc<MappedFile>)> {
+        let location = self.folder.backups();
+        let snapshot = self.base.snapshot(location, storage);
+        let checked = snapshot.inspect(Verify::Checksum, |_: &Backend<'_>| Ok(()));
+        let checked = checked.and_then(|it| it.sound());
+        let (file, ()) = checked.map_err(|error| self.base.explain(error, location))?;
+        Ok((snapshot, file))
+    }
+
+    fn extend(
+        &self,
+        (snapshot, file): &(Snapshot, Arc<MappedFile>),
+        storage: &Storage,
+    ) -> Result<Built> {
+        let base = Backend::parse(file).map_err(|it| self.failed(it.into()))?;
+        let mut extension = Extension::new(&base).map_err(|it| self.failed(it))?;
+        if Some(extension.revision()) != self.base.revision {
+            return Err(damaged(
+                snapshot.path(),
+                "its revision differs from its JSON file",
+            ));
+        }
+        let (mut ttls, mut next) = (HashMap::new(), None);
+        let read = self.folder.read_each(&self.files, storage, |content| {
+            ttls.extend(content.ttls);
+            for revision in content.revisions {
+                if revision.revision <= extension.revision() {
+                    continue;
+                }
+                if self.is_beyond(&revision) {
+                    next = Some(revision);
+                    return Ok(ControlFlow::Break(()));
+                }
+                append(&revision, &mut extension).map_err(|it| self.failed(it.into()))?;
+            }
+            Ok(ControlFlow::Continue(()))
+        });
+        let revision = extension.revision();
+        read.map_err(|error| self.name_last_state(error, revision))?;
+        let built = extension.finish(&base, &ttls, UNKNOWN_TTL);
+        let built = built.map_err(|it| self.failed(it))?;
+        check_complete(snapshot.path(), file)?;
+        Ok((built, revision, next))
+    }
+
+    pub(super) fn failed(&self, error: etcd_files::Error) -> Error {
+        match error {
+            etcd_files::Error::Damage(damage) => {
+                let snapshot = self.folder.backups().address_of(&self.base.file());
+                damaged(snapshot.as_written(), &damage.to_string())
+            }
+            etcd_files::Error::Io(error) => {
+                let folder = std::env::temp_dir();
+                Error::failed(format!(
+                    "cannot apply the changes in a temporary file in {}",
+                    folder.display()
+                ))
+                .cause(Stage::Local, None, system_reason(&error))
+                .hint("the variable TMPDIR names another directory")
+            }
+        }
+    }
+}
+
+fn append(revision: &ReceivedRevision, extension: &mut Extension) -> std::io::Result<()> {
+    // A watch of all keys has the events of a revision in the order of the database.
+    for (sub, event) in (0..).zip(&revision.events) {
+        let Some(kv) = &event.kv else { continue };
+        extension.add(&Record {
+            revision: Revision {
+                main: revision.revision,
+                sub,
+            },
+            is_deletion: event.r#type == DELETE,
+            key: &kv.key,
+            value: &kv.value,
+            create_revision: kv.create_revision,
+            version: kv.version,
+            lease: kv.lease,
+        })?;
+    }
+    Ok(())
+}

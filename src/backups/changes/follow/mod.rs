@@ -1,0 +1,288 @@
+//! The rules of `backup follow`: which files it stores, what is a gap, and when a snapshot is due.
+//!
+//! The command makes the requests and reads the clocks. It passes each result to [`FollowState::handle`], and performs the
+//! actions that this returns.
+
+mod leases;
+mod snapshots;
+mod start;
+
+use std::time::Duration;
+
+use self::leases::Leases;
+pub use self::snapshots::SavedSnapshot;
+use self::snapshots::Snapshots;
+pub use self::start::{Start, WatchedRevision};
+use super::content::{Batch, EncodedEvents, ReceivedRevision};
+use super::name::ChangeFile;
+use super::position::Position;
+use crate::base::error::{Error, Result};
+use crate::base::files::Encoding;
+use crate::base::time::date_and_time;
+
+/// The size of the events from which on a file is stored before its time.
+const MAX_BATCH: usize = 4 << 20;
+/// A quiet cluster gets a file after this number of intervals.
+const QUIET_INTERVALS: u32 = 6;
+/// In milliseconds. The watch is behind if its last confirmation is older than two intervals plus this time.
+const LATE: i64 = 2000;
+
+pub struct FollowOptions {
+    pub interval: Duration,
+    pub snapshot_interval: Duration,
+    pub encoding: Encoding,
+}
+
+/// A reading of both clocks.
+#[derive(Clone, Copy, Debug)]
+pub struct Now {
+    /// Unix milliseconds. This clock can jump.
+    pub time: i64,
+    pub uptime: Duration,
+}
+
+pub enum Event {
+    /// The store was listed, as [`FollowState::needs_listing`] demands: the last file of the cluster.
+    Listed(Option<ChangeFile>),
+    /// A watch was started after this position.
+    Started(Position, Start),
+    Received(WatchedRevision),
+    /// An interval is over: a position that [`FollowState::is_followed_by`] accepts, and the [`ChangeFile::users`] if those are
+    /// known.
+    Asked(Position, Option<u64>),
+    /// Leases with their times to live in seconds; 0 or less for one that has ended.
+    LookedUp(Vec<(i64, i64)>),
+    Saved(SavedSnapshot),
+    /// No confirmation is in sight: the watch has ended or is behind.
+    Stalled,
+}
+
+#[derive(Debug)]
+pub enum Action {
+    /// The files must be stored in their order.
+    Store(ChangeFile, Vec<u8>),
+    /// The result is an [`Event::Saved`] with this period.
+    SaveSnapshot {
+        period: u64,
+    },
+    /// A file waits for an [`Event::LookedUp`] with the [`FollowState::unknown_leases`].
+    LookUpLeases,
+    Warn(String),
+}
+
+pub struct FollowState {
+    options: FollowOptions,
+    /// The last file, which may not be stored yet.
+    tip: Option<ChangeFile>,
+    /// The mark of `tip` with values, if this process has received its last revision.
+    digest: Option<u32>,
+    /// The next file so far. Its `until` is the time of the last confirmation.
+    next: ChangeFile,
+    batch: Batch,
+    /// The events of the last revision, until a file has their mark.
+    unmarked: Option<EncodedEvents>,
+    /// The last revision that was made before the watch began.
+    made_before: i64,
+    /// A position that the watch has to reach, and a snapshot that was complete before it was asked for.
+    awaited: Option<(Position, Option<SavedSnapshot>)>,
+    /// The highest reading of the clock.
+    time: i64,
+    leases: Leases,
+    snapshots: Snapshots,
+    actions: Vec<Action>,
+}
+
+impl FollowState {
+    pub fn new(options: FollowOptions) -> Self {
+        Self {
+            options,
+            tip: None,
+            digest: None,
+            next: ChangeFile::default(),
+            batch: Batch::default(),
+            unmarked: None,
+            made_before: 0,
+            awaited: None,
+            time: 0,
+            leases: Leases::default(),
+            snapshots: Snapshots::default(),
+            actions: Vec::new(),
+        }
+    }
+
+    /// The last revision that was received.
+    pub fn revision(&self) -> i64 {
+        self.next.last
+    }
+
+    /// Whether the watch has not reached the last position yet. No further position is needed then.
+    pub fn is_waiting(&self) -> bool {
+        self.awaited.is_some()
+    }
+
+    /// False if the cluster has another history than the watch, which must then be started again.
+    pub fn is_followed_by(&self, position: &Position) -> bool {
+        position.can_follow(&self.next)
+    }
+
+    pub fn unknown_leases(&self) -> impl Iterator<Item = i64> {
+        self.leases.unknown()
+    }
+
+    /// After an error, the watch must be started again.
+    pub fn handle(&mut self, event: Event, now: Now) -> Result<Vec<Action>> {
+        match event {
+            Event::Listed(tip) => {
+                (self.tip, self.digest, self.awaited) = (tip, None, None);
+                self.begin_period(tip.map_or(0, |tip| tip.last));
+            }
+            Event::Started(position, start) => self.start(&position, start),
+            Event::Received(revision) => self.receive(revision, now)?,
+            Event::Asked(position, users) => {
+                self.awaited = Some((position, self.snapshots.complete()));
+                let interval = self.options.snapshot_interval;
+                let period = self.snapshots.request_if_due(users, now.uptime, interval);
+                (self.actions).extend(period.map(|period| Action::SaveSnapshot { period }));
+            }
+            Event::LookedUp(ttls) => self.leases.found(ttls),
+            Event::Saved(snapshot) => self.snapshots.finish(snapshot),
+            Event::Stalled if self.batch.size() > 0 => self.seal()?,
+            Event::Stalled => {}
+        }
+        self.seal_if_due()?;
+        Ok(std::mem::take(&mut self.actions))
+    }
+
+    fn start(&mut self, position: &Position, start: Start) {
+        (self.unmarked, self.awaited) = (None, None);
+        let revision = position.revision;
+        self.made_before = revision;
+        let tip = self.tip.unwrap_or_default();
+        if start == Start::Continued {
+            self.next = successor(&tip);
+            return;
+        }
+        // Without missing revisions, a parent would mean that the history is verified.
+        let is_compacted = start == Start::Compacted && revision > tip.last;
+        if self.tip.is_some() {
+            let reason = if is_compacted {
+                "the changes since then were compacted"
+            } else {
+                "the cluster does not have the same revision, as after a restore"
+            };
+            let time = date_and_time(tip.until / 1000);
+            self.actions.push(Action::Warn(format!(
+                "there is a gap after {time} (revision {}): {reason}; a new snapshot follows",
+                tip.last
+            )));
+        }
+        self.begin_period(revision);
+        self.next = ChangeFile {
+            until: position.time,
+            cluster: position.cluster,
+            after: revision,
+            last: revision,
+            parent: if is_compacted { tip.id } else { 0 },
+            surplus: position.surplus,
+            ..ChangeFile::default()
+        };
+    }
+
+    fn begin_period(&mut self, revision: i64) {
+        self.leases = Leases::default();
+        self.snapshots.begin_period(revision);
+    }
+
+    fn receive(&mut self, revision: WatchedRevision, now: Now) -> Result<()> {
+        let (number, last) = (revision.number, self.next.last);
+        self.time = self.time.max(now.time);
+        // A watch begins with the last revision of the file before.
+        if number != last {
+            if number - 1 != last {
+                let message = format!("the member has sent revision {number} after {last}");
+                return Err(Error::failed(message));
+            }
+            let is_behind = self.time - self.next.until > self.intervals(2) + LATE;
+            let is_late = is_behind || number <= self.made_before;
+            let head = ReceivedRevision {
+                revision: number,
+                time: self.time,
+                late_since: if is_late { self.next.until } else { 0 },
+                events: Vec::new(),
+            };
+            self.leases.add(revision.leases);
+            self.batch.add(&head, &revision.events);
+            self.next.last = number;
+        }
+        self.unmarked = Some(revision.events);
+        Ok(())
+    }
+
+    /// In milliseconds.
+    fn intervals(&self, count: u32) -> i64 {
+        (self.options.interval * count).as_millis() as i64
+    }
+
+    fn seal_if_due(&mut self) -> Result<()> {
+        let reached = (self.awaited).filter(|(position, _)| position.revision <= self.next.last);
+        if reached.is_none() && self.batch.size() < MAX_BATCH {
+            return Ok(());
+        }
+        if self.unknown_leases().next().is_some() {
+            self.actions.push(Action::LookUpLeases);
+            return Ok(());
+        }
+        match reached {
+            Some((position, snapshot)) => self.confirm(&position, snapshot),
+            None => self.seal(),
+        }
+    }
+
+    /// The watch has delivered all revisions that were made before the position, so the cluster had this history then.
+    fn confirm(&mut self, position: &Position, snapshot: Option<SavedSnapshot>) -> Result<()> {
+        self.awaited = None;
+        self.next.until = self.next.until.max(position.time);
+        self.next.surplus = self.next.surplus.max(position.surplus);
+        if let Some(saved) = snapshot
+            && let Some(users) = self.snapshots.accept(&saved, position)
+        {
+            (self.next.snapshot, self.next.users) = (Some(saved.name), users);
+        }
+        let is_file_due = self.tip.is_none_or(|tip| {
+            (tip.id, tip.last) != (self.next.parent, self.next.last)
+                || self.next.until - tip.until >= self.intervals(QUIET_INTERVALS)
+        });
+        if is_file_due || self.unmarked.is_some() || self.next.snapshot.is_some() {
+            self.seal()?;
+        }
+        Ok(())
+    }
+
+    fn seal(&mut self) -> Result<()> {
+        let (mut file, encoding) = (self.next, &self.options.encoding);
+        if let Some(events) = self.unmarked.take() {
+            file.mark = events.mark(encoding.form().is_encrypted);
+            self.digest = Some(events.mark(false));
+        }
+        // Readers rely on the order of the names.
+        file.until = file.until.max(self.tip.map_or(0, |tip| tip.until + 1));
+        // Readers skip files without revisions.
+        let ttls = (file.last > file.after).then(|| self.leases.take());
+        let batch = std::mem::take(&mut self.batch);
+        let bytes = batch.seal(&mut file, ttls.unwrap_or_default(), encoding)?;
+        self.actions.push(Action::Store(file, bytes));
+        (self.tip, self.next) = (Some(file), successor(&file));
+        Ok(())
+    }
+}
+
+/// The next file, so far without revisions.
+fn successor(file: &ChangeFile) -> ChangeFile {
+    ChangeFile {
+        after: file.last,
+        parent: file.id,
+        snapshot: None,
+        users: 0,
+        ..*file
+    }
+}

@@ -1,0 +1,76 @@
+//! When a follower needs a snapshot, and which snapshots its files may name.
+
+use std::time::Duration;
+
+use crate::backups::catalog::BackupName;
+use crate::backups::changes::position::Position;
+
+/// A complete snapshot.
+#[derive(Clone, Copy, Debug)]
+pub struct SavedSnapshot {
+    /// The period in which it was requested.
+    pub period: u64,
+    pub name: BackupName,
+    pub revision: i64,
+}
+
+#[derive(Default)]
+pub(super) struct Snapshots {
+    /// The number of gaps so far. A snapshot continues only the files of the period in which it was requested.
+    period: u64,
+    /// The revision after which this period has all changes.
+    start: i64,
+    /// The uptime of the last request; none if a snapshot is due.
+    requested: Option<Duration>,
+    is_running: bool,
+    /// A snapshot that no file names yet.
+    complete: Option<SavedSnapshot>,
+    /// The `users` of the cluster, and those before the last request.
+    users: u64,
+    requested_users: u64,
+}
+
+impl Snapshots {
+    pub(super) fn begin_period(&mut self, revision: i64) {
+        self.period += 1;
+        (self.start, self.requested) = (revision, None);
+    }
+
+    /// The period, if a snapshot is to be saved now.
+    pub(super) fn request_if_due(
+        &mut self,
+        users: Option<u64>,
+        uptime: Duration,
+        interval: Duration,
+    ) -> Option<u64> {
+        // Events lack users and roles.
+        if let Some(users) = users.filter(|users| *users != self.users) {
+            (self.users, self.requested) = (users, None);
+        }
+        let is_due = (self.requested).is_none_or(|last| uptime.saturating_sub(last) >= interval);
+        if !is_due || self.is_running || self.complete.is_some() {
+            return None;
+        }
+        (self.requested, self.is_running) = (Some(uptime), true);
+        self.requested_users = self.users;
+        Some(self.period)
+    }
+
+    pub(super) fn finish(&mut self, snapshot: SavedSnapshot) {
+        (self.is_running, self.complete) = (false, Some(snapshot));
+    }
+
+    pub(super) fn complete(&self) -> Option<SavedSnapshot> {
+        self.complete
+    }
+
+    /// The snapshot's `users`, if it has the history that the watch has at a later position. Otherwise another one is due.
+    pub(super) fn accept(&mut self, saved: &SavedSnapshot, position: &Position) -> Option<u64> {
+        self.complete = None;
+        let has_history = saved.period == self.period
+            && saved.name.cluster == position.cluster
+            && (self.start..=position.revision).contains(&saved.revision);
+        self.requested = self.requested.filter(|_| has_history);
+        has_history.then_some(self.requested_users)
+    }
+}

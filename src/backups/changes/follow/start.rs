@@ -1,0 +1,51 @@
+//! Whether a new watch continues the last file. A restored cluster reuses revisions, so the events of one are compared.
+
+use super::FollowState;
+use crate::backups::changes::content::EncodedEvents;
+use crate::backups::changes::position::Position;
+
+/// A revision as a watch of all keys has sent it.
+#[derive(Default)]
+pub struct WatchedRevision {
+    pub number: i64,
+    pub events: EncodedEvents,
+    pub leases: Vec<i64>,
+    /// Whether the member has begun to read its database at this revision, because the watch was behind.
+    pub is_first_of_read: bool,
+}
+
+/// How a watch relates to the last file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Start {
+    Continued,
+    Compacted,
+    /// The cluster has another history, or nothing shows that it has the same.
+    Unrelated,
+}
+
+impl FollowState {
+    /// Whether the last file of this cluster must be read from the store before a watch starts.
+    pub fn needs_listing(&self, cluster: u64) -> bool {
+        self.tip.is_none_or(|tip| tip.cluster != cluster)
+    }
+
+    /// The revision from which a watch can show that the cluster has the history of the last file.
+    pub fn resume_revision(&self, position: &Position) -> Option<i64> {
+        let tip = self.tip.filter(|tip| position.can_follow(tip))?;
+        (tip.mark != 0 || tip.last == 1).then_some(tip.last)
+    }
+
+    /// Whether a watch from the [`FollowState::resume_revision`] with this first revision has the history of the last file.
+    pub fn is_continued_by(&self, first: &WatchedRevision) -> bool {
+        let WatchedRevision { number, events, .. } = first;
+        self.tip.is_some_and(|tip| {
+            // All histories begin without keys.
+            tip.last == 1
+                || *number == tip.last
+                    && events.mark(tip.form.is_encrypted) == tip.mark
+                    && self
+                        .digest
+                        .is_none_or(|digest| digest == events.mark(false))
+        })
+    }
+}

@@ -1,0 +1,73 @@
+//! What `backup restore` uses for a target: a snapshot alone, or one with changes.
+
+use super::Changes;
+use super::route::{Route, Target};
+use crate::backups::catalog::{Backup, BackupName, Catalog};
+use crate::base::error::Result;
+
+/// The last good backup up to the target's time.
+pub struct ChosenBackup<'a> {
+    catalog: &'a Catalog,
+    pub backup: &'a Backup,
+    /// The good backup before it.
+    pub previous: Option<BackupName>,
+    /// The last backup before a restore of the cluster that precedes it.
+    before_restore: Option<BackupName>,
+}
+
+pub struct RestorePlan {
+    /// None if the chosen backup alone is the best answer.
+    pub route: Option<Route>,
+    /// The newer data that the plan leaves out.
+    pub warnings: Vec<String>,
+}
+
+impl<'a> ChosenBackup<'a> {
+    /// None without a good backup. Fails if a better one may exist, or if the cluster is uncertain.
+    pub fn of(catalog: &'a Catalog, at: Option<i64>) -> Result<Option<Self>> {
+        let timeline = catalog.restorable(at)?;
+        let choice = timeline.last_before(None);
+        catalog.check_newer(choice.as_ref().map(|choice| choice.chosen.name), at)?;
+        Ok(choice.and_then(|choice| {
+            let mut backups = catalog.backups().iter();
+            Some(Self {
+                catalog,
+                backup: backups.find(|backup| backup.name == choice.chosen.name)?,
+                previous: choice.previous().map(|known| known.name),
+                before_restore: choice.last_before_restore().map(|known| known.name),
+            })
+        }))
+    }
+
+    /// `changes` are those of the backup's cluster. Fails for a target in a gap.
+    pub fn plan(&self, changes: &Changes, target: Target) -> Result<RestorePlan> {
+        let (name, revision) = (self.backup.name, self.backup.revision.unwrap_or_default());
+        let route = changes.route(target)?;
+        let is_by_time = target.revision.is_none() && target.file.is_none();
+        let is_latest = is_by_time && target.at.is_none();
+        let mut warnings = self.catalog.skipped(name, target.at);
+        warnings.extend(self.catalog.archived_cluster(name.cluster));
+        warnings.extend(changes.loss().filter(|_| is_latest));
+        if let Some(before) = self.before_restore.filter(|_| is_by_time) {
+            let flag = match changes.last_file_after(before) {
+                Some(file) => format!("--last-file {:016x}", file.id),
+                None => format!("--at {}", before.timestamp()),
+            };
+            warnings.push(format!(
+                "the cluster was restored or has started empty before this backup; {flag} selects the last one before that"
+            ));
+        }
+        // The names do not show whether the snapshot is older than the last changes, or of a restored cluster.
+        if let Some(file) = changes.last_file_after(name)
+            && route.is_none()
+            && is_latest
+            && file.last > revision
+        {
+            warnings.push(format!(
+                "the saved changes reach revision {}, and the newest snapshot only {revision}: unless the cluster was restored before that snapshot, --last-file {:016x} selects a later state",
+                file.last, file.id
+            ));
+        }
+        Ok(RestorePlan { route, warnings })
+    }
+}

@@ -13,7 +13,10 @@ pub mod base {
     pub use crate::base::files::Compression;
     pub use crate::base::golang::{boolean, duration, humanize, integer, list, quote};
     pub use crate::base::mode::Mode;
-    pub use crate::base::{BAR_DELAY, Progress, Reporter, Unit, prompt, time};
+    pub use crate::base::{
+        BAR_DELAY, ConnectionFlags, FlagRole, Message, Progress, Reporter, Suggestion, Unit,
+        prompt, time,
+    };
 }
 
 pub mod cli {

@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use crate::base::exit;
 pub use crate::base::server_error::ServerError;
+use crate::base::{ConnectionFlags, Message, message};
 
 pub type Result<T> = std::result::Result<T, Error>;
 
@@ -138,7 +139,7 @@ struct Inner {
     server_error: Option<ServerError>,
     is_unconnected: bool,
     is_declined: bool,
-    hint: Option<String>,
+    hint: Option<Message>,
     /// What etcdctl prints and exits with, if that differs from `message` and 1.
     etcdctl_message: Option<String>,
     etcdctl_code: u8,
@@ -234,9 +235,16 @@ impl Error {
     }
 
     #[must_use]
-    pub fn hint(mut self, hint: impl Into<String>) -> Self {
+    pub fn hint(mut self, hint: impl Into<Message>) -> Self {
         self.0.hint = Some(hint.into());
         self
+    }
+
+    /// Appends to the hint, or sets it if there is none.
+    #[must_use]
+    pub fn add_hint(mut self, hint: impl Into<Message>) -> Self {
+        let hints = self.0.hint.take().into_iter().chain([hint.into()]);
+        self.hint(Message::join(hints, "; "))
     }
 
     /// Adds how many keys had been written. If any were, the error must not say that nothing changed.
@@ -253,9 +261,9 @@ impl Error {
             ));
         }
         let far = format!("keys written: {keys}; run the command again to write the others");
-        let hint = match self.hint_text() {
-            Some(advice) => format!("{advice}; {far}"),
-            None => far,
+        let hint = match self.hint_message() {
+            Some(advice) => message!("{}; {far}", advice),
+            None => far.into(),
         };
         if self.kind() == Kind::Unreachable && keys > 0 {
             return Self::failed(self.message()).because(&self).hint(hint);
@@ -331,8 +339,13 @@ impl Error {
         is_unreachable && causes.all(|cause| cause.stage == Stage::Settings)
     }
 
+    pub fn hint_message(&self) -> Option<&Message> {
+        self.0.hint.as_ref()
+    }
+
+    /// The hint without connection flags, for tests. Code that prints or extends a hint uses [`Error::hint_message`].
     pub fn hint_text(&self) -> Option<&str> {
-        self.0.hint.as_deref()
+        self.hint_message().map(Message::without_flags)
     }
 
     /// What etcdctl prints after `Error: `.
@@ -362,7 +375,7 @@ impl Error {
     }
 
     /// The form that structured output prints on stderr.
-    pub fn report(&self) -> Report<'_> {
+    pub fn report(&self, flags: &ConnectionFlags) -> Report<'_> {
         let first = self.0.causes.first();
         Report {
             code: self.0.kind.code(),
@@ -374,7 +387,7 @@ impl Error {
             endpoint: first.and_then(|cause| cause.endpoint.as_deref()),
             message: &self.0.message,
             causes: &self.0.causes,
-            hint: self.0.hint.as_deref(),
+            hint: self.hint_message().map(|hint| hint.render(flags)),
         }
     }
 }
@@ -439,7 +452,7 @@ pub struct Report<'a> {
     /// Every cause.
     pub causes: &'a [Cause],
     /// What the user could do.
-    pub hint: Option<&'a str>,
+    pub hint: Option<String>,
 }
 
 #[cfg(test)]

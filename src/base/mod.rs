@@ -6,6 +6,7 @@ pub mod error;
 pub mod exit;
 pub mod files;
 pub mod golang;
+mod message;
 pub mod mode;
 mod nearest;
 mod outcome;
@@ -19,9 +20,12 @@ pub mod runtime;
 mod server_error;
 #[cfg(test)]
 pub mod simulation;
+mod suggestion;
 pub mod time;
 pub mod wrap;
 
+pub(crate) use message::message;
+pub use message::{Message, MessageBuilder};
 pub use nearest::nearest;
 pub use outcome::Outcome;
 pub use printable::{
@@ -30,3 +34,4 @@ pub use printable::{
 };
 pub use progress::{BAR_DELAY, Progress, Unit, grouped};
 pub use reporter::{MAX_LISTED_KEYS, Reporter};
+pub use suggestion::{ConnectionFlags, FlagRole, Suggestion};

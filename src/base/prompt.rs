@@ -82,7 +82,7 @@ pub fn first_line_of(path: &Path) -> Result<SecretString> {
     // A folder can be opened, but not read.
     first_line(&mut BufReader::new(file)).map_err(|error| {
         let explained = unreadable().because(&error);
-        match error.hint_text() {
+        match error.hint_message() {
             Some(hint) => explained.hint(hint),
             None => explained,
         }

@@ -8,9 +8,10 @@ use std::sync::{Arc, Mutex, PoisonError};
 use indicatif::WeakProgressBar;
 use terminal_size::{Width, terminal_size_of};
 
+use super::message::Render;
 use super::printable::without_controls;
 use super::wrap::wrap_message;
-use super::{Progress, Unit, printable};
+use super::{ConnectionFlags, Progress, Unit, printable};
 use crate::base::mode::Mode;
 
 /// Maximum number of keys that a message lists.
@@ -27,6 +28,7 @@ pub struct Reporter {
     verbose: u8,
     terminal: bool,
     structured: bool,
+    connection_flags: Arc<ConnectionFlags>,
     /// The progress bar on the terminal, which is hidden while a line is printed.
     bar: Arc<Mutex<WeakProgressBar>>,
     is_silent: Arc<AtomicBool>,
@@ -47,6 +49,7 @@ impl Reporter {
             verbose,
             terminal: false,
             structured: false,
+            connection_flags: Arc::default(),
             bar: Arc::default(),
             is_silent: Arc::default(),
             warnings: Arc::default(),
@@ -75,6 +78,17 @@ impl Reporter {
         self
     }
 
+    /// Sets the flags that suggested commands get when they are printed.
+    #[must_use]
+    pub fn with_connection_flags(mut self, flags: ConnectionFlags) -> Self {
+        self.connection_flags = Arc::new(flags);
+        self
+    }
+
+    pub fn connection_flags(&self) -> &ConnectionFlags {
+        &self.connection_flags
+    }
+
     pub fn progress(&self, what: &str, total: Option<u64>, unit: Unit) -> Progress {
         self.watched(Progress::new(self.is_watched(), what, total, unit))
     }
@@ -93,16 +107,16 @@ impl Reporter {
     }
 
     /// Prints a status, unless `--quiet` or structured output forbids it.
-    pub fn status(&self, message: &str) {
+    pub fn status(&self, message: &(impl Render + ?Sized)) {
         if self.shows_status() {
             self.line(message);
         }
     }
 
     /// Like [`Reporter::status`] for a shell step or quoted output, which is never wrapped.
-    pub fn status_verbatim(&self, message: &str) {
+    pub fn status_verbatim(&self, message: &(impl Render + ?Sized)) {
         if self.shows_status() {
-            self.verbatim(message);
+            self.verbatim(&message.rendered(&self.connection_flags));
         }
     }
 
@@ -111,9 +125,9 @@ impl Reporter {
     }
 
     /// Prints a warning in every format, unless `--quiet` forbids it.
-    pub fn warn(&self, message: &str) {
+    pub fn warn(&self, message: &(impl Render + ?Sized)) {
         if self.quiet {
-            self.keep(message);
+            self.keep(&message.rendered(&self.connection_flags));
         } else {
             self.warn_always(message);
         }
@@ -127,7 +141,8 @@ impl Reporter {
     }
 
     /// Prints a warning of lost data or lost access, even with `--quiet`.
-    pub fn warn_always(&self, message: &str) {
+    pub fn warn_always(&self, message: &(impl Render + ?Sized)) {
+        let message = &message.rendered(&self.connection_flags);
         self.keep(message);
         if self.structured {
             self.write_labelled("warning", message);
@@ -165,7 +180,7 @@ impl Reporter {
     }
 
     /// Prints a partial failure, even with `--quiet`. With structured output the answer contains it.
-    pub fn problem(&self, message: &str) {
+    pub fn problem(&self, message: &(impl Render + ?Sized)) {
         if !self.structured {
             self.line(message);
         }
@@ -179,7 +194,8 @@ impl Reporter {
 
     /// Prints a line even with `--quiet`. On a terminal it is wrapped, and control characters are escaped, since keys
     /// and names may contain them; etcdctl does neither.
-    pub fn line(&self, message: &str) {
+    pub fn line(&self, message: &(impl Render + ?Sized)) {
+        let message = message.rendered(&self.connection_flags);
         self.prompt(&format!("{message}\n"));
     }
 

@@ -3,6 +3,7 @@
 mod synonyms;
 mod wrong_line;
 
+use crate::base::Message;
 use crate::base::error::Error;
 use crate::settings::options::GlobalOptions;
 
@@ -17,7 +18,9 @@ const WITH_ENDPOINTS: &str = "diff ";
 /// The error, with the connection flags of the failed command in each command of its hint. Variables and the config file
 /// apply without being repeated.
 pub fn with_connection(error: Error, options: &GlobalOptions) -> Error {
-    let Some(hint) = error.hint_text().filter(|hint| hint.contains(PROGRAM)) else {
+    let hint = error.hint_message().filter(|hint| !hint.has_command());
+    let hint = hint.map(Message::without_flags);
+    let Some(hint) = hint.filter(|hint| hint.contains(PROGRAM)) else {
         return error;
     };
     let mut parts = hint.split(PROGRAM);

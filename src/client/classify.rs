@@ -10,16 +10,21 @@ use super::request::KeyRange;
 use super::rpc::{self, Access, Rpc};
 use super::{ConnectionSettings, refusals};
 use crate::base::error::{Error, Kind, ServerError, Stage};
-use crate::base::{exit, no_response_within, printable};
+use crate::base::{Message, Suggestion, exit, message, no_response_within, printable};
 
 /// etcdctl's message for every timeout.
 const OUT_OF_TIME: &str = "context deadline exceeded";
 
 const UNREACHABLE: &str = "check --endpoints or ETCDTOOL_ENDPOINTS, and that etcd is running there";
 
-const SHOW_STATE: &str = "`etcdtool endpoint status --cluster` shows the state of the members";
-
 const LOST: &str = "the member has gone down, or the network has closed the connection: try again, or add other members to --endpoints";
+
+fn show_state_hint() -> Message {
+    message!(
+        "`{}` shows the state of the members",
+        Suggestion::on_cluster("endpoint status --cluster")
+    )
+}
 
 impl From<etcd_client::Error> for Error {
     fn from(error: etcd_client::Error) -> Self {
@@ -73,7 +78,7 @@ impl From<CallError> for Error {
             } => {
                 let reason = no_response_within(allowed);
                 let (hint, stage, reason) = match state {
-                    None => (SHOW_STATE, Stage::Timeout, reason),
+                    None => (show_state_hint(), Stage::Timeout, reason),
                     Some(state) => {
                         let reason = format!("{reason}: {}", state.description());
                         (state.hint(), state.stage(), reason)
@@ -121,13 +126,13 @@ impl From<CallError> for Error {
 }
 
 /// Without a response, a write may have been applied.
-fn unanswered(access: Access, failed: String, hint: &str) -> Error {
+fn unanswered(access: Access, failed: String, hint: impl Into<Message>) -> Error {
     match access {
         Access::Read => Error::new(Kind::Unreachable, failed).hint(hint),
         Access::Write => {
             let message = format!("{failed}: it may or may not have been applied");
             let first = "check the key or the state of the cluster before you try again";
-            Error::new(Kind::OutcomeUnknown, message).hint(format!("{first}; {hint}"))
+            Error::new(Kind::OutcomeUnknown, message).hint(message!("{first}; {}", hint))
         }
     }
 }
@@ -156,8 +161,8 @@ fn known(failed: &str, endpoint: Option<&str>, message: &str, path: &str) -> Opt
     let endpoint = endpoint.map(str::to_owned);
     let error = Error::new(kind, failed).cause(stage, endpoint, plain(message));
     Some(match hint {
-        "" => error,
-        hint => error.hint(hint),
+        None => error,
+        Some(hint) => error.hint(hint),
     })
 }
 
@@ -194,7 +199,7 @@ fn refused(rpc: Rpc, failed: String, endpoint: Option<String>, status: &Status) 
         (Some(error), _) => error,
         // The server gave up waiting, but the cluster may still agree.
         (None, code) if is_server_timeout(status) || rpc.endless && !refuses_request(code) => {
-            unanswered(rpc.access, failed, SHOW_STATE).cause(
+            unanswered(rpc.access, failed, show_state_hint()).cause(
                 Stage::Quorum,
                 endpoint,
                 plain(message),

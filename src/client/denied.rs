@@ -3,7 +3,7 @@
 use tonic::Status;
 
 use super::ConnectionSettings;
-use crate::base::{printable, shell_word};
+use crate::base::{Message, Suggestion, message, printable};
 
 #[derive(Clone, Debug)]
 pub struct DeniedUser {
@@ -89,25 +89,28 @@ impl Denied {
         format!("permission denied: {user} may not {}", self.needs)
     }
 
-    pub(super) fn hint(&self) -> String {
+    pub(super) fn hint(&self) -> Message {
         if self.is_destination {
-            return "use another --dest-user, or allow more at the destination with 'role grant-permission' and 'user grant-role'".to_owned();
+            return "use another --dest-user, or allow more at the destination with 'role grant-permission' and 'user grant-role'".into();
         }
         let user = self.user.as_ref();
         let name = user.map(|user| printable(user.name.as_bytes()));
-        let name = name.as_deref().map(shell_word).unwrap_or_default();
-        if user.is_some_and(DeniedUser::is_missing) {
-            return format!(
-                "as root, `etcdtool user add {name} --no-password` creates the user, and `etcdtool user grant-role {name}` grants it a role"
+        let as_root = |words| Suggestion::on_cluster(words).as_other_user();
+        if let (Some(name), true) = (&name, user.is_some_and(DeniedUser::is_missing)) {
+            return message!(
+                "as root, `{}` creates the user, and `{}` grants it a role",
+                as_root("user add").arg(name).words("--no-password"),
+                as_root("user grant-role").arg(name)
             );
         }
-        let command = if name.is_empty() {
-            "`etcdtool user get --detail`".to_owned()
-        } else {
-            format!("`etcdtool user get {name} --detail`")
-        };
-        format!(
-            "{command} shows what is allowed; root allows more with `etcdtool role grant-permission` and `etcdtool user grant-role`"
+        let get = name
+            .iter()
+            .fold(Suggestion::on_cluster("user get"), Suggestion::arg);
+        message!(
+            "`{}` shows what is allowed; root allows more with `{}` and `{}`",
+            get.words("--detail"),
+            as_root("role grant-permission"),
+            as_root("user grant-role")
         )
     }
 }

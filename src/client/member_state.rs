@@ -5,6 +5,7 @@ use etcd_client::proto::PbStatusResponse;
 use super::refusals;
 use super::rpc::Access;
 use crate::base::error::Stage;
+use crate::base::{Message, Suggestion, message};
 
 /// Number of log entries; a smaller lag is normal.
 const FAR_BEHIND: u32 = 1000;
@@ -97,21 +98,27 @@ impl MemberState {
         text.to_owned()
     }
 
-    pub(super) fn hint(self) -> &'static str {
+    pub(super) fn hint(self) -> Message {
         match self {
-            Self::NoLeader | Self::LeadsAlone => refusals::MAJORITY,
+            Self::NoLeader | Self::LeadsAlone => refusals::majority_hint(),
             Self::Undecided { .. } => {
-                "a disk or the network is slow, or a member has just failed: `etcdtool endpoint status --cluster` shows the members"
+                message!(
+                    "a disk or the network is slow, or a member has just failed: `{}` shows the members",
+                    Suggestion::on_cluster("endpoint status --cluster")
+                )
             }
             Self::Busy => {
-                "the request may take long, or the member is overloaded: request less at once, or increase --command-timeout"
+                "the request may take long, or the member is overloaded: request less at once, or increase --command-timeout".into()
             }
             Self::ProxyAlone => {
-                "check the members: set --endpoints to their addresses, and run `etcdtool health`"
+                message!(
+                    "check the members: set --endpoints to their addresses, and run `{}`",
+                    Suggestion::on_cluster("health")
+                )
             }
-            Self::Defragmenting => "wait, or add the other members to --endpoints",
+            Self::Defragmenting => "wait, or add the other members to --endpoints".into(),
             Self::Silent => {
-                "add the other members to --endpoints; then check this member's machine and log"
+                "add the other members to --endpoints; then check this member's machine and log".into()
             }
         }
     }

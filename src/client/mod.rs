@@ -96,7 +96,7 @@ pub use protected::ProtectedContexts;
 pub use protection::Protection;
 pub use proxy::Proxy;
 pub use raw::*;
-pub use refusals::{MAJORITY, identify};
+pub use refusals::{identify, majority_hint};
 pub use request::HEALTH_KEY;
 pub use secret::Secret;
 pub use settings::{ConnectionSettings, Identity, Password};

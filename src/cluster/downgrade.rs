@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use super::upgrade::Minor;
 use super::{MemberStatus, Survey, naming};
+use crate::base::{Message, Suggestion, message};
 
 /// The first version whose members can convert their data.
 const FIRST: Minor = Minor::new(3, 6);
@@ -31,12 +32,11 @@ pub struct Progress {
     pub target: Option<Minor>,
     /// The name of the member to restart next.
     pub next_member: Option<String>,
-    pub next_step: String,
+    pub next_step: Message,
 }
 
 impl Progress {
-    /// `flags` select the cluster, for a command in the next step.
-    pub fn of(survey: &Survey, flags: &str) -> Self {
+    pub fn of(survey: &Survey) -> Self {
         let downgrades = survey
             .answers()
             .filter_map(|(_, it)| it.downgrade_info.as_ref());
@@ -49,14 +49,15 @@ impl Progress {
             next_step,
         };
         if let Some(missing) = names(survey, |it| version(it).is_none() || !it.is_healthy()) {
-            let step = format!("restart no other member until {missing} responds and has a leader");
+            let step =
+                message!("restart no other member until {missing} responds and has a leader");
             return in_phase(Phase::Unknown, step);
         }
         let Some(target) = target else {
-            return in_phase(Phase::None, first_step(survey, flags));
+            return in_phase(Phase::None, first_step(survey));
         };
         if let Some(left) = names(survey, |it| !has_converted(it, target)) {
-            let step = format!(
+            let step = message!(
                 "wait until {left} has converted its data: etcd {target} does not start before"
             );
             return in_phase(Phase::Converting, step);
@@ -69,12 +70,12 @@ impl Progress {
             .filter(|it| version(it) > Some(target));
         let Some(next) = left.min_by_key(|it| (Some(it.member.id) == leader, &it.member.name))
         else {
-            let step = "wait a few seconds until etcd has ended the downgrade".to_owned();
+            let step = "wait a few seconds until etcd has ended the downgrade".into();
             return in_phase(Phase::Finishing, step);
         };
         let name = naming::short_name(&next.member);
         let step =
-            format!("on the machine of {name}, install etcd {target} and restart the member");
+            message!("on the machine of {name}, install etcd {target} and restart the member");
         Self {
             next_member: Some(name),
             ..in_phase(Phase::Replacing, step)
@@ -83,20 +84,21 @@ impl Progress {
 }
 
 /// The step before a downgrade is enabled.
-fn first_step(survey: &Survey, flags: &str) -> String {
+fn first_step(survey: &Survey) -> Message {
     let versions = survey.members.iter().filter_map(version);
     match (versions.clone().min(), versions.max()) {
-        (Some(oldest), Some(newest)) if oldest < newest => format!(
+        (Some(oldest), Some(newest)) if oldest < newest => message!(
             "an upgrade is in progress: to go back, restart the members that run etcd {newest} with {oldest}, one at a time"
         ),
         (Some(present), _) if present >= FIRST => {
             let target = Minor::new(present.major, present.minor.saturating_sub(1));
-            let command = format!("etcdtool {flags}downgrade enable {target}");
-            format!(
-                "all members run etcd {present}; to go to {target}, save a snapshot and run `{command}`"
+            let command = Suggestion::on_cluster("downgrade enable").arg(target);
+            message!(
+                "all members run etcd {present}; to go to {target}, save a snapshot and run `{}`",
+                command
             )
         }
-        _ => format!(
+        _ => message!(
             "a downgrade needs etcd {FIRST} or later: to go back, restore a snapshot that the earlier version has made"
         ),
     }

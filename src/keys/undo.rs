@@ -9,6 +9,7 @@ use super::past::earlier::{differs, ended_leases};
 use super::{History, Revisions, WriteChecksum};
 use crate::base::Progress;
 use crate::base::error::{Error, Kind, Result};
+use crate::base::{Suggestion, message};
 use crate::client::request::KeyRange;
 use crate::client::{Connection, DELETE, Event, Pair};
 
@@ -88,7 +89,10 @@ async fn written_keys(
             "the state before revision {} is compacted",
             start + 1
         ))
-        .hint("`etcdtool undelete` with --from FILE restores missing keys from a snapshot")
+        .hint(message!(
+            "`{}` with --from FILE restores missing keys from a snapshot",
+            Suggestion::on_cluster("undelete")
+        ))
     };
     let mut keys: BTreeMap<Vec<u8>, Written> = BTreeMap::new();
     let mut checksum = WriteChecksum::default();

@@ -4,6 +4,7 @@ use kube_objects::{LabelSelector, Resource};
 
 use super::{ObjectRange, ObjectReader};
 use crate::base::error::{Error, Kind, Result};
+use crate::base::{Suggestion, message};
 
 /// The namespace without `-n`, as for kubectl.
 const DEFAULT_NAMESPACE: &str = "default";
@@ -121,9 +122,12 @@ impl Selection {
             let Some(resource) = resources.iter().find(|it| it.is_named(kind)) else {
                 let message = format!("there is no kind '{kind}' below {}", reader.prefix());
                 return Err(Error::new(Kind::NotFound, message).hint(if kind == "all" {
-                    "without a kind, every kind is selected"
+                    "without a kind, every kind is selected".into()
                 } else {
-                    "`etcdtool kube get crd` lists custom kinds; --etcd-prefix selects another prefix"
+                    message!(
+                        "`{}` lists custom kinds; --etcd-prefix selects another prefix",
+                        Suggestion::on_cluster("kube get crd")
+                    )
                 }));
             };
             Ok(self.select(resource, name.as_deref()))

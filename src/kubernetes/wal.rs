@@ -11,12 +11,17 @@ use super::deletion::is_terminating;
 use super::reader::PREFIXES;
 use super::{ObjectRange, ObjectReader, Selected, StoredObject};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Reporter, time};
+use crate::base::{Message, Reporter, Suggestion, message, time};
 use crate::client::Pair;
 use crate::client::request::KeyRange;
 use crate::keys::past::wal::{Chosen, KeyRules, LoggedHistory, Undecided};
 
-const FIND_ENTRY: &str = "`etcdtool kube log` with --from, --wal and -o table shows the entries; --until-index selects one, and --at a time";
+fn find_entry_hint() -> Message {
+    message!(
+        "`{}` with --from, --wal and -o table shows the entries; --until-index selects one, and --at a time",
+        Suggestion::local("kube log")
+    )
+}
 
 /// The usual prefix with the most writes in the log. The objects by which a backup shows its prefix are older than a log.
 pub fn prefix(log: &LoggedHistory) -> Result<Option<&'static str>> {
@@ -64,7 +69,10 @@ pub fn entry_before(log: &LoggedHistory, at: i64, reporter: &Reporter) -> Result
                     .to_owned()
             }
         };
-        let hint = "`etcdtool history` with --from and --wal shows the entries by index";
+        let hint = message!(
+            "`{}` with --from and --wal shows the entries by index",
+            Suggestion::local("history")
+        );
         return Err(Error::new(Kind::NotFound, message).hint(hint));
     };
     let describe = |index: u64, time| format!("{} (entry {index})", time::date_and_time(time));
@@ -94,7 +102,7 @@ pub fn before_deletion(
 ) -> Result<u64> {
     let Some(named) = part.named.as_ref().filter(|_| part.range.is_single) else {
         let message = "without the name of an object, --wal needs --until-index or --at";
-        return Err(Error::usage(message).hint(FIND_ENTRY));
+        return Err(Error::usage(message).hint(find_entry_hint()));
     };
     let (mut start, mut is_ending) = (None, false);
     log.each_write(&reader.key_range(&part.range), end, |write| {
@@ -114,7 +122,7 @@ pub fn before_deletion(
             "the write-ahead log has no deletion of the {named} below {}",
             reader.prefix()
         );
-        Error::new(Kind::NotFound, message).hint(FIND_ENTRY)
+        Error::new(Kind::NotFound, message).hint(find_entry_hint())
     })
 }
 

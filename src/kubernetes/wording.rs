@@ -22,9 +22,14 @@ pub fn arguments(object: &ObjectName) -> String {
     }
 }
 
-/// A word of a command. A line break in a name could look like a further command.
+/// A name as an argument of a command, not yet quoted. A line break in it could look like a further command.
+pub fn shown(name: &str) -> String {
+    printable(name.as_bytes()).into_owned()
+}
+
+/// A name as a quoted word of a command.
 pub fn word(name: &str) -> String {
-    shell_word(&printable(name.as_bytes())).into_owned()
+    shell_word(&shown(name)).into_owned()
 }
 
 /// The command that writes all objects of these kinds again, with the current key and in the current version. An empty

@@ -8,11 +8,11 @@ use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::mpsc;
 
 use crate::backups::Storage;
-use crate::base::Reporter;
 use crate::base::env::Environment;
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files;
 use crate::base::prompt;
+use crate::base::{ConnectionFlags, Reporter};
 use crate::client::{self, Connection, Connector, Deadline};
 use crate::client::{ConnectionSettings, Identity, Password};
 use crate::keys::past::Access;
@@ -71,6 +71,11 @@ impl Context {
 
     pub fn reporter(&self) -> &Reporter {
         &self.reporter
+    }
+
+    /// The flags for suggested commands in an output. The `Reporter` adds them to messages and hints itself.
+    pub fn connection_flags(&self) -> &ConnectionFlags {
+        self.reporter.connection_flags()
     }
 
     pub fn storage(&self) -> Storage {

@@ -9,9 +9,9 @@ use super::checksum::Checksum;
 use super::writer::BATCH;
 use super::{Fetched, Stream};
 use crate::backups::store::Upload;
-use crate::base::Reporter;
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files::{Encoder, Encoding, Form, Target};
+use crate::base::{Reporter, Suggestion, message};
 use crate::client::{Connection, Endpoint};
 
 /// Where a snapshot is written. Unless it is a stream, it appears only with [`Destination::finish`].
@@ -153,7 +153,10 @@ pub fn damaged_database(member: &Endpoint, damage: &Damage) -> Error {
     let message = format!("the database of {} is damaged", member.as_str());
     Error::new(Kind::Unhealthy, message)
         .cause(Stage::Local, None, damage.to_string())
-        .hint("back up another member with --endpoints; `etcdtool snapshot save` also saves a damaged database")
+        .hint(message!(
+            "back up another member with --endpoints; `{}` also saves a damaged database",
+            Suggestion::on_cluster("snapshot save")
+        ))
 }
 
 /// Empty after the end.

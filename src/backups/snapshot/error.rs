@@ -4,7 +4,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use crate::base::error::{Error, Kind, Stage, system_reason};
-use crate::base::shell_word;
+use crate::base::{Suggestion, message, shell_word};
 
 pub fn cannot_read(path: &Path, error: &io::Error) -> Error {
     let message = format!("cannot read {}", path.display());
@@ -34,17 +34,21 @@ fn newest_snapshot(database: &Path) -> Option<PathBuf> {
 
 /// The error for a database that can't be copied, because etcd changes it meanwhile.
 pub fn in_use(path: &Path) -> Error {
-    Error::failed(format!("etcd is running on {}", path.display()))
-        .hint("use a copy that `etcdtool snapshot save` makes")
+    Error::failed(format!("etcd is running on {}", path.display())).hint(message!(
+        "use a copy that `{}` makes",
+        Suggestion::on_cluster("snapshot save")
+    ))
 }
 
 pub fn damaged(path: &Path, reason: &str) -> Error {
     let message = format!("{} is damaged", path.display());
     let file = path.to_string_lossy();
-    let file = shell_word(&file);
     Error::new(Kind::Unhealthy, message)
         .cause(Stage::Local, None, reason)
-        .hint(format!(
-            "`etcdtool snapshot salvage {file} keys.jsonl` saves the keys that can still be read"
+        .hint(message!(
+            "`{}` saves the keys that can still be read",
+            Suggestion::local("snapshot salvage")
+                .arg(file)
+                .words("keys.jsonl")
         ))
 }

@@ -4,60 +4,94 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
 use crate::base::files::{Compression, EXPORT_START, is_encrypted};
-use crate::base::printable;
+use crate::base::{Message, Suggestion, message, printable, shell_word};
 
 /// bbolt's number in the first page.
 const MAGIC: u32 = 0xED0C_DAED;
 
 /// How files begin that can contain a snapshot, what they are, and what to do with them.
-const CONTAINERS: &[(&[u8], &str, &str)] = &[
+const CONTAINERS: &[(&[u8], &str, Remedy)] = &[
     (
         b"SQLite format 3\0",
         "an SQLite file, in which kine stores the data of k3s and k0s",
-        "read it through kine instead: --endpoints unix:///var/lib/rancher/k3s/server/kine.sock, or unix:///run/k0s/kine/kine.sock:2379",
+        Remedy::Text(
+            "read it through kine instead: --endpoints unix:///var/lib/rancher/k3s/server/kine.sock, or unix:///run/k0s/kine/kine.sock:2379",
+        ),
     ),
-    (
-        b"BZh",
-        "a bzip2 file",
-        "`bzip2 -dc {file} | etcdtool snapshot check -`",
-    ),
+    (b"BZh", "a bzip2 file", Remedy::Unpack("bzip2 -dc")),
     (
         b"\x04\x22\x4d\x18",
         "an lz4 file",
-        "`lz4 -dc {file} | etcdtool snapshot check -`",
+        Remedy::Unpack("lz4 -dc"),
     ),
     (
         b"7z\xbc\xaf\x27\x1c",
         "a 7z archive",
-        "`7z x -so {file} | etcdtool snapshot check -`",
+        Remedy::Unpack("7z x -so"),
     ),
     (
         b"-----BEGIN PGP",
         "encrypted by GnuPG",
-        "`gpg -d {file} | etcdtool snapshot check -`",
+        Remedy::Unpack("gpg -d"),
     ),
     (
         b"Salted__",
         "encrypted by OpenSSL",
-        "decrypt it with `openssl enc -d`",
+        Remedy::Text("decrypt it with `openssl enc -d`"),
     ),
 ];
 
-const DOWNLOAD: &str = "download it again, with `curl --fail` or a new link";
+const DOWNLOAD: Remedy = Remedy::Text("download it again, with `curl --fail` or a new link");
+
+/// What to do with a file that is no snapshot.
+#[derive(Clone, Copy)]
+pub(super) enum Remedy {
+    Text(&'static str),
+    /// Pipe the output of this command, which takes the file as its last argument.
+    Unpack(&'static str),
+    Untar,
+    Import,
+}
+
+impl Remedy {
+    /// `file` is `None` for standard input.
+    pub(super) fn hint(self, file: Option<&str>) -> Message {
+        match self {
+            Self::Text(text) => text.into(),
+            Self::Unpack(command) => {
+                let check = Suggestion::local("snapshot check -");
+                let file = file.map_or_else(String::new, |file| format!(" {}", shell_word(file)));
+                message!("`{command}{file} | {}`", check)
+            }
+            Self::Untar => message!(
+                "{}, if it has one file",
+                Self::Unpack("tar -xOf").hint(file)
+            ),
+            Self::Import => {
+                let import = file
+                    .iter()
+                    .fold(Suggestion::on_cluster("import"), Suggestion::arg);
+                message!(
+                    "`{}` compares it with the cluster",
+                    import.words("--dry-run")
+                )
+            }
+        }
+    }
+}
 
 /// Whether a file in an archive can be or contain a database, whose first page may be damaged.
 pub fn can_be_database(start: &[u8]) -> bool {
     container_of(start).is_some() || kind_of(start).is_none()
 }
 
-/// Names a file that another program has to unpack or decrypt, with a hint.
-pub(super) fn container_of(start: &[u8]) -> Option<(String, &'static str)> {
+/// Names a file that another program has to unpack or decrypt, with its remedy.
+pub(super) fn container_of(start: &[u8]) -> Option<(String, Remedy)> {
     if is_database(start) {
         return None;
     }
     if start.get(257..262) == Some(b"ustar") {
-        let hint = "`tar -xOf {file} | etcdtool snapshot check -`, if it has one file";
-        return Some(("a tar archive".to_owned(), hint));
+        return Some(("a tar archive".to_owned(), Remedy::Untar));
     }
     if is_base64(
         start
@@ -65,30 +99,31 @@ pub(super) fn container_of(start: &[u8]) -> Option<(String, &'static str)> {
             .unwrap_or(start)
             .trim_ascii_start(),
     ) {
-        let hint = "`base64 -d {file} | etcdtool snapshot check -`";
-        return Some(("a snapshot in base64".to_owned(), hint));
+        return Some((
+            "a snapshot in base64".to_owned(),
+            Remedy::Unpack("base64 -d"),
+        ));
     }
     if is_encrypted(start) {
         let hint = "etcdtool decrypts it with the key file that --identity names";
-        return Some(("encrypted by age".to_owned(), hint));
+        return Some(("encrypted by age".to_owned(), Remedy::Text(hint)));
     }
     let mut containers = CONTAINERS.iter();
-    let (_, kind, hint) = containers.find(|(magic, ..)| start.starts_with(magic))?;
-    Some(((*kind).to_owned(), hint))
+    let (_, kind, remedy) = containers.find(|(magic, ..)| start.starts_with(magic))?;
+    Some(((*kind).to_owned(), *remedy))
 }
 
-/// Names a file that contains no snapshot, with a hint.
-pub(super) fn kind_of(start: &[u8]) -> Option<(String, &'static str)> {
+/// Names a file that contains no snapshot, with its remedy.
+pub(super) fn kind_of(start: &[u8]) -> Option<(String, Remedy)> {
     if is_database(start) {
         return None;
     }
     if start.is_empty() {
         let hint = "copy or download it again, or use another snapshot";
-        return Some(("empty".to_owned(), hint));
+        return Some(("empty".to_owned(), Remedy::Text(hint)));
     }
     if start.starts_with(EXPORT_START) {
-        let hint = "`etcdtool import {file} --dry-run` compares it with the cluster";
-        return Some(("an export of keys".to_owned(), hint));
+        return Some(("an export of keys".to_owned(), Remedy::Import));
     }
     // The last character can be incomplete.
     let chunk = start.utf8_chunks().next()?;
@@ -129,7 +164,7 @@ pub(super) fn kind_of(start: &[u8]) -> Option<(String, &'static str)> {
             let line = printable(line.as_bytes()).into_owned();
             (
                 format!("text that begins with {line}"),
-                "use the file that `snapshot save` wrote",
+                Remedy::Text("use the file that `snapshot save` wrote"),
             )
         }
     })

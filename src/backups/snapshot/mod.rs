@@ -16,7 +16,7 @@ use self::error::{cannot_read, damaged};
 pub use self::hash::FileHash;
 use super::{Address, Storage};
 use crate::base::error::{Error, Result, Stage, system_reason};
-use crate::base::{Reporter, Unit};
+use crate::base::{Reporter, Suggestion, Unit, message};
 
 /// How often a file that changes is read.
 const ATTEMPTS: usize = 5;
@@ -174,7 +174,10 @@ impl Snapshot {
             "{} changes while it is read: etcd is running on it",
             path.display()
         );
-        Err(Error::failed(message).hint("read a copy that `etcdtool snapshot save` makes"))
+        Err(Error::failed(message).hint(message!(
+            "read a copy that `{}` makes",
+            Suggestion::on_cluster("snapshot save")
+        )))
     }
 }
 

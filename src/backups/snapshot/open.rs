@@ -11,11 +11,11 @@ use super::error::{cannot_read, damaged};
 use super::kind::{can_be_database, container_of, is_database, kind_of};
 use crate::backups::Address;
 use crate::backups::Storage;
+use crate::base::Unit;
 use crate::base::error::{Error, Kind, Result, Stage, system_reason};
 use crate::base::files::{
     Compression, Identities, Undecryptable, is_encrypted, is_unsupported, peek,
 };
-use crate::base::{Unit, shell_word};
 
 /// The number of bytes by which other kinds of files are detected.
 const SAMPLE: usize = 512;
@@ -275,17 +275,14 @@ fn undecompressed(error: &io::Error) -> String {
 
 /// Fails if the first bytes show that the content is something else than a database.
 fn check_kind(path: &Path, start: &[u8]) -> Result<()> {
-    let (error, (kind, hint)) = match (container_of(start), kind_of(start)) {
+    let (error, (kind, remedy)) = match (container_of(start), kind_of(start)) {
         (Some(container), _) if is_encrypted(start) => (cannot_decrypt(path), container),
         (Some(container), _) => (unsupported(path), container),
         (None, Some(kind)) => (no_snapshot(path), kind),
         (None, None) => return Ok(()),
     };
-    let file = match path.to_string_lossy() {
-        name if name == "-" => String::new(),
-        name => format!(" {}", shell_word(&name)),
-    };
+    let file = Some(path.to_string_lossy()).filter(|name| name != "-");
     Err(error
         .cause(Stage::Local, None, format!("it is {kind}"))
-        .hint(hint.replace(" {file}", &file)))
+        .hint(remedy.hint(file.as_deref())))
 }

@@ -22,6 +22,7 @@ use super::settings::{StoreSettings, address, incomplete, require_tls, trimmed};
 use super::token_file::TokenFile;
 use super::xml;
 use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::{Suggestion, message};
 
 pub(super) const URL_HINT: &str = "write az://CONTAINER/PATH; set the account in AZURE_STORAGE_ACCOUNT, and a SAS in AZURE_STORAGE_SAS_TOKEN";
 
@@ -131,7 +132,10 @@ pub(super) fn client(settings: &StoreSettings, container: &str) -> Result<Arc<dy
     let account = settings.name(&ACCOUNT)?;
     let no_account = || {
         let error = Error::usage("the storage account is not set");
-        error.hint("set AZURE_STORAGE_ACCOUNT; `etcdtool help object-stores` lists the variables")
+        error.hint(message!(
+            "set AZURE_STORAGE_ACCOUNT; `{}` lists the variables",
+            Suggestion::local("help object-stores")
+        ))
     };
     let has_key = KEY.iter().any(|name| settings.get(name).is_some());
     let endpoint = match (settings.url(&ENDPOINT)?, &account) {
@@ -248,7 +252,10 @@ fn with_credentials(settings: &StoreSettings) -> Result<Builder> {
     }
     if settings.switch("AZURE_USE_MANAGED_IDENTITY")? != Some(true) {
         return Err(Error::usage("there are no credentials for the object store").hint(
-            "set AZURE_STORAGE_KEY or AZURE_STORAGE_SAS_TOKEN, or AZURE_USE_MANAGED_IDENTITY=true for the identity of this machine; `etcdtool help object-stores` has the other ways",
+            message!(
+                "set AZURE_STORAGE_KEY or AZURE_STORAGE_SAS_TOKEN, or AZURE_USE_MANAGED_IDENTITY=true for the identity of this machine; `{}` has the other ways",
+                Suggestion::local("help object-stores")
+            ),
         ));
     }
     let builder = match settings.name(&[CLIENT_ID])? {
@@ -290,19 +297,21 @@ fn page_problem(page: &str) -> Option<&'static str> {
 }
 
 fn advice(refusal: &Refusal) -> Option<Advice> {
+    let help = Suggestion::local("help object-stores");
+    let list = Suggestion::local("backup list");
     const IDENTITY: &str = "check AZURE_CLIENT_ID, AZURE_TENANT_ID, and the secret or the federated credential of the identity";
     #[rustfmt::skip]
     let advice = match refusal.code.as_str() {
         "AuthenticationFailed" | "AuthorizationFailure" | "InvalidAuthenticationInfo" =>
-            (Kind::Refused, "check the key, or whether the SAS has expired; also the account's firewall, and the clock of this machine"),
-        "AuthorizationPermissionMismatch" => (Kind::Refused, "`etcdtool help object-stores` lists the permissions"),
-        "BlobAlreadyExists" => (Kind::ConditionNotMet, "use another name"),
-        "BlobArchived" | "BlobBeingRehydrated" => (Kind::Refused, "move the blob out of the archive tier, and wait until that is done"),
-        "BlobImmutableDueToPolicy" | "BlobImmutableDueToLegalHold" => (Kind::Refused, "keep backups at least as long as the container's immutability policy"),
-        "BlobNotFound" => (Kind::NotFound, "`etcdtool backup list` shows the backups below a path"),
-        "ContainerNotFound" => (Kind::Usage, "create the container, or check its name and AZURE_STORAGE_ACCOUNT"),
-        "SnapshotsPresent" => (Kind::Failed, "delete Azure's snapshots of the blob first"),
-        "invalid_client" | "invalid_grant" | "invalid_request" | "unauthorized_client" => (Kind::Refused, IDENTITY),
+            (Kind::Refused, "check the key, or whether the SAS has expired; also the account's firewall, and the clock of this machine".into()),
+        "AuthorizationPermissionMismatch" => (Kind::Refused, message!("`{}` lists the permissions", &help)),
+        "BlobAlreadyExists" => (Kind::ConditionNotMet, "use another name".into()),
+        "BlobArchived" | "BlobBeingRehydrated" => (Kind::Refused, "move the blob out of the archive tier, and wait until that is done".into()),
+        "BlobImmutableDueToPolicy" | "BlobImmutableDueToLegalHold" => (Kind::Refused, "keep backups at least as long as the container's immutability policy".into()),
+        "BlobNotFound" => (Kind::NotFound, message!("`{}` shows the backups below a path", list)),
+        "ContainerNotFound" => (Kind::Usage, "create the container, or check its name and AZURE_STORAGE_ACCOUNT".into()),
+        "SnapshotsPresent" => (Kind::Failed, "delete Azure's snapshots of the blob first".into()),
+        "invalid_client" | "invalid_grant" | "invalid_request" | "unauthorized_client" => (Kind::Refused, IDENTITY.into()),
         _ => return None,
     };
     Some(advice)

@@ -4,10 +4,11 @@ use object_store::path::Path as Key;
 
 use super::error::Refusal;
 use super::xml;
+use crate::base::Message;
 use crate::base::error::Kind;
 
 /// The kind of an error, and its hint.
-pub(super) type Advice = (Kind, &'static str);
+pub(super) type Advice = (Kind, Message);
 
 #[derive(Debug)]
 pub(super) struct Dialect {

@@ -23,7 +23,7 @@ pub(super) fn explain(action: &str, url: &str, error: &object_store::Error) -> E
     let ours = ours
         .unwrap_or_else(|| unusable(&chain().last().map_or(String::new(), |it| it.to_string())));
     let error = Error::new(ours.kind(), format!("cannot {action} {url}")).because(&ours);
-    match ours.hint_text() {
+    match ours.hint_message() {
         Some(hint) => error.hint(hint),
         None => error,
     }

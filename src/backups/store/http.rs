@@ -189,10 +189,10 @@ impl Http {
         // Amazon then demands a new upload. Other stores accept a retry.
         let is_conflict =
             purpose == Purpose::Completion && refusal.code == "ConditionalRequestConflict";
-        let advice =
-            advice.or(is_conflict.then_some((Kind::ConditionNotMet, "run the command again")));
-        let kind = match (advice, refusal.status.as_u16()) {
-            (Some((kind, _)), _) => kind,
+        let advice = advice
+            .or(is_conflict.then_some((Kind::ConditionNotMet, "run the command again".into())));
+        let kind = match (&advice, refusal.status.as_u16()) {
+            (Some((kind, _)), _) => *kind,
             (None, 401 | 403) => Kind::Refused,
             (None, 404) => Kind::NotFound,
             (None, 412) => Kind::ConditionNotMet,

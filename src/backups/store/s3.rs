@@ -20,6 +20,7 @@ use super::settings::{StoreSettings, address, incomplete, require_tls, trimmed};
 use super::token_file::TokenFile;
 use super::{profile, xml};
 use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::{Suggestion, message};
 
 pub(super) const URL_HINT: &str =
     "write s3://BUCKET/PATH; the variable AWS_ENDPOINT_URL names the server";
@@ -245,7 +246,10 @@ fn with_credentials(settings: &StoreSettings, region: &str, http: &Http) -> Resu
     }
     if !is_metadata_service_on(settings)? {
         return Err(Error::usage("there are no credentials for the object store").hint(
-            "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE, or AWS_EC2_METADATA_DISABLED=false for the role of this machine; `etcdtool help object-stores` has the other ways",
+            message!(
+                "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE, or AWS_EC2_METADATA_DISABLED=false for the role of this machine; `{}` has the other ways",
+                Suggestion::local("help object-stores")
+            ),
         ));
     }
     Ok(
@@ -317,27 +321,34 @@ fn page_problem(page: &str) -> Option<&'static str> {
 }
 
 fn advice(refusal: &Refusal) -> Option<Advice> {
+    let help = Suggestion::local("help object-stores");
+    let list = Suggestion::local("backup list");
     const KEYS: &str =
         "check AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, or the profile";
     const REGION: &str = "set AWS_REGION to the region of the bucket";
-    const METHOD: &str = "set AWS_SERVER_SIDE_ENCRYPTION and its key as the bucket requires; see `etcdtool help object-stores`";
+    let method = || {
+        message!(
+            "set AWS_SERVER_SIDE_ENCRYPTION and its key as the bucket requires; see `{}`",
+            &help
+        )
+    };
     let is_about_encryption = refusal.status.is_client_error()
         && !refusal.is_transient()
         && (refusal.code.starts_with("KMS.") || refusal.message.to_lowercase().contains("encrypt"));
     #[rustfmt::skip]
     let advice = match refusal.code.as_str() {
         // A policy that demands encryption gives no other reason.
-        "AccessDenied" if refusal.is_of_write => (Kind::Refused, "`etcdtool help object-stores` lists the permissions; if the bucket demands encryption, set AWS_SERVER_SIDE_ENCRYPTION"),
-        "AccessDenied" => (Kind::Refused, "`etcdtool help object-stores` lists the permissions"),
-        "AuthorizationHeaderMalformed" => (Kind::Usage, REGION),
-        "ExpiredToken" | "InvalidAccessKeyId" | "InvalidToken" | "SignatureDoesNotMatch" => (Kind::Refused, KEYS),
-        "NoSuchBucket" => (Kind::Usage, "create the bucket, or check its name and AWS_ENDPOINT_URL"),
-        "NoSuchKey" => (Kind::NotFound, "`etcdtool backup list` shows the backups below a path"),
-        "NoSuchUpload" => (Kind::Failed, "the store has discarded the upload: try again"),
-        "RequestTimeTooSkewed" => (Kind::Refused, "set the clock of this machine"),
-        _ if refusal.status.is_redirection() => (Kind::Failed, REGION),
-        _ if is_about_encryption && refusal.status == 403 => (Kind::Refused, METHOD),
-        _ if is_about_encryption => (Kind::Failed, METHOD),
+        "AccessDenied" if refusal.is_of_write => (Kind::Refused, message!("`{}` lists the permissions; if the bucket demands encryption, set AWS_SERVER_SIDE_ENCRYPTION", &help)),
+        "AccessDenied" => (Kind::Refused, message!("`{}` lists the permissions", &help)),
+        "AuthorizationHeaderMalformed" => (Kind::Usage, REGION.into()),
+        "ExpiredToken" | "InvalidAccessKeyId" | "InvalidToken" | "SignatureDoesNotMatch" => (Kind::Refused, KEYS.into()),
+        "NoSuchBucket" => (Kind::Usage, "create the bucket, or check its name and AWS_ENDPOINT_URL".into()),
+        "NoSuchKey" => (Kind::NotFound, message!("`{}` shows the backups below a path", list)),
+        "NoSuchUpload" => (Kind::Failed, "the store has discarded the upload: try again".into()),
+        "RequestTimeTooSkewed" => (Kind::Refused, "set the clock of this machine".into()),
+        _ if refusal.status.is_redirection() => (Kind::Failed, REGION.into()),
+        _ if is_about_encryption && refusal.status == 403 => (Kind::Refused, method()),
+        _ if is_about_encryption => (Kind::Failed, method()),
         _ => return None,
     };
     Some(advice)

@@ -30,44 +30,102 @@ fn texts(folder: &Path, found: &mut Vec<String>) {
     }
 }
 
-/// The sources have placeholders in braces where a hint names a key, a user, a member or the connection flags.
-#[test]
-fn each_command_in_a_hint_can_be_run() {
+/// The code of all files, without comments and unit tests.
+fn code() -> Vec<String> {
     let mut all = Vec::new();
     texts(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), &mut all);
+    let without_comments = |text: &String| {
+        let lines = text.split("\nmod tests {").next().unwrap().lines();
+        let lines = lines.map(str::trim_start);
+        Vec::from_iter(lines.filter(|line| !line.starts_with("//"))).join("\n")
+    };
+    all.iter().map(without_comments).collect()
+}
+
+/// Parses a command, which may be mentioned without its arguments.
+fn check_grammar(command: &str) -> Parsed {
+    let is_placeholder =
+        |word: &&str| word.len() > 2 && word.chars().all(|c| c.is_ascii_uppercase());
+    let mut words = command.split(' ').filter(|word| *word != "BACKUP");
+    assert_eq!(words.find(is_placeholder), None, "{command}");
+    let parsed = read(&format!("etcdtool {command}"));
+    if let Parsed::Wrong(error) = &parsed {
+        let mentions = ["required arguments", "needs a value"];
+        let is_mention = mentions.iter().any(|text| error.message().contains(text));
+        assert!(is_mention, "{command}: {error}");
+    }
+    parsed
+}
+
+/// The sources have placeholders in braces where a text names a topic or a command.
+#[test]
+fn each_command_in_a_help_text_can_be_run() {
     let mut count = 0;
-    for text in &all {
-        let lines = text.lines().map(str::trim_start);
-        let code = lines
-            .filter(|line| !line.starts_with("//"))
-            .collect::<Vec<_>>()
-            .join("\n");
+    for code in code() {
         for command in code.split("`etcdtool ").skip(1) {
-            let command = command.split('`').next().unwrap();
-            let command = command.replace("{flags}", "--endpoints a:1 ");
-            let mut filled = String::new();
-            for (place, part) in command.split(['{', '}']).enumerate() {
-                filled += if place % 2 == 0 { part } else { "1" };
-            }
-            let placeholder =
-                |word: &&str| word.len() > 2 && word.chars().all(|c| c.is_ascii_uppercase());
-            assert_eq!(filled.split(' ').find(placeholder), None, "{command}");
-            let Parsed::Wrong(error) = read(&format!("etcdtool {filled}")) else {
-                count += 1;
-                continue;
-            };
-            // A command may be mentioned without its arguments.
-            let is_mention = ["required arguments", "needs a value"];
-            let is_mention = is_mention
-                .iter()
-                .any(|expected| error.message().contains(expected));
-            assert!(is_mention, "{command}: {error}");
+            let parts = command.split('`').next().unwrap().split(['{', '}']);
+            let parts = parts
+                .enumerate()
+                .map(|(place, part)| if place % 2 == 0 { part } else { "1" });
+            check_grammar(&String::from_iter(parts));
             count += 1;
         }
         assert!(
             !code.contains(concat!("'etcd", "tool ")),
             "commands in hints stand in backquotes"
         );
+    }
+    assert!(count > 50, "{count}");
+}
+
+/// The arguments of the suggestion whose first words begin `code`, with `1` for each value. It reads one chain of calls.
+fn arguments_of_suggestion(code: &str) -> String {
+    let (mut command, mut rest) = (String::new(), code);
+    let mut is_value = false;
+    loop {
+        let mut depth = 1;
+        let end = rest.find(|c| {
+            depth += i32::from(c == '(') - i32::from(c == ')');
+            depth == 0
+        });
+        let (argument, after) = rest.split_at(end.unwrap());
+        match argument.trim().strip_prefix('"').filter(|_| !is_value) {
+            Some(words) => command += words.split('"').next().unwrap(),
+            None if is_value => command += "1",
+            None => return command,
+        }
+        command += " ";
+        match after[1..].trim_start().split_once('(') {
+            Some((".arg" | ".bytes", next)) => (rest, is_value) = (next, true),
+            Some((".words", next)) => (rest, is_value) = (next, false),
+            _ => return command,
+        }
+    }
+}
+
+#[test]
+fn each_suggestion_can_be_run_and_needs_its_flags() {
+    let mut count = 0;
+    for code in code() {
+        for constructor in ["on_cluster", "on_config", "local"] {
+            for call in code.split(&format!("Suggestion::{constructor}(")).skip(1) {
+                let command = arguments_of_suggestion(call);
+                // Without a command in this chain of calls, the grammar has nothing to check.
+                if command.is_empty() || command.starts_with("--") {
+                    continue;
+                }
+                let is_config = command.starts_with("config ");
+                assert_eq!(is_config, constructor == "on_config", "{command}");
+                if let Parsed::Run(cli) = check_grammar(&command) {
+                    // Such a command refuses connection flags.
+                    let reads_file = cli.command.reads_file();
+                    assert!(!reads_file || constructor == "local", "{command}");
+                    let is_local = cli.command.is_local();
+                    assert!(!is_local || constructor != "on_cluster", "{command}");
+                }
+                count += 1;
+            }
+        }
     }
     assert!(count > 100, "{count}");
 }

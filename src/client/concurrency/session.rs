@@ -5,6 +5,7 @@ use std::time::Duration;
 use tokio::time::{self, Instant};
 
 use crate::base::error::{Error, Kind, Result, ServerError};
+use crate::base::{Suggestion, message};
 use crate::client::lease::{Keeper, hex_id, new_id};
 use crate::client::{self, Connection, raw};
 
@@ -109,7 +110,10 @@ impl Session {
                 let message = format!("the lease {id} was not revoked");
                 Err(Error::new(Kind::OutcomeUnknown, message)
                     .because(&error)
-                    .hint(format!("`etcdtool lease revoke {id}` ends it at once"))
+                    .hint(message!(
+                        "`{}` ends it at once",
+                        Suggestion::on_cluster("lease revoke").arg(id)
+                    ))
                     .etcdctl_message(error.etcdctl_text()))
             }
         }

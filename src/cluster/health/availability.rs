@@ -2,7 +2,7 @@
 
 use super::findings::{Finding, LEADER, Level, MEMBERS, QUORUM, notable, readable};
 use super::observation::{Member, Observation, Problem, ProblemKind, has_quorum};
-use crate::base::counted;
+use crate::base::{Suggestion, counted, message};
 use crate::cluster::Presence;
 use crate::cluster::quorum::majority;
 use crate::cluster::survey::describe_copy;
@@ -10,10 +10,6 @@ use crate::cluster::thresholds::{ELECTIONS, READ};
 
 /// The time in seconds that the threshold for elections is about.
 const UNSTABLE_WITHIN: f64 = 15.0 * 60.0;
-
-/// The end of the finding about a lost quorum.
-pub const LOST_MAJORITY: &str =
-    "; if the others are lost for good, see `etcdtool help lost-majority`";
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = match &seen.members {
@@ -37,16 +33,18 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
             "the endpoints belong to several clusters, and that of {} was not checked",
             seen.other_clusters.join(", ")
         );
-        findings.push(Finding::new(Level::Critical, MEMBERS, message).command("ping"));
+        findings.push(
+            Finding::new(Level::Critical, MEMBERS, message).command(Suggestion::on_cluster("ping")),
+        );
     }
     findings.extend(seen.copies.iter().map(|[first, other]| {
         Finding::new(Level::Critical, MEMBERS, describe_copy(first, other))
-            .command("endpoint status")
+            .command(Suggestion::on_cluster("endpoint status"))
     }));
     findings.extend(seen.undecided.iter().map(|[first, other]| {
         let message =
             format!("{first} and {other} have the same IDs, and were not shown to be one server");
-        Finding::new(Level::Note, MEMBERS, message).command("health --deep")
+        Finding::new(Level::Note, MEMBERS, message).command(Suggestion::on_cluster("health --deep"))
     }));
     findings.push(leader(members).unwrap_or_else(|| stability(members, seen)));
     findings
@@ -65,7 +63,7 @@ fn unlisted(problem: &Problem) -> Finding {
             Finding::new(Level::Unknown, QUORUM, message)
         }
     };
-    finding.command("ping")
+    finding.command(Suggestion::on_cluster("ping"))
 }
 
 /// The findings about the quorum and the members if only one of them is known.
@@ -137,13 +135,13 @@ fn quorum(members: &[Member]) -> Finding {
             Finding::new(Level::Critical, QUORUM, message)
         }
         _ => {
-            let message = format!(
-                "the cluster has no quorum: {respond}, and {needed} are needed{LOST_MAJORITY}"
-            );
+            let message = format!("the cluster has no quorum: {respond}, and {needed} are needed");
+            let help = Suggestion::local("help lost-majority");
             Finding::new(Level::Critical, QUORUM, message)
+                .advice(message!("if the others are lost for good, see `{}`", help))
         }
     }
-    .command("endpoint status --cluster")
+    .command(Suggestion::on_cluster("endpoint status --cluster"))
 }
 
 /// Whether the member serves reads, and how fast.
@@ -162,20 +160,23 @@ fn read(member: &Member) -> Option<(f64, Finding)> {
         }
     };
     let finding = Finding::of(member, level, "reads", message);
-    Some((seconds, finding.command("diagnose")))
+    Some((seconds, finding.command(Suggestion::on_cluster("diagnose"))))
 }
 
 fn problem_of(member: &Member) -> Option<Finding> {
     let finding = |message: &str| Finding::of(member, Level::Warn, MEMBERS, message);
     match &member.status {
         _ if member.name.is_empty() && !member.is_up() => {
-            Some(finding("has not started yet").command("member list"))
+            Some(finding("has not started yet").command(Suggestion::on_cluster("member list")))
         }
-        Ok(status) if status.leader.is_none() => Some(finding("has no leader").command("diagnose")),
+        Ok(status) if status.leader.is_none() => {
+            Some(finding("has no leader").command(Suggestion::on_cluster("diagnose")))
+        }
         Ok(_) => None,
-        Err(problem) if member.is_untried() => {
-            Some(finding(&format!("was not asked: {}", problem.reason)).command("ping --cluster"))
-        }
+        Err(problem) if member.is_untried() => Some(
+            finding(&format!("was not asked: {}", problem.reason))
+                .command(Suggestion::on_cluster("ping --cluster")),
+        ),
         Err(problem) if member.is_unreached() => {
             let state = match member.presence {
                 Presence::Up => "is up, but was not checked",
@@ -186,7 +187,7 @@ fn problem_of(member: &Member) -> Option<Finding> {
         }
         Err(problem) if !member.is_up() => {
             let finding = finding(&format!("does not respond: {}", problem.reason));
-            Some(finding.command("ping --cluster"))
+            Some(finding.command(Suggestion::on_cluster("ping --cluster")))
         }
         Err(problem) => {
             let message = format!(
@@ -208,7 +209,7 @@ fn leader(members: &[Member]) -> Option<Finding> {
         }
         Some(_) if statuses.all(|status| status.leader.is_none()) => {
             let finding = Finding::new(Level::Critical, LEADER, "the cluster has no leader");
-            Some(finding.command("endpoint status --cluster"))
+            Some(finding.command(Suggestion::on_cluster("endpoint status --cluster")))
         }
         Some(_) => None,
     }
@@ -223,7 +224,8 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
         let changes = counted(recent as u64, "change", "changes");
         let within = seen.sample_seconds;
         let message = format!("{changes} of the leader within {within:.0} s");
-        return Finding::new(Level::Warn, LEADER, message).command("endpoint status --cluster");
+        return Finding::new(Level::Warn, LEADER, message)
+            .command(Suggestion::on_cluster("endpoint status --cluster"));
     }
     // Metrics have no times. So the rate is known only for a process that started recently.
     // The first one is the election at the start.
@@ -234,7 +236,7 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
         let changes = counted(changes as u64, "change", "changes");
         let message = format!("{changes} of the leader");
         let finding = Finding::new(Level::Warn, LEADER, message).since(Some(started as i64));
-        return finding.command("endpoint status --cluster");
+        return finding.command(Suggestion::on_cluster("endpoint status --cluster"));
     }
     let leader = super::replication::leader(members);
     let message = match leader {

@@ -2,7 +2,7 @@
 
 use super::findings::{Finding, Level};
 use super::observation::{Backups, Observation};
-use crate::base::shell_word;
+use crate::base::Suggestion;
 
 pub(in crate::cluster) const BACKUPS: &str = "backups";
 /// In seconds: a day, and time for the backup itself. `backup status` has the same default.
@@ -15,7 +15,6 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
 
 fn judge(Backups { directory, newest }: &Backups, now: i64) -> Finding {
     let finding = |level, message: &str| Finding::new(level, BACKUPS, message);
-    let directory = shell_word(directory);
     let finding = match newest {
         None => finding(Level::Warn, "there is no good backup of this cluster"),
         Some(time) if now - time > MAX_AGE => {
@@ -23,5 +22,5 @@ fn judge(Backups { directory, newest }: &Backups, now: i64) -> Finding {
         }
         Some(_) => finding(Level::Ok, "the newest backup is less than 26 hours old"),
     };
-    finding.command(format!("backup create {directory}"))
+    finding.command(Suggestion::on_cluster("backup create").arg(directory))
 }

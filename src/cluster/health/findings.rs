@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use super::observation::Member;
 use crate::base::readable_duration;
+use crate::base::{Message, Suggestion, message};
 use crate::cluster::thresholds::Severity;
 
 /// The checks without whose results no verdict is possible.
@@ -69,8 +70,10 @@ pub struct Finding {
     pub message: String,
     /// Unix time in seconds; `None` if it cannot be derived.
     pub since: Option<i64>,
-    /// The command that helps, without the program name; `None` if nothing needs attention.
-    pub command: Option<String>,
+    /// The command that helps; `None` if nothing needs attention.
+    pub command: Option<Suggestion>,
+    /// A further remedy, which follows the message.
+    pub advice: Option<Message>,
 }
 
 impl Finding {
@@ -82,6 +85,7 @@ impl Finding {
             message: message.into(),
             since: None,
             command: None,
+            advice: None,
         }
     }
 
@@ -113,10 +117,26 @@ impl Finding {
     }
 
     #[must_use]
-    pub fn command(self, command: impl Into<String>) -> Self {
+    pub fn command(self, command: Suggestion) -> Self {
         Self {
-            command: (self.level != Level::Ok).then(|| command.into()),
+            command: (self.level != Level::Ok).then_some(command),
             ..self
+        }
+    }
+
+    #[must_use]
+    pub fn advice(self, advice: Message) -> Self {
+        Self {
+            advice: Some(advice),
+            ..self
+        }
+    }
+
+    /// The message with the advice.
+    pub fn sentence(&self) -> Message {
+        match &self.advice {
+            Some(advice) => message!("{}; {}", &self.message, advice),
+            None => Message::from(&self.message),
         }
     }
 }

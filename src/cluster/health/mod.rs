@@ -23,7 +23,6 @@ mod timing;
 mod versions;
 mod work;
 
-pub use availability::LOST_MAJORITY;
 pub(in crate::cluster) use backups::BACKUPS;
 pub use bundle::{load, save};
 pub(in crate::cluster) use clock::MAX_CLOCK_DIFFERENCE;

@@ -2,6 +2,7 @@
 
 use super::findings::{Finding, Level, notable, readable};
 use super::observation::{Member, Observation, has_quorum};
+use crate::base::Suggestion;
 use crate::cluster::activity::Activity;
 use crate::cluster::thresholds::{
     BACKEND_COMMIT, FAILED_PROPOSALS, FAILED_REQUESTS_PERCENT, PEER_ROUND_TRIP, Threshold,
@@ -80,7 +81,7 @@ impl Percentile {
         let (time, purpose) = (readable(value), self.purpose);
         let message = format!("needs {time} {purpose} (99th percentile)");
         let level = self.threshold.severity(value).into();
-        Finding::of(member, level, self.check, message).command("diagnose")
+        Finding::of(member, level, self.check, message).command(Suggestion::on_cluster("diagnose"))
     }
 }
 
@@ -89,7 +90,7 @@ fn proposals((member, activity): (&Member, &Activity)) -> Option<(f64, Finding)>
     let message = format!("has {failed:.1} failed proposals per second");
     let level = FAILED_PROPOSALS.severity(failed).into();
     let finding = Finding::of(member, level, REQUESTS, message);
-    Some((failed, finding.command("diagnose")))
+    Some((failed, finding.command(Suggestion::on_cluster("diagnose"))))
 }
 
 fn requests(member: &Member, activity: &Activity, seconds: f64) -> Option<(f64, Finding)> {
@@ -98,7 +99,10 @@ fn requests(member: &Member, activity: &Activity, seconds: f64) -> Option<(f64, 
     let message = format!("has failed {failed:.0} of {all:.0} requests");
     let level = failure_level(member, activity, seconds);
     let finding = Finding::of(member, level, REQUESTS, message);
-    Some((failed / all.max(1.0), finding.command("diagnose")))
+    Some((
+        failed / all.max(1.0),
+        finding.command(Suggestion::on_cluster("diagnose")),
+    ))
 }
 
 /// The level of the failed requests in this time. A learner refuses requests by design, and clients then ask another member.

@@ -2,7 +2,7 @@
 
 use super::findings::{DATA, Finding, Level, notable};
 use super::observation::{Data, Member, Observation, Status};
-use crate::base::counted;
+use crate::base::{Suggestion, counted};
 use crate::cluster::thresholds::RAFT_LAG;
 
 const LOG: &str = "raft_lag";
@@ -38,7 +38,10 @@ fn lags(members: &[Member]) -> Vec<Finding> {
         };
         let level = RAFT_LAG.severity(lag as f64).into();
         let finding = Finding::of(member, level, LOG, message);
-        Some((lag as f64, finding.command("endpoint status --cluster")))
+        Some((
+            lag as f64,
+            finding.command(Suggestion::on_cluster("endpoint status --cluster")),
+        ))
     };
     notable(members.iter().filter_map(lag))
 }
@@ -51,11 +54,14 @@ fn data(data: &Data, members: &[Member]) -> Finding {
             "all voters have the same data; learners cannot be compared",
         ),
         Data::Equal => finding(Level::Ok, "all members have the same data"),
-        Data::Differs => finding(Level::Critical, "the members have different data")
-            .command("endpoint hashkv --compare --cluster"),
+        Data::Differs => finding(Level::Critical, "the members have different data").command(
+            Suggestion::on_cluster("endpoint hashkv --compare --cluster"),
+        ),
         Data::Unknown(reason) => {
             let message = format!("the data of the members was not compared: {reason}");
-            finding(Level::Unknown, &message).command("endpoint hashkv --compare --cluster")
+            finding(Level::Unknown, &message).command(Suggestion::on_cluster(
+                "endpoint hashkv --compare --cluster",
+            ))
         }
     }
 }

@@ -6,6 +6,7 @@
 use super::findings::{Finding, Level, readable};
 use super::observation::{Member, Observation};
 use super::replication;
+use crate::base::Suggestion;
 use crate::cluster::thresholds::{DELAY, PEER_ROUND_TRIP, Severity, WAL_FSYNC_MEAN};
 
 /// A member stands out if it needs this many times as long as any other. On a busy machine with all members they are all slow.
@@ -107,7 +108,8 @@ impl Compared<'_> {
                 let message = format!("{message}, the others {} at most", readable(slowest));
                 self.outlier("disk", &message, DISK)
             }
-            None => Finding::of(self.member, Level::Note, "disk", message).command("diagnose"),
+            None => Finding::of(self.member, Level::Note, "disk", message)
+                .command(Suggestion::on_cluster("diagnose")),
         })
     }
 
@@ -127,7 +129,8 @@ impl Compared<'_> {
             readable(time)
         );
         let finding = Finding::of(self.member, level, "network", message);
-        (time >= PEER_ROUND_TRIP.warning).then(|| finding.command("diagnose"))
+        (time >= PEER_ROUND_TRIP.warning)
+            .then(|| finding.command(Suggestion::on_cluster("diagnose")))
     }
 
     fn others(&self, measure: Measure) -> impl Iterator<Item = (&Member, f64)> {
@@ -148,9 +151,10 @@ impl Compared<'_> {
             Some((fastest, _)) => {
                 let message = format!("leads, but {message}");
                 let finding = Finding::of(self.member, Level::Warn, check, message);
-                finding.command(format!("move-leader {}", fastest.shown_name()))
+                finding.command(Suggestion::on_cluster("move-leader").arg(fastest.shown_name()))
             }
-            None => Finding::of(self.member, Level::Note, check, message).command("diagnose"),
+            None => Finding::of(self.member, Level::Note, check, message)
+                .command(Suggestion::on_cluster("diagnose")),
         }
     }
 }

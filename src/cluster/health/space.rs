@@ -2,6 +2,7 @@
 
 use super::findings::{Finding, Level, notable, readable};
 use super::observation::{Member, Observation, Status, StrayAlarm};
+use crate::base::Suggestion;
 use crate::base::golang::humanize;
 use crate::cluster::thresholds::QUOTA_USED_PERCENT;
 
@@ -51,7 +52,8 @@ fn alarms(member: &Member) -> impl Iterator<Item = Finding> {
             _ => ("", "alarm list"),
         };
         let message = format!("has raised the alarm {alarm}{effect}");
-        Finding::of(member, Level::Critical, ALARMS, message).command(command)
+        Finding::of(member, Level::Critical, ALARMS, message)
+            .command(Suggestion::on_cluster(command))
     })
 }
 
@@ -60,15 +62,14 @@ fn stray_alarm(StrayAlarm { member, name }: &StrayAlarm, seen: &Observation) -> 
     if seen.proxy.is_some() {
         let message =
             format!("{member} has raised the alarm {name}: the cluster accepts no more writes");
-        return Finding::new(Level::Critical, ALARMS, message).command("alarm list");
+        return Finding::new(Level::Critical, ALARMS, message)
+            .command(Suggestion::on_cluster("alarm list"));
     }
     let message = format!(
         "the alarm {name} of {member}, which is not a member, is left: the cluster accepts no more writes"
     );
-    let command = format!(
-        "alarm disarm --member {member} --type {}",
-        name.to_lowercase()
-    );
+    let command = Suggestion::on_cluster("alarm disarm --member").arg(member);
+    let command = command.words("--type").arg(name.to_lowercase());
     Finding::new(Level::Critical, ALARMS, message).command(command)
 }
 
@@ -101,7 +102,7 @@ fn size(member: &Member, status: &Status, sample_seconds: f64) -> Option<(f64, F
     } else {
         "space"
     };
-    Some((used, finding.command(command)))
+    Some((used, finding.command(Suggestion::on_cluster(command))))
 }
 
 fn fragmentation((member, status): (&Member, &Status)) -> Option<(f64, Finding)> {
@@ -114,7 +115,12 @@ fn fragmentation((member, status): (&Member, &Status)) -> Option<(f64, Finding)>
         bytes(status.db_size)
     );
     let finding = Finding::of(member, level, FRAGMENTATION, message);
-    (status.db_size > 0).then(|| (unused, finding.command("defrag --cluster")))
+    (status.db_size > 0).then(|| {
+        (
+            unused,
+            finding.command(Suggestion::on_cluster("defrag --cluster")),
+        )
+    })
 }
 
 /// The part of the database file that a defragmentation would free.

@@ -4,6 +4,7 @@ use etcd_client::CompactionOptions;
 
 use super::Load;
 use crate::base::error::{Error, Result, Stage};
+use crate::base::message;
 use crate::base::no_response_within;
 use crate::client;
 use crate::client::Connector;
@@ -60,10 +61,10 @@ impl Cleaned {
     /// Prints the remaining keys and leases, for a command that ends with another error.
     pub fn report(&self, connector: &Connector) {
         if let Some(problem) = &self.problem {
-            let advice = problem.hint_text().unwrap_or_default();
+            let advice = problem.hint_message().cloned().unwrap_or_default();
             let (message, reason) = (problem.message(), problem.reason());
             let reporter = connector.reporter();
-            reporter.problem(&format!("{message}: {reason}; {advice}"));
+            reporter.problem(&message!("{message}: {reason}; {}", advice));
         }
     }
 

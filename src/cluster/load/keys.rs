@@ -8,7 +8,7 @@ use etcd_client::{DeleteOptions, GetOptions};
 
 use super::clean_up::step;
 use crate::base::error::{Error, Kind, Result, Stage};
-use crate::base::shell_word;
+use crate::base::{Suggestion, message};
 use crate::client::Connector;
 
 /// Keys are deleted in pages of about this many bytes, because members do nothing else meanwhile.
@@ -124,8 +124,8 @@ impl Keys {
         }
         let prefix = &self.prefix;
         let message = format!("there are keys below '{prefix}', which would be deleted at the end");
-        Err(Error::new(Kind::ConditionNotMet, message).hint(format!(
-            "use another --prefix, or delete them first: {}",
+        Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
+            "use another --prefix, or delete them first: `{}`",
             self.delete_command()
         )))
     }
@@ -171,12 +171,14 @@ impl Keys {
             [] => Error::failed(message).cause(Stage::Transport, None, error.reason()),
             _ => Error::failed(message).because(error),
         };
-        left.hint(format!("delete them: {}", self.delete_command()))
+        left.hint(message!("delete them: `{}`", self.delete_command()))
             .etcdctl_message(error.etcdctl_text())
     }
 
-    fn delete_command(&self) -> String {
-        format!("`etcdtool del {} --prefix`", shell_word(&self.prefix))
+    fn delete_command(&self) -> Suggestion {
+        Suggestion::on_cluster("del")
+            .arg(&self.prefix)
+            .words("--prefix")
     }
 }
 

@@ -1,6 +1,7 @@
 //! The conditions of an upgrade.
 
 use super::{Minor, Release};
+use crate::base::{Suggestion, message};
 use crate::client::version_numbers;
 use crate::cluster::health::{
     BACKUPS, Finding, Level, MEMBERS, Member, Observation, Status, VERSIONS, judge,
@@ -102,7 +103,7 @@ fn path(Upgrade { from, to, .. }: Upgrade) -> Option<Finding> {
     if to < from {
         let message = format!("the members have etcd {from}, so that {to} is a downgrade");
         let finding = Finding::new(Level::Critical, VERSIONS, message);
-        return Some(finding.command(format!("downgrade validate {to}")));
+        return Some(finding.command(Suggestion::on_cluster("downgrade validate").arg(to)));
     }
     if FIRST_PATCHES.iter().all(|(known, _)| *known < to) && to == from.next() {
         let message = format!(
@@ -118,7 +119,7 @@ fn path(Upgrade { from, to, .. }: Upgrade) -> Option<Finding> {
         "etcd is upgraded by one minor version at a time: upgrade from {from} to {next} first"
     );
     let finding = Finding::new(Level::Critical, VERSIONS, message);
-    Some(finding.command(format!("upgrade check --to {next}")))
+    Some(finding.command(Suggestion::on_cluster("upgrade check --to").arg(next)))
 }
 
 fn patch(member: &Member, status: &Status, upgrade: Upgrade) -> Option<Finding> {
@@ -140,8 +141,8 @@ fn learner(member: &Member) -> Option<Finding> {
     }
     let message = "is a learner: promote or remove it first";
     let finding = Finding::of(member, Level::Critical, MEMBERS, message);
-    let name = crate::base::shell_word(member.shown_name());
-    Some(finding.command(format!("member promote {name} --wait")))
+    let promote = Suggestion::on_cluster("member promote").arg(member.shown_name());
+    Some(finding.command(promote.words("--wait")))
 }
 
 /// A downgrade in progress, which may be what the user wants.
@@ -151,13 +152,16 @@ fn downgrade(seen: &Observation) -> Option<Finding> {
     let is_left = |status: &Status| status.version.parse().is_ok_and(|it: Minor| it > target);
     let left = members(seen).filter(|(_, status)| is_left(status));
     let left: Vec<_> = left.map(|(member, _)| member.shown_name()).collect();
-    let message = if left.is_empty() {
-        format!("a downgrade to {target} ends in a few seconds")
-    } else {
-        format!(
-            "the cluster is being downgraded to {target}. To go on, install etcd {target} for {} once their data is converted, and restart one member after the other; an upgrade needs `etcdtool downgrade cancel` first",
-            left.join(", ")
-        )
-    };
-    Some(Finding::new(Level::Critical, VERSIONS, message))
+    let finding = |message| Finding::new(Level::Critical, VERSIONS, message);
+    if left.is_empty() {
+        return Some(finding(format!(
+            "a downgrade to {target} ends in a few seconds"
+        )));
+    }
+    let message = format!(
+        "the cluster is being downgraded to {target}. To go on, install etcd {target} for {} once their data is converted, and restart one member after the other",
+        left.join(", ")
+    );
+    let cancel = Suggestion::on_cluster("downgrade cancel");
+    Some(finding(message).advice(message!("an upgrade needs `{}` first", cancel)))
 }

@@ -2,6 +2,7 @@
 
 use super::gates::{Upgrade, members};
 use crate::base::time::date;
+use crate::base::{Message, Suggestion};
 use crate::cluster::health::Observation;
 
 /// A step of an upgrade.
@@ -10,12 +11,11 @@ pub struct Step {
     pub action: String,
     /// The member on whose machine the command runs; `None` for a command of this program.
     pub member: Option<String>,
-    /// For a command of this program without its name.
-    pub command: String,
+    pub command: Message,
 }
 
 impl Step {
-    fn new(action: impl Into<String>, command: impl Into<String>) -> Self {
+    fn new(action: impl Into<String>, command: impl Into<Message>) -> Self {
         Self {
             action: action.into(),
             member: None,
@@ -37,7 +37,8 @@ pub fn steps(seen: &Observation, upgrade: Upgrade) -> Vec<Step> {
     let mut steps = Vec::new();
     if left.len() == members(seen).count() {
         // A second run must not replace the file.
-        let command = format!("snapshot save before-{to}-{}.db", date(seen.taken));
+        let file = format!("before-{to}-{}.db", date(seen.taken));
+        let command = Suggestion::on_cluster("snapshot save").arg(file);
         steps.push(Step::new("save a backup", command));
     }
     for (member, _) in &left {
@@ -48,10 +49,16 @@ pub fn steps(seen: &Observation, upgrade: Upgrade) -> Vec<Step> {
             ..Step::new(action, "systemctl restart etcd")
         });
         let action = format!("repeat this until it exits with code 0 and no longer lists {name}");
-        steps.push(Step::new(action, format!("upgrade check --to {target}")));
+        steps.push(Step::new(
+            action,
+            Suggestion::on_cluster("upgrade check --to").arg(&target),
+        ));
     }
     if !left.is_empty() {
-        steps.push(Step::new("check the cluster", "health"));
+        steps.push(Step::new(
+            "check the cluster",
+            Suggestion::on_cluster("health"),
+        ));
     }
     steps
 }

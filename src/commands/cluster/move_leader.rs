@@ -10,7 +10,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::error::{Error, Kind, Result, Stage};
-use crate::client::{self, Connection, Endpoint, MAJORITY};
+use crate::client::{self, Connection, Endpoint, majority_hint};
 use crate::cluster::{MemberStatus, Presence, Survey, naming};
 use crate::output::{Id, Output, Table, Text, etcdctl, table};
 use crate::settings::context::Context;
@@ -95,7 +95,8 @@ fn no_leader(survey: &Survey) -> Error {
     if let Some(Err(error)) = hidden.map(MemberStatus::endpoint) {
         return error;
     }
-    let error = Error::new(Kind::Unreachable, "no reachable member has a leader").hint(MAJORITY);
+    let error =
+        Error::new(Kind::Unreachable, "no reachable member has a leader").hint(majority_hint());
     let members = survey.members.iter();
     members.fold(error, |error, it| match &it.answer {
         Ok((at, _)) => error.cause(Stage::Quorum, Some(at.to_string()), "it has no leader"),

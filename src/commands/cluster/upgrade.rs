@@ -10,9 +10,9 @@ use serde::Serialize;
 
 use crate::backups::Address;
 use crate::backups::catalog::Location;
-use crate::base::Outcome;
 use crate::base::error::{Kind, Result};
 use crate::base::files::read_small;
+use crate::base::{ConnectionFlags, Outcome};
 use crate::client;
 use crate::cluster::health::{
     Finding, Level, Member, Observation, Scope, collect, describe_checks,
@@ -94,11 +94,8 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
         findings.extend(authentication(upgrade, cx).await);
         findings.sort_by_key(|it| std::cmp::Reverse(it.level));
     }
-    let (steps, flags) = (
-        |upgrade| steps(&seen, upgrade),
-        cx.settings().cluster_flags(),
-    );
-    let checked = UpgradeCheckOutput::new(upgrade, findings, steps, &flags);
+    let steps = |upgrade| steps(&seen, upgrade);
+    let checked = UpgradeCheckOutput::new(upgrade, findings, steps, cx.connection_flags());
     if checked.allowed {
         let mut subject = describe_checks(&seen);
         if !sources.is_empty() {
@@ -176,22 +173,18 @@ struct UpgradeStep {
 }
 
 impl UpgradeCheckOutput {
-    /// `upgrade` is none if no member has returned its version. `steps` is called if the upgrade can start. `flags` select
-    /// the cluster, for the commands in the output.
+    /// `upgrade` is none if no member has returned its version. `steps` is called if the upgrade can start.
     pub fn new(
         upgrade: Option<Upgrade>,
         findings: Vec<Finding>,
         steps: impl FnOnce(Upgrade) -> Vec<Step>,
-        flags: &str,
+        flags: &ConnectionFlags,
     ) -> Self {
         let is_critical = |finding: &Finding| finding.level == Level::Critical;
         let allowed = upgrade.filter(|_| !findings.iter().any(is_critical));
         let steps = allowed.map(steps).into_iter().flatten();
         let steps = steps.map(|step| UpgradeStep {
-            command: match step.member {
-                Some(_) => step.command,
-                None => format!("etcdtool {flags}{}", step.command),
-            },
+            command: step.command.render(flags),
             action: step.action,
             member: step.member,
         });

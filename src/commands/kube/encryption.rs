@@ -11,7 +11,7 @@ use serde::Serialize;
 use super::inspection::{configuration, no_objects};
 use super::options::ReaderOptions;
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{counted, printable};
+use crate::base::{Suggestion, counted, message, printable};
 use crate::client::Pair;
 use crate::kubernetes::wording::{Sample, rewrite_command};
 use crate::kubernetes::{KeyResource, ObjectRange};
@@ -29,10 +29,7 @@ Examples:
 Before an old key is removed from the API server's configuration, no object may need it.
 The current key is the first one of that configuration. The values are never shown.";
 
-const HISTORY: [&str; 2] = [
-    "earlier values, plain or with old keys, stay in backups and in each member's write-ahead log: change the secrets that were stored plain or with a leaked key",
-    "`etcdtool compaction --latest` and `etcdtool defrag --cluster` remove earlier values only from the database",
-];
+const HISTORY: &str = "earlier values, plain or with old keys, stay in backups and in each member's write-ahead log: change the secrets that were stored plain or with a leaked key";
 
 /// Show which objects are encrypted, and with which key
 #[derive(Args, Clone, Debug)]
@@ -193,9 +190,12 @@ fn report(groups: &BTreeMap<GroupName, Group>, rewrite: Option<&str>, cx: &Conte
         ));
     }
     if groups.keys().any(|(_, key, _)| key.is_some()) {
-        for line in HISTORY {
-            reporter.status(line);
-        }
+        reporter.status(HISTORY);
+        reporter.status(&message!(
+            "`{}` and `{}` remove earlier values only from the database",
+            Suggestion::on_cluster("compaction --latest"),
+            Suggestion::on_cluster("defrag --cluster")
+        ));
     }
 }
 

@@ -3,6 +3,7 @@
 use kube_objects::EncryptionKeys;
 
 use crate::base::error::{Error, Kind, Result};
+use crate::base::{Suggestion, message};
 use crate::kubernetes::ObjectReader;
 use crate::settings::context::Context;
 
@@ -18,6 +19,8 @@ pub(super) fn configuration(reader: &ObjectReader, cx: &Context) -> Result<Optio
 /// The error for a wrong prefix or cluster: an empty result would look like a good one.
 pub(super) fn no_objects(reader: &ObjectReader) -> Error {
     let message = format!("there are no Kubernetes objects below {}", reader.prefix());
-    Error::new(Kind::NotFound, message)
-        .hint("`etcdtool ls /` lists the prefixes, and --etcd-prefix selects one")
+    Error::new(Kind::NotFound, message).hint(message!(
+        "`{}` lists the prefixes, and --etcd-prefix selects one",
+        Suggestion::on_cluster("ls /")
+    ))
 }

@@ -103,7 +103,8 @@ pub(super) async fn run(
             kind => kind,
         };
         let message = format!("not all leases were revoked: {}", error.message());
-        let hint = error.hint_text().unwrap_or("run the command again");
+        let hint = error.hint_message().cloned();
+        let hint = hint.unwrap_or_else(|| "run the command again".into());
         return Err(Error::new(kind, message).because(&error).hint(hint));
     }
     if kept > 0 {

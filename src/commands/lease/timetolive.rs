@@ -7,7 +7,7 @@ use clap::Args;
 use super::output::LeaseTimetoliveOutput;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::golang::integer::hex_form;
-use crate::base::printable;
+use crate::base::{Suggestion, message, printable};
 use crate::client::lease::{hex_id, lease_id, no_such_lease};
 use crate::client::{self, Connection};
 use crate::settings::context::Context;
@@ -53,10 +53,10 @@ pub async fn run(args: &TimetoliveArgs, cx: &Context) -> Result<LeaseTimetoliveO
     }
     // Keys such as `db` consist of hex digits.
     Err(match lease_of(&key, &connection).await {
-        Ok(other) if other != id => no_such_lease(id).hint(format!(
-            "'{}' was read as a lease ID; for the key of that name, run `etcdtool lease timetolive {}`",
+        Ok(other) if other != id => no_such_lease(id).hint(message!(
+            "'{}' was read as a lease ID; for the key of that name, run `{}`",
             printable(&key),
-            hex_id(other)
+            Suggestion::on_cluster("lease timetolive").arg(hex_id(other))
         )),
         _ => no_such_lease(id),
     })

@@ -10,8 +10,8 @@ use serde::Serialize;
 
 use super::shared::files::unchanged;
 use crate::backups::database_path;
-use crate::base::Outcome;
 use crate::base::error::{Error, Result};
+use crate::base::{Outcome, Suggestion, message};
 use crate::output::etcdctl::{self};
 use crate::output::{FilePath, Output, Printer, Table, Text, table};
 use crate::settings::options::WriteOut;
@@ -61,7 +61,10 @@ impl MigrateArgs {
                 "etcd {target} would not start on {}, whose cluster has version {cluster}",
                 self.data_dir.display()
             );
-            let hint = format!("run `etcdtool downgrade enable {target}` while the cluster runs");
+            let hint = message!(
+                "run `{}` while the cluster runs",
+                Suggestion::on_cluster("downgrade enable").arg(target)
+            );
             return Err(Error::failed(message).hint(hint));
         }
         let wal_dir = self.wal_dir.as_deref();

@@ -9,6 +9,7 @@ use crate::backups::database_path;
 use crate::backups::store::{Bucket, Upload};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::files::{Draft, Target, exists, is_stream};
+use crate::base::{Suggestion, message};
 use crate::keys::describe_file;
 use crate::output::readable_size;
 use crate::settings::context::Context;
@@ -122,8 +123,10 @@ fn check_replaceable(file: &Path, source: Option<&Path>) -> Result<()> {
             "{} is in an object store, and this command writes only files",
             file.display()
         );
-        return Err(Error::usage(message)
-            .hint("name a file, and upload it; `etcdtool backup create` uploads snapshots"));
+        return Err(Error::usage(message).hint(message!(
+            "name a file, and upload it; `{}` uploads snapshots",
+            Suggestion::on_cluster("backup create")
+        )));
     }
     let Ok(place) = file.canonicalize() else {
         return Ok(());

@@ -8,7 +8,7 @@ use crate::backups::Address;
 use crate::backups::catalog::{Catalog, KnownTime, Location, Timeline};
 use crate::backups::changes::{Changes, Route, Target};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Reporter, counted, shell_word, time};
+use crate::base::{Reporter, Suggestion, counted, message, shell_word, time};
 use crate::client::{self, Connection};
 use crate::keys::Purpose;
 
@@ -38,7 +38,10 @@ impl OwnBackups {
         let Some(&cluster) = clusters.first() else {
             let message = format!("{location} has no good backup of this cluster");
             let error = Error::new(Kind::NotFound, message);
-            let error = error.hint("`etcdtool backup list` shows what it has");
+            let error = error.hint(message!(
+                "`{}` shows what it has",
+                Suggestion::local("backup list")
+            ));
             return Err(mention_last(error, &catalog, at));
         };
         Ok(Self {

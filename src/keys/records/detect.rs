@@ -8,7 +8,7 @@ use base64::engine::general_purpose::STANDARD;
 use super::document::{self, Document, Event, Scalar};
 use super::etcdctl::{folder, is_likely_key};
 use super::format::extension;
-use super::{Input, Problem, ReadOptions, RecordError, RecordFormat, Records, env};
+use super::{Input, Problem, ReadOptions, RecordError, RecordFormat, Records, Remedy, env};
 use crate::base::files::EXPORT_START;
 use crate::base::files::peek_until;
 
@@ -129,19 +129,18 @@ fn format_of(sample: &Sample<'_>) -> Result<RecordFormat, RecordError> {
         Extension(names) => sample.has_extension(names),
     };
     let found = SIGNS.iter().find(|(sign, _)| matches(sign));
-    let (kind, hint) = match found {
+    let (kind, remedy) = match found {
         Some((_, Ok(format))) if has_values(sample, *format) => return Ok(*format),
         Some((_, Ok(_))) => (
             "a list of keys without values, as `etcdctl get --keys-only` writes it",
-            "leave out --keys-only; if all values are empty, name the format with --format",
+            Remedy::Text(
+                "leave out --keys-only; if all values are empty, name the format with --format",
+            ),
         ),
-        Some((_, Err(unsupported))) => *unsupported,
-        None => (
-            "of an unknown format",
-            "name its format with --format; `etcdtool import --help` lists them",
-        ),
+        Some((_, Err((kind, hint)))) => (*kind, Remedy::Text(hint)),
+        None => ("of an unknown format", Remedy::NameFormat),
     };
-    Err(RecordError::new(1, Problem::Unsupported { kind, hint }))
+    Err(RecordError::new(1, Problem::Unsupported { kind, remedy }))
 }
 
 /// `etcdctl get --keys-only` writes keys as if their values were empty.

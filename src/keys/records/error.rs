@@ -6,7 +6,7 @@ use encoding_rs::UTF_8;
 
 use crate::base::error::{Error, Stage};
 use crate::base::files::NotText;
-use crate::base::{counted, shell_word};
+use crate::base::{Message, Suggestion, counted, message, shell_word};
 
 /// The name of standard input in messages.
 pub const STDIN: &str = "standard input";
@@ -30,13 +30,43 @@ pub enum Problem {
         keys: u64,
         reason: &'static str,
     },
-    /// A kind of file that cannot be imported. `FILE` in the hint stands for the file's name.
+    /// A kind of file that cannot be imported.
     Unsupported {
         kind: &'static str,
-        hint: &'static str,
+        remedy: Remedy,
     },
     /// The file differs from what was exported.
     Modified(String),
+}
+
+/// What to do with a file that cannot be imported.
+#[derive(Clone, Copy, Debug)]
+pub enum Remedy {
+    /// `FILE` in the text stands for the file's name.
+    Text(&'static str),
+    /// Pipe the output of this command, which takes the file as its last argument.
+    Decompress(&'static str),
+    NameFormat,
+}
+
+impl Remedy {
+    fn hint(self, file: &str) -> Message {
+        let with_file = |text: &str| match file {
+            STDIN => text.replace(" FILE |", " |"),
+            _ => text.replace("FILE", &shell_word(file)),
+        };
+        match self {
+            Self::Text(text) => with_file(text).into(),
+            Self::Decompress(command) => {
+                let pipe = with_file(&format!("{command} FILE |"));
+                message!("`{pipe} {}`", Suggestion::on_cluster("import -"))
+            }
+            Self::NameFormat => {
+                let help = Suggestion::local("import --help");
+                message!("name its format with --format; `{}` lists them", help)
+            }
+        }
+    }
 }
 
 impl RecordError {
@@ -82,11 +112,8 @@ impl RecordError {
 
     /// The error for the user; `file` is the file's name, or [`STDIN`].
     pub fn explained(&self, file: &str) -> Error {
-        if let Problem::Unsupported { kind, hint } = self.problem {
-            let hint = match file {
-                STDIN => hint.replace(" FILE |", " |"),
-                _ => hint.replace("FILE", &shell_word(file)),
-            };
+        if let Problem::Unsupported { kind, remedy } = self.problem {
+            let hint = remedy.hint(file);
             return Error::failed(format!("cannot import {file}: it is {kind}")).hint(hint);
         }
         let error = Error::failed(format!("reading {file} failed"));

@@ -6,7 +6,7 @@ use std::str::FromStr;
 use encoding_rs::{Encoding, UTF_8};
 
 use super::error::not_utf_8;
-use super::{Problem, RecordError};
+use super::{Problem, RecordError, Remedy};
 use crate::base::files::{Compression, Decoded, encoding_of, peek};
 
 /// The size of a decompressor's buffer, in bytes.
@@ -65,22 +65,25 @@ pub fn open_text<'r>(
 }
 
 fn refuse_other_compression(start: &[u8]) -> Result<(), RecordError> {
-    let (kind, hint) = match start {
+    let (kind, remedy) = match start {
         [b'B', b'Z', b'h', _, b'1', b'A', b'Y', b'&', b'S', b'Y', ..] => {
-            ("a bzip2 file", "`bzip2 -dc FILE | etcdtool import -`")
+            ("a bzip2 file", Remedy::Decompress("bzip2 -dc"))
         }
-        [0x04, 0x22, 0x4d, 0x18, ..] => ("an lz4 file", "`lz4 -dc FILE | etcdtool import -`"),
+        [0x04, 0x22, 0x4d, 0x18, ..] => ("an lz4 file", Remedy::Decompress("lz4 -dc")),
         [b'P', b'K', 3, 4, ..] => {
             let name = start.get(ZIPPED_NAME..).unwrap_or_default();
             if WORKBOOK.iter().any(|known| name.starts_with(known)) {
-                ("a spreadsheet", "save it as CSV and import that file")
+                (
+                    "a spreadsheet",
+                    Remedy::Text("save it as CSV and import that file"),
+                )
             } else {
                 return Ok(());
             }
         }
         _ => return Ok(()),
     };
-    Err(RecordError::new(1, Problem::Unsupported { kind, hint }))
+    Err(RecordError::new(1, Problem::Unsupported { kind, remedy }))
 }
 
 fn decode<'r>(

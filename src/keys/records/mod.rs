@@ -29,7 +29,7 @@ pub use self::csv::ColumnNames;
 use self::csv::Csv;
 pub use self::document::node::{Content, Field, Node};
 use self::env::Env;
-pub use self::error::{Problem, RecordError, STDIN};
+pub use self::error::{Problem, RecordError, Remedy, STDIN};
 use self::etcd_v2::V2Keys;
 use self::etcdctl::{Fields, Pairs};
 pub use self::format::{

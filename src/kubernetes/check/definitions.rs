@@ -5,7 +5,8 @@ use serde_json::json;
 use super::facts::{Fact, Facts};
 use super::findings::{Findings, Problem};
 use super::item::{Item, text};
-use crate::kubernetes::wording::{APPLY, rewrite_command, word};
+use crate::base::{Suggestion, message};
+use crate::kubernetes::wording::{APPLY, rewrite_command, shown, word};
 
 /// The resources that Kubernetes removed before 1.30, where the table of types begins: the name in their keys, and the last
 /// version that had them. Their objects stay in etcd after an upgrade.
@@ -33,11 +34,11 @@ pub(super) fn check(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
         return check_built_in(item, facts, findings);
     }
     let resource = &item.resource.name;
-    let definition = || word(&format!("crd/{resource}"));
+    let definition = || format!("crd/{resource}");
     let (problem, state, command) = match (facts.definitions.get(resource), &item.content) {
         (None, _) if !facts.has(Fact::Aggregated(item.resource.group())) => {
-            let restore = format!("etcdtool kube restore {} --from BACKUP", definition());
-            let command = format!("{restore} | kubectl {APPLY} -f -");
+            let restore = Suggestion::on_cluster("kube restore").arg(shown(&definition()));
+            let command = message!("{} | kubectl {APPLY} -f -", restore.words("--from BACKUP"));
             let state = "without a definition".to_owned();
             (Problem::NoDefinition, state, command)
         }
@@ -49,11 +50,11 @@ pub(super) fn check(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
             }
             if defined.versions.iter().any(|it| it == version) {
                 let state = format!("stored as {version}, while the storage version is {storage}");
-                (Problem::OldVersion, state, rewrite_command(resource))
+                (Problem::OldVersion, state, rewrite_command(resource).into())
             } else {
                 let state = format!("stored as {version}, which the definition lacks");
-                let (definition, patch) = (definition(), word(&adding_patch(version)));
-                let command = format!("kubectl patch {definition} --type json -p {patch}");
+                let (definition, patch) = (word(&definition()), word(&adding_patch(version)));
+                let command = message!("kubectl patch {definition} --type json -p {patch}");
                 (Problem::NoVersion, state, command)
             }
         }

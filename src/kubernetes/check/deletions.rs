@@ -6,7 +6,8 @@ use serde_json::Value;
 use super::facts::{Fact, Facts};
 use super::findings::{Findings, Problem};
 use super::item::{Item, list, text};
-use crate::kubernetes::wording::{arguments, word};
+use crate::base::{Message, Suggestion, message};
+use crate::kubernetes::wording::{arguments, shown, word};
 
 /// Deletions that take longer are reported, in seconds.
 const MAX_TERMINATING: i64 = 300;
@@ -29,7 +30,7 @@ const PROTECTIONS: &[(&str, &str)] = &[
 ];
 
 /// The reason and the command.
-type Cause = (String, String);
+type Cause = (String, Message);
 
 pub(super) fn check(item: &Item<'_>, now: i64, facts: &Facts, findings: &mut Findings) {
     let Some(deleted) = metadata_time(item.json(), "deletionTimestamp") else {
@@ -84,7 +85,7 @@ fn of_namespace(item: &Item<'_>, object: &str) -> Option<Cause> {
         let command = format!("kubectl patch {object} {patch} | kubectl replace --raw {path} -f -");
         return Some((
             waits_for(&finalizers),
-            format!("# if the controller is gone for good: {command}"),
+            message!("# if the controller is gone for good: {command}"),
         ));
     }
     let conditions = list(item.json(), "/status/conditions").iter();
@@ -92,9 +93,11 @@ fn of_namespace(item: &Item<'_>, object: &str) -> Option<Cause> {
     let messages: Vec<_> = conditions.clone().map(|it| text(it, "/message")).collect();
     let mut types = conditions.map(|it| text(it, "/type"));
     let command = if types.any(|it| it == "NamespaceDeletionDiscoveryFailure") {
-        "kubectl get apiservices".to_owned()
+        "kubectl get apiservices".into()
     } else {
-        format!("etcdtool kube get -n {}", word(&item.name.name))
+        Suggestion::on_cluster("kube get -n")
+            .arg(shown(&item.name.name))
+            .into()
     };
     if messages.is_empty() {
         let reason = "its conditions have no cause: is the controller manager running?";
@@ -113,7 +116,7 @@ fn of_pod(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
     }
     if facts.has(Fact::ReadyNode(node)) || facts.has(Fact::UnreadName(node)) {
         let reason = format!("the kubelet of the node {node} has not stopped it");
-        return Some((reason, format!("kubectl describe {object}")));
+        return Some((reason, message!("kubectl describe {object}")));
     }
     let state = if facts.has(Fact::Node(node)) {
         "is not ready"
@@ -121,7 +124,7 @@ fn of_pod(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
         "no longer exists"
     };
     // On a node that is only cut off, the pod would run beside its replacement.
-    let command = format!("# once the machine is certainly off: kubectl delete {object} --force");
+    let command = message!("# once the machine is certainly off: kubectl delete {object} --force");
     Some((format!("its node {node} {state}"), command))
 }
 
@@ -139,9 +142,9 @@ fn of_volume(volume: &Value) -> Option<Cause> {
     is_bound.then(|| (reason, describe("pvc", namespace, name)))
 }
 
-fn describe(kind: &str, namespace: &str, name: &str) -> String {
+fn describe(kind: &str, namespace: &str, name: &str) -> Message {
     let (name, namespace) = (word(name), word(namespace));
-    format!("kubectl describe {kind}/{name} -n {namespace}")
+    message!("kubectl describe {kind}/{name} -n {namespace}")
 }
 
 fn of_finalizers(json: &Value, object: &str) -> Cause {
@@ -149,16 +152,16 @@ fn of_finalizers(json: &Value, object: &str) -> Cause {
     let finalizers: Vec<_> = finalizers.filter_map(Value::as_str).collect();
     if let Some((name, awaited)) = PROTECTIONS.iter().find(|it| finalizers.contains(&it.0)) {
         let reason = format!("its finalizer {name} waits for {awaited}");
-        return (reason, format!("kubectl describe {object}"));
+        return (reason, message!("kubectl describe {object}"));
     }
     if finalizers.is_empty() {
         let reason = "it has no finalizer, but the deletion was not completed".to_owned();
-        return (reason, format!("kubectl delete {object}"));
+        return (reason, message!("kubectl delete {object}"));
     }
     let patch = r#"--type merge -p '{"metadata":{"finalizers":null}}'"#;
     (
         waits_for(&finalizers),
-        format!("kubectl patch {object} {patch}"),
+        message!("kubectl patch {object} {patch}"),
     )
 }
 

@@ -6,7 +6,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::item::Item;
-use crate::base::{counted, printable};
+use crate::base::{ConnectionFlags, Message, counted, printable};
 use crate::kubernetes::wording::{Sample, word};
 
 /// Further findings of a kind are only counted.
@@ -77,24 +77,32 @@ pub struct Report {
 
 pub(super) struct Findings {
     is_backup: bool,
+    flags: ConnectionFlags,
     found: BTreeMap<Problem, Vec<ObjectProblem>>,
     /// Objects by their problem, resource and state, with the command.
-    groups: BTreeMap<(Problem, String, String), (Sample, String)>,
+    groups: BTreeMap<(Problem, String, String), (Sample, Message)>,
     omitted: u64,
 }
 
 impl Findings {
-    pub(super) fn new(is_backup: bool) -> Self {
+    pub(super) fn new(is_backup: bool, flags: ConnectionFlags) -> Self {
         Self {
             is_backup,
+            flags,
             found: BTreeMap::new(),
             groups: BTreeMap::new(),
             omitted: 0,
         }
     }
 
-    pub(super) fn add(&mut self, problem: Problem, object: &str, reason: &str, command: &str) {
-        self.push(problem, object, reason, command);
+    pub(super) fn add(
+        &mut self,
+        problem: Problem,
+        object: &str,
+        reason: &str,
+        command: impl Into<Message>,
+    ) {
+        self.push(problem, object, reason, &command.into());
     }
 
     pub(super) fn add_with_fallback(
@@ -102,11 +110,12 @@ impl Findings {
         problem: Problem,
         object: &str,
         reason: &str,
-        command: &str,
-        fallback: &str,
+        command: &Message,
+        fallback: &Message,
     ) {
+        let fallback = fallback.render(&self.flags);
         if let Some(finding) = self.push(problem, object, reason, command) {
-            finding.fallback = Some(line(fallback));
+            finding.fallback = Some(line(&fallback));
         }
     }
 
@@ -116,14 +125,14 @@ impl Findings {
         problem: Problem,
         item: &Item<'_>,
         state: String,
-        command: String,
+        command: impl Into<Message>,
     ) {
         let group = (problem, item.resource.name.clone(), state);
         if self.groups.len() >= MAX_FINDINGS && !self.groups.contains_key(&group) {
             self.omitted += 1;
             return;
         }
-        let new = (Sample::default(), command);
+        let new = (Sample::default(), command.into());
         self.groups.entry(group).or_insert(new).0.add(&item.name);
     }
 
@@ -133,13 +142,14 @@ impl Findings {
         problem: Problem,
         object: &str,
         reason: &str,
-        command: &str,
+        command: &Message,
     ) -> Option<&mut ObjectProblem> {
         let found = self.found.entry(problem).or_default();
         if found.len() >= MAX_FINDINGS {
             self.omitted += 1;
             return None;
         }
+        let command = command.render(&self.flags);
         // The commands change the running cluster, where the same object can be intact.
         let is_postponed = self.is_backup && !command.starts_with('#');
         let condition = is_postponed.then_some("# after a restore of this backup: ");
@@ -147,7 +157,7 @@ impl Findings {
             problem,
             object: object.to_owned(),
             reason: line(reason),
-            command: format!("{}{}", condition.unwrap_or_default(), line(command)),
+            command: format!("{}{}", condition.unwrap_or_default(), line(&command)),
             fallback: None,
             names: Vec::new(),
         });

@@ -21,18 +21,18 @@ pub use self::findings::{ObjectProblem, Problem, Report};
 use self::item::each_item;
 use self::values::ValueCheck;
 use super::ObjectReader;
+use crate::base::ConnectionFlags;
 use crate::base::error::Result;
 use crate::base::time;
 
 /// Checks all objects. `config` is the API server's `EncryptionConfiguration`, or the reason why it cannot be read.
-/// `cluster_flags` select the cluster in suggested commands.
 pub async fn check(
     reader: &ObjectReader,
     config: Result<Option<EncryptionKeys>>,
     is_backup: bool,
-    cluster_flags: String,
+    flags: &ConnectionFlags,
 ) -> Result<Report> {
-    let mut findings = Findings::new(is_backup);
+    let mut findings = Findings::new(is_backup, flags.clone());
     let config = config.unwrap_or_else(|error| {
         let reason = format!("{}: {}", error.message(), error.reason());
         let object = "EncryptionConfiguration";
@@ -60,7 +60,6 @@ pub async fn check(
         has_config: config.is_some(),
         is_backup,
         prefix: reader.prefix(),
-        cluster_flags,
     };
     let mut leftovers = BTreeMap::new();
     each_item(reader, config.as_ref(), |item| {

@@ -7,7 +7,8 @@ use super::facts::{Fact, Facts};
 use super::findings::{Findings, Problem};
 use super::identity::is_stray;
 use super::item::Item;
-use crate::kubernetes::wording::{arguments, word};
+use crate::base::{Suggestion, message};
+use crate::kubernetes::wording::{arguments, shown};
 
 pub(super) const NAME_CONFIG: &str =
     "# name the API server's EncryptionConfiguration with --encryption-config";
@@ -21,7 +22,6 @@ pub(super) struct ValueCheck<'a> {
     pub(super) has_config: bool,
     pub(super) is_backup: bool,
     pub(super) prefix: &'a str,
-    pub(super) cluster_flags: String,
 }
 
 impl ValueCheck<'_> {
@@ -109,9 +109,9 @@ impl ValueCheck<'_> {
         facts: &Facts,
         findings: &mut Findings,
     ) {
-        let (flags, key) = (&self.cluster_flags, format!("{}{}", self.prefix, item.key));
-        let (key, aside) = (word(&key), word(&format!("/damaged{key}")));
-        let rename = format!("etcdtool {flags}rename --exact {key} {aside}");
+        let key = shown(&format!("{}{}", self.prefix, item.key));
+        let rename = Suggestion::on_cluster("rename --exact").arg(&key);
+        let rename = rename.arg(format!("/damaged{key}"));
         // The name in the value can be the damaged part.
         let name = ObjectName::of_key(item.key);
         let (object, reason) = (arguments(&name), error.to_string());
@@ -119,15 +119,18 @@ impl ValueCheck<'_> {
         let is_removable =
             REMOVABLE.contains(&item.plural()) && !facts.has(Fact::Owner(kind, &name.name));
         if is_removable || item.is_record() || is_stray(item, facts) {
-            return findings.add(Problem::Unreadable, &object, &reason, &rename);
+            return findings.add(Problem::Unreadable, &object, &reason, rename);
         }
-        let file = word(&format!("damaged{}.jsonl", item.key.replace('/', "_")));
+        let file = shown(&format!("damaged{}.jsonl", item.key.replace('/', "_")));
         // `revert` would delete a key that the backup lacks.
-        let exists = format!("etcdtool get {key} --from BACKUP --keys-only --exit-code");
-        let revert =
-            format!("{exists} && etcdtool {flags}revert {key} --from BACKUP --undo {file}");
-        let fallback = format!(
-            "# if no backup has the key, and Kubernetes may delete what depends on the object: {rename}"
+        let exists = Suggestion::local("get").arg(&key);
+        let exists = exists.words("--from BACKUP --keys-only --exit-code");
+        let revert = Suggestion::on_cluster("revert").arg(&key);
+        let revert = revert.words("--from BACKUP --undo").arg(file);
+        let revert = message!("{} && {}", exists, revert);
+        let fallback = message!(
+            "# if no backup has the key, and Kubernetes may delete what depends on the object: {}",
+            rename
         );
         findings.add_with_fallback(Problem::Unreadable, &object, &reason, &revert, &fallback);
     }
@@ -136,10 +139,10 @@ impl ValueCheck<'_> {
     /// running API server writes it again.
     pub(super) fn check_expiry(&self, item: &Item<'_>, findings: &mut Findings) {
         if item.is_server_address() && !item.has_lease {
-            let key = word(&format!("{}{}", self.prefix, item.key));
+            let key = shown(&format!("{}{}", self.prefix, item.key));
             let reason = "the key has no lease and never expires: requests go to this API server even if it is gone";
-            let command = format!("etcdtool {}del {key}", self.cluster_flags);
-            findings.add(Problem::NoLease, &arguments(&item.name), reason, &command);
+            let command = Suggestion::on_cluster("del").arg(key);
+            findings.add(Problem::NoLease, &arguments(&item.name), reason, command);
         }
     }
 }

@@ -72,20 +72,22 @@ fn value_of(flag: &[&str], words: &[String]) -> Option<String> {
 }
 
 pub fn report(error: &Error, style: Style, reporter: &Reporter) {
+    let flags = reporter.connection_flags();
+    let hint = error.hint_message().map(|hint| hint.render(flags));
     if error.is_silent() {
         // The answer contains the reasons.
-        if let Some(advice) = error.hint_text() {
+        if let Some(advice) = hint {
             reporter.status(&format!("hint: {advice}"));
         }
         return;
     }
     if style.structured {
         // Serialising plain data does not fail.
-        let json = serde_json::to_string(&error.report()).unwrap_or_default();
+        let json = serde_json::to_string(&error.report(flags)).unwrap_or_default();
         reporter.verbatim(&without_url_secrets(&json));
     } else if error.is_declined() && reporter.is_for_people() {
         reporter.line("cancelled, nothing was changed");
-        if let Some(advice) = error.hint_text() {
+        if let Some(advice) = hint {
             reporter.line(&without_url_secrets(&format!("hint: {advice}")));
         }
     } else {
@@ -106,8 +108,12 @@ fn text(error: &Error, color: bool, reporter: &Reporter) -> String {
     for cause in error.causes() {
         text += &entry("  ", "cause:".bold(), &cause.to_string());
     }
-    if let Some(advice) = error.hint_text() {
-        text += &entry("  ", "hint:".bold(), advice);
+    if let Some(advice) = error.hint_message() {
+        text += &entry(
+            "  ",
+            "hint:".bold(),
+            &advice.render(reporter.connection_flags()),
+        );
     }
     text
 }

@@ -8,7 +8,7 @@ use super::parse::{Config, Mistake, NamedContext, parse};
 use crate::base::env::Environment;
 use crate::base::error::{Error, Result, Stage};
 use crate::base::files::shown_name;
-use crate::base::{files, nearest};
+use crate::base::{Message, Suggestion, files, message, nearest};
 
 /// In bytes.
 const MAX_SIZE: u64 = 1 << 20;
@@ -57,7 +57,7 @@ impl ConfigFile {
         Err(match nearest(name, names.iter().copied()) {
             Some(near) => error.hint(format!("did you mean {near}? the contexts are {all}")),
             None if names.is_empty() => {
-                error.hint(format!("there are none yet: {}", set_context(name)))
+                error.hint(message!("there are none yet: {}", set_context(name)))
             }
             None => error.hint(format!("the contexts are {all}")),
         })
@@ -65,12 +65,17 @@ impl ConfigFile {
 }
 
 /// The command that creates a context. A name that would need quotes in a shell is replaced.
-pub fn set_context(name: &str) -> String {
+pub fn set_context(name: &str) -> Message {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
     let is_usable =
         name.starts_with(|c: char| c.is_ascii_alphanumeric()) && name.chars().all(is_plain);
     let name = if is_usable { name } else { "dev" };
-    format!("`etcdtool config set {name} endpoints=127.0.0.1:2379` creates one")
+    message!(
+        "`{}` creates one",
+        Suggestion::on_config("config set")
+            .arg(name)
+            .words("endpoints=127.0.0.1:2379")
+    )
 }
 
 pub(super) fn mistaken(path: &Path, mistake: &Mistake) -> Error {

@@ -7,26 +7,27 @@ use std::fmt;
 use clap::{ArgAction, ArgMatches, Args, Command, FromArgMatches};
 
 use super::Candidates;
-use crate::base::shell_word;
+use crate::base::{ConnectionFlags, FlagRole, shell_word};
 use crate::settings::table::{self, Kind, OUTPUT};
 
-/// The flags that select the cluster. The user is left out, because the next command may need another one.
-const CLUSTER_FLAGS: &[&str] = &[
-    "config",
-    "context",
-    "endpoints",
-    "endpoint-map",
-    "discovery-srv",
-    "discovery-srv-name",
-    "dns-server",
-    "insecure-discovery",
-    "cacert",
-    "cert",
-    "key",
-    "key-passphrase-file",
-    "tls-server-name",
-    "insecure-transport",
-    "insecure-skip-tls-verify",
+/// The flags that suggested commands repeat. The user is left out, because the next command may need another one, and
+/// `--user` can contain a password.
+const CONNECTION_FLAGS: &[(&str, FlagRole)] = &[
+    ("config", FlagRole::Config),
+    ("context", FlagRole::Cluster),
+    ("endpoints", FlagRole::Endpoints),
+    ("endpoint-map", FlagRole::Cluster),
+    ("discovery-srv", FlagRole::Cluster),
+    ("discovery-srv-name", FlagRole::Cluster),
+    ("dns-server", FlagRole::Cluster),
+    ("insecure-discovery", FlagRole::Cluster),
+    ("cacert", FlagRole::Cluster),
+    ("cert", FlagRole::Credentials),
+    ("key", FlagRole::Credentials),
+    ("key-passphrase-file", FlagRole::Credentials),
+    ("tls-server-name", FlagRole::Cluster),
+    ("insecure-transport", FlagRole::Cluster),
+    ("insecure-skip-tls-verify", FlagRole::Cluster),
 ];
 
 /// The options that every command takes, as given.
@@ -71,7 +72,29 @@ impl GivenSettings {
     /// The given flags that select the cluster, for another command. Variables and the config file apply without being
     /// repeated.
     pub fn of_cluster(&self) -> String {
-        self.repeated(CLUSTER_FLAGS)
+        self.repeated(&Vec::from_iter(CONNECTION_FLAGS.iter().map(|flag| flag.0)))
+    }
+
+    /// The given flags that suggested commands repeat. Variables and the config file apply without being repeated.
+    ///
+    /// `has_login` is whether a user or a token is set. The client certificate then only opens the connection, and another
+    /// user needs it, too.
+    pub fn connection_flags(&self, has_login: bool) -> ConnectionFlags {
+        let mut flags = ConnectionFlags::default();
+        for &(name, role) in CONNECTION_FLAGS {
+            let Some(value) = self.get(name) else {
+                continue;
+            };
+            let role = match role {
+                FlagRole::Credentials if has_login => FlagRole::Cluster,
+                role => role,
+            };
+            match table::setting_named(name).map(|setting| setting.kind) {
+                Some(Kind::Switch) => flags.push_switch(role, name, value),
+                _ => flags.push(role, name, value),
+            }
+        }
+        flags
     }
 
     /// Those of the named flags that were given, each followed by a space.

@@ -99,7 +99,12 @@ pub(super) fn alarms(findings: &[Finding]) -> impl Iterator<Item = Cause> {
         .iter()
         .filter(|it| it.check == "alarms" && it.level == Level::Critical);
     raised.map(|finding| Cause {
-        now: Vec::from_iter(finding.command.clone().map(Step::Tool)),
+        now: Vec::from_iter(
+            finding
+                .command
+                .as_ref()
+                .map(|command| Step::Tool(command.quoted_arguments())),
+        ),
         ..Cause::new("alarm", finding.member.as_deref(), &finding.message)
             .evidence("the alarm is in the status of the members")
     })

@@ -10,7 +10,7 @@ use tokio::time::{Instant, sleep};
 
 use self::output::{DowngradeAction, DowngradeOutput};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, printable};
+use crate::base::{Outcome, Suggestion, message, printable};
 use crate::client::{self, Connection};
 use crate::cluster::downgrade::has_converted;
 use crate::cluster::upgrade::Minor;
@@ -126,8 +126,11 @@ impl DowngradeCommand {
             // The server has accepted this version.
             let target = target.parse().map_err(Error::usage)?;
             wait_for_conversion(target, cx).await?;
-            let message = "now replace the etcd program of each member, one after the other: `etcdtool downgrade status` names the next one";
-            cx.reporter().status(message);
+            let message = message!(
+                "now replace the etcd program of each member, one after the other: `{}` names the next one",
+                Suggestion::on_cluster("downgrade status")
+            );
+            cx.reporter().status(&message);
         }
         Ok(Outcome::DONE)
     }
@@ -154,9 +157,10 @@ fn refuse_repeated(survey: &Survey, target: &str) -> Result<()> {
         return Ok(());
     }
     let message = format!("the downgrade to {target} is enabled already");
-    Err(Error::new(Kind::ConditionNotMet, message).hint(
-        "replace the etcd program of each member, one after the other; `etcdtool downgrade cancel` ends it",
-    ))
+    Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
+        "replace the etcd program of each member, one after the other; `{}` ends it",
+        Suggestion::on_cluster("downgrade cancel")
+    )))
 }
 
 /// etcd 3.5 accepts a downgrade without converting its data. Then no member starts again, whatever its version.
@@ -211,8 +215,9 @@ async fn wait_for_conversion(target: Minor, cx: &Context) -> Result<()> {
         };
         if start.elapsed() >= CONVERSION_TIME {
             let message = format!("the downgrade is enabled, but {problem}");
-            let hint = format!(
-                "replace the etcd program of a member only when `etcdtool downgrade status` shows storage version {target}"
+            let hint = message!(
+                "replace the etcd program of a member only when `{}` shows storage version {target}",
+                Suggestion::on_cluster("downgrade status")
             );
             return Err(Error::new(Kind::ConditionNotMet, message).hint(hint));
         }

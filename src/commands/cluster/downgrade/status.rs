@@ -27,13 +27,13 @@ pub struct StatusArgs {}
 
 pub(super) async fn run(cx: &Context) -> Result<DowngradeStatusOutput> {
     let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
-    let progress = Progress::of(&survey, &cx.settings().cluster_flags());
+    let progress = Progress::of(&survey);
     Ok(DowngradeStatusOutput {
         phase: progress.phase,
         target_version: progress.target.map(|target| target.to_string()),
         members: survey.members.iter().map(MemberVersion::from).collect(),
         next_member: progress.next_member,
-        next_step: progress.next_step,
+        next_step: progress.next_step.render(cx.connection_flags()),
     })
 }
 

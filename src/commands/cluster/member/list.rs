@@ -6,8 +6,8 @@ use clap::Args;
 
 use super::output::MemberListOutput;
 use super::states;
-use crate::base::Outcome;
 use crate::base::error::{Kind, Result};
+use crate::base::{Outcome, Suggestion, message};
 use crate::client;
 use crate::cluster::Survey;
 use crate::output::Printer;
@@ -42,11 +42,8 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
         if !(shows_states && linearizable && may_lack_quorum) {
             return error;
         }
-        let first = error
-            .hint_text()
-            .map(|it| format!("{it}; "))
-            .unwrap_or_default();
-        error.hint(first + "`etcdtool member list --consistency s` needs no quorum")
+        let list = Suggestion::on_cluster("member list --consistency s");
+        error.add_hint(message!("`{}` needs no quorum", list))
     })?;
     let mut output = MemberListOutput::from(listed.clone());
     let mut note = None;
@@ -54,7 +51,7 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
         output.terminal_table = Some(if client::is_of_kine(&listed) {
             states::unchecked(&listed.members)
         } else if client::is_of_proxy(&listed) {
-            note = Some("the endpoint is etcd's gRPC proxy, which hides the members".to_owned());
+            note = Some("the endpoint is etcd's gRPC proxy, which hides the members".into());
             states::unchecked(&listed.members)
         } else {
             // The time for the list shows how slow the network is.
@@ -66,13 +63,13 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
             cx.reporter().set_silent(cx.settings().output.verbose == 0);
             let survey = Box::pin(survey).await;
             cx.reporter().set_silent(false);
-            note = states::note(&survey, &cx.settings().cluster_flags());
+            note = states::note(&survey);
             states::surveyed(&survey)
         });
     }
     printer.print(&output)?;
     if let Some(note) = note {
-        cx.reporter().status(&format!("note: {note}"));
+        cx.reporter().status(&message!("note: {}", note));
     }
     Ok(Outcome::DONE)
 }

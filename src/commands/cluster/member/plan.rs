@@ -6,8 +6,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::error::Error;
-use crate::base::{counted, printable};
-use crate::client::MAJORITY;
+use crate::base::{Message, Suggestion, counted, message, printable};
+use crate::client::majority_hint;
 use crate::cluster::plan::Plan;
 use crate::cluster::quorum::{PlannedChange, Quorum, Refusal, Warning};
 use crate::cluster::{Presence, naming, peer_urls};
@@ -94,18 +94,18 @@ impl Plan {
     }
 
     /// The hint for a refusal.
-    pub fn advice(&self) -> String {
+    pub fn advice(&self) -> Message {
         let problems = self.survey.members.iter().filter(|it| !it.is_healthy());
         let mut problems = problems.filter_map(|it| it.answer.as_ref().err());
         // A member that the settings keep from being asked may be healthy.
         if let Some(hint) = problems
             .find(|it| it.is_untried())
-            .and_then(Error::hint_text)
+            .and_then(Error::hint_message)
         {
-            return hint.to_owned();
+            return hint.clone();
         }
         let advice = match (self.change, self.assessment.refusal) {
-            (_, Some(Refusal::NoQuorum)) => MAJORITY,
+            (_, Some(Refusal::NoQuorum)) => return majority_hint(),
             (_, Some(Refusal::Hidden)) => {
                 "set --endpoints to the addresses of the members; --force does it anyway"
             }
@@ -122,7 +122,10 @@ impl Plan {
                 "remove the learner and add it again with the new URLs; etcd 3.5.31, 3.6.12 and later do not have this fault; --force updates it anyway"
             }
             (PlannedChange::Replace(_), Some(Refusal::LastVoter)) => {
-                "the other members have no data: restore a backup with `etcdtool snapshot restore`"
+                return message!(
+                    "the other members have no data: restore a backup with `{}`",
+                    Suggestion::local("snapshot restore")
+                );
             }
             (_, Some(Refusal::PeerUnreachable(_))) => {
                 "first restart the unreachable member with the address and scheme of its peer URLs in --listen-peer-urls, or correct its URLs with 'member update'; --force skips this check"
@@ -142,7 +145,7 @@ impl Plan {
             (_, Some(Refusal::LastVoter)) => "to end the cluster, stop its members",
             _ => "start the members that are down first; --force does it anyway",
         };
-        advice.to_owned()
+        advice.into()
     }
 
     fn has_unknown_members(&self) -> bool {

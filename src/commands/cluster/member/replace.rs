@@ -17,7 +17,7 @@ use super::remove::remove;
 use super::waiting::{Waiting, is_unsettled};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::files::Draft;
-use crate::base::{Outcome, printable, shell_word};
+use crate::base::{Message, Outcome, Suggestion, message, printable, shell_word};
 use crate::client::{Connection, read_from_majority};
 use crate::cluster::joining_member::{EnvironmentFile, JoiningMember};
 use crate::cluster::plan::Plan;
@@ -274,7 +274,10 @@ impl Progress {
             let (old, new) = (naming::name(old), naming::name(new));
             let message = format!("the new member {new} was added before {old} was removed");
             let error = Error::new(Kind::ConditionNotMet, message);
-            return Err(error.hint("remove the old one with `etcdtool member remove` first"));
+            return Err(error.hint(message!(
+                "remove the old one with `{}` first",
+                Suggestion::on_cluster("member remove")
+            )));
         }
         Ok(Self { old, new, others })
     }
@@ -322,17 +325,20 @@ fn explain_start(path: &Path, urls: &[String], cx: &Context) {
         ""
     };
     let lines = [
-        format!(
+        message!(
             "copy {} to the new machine, and start etcd there{tls}:",
             printable(path.as_os_str().as_encoded_bytes())
         ),
-        "  # if it has data of the old member, first use: etcdtool member set-aside".to_owned(),
-        format!(
+        message!(
+            "  # if it has data of the old member, first use: {}",
+            Suggestion::local("member set-aside")
+        ),
+        message!(
             "  set -a; . ./{}; etcd --data-dir /var/lib/etcd",
             shell_word(&file)
         ),
     ];
-    cx.reporter().status(&lines.join("\n"));
+    cx.reporter().status(&Message::join(lines, "\n"));
     cx.reporter()
         .status("after an interruption, run the same command again in this directory");
 }

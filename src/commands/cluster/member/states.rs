@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use etcd_client::proto::PbMember;
 
+use crate::base::{Message, Suggestion, message};
 use crate::cluster::{MemberStatus, Presence, Survey, naming};
 use crate::output::{Cell, Id, Table, Tone, table};
 
@@ -18,8 +19,8 @@ pub(super) fn surveyed(survey: &Survey) -> Table {
     sorted(members.map(|it| (&it.member, state(it, Some(it.member.id) == leader))))
 }
 
-/// A note that the members without a response need not be down. `flags` select the cluster.
-pub(super) fn note(survey: &Survey, flags: &str) -> Option<String> {
+/// A note that the members without a response need not be down.
+pub(super) fn note(survey: &Survey) -> Option<Message> {
     let members = survey.members.iter();
     let silent = members.filter(|it| it.endpoint().is_err() && !it.member.name.is_empty());
     let mut silent: Vec<_> = silent.map(|it| &it.member).collect();
@@ -27,7 +28,11 @@ pub(super) fn note(survey: &Survey, flags: &str) -> Option<String> {
     let names: Vec<_> = silent.into_iter().map(naming::short_name).collect();
     (!names.is_empty()).then(|| {
         let names = names.join(", ");
-        format!("{names} could not be reached from here; `etcdtool {flags}health` shows why")
+        let health = Suggestion::on_cluster("health");
+        message!(
+            "{names} could not be reached from here; `{}` shows why",
+            health
+        )
     })
 }
 

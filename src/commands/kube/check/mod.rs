@@ -97,7 +97,7 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
     let is_backup = args.source.file().is_some();
     let config = configuration(&reader, cx);
     let has_config = matches!(config, Ok(Some(_)));
-    let report = check(&reader, config, is_backup, cx.settings().cluster_flags()).await?;
+    let report = check(&reader, config, is_backup, cx.connection_flags()).await?;
     if report.objects == 0 {
         return Err(no_objects(&reader));
     }

@@ -10,7 +10,7 @@ use super::content::{MAX_COUNTED, number_of_keys};
 use super::prompt::{Confirmed, Prompt, Purpose};
 use super::state::{Focus, State};
 use super::tree::{Kind, Tree};
-use crate::base::printable;
+use crate::base::{Message, Suggestion, message, printable};
 
 const READ_ONLY: &str = "read-only: a snapshot or an earlier revision";
 /// The number of lines for a step of the mouse wheel.
@@ -47,7 +47,7 @@ impl State {
         if let Some(prompt) = self.prompt.take() {
             return self.type_answer(prompt, key);
         }
-        self.notice.clear();
+        self.notice = Message::default();
         if std::mem::take(&mut self.shows_help) && key.code != KeyCode::Char('q') {
             return Action::Draw;
         }
@@ -107,8 +107,12 @@ impl State {
             }
             KeyCode::Char('Y') => match &self.pane.content.copied {
                 Some(text) => return Action::Copy(text.clone()),
-                None => "only text can be copied: `etcdtool get --raw` writes other values"
-                    .clone_into(&mut self.notice),
+                None => {
+                    self.notice = message!(
+                        "only text can be copied: `{}` writes other values",
+                        Suggestion::on_cluster("get --raw")
+                    )
+                }
             },
             _ => {}
         }
@@ -118,7 +122,7 @@ impl State {
     /// Only a prompt takes pasted text.
     pub(super) fn paste(&mut self, text: &str) -> Action {
         let Some(mut prompt) = self.prompt.take() else {
-            "pasted text is ignored: / opens the filter".clone_into(&mut self.notice);
+            self.notice = "pasted text is ignored: / opens the filter".into();
             return Action::Draw;
         };
         prompt.paste(text);
@@ -192,7 +196,7 @@ impl State {
                 else {
                     return;
                 };
-                self.notice.clear();
+                self.notice = Message::default();
                 self.go_to_tree();
                 self.follow(|tree| tree.select(place));
                 if is_directory {
@@ -232,7 +236,7 @@ impl State {
                     self.focus = Focus::Pane;
                 }
             }
-            _ => "select a key to see its history".clone_into(&mut self.notice),
+            _ => self.notice = "select a key to see its history".into(),
         }
     }
 
@@ -256,8 +260,10 @@ impl State {
             }
             _ if !is_loaded => "still loading",
             (KeyCode::Char('d'), Some(row)) if self.has_outdated_list(&row.name) => {
-                "the keys have changed: press d again; if this repeats, use `etcdtool del`"
-                    .clone_into(&mut self.notice);
+                self.notice = message!(
+                    "the keys have changed: press d again; if this repeats, use `{}`",
+                    Suggestion::on_cluster("del")
+                );
                 return Action::Reload;
             }
             // Also for a single key: a key is pressed by accident sooner than a command is typed.
@@ -288,7 +294,7 @@ impl State {
                     .map_or(Action::Draw, Action::Revert);
             }
         };
-        notice.clone_into(&mut self.notice);
+        self.notice = notice.into();
         Action::Draw
     }
 

@@ -29,7 +29,7 @@ use self::run::Browser;
 use self::tree::common_directory;
 use super::shared::levels::LevelsOptions;
 use crate::base::error::{Error, Result};
-use crate::base::{Outcome, printable};
+use crate::base::{Outcome, Suggestion, message, printable};
 use crate::commands::shared::screen::cluster_name;
 use crate::output::Printer;
 use crate::settings::Format;
@@ -61,13 +61,21 @@ impl BrowseArgs {
 
 pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     if !printer.is_terminal() || !cx.has_keyboard() {
-        return Err(Error::usage("browse needs a terminal")
-            .hint("in scripts, use `etcdtool ls`, `etcdtool tree` or `etcdtool get`"));
+        return Err(Error::usage("browse needs a terminal").hint(message!(
+            "in scripts, use `{}`, `{}` or `{}`",
+            Suggestion::on_cluster("ls"),
+            Suggestion::on_cluster("tree"),
+            Suggestion::on_cluster("get")
+        )));
     }
     if printer.requested_format() != Format::Ours(OutputChoice::Auto) {
         return Err(
-            Error::usage("browse has no output formats: remove -o and -w")
-                .hint("use `etcdtool ls`, `etcdtool tree` or `etcdtool get`"),
+            Error::usage("browse has no output formats: remove -o and -w").hint(message!(
+                "use `{}`, `{}` or `{}`",
+                Suggestion::on_cluster("ls"),
+                Suggestion::on_cluster("tree"),
+                Suggestion::on_cluster("get")
+            )),
         );
     }
     let (source, request) = args.levels.open(true, cx).await?;

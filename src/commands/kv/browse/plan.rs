@@ -7,7 +7,7 @@ use etcd_client::proto::PbKeyValue;
 use super::changes::{DiffText, diff_line};
 use super::content::{Content, lines};
 use crate::base::error::{Error, Kind, Result, ServerError};
-use crate::base::{counted, printable};
+use crate::base::{Message, Suggestion, counted, message, printable};
 use crate::client::request::{CompareTarget, GetRequest, KeyRange};
 use crate::client::{Batch, Connection, OPERATIONS, Write};
 use crate::commands::kv::shared::condition;
@@ -66,10 +66,15 @@ pub(super) fn quoted(name: &[u8]) -> String {
 
 impl Written {
     /// For a deletion of more keys than one transaction can restore.
-    pub(super) fn undelete_hint(&self) -> String {
+    pub(super) fn undelete_hint(&self) -> Message {
         let revision = self.revision - 1;
         let prefix = quoted(self.ranges.first().map_or(&[], KeyRange::key));
-        format!("`etcdtool undelete --rev {revision} --prefix` with {prefix} restores them")
+        message!(
+            "`{}` with {prefix} restores them",
+            Suggestion::on_cluster("undelete --rev")
+                .arg(revision)
+                .words("--prefix")
+        )
     }
 }
 
@@ -210,7 +215,7 @@ async fn rename(
     let keys = read(connection, &[range], 0).await?;
     // Each key needs a put and a deletion.
     if keys.len() > OPERATIONS / 2 {
-        return Err(too_many().hint("use `etcdtool rename`"));
+        return Err(too_many().hint(message!("use `{}`", Suggestion::on_cluster("rename"))));
     }
     if keys.is_empty() {
         return Err(refusal(&format!("'{}' does not exist", printable(from))));
@@ -267,8 +272,10 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
     let (ranges, revision) = (&written.ranges, written.revision - 1);
     let mut before = read(connection, ranges, revision).await.map_err(|error| {
         if error.is(ServerError::Compacted) {
-            refusal("the earlier state was compacted")
-                .hint("`etcdtool revert` can take it from a snapshot")
+            refusal("the earlier state was compacted").hint(message!(
+                "`{}` can take it from a snapshot",
+                Suggestion::on_cluster("revert")
+            ))
         } else {
             error
         }

@@ -13,7 +13,7 @@ use super::pane::{Pane, Subject};
 use super::previews::Previews;
 use super::prompt::{Confirmed, Prompt, Purpose};
 use super::tree::{Kind, Page, Row, Tree, Wanted};
-use crate::base::printable;
+use crate::base::{ConnectionFlags, Message, printable};
 use crate::commands::shared::wrap::{without_middle, wrap, wrap_words};
 
 /// A narrower terminal shows either the tree or the pane.
@@ -42,7 +42,9 @@ pub(super) struct State {
     pub(super) is_outdated: bool,
     pub(super) prompt: Option<Prompt>,
     /// The result of the last action. It stays until the next key.
-    pub(super) notice: String,
+    pub(super) notice: Message,
+    /// For the commands in a notice.
+    flags: ConnectionFlags,
     /// Why the view is incomplete. It stays as long as its cause.
     pub(super) problem: Option<String>,
     /// The filter of the shown keys.
@@ -81,7 +83,7 @@ pub(super) struct Areas {
 }
 
 impl State {
-    pub(super) fn new(tree: Tree, is_read_only: bool) -> Self {
+    pub(super) fn new(tree: Tree, is_read_only: bool, flags: ConnectionFlags) -> Self {
         Self {
             tree,
             pane: Pane::default(),
@@ -92,7 +94,8 @@ impl State {
             shows_help: false,
             is_outdated: false,
             prompt: None,
-            notice: String::new(),
+            notice: Message::default(),
+            flags,
             problem: None,
             filter: None,
             has_unread_keys: false,
@@ -155,10 +158,10 @@ impl State {
         let name = printable(subject.as_ref().map(Subject::name).unwrap_or_default());
         let name = without_middle(&name, width * usize::from(size.height / 3).max(1));
         let mut lines = wrap(&Span::styled(name, Modifier::BOLD).into(), width);
-        let notice = Some(&self.notice).filter(|it| !it.is_empty());
+        let notice = Some(self.notice.render(&self.flags)).filter(|text| !text.is_empty());
         if let Some(prompt) = &self.prompt {
             lines.extend(prompt.lines(width));
-        } else if let Some(text) = notice.or(self.problem.as_ref()) {
+        } else if let Some(text) = notice.as_ref().or(self.problem.as_ref()) {
             lines.extend(
                 wrap_words(&printable(text.as_bytes()), width)
                     .into_iter()

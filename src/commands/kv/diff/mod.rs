@@ -15,7 +15,7 @@ use self::source::stored;
 use super::shared::file_options::FileOptions;
 use super::shared::reading;
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Unit, printable};
+use crate::base::{Outcome, Suggestion, Unit, message, printable};
 use crate::keys::diff::{DiffOptions, DiffSide, DiffStats, KeyDiff, align_members};
 use crate::output::diff::DiffOutput;
 use crate::output::{Output, Printer, Table, Text, table};
@@ -178,7 +178,10 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     }
     if text_files == [true, false] && stats.different() > 0 && cx.reporter().is_terminal() {
         cx.reporter().status(
-            "note: - is the state in the file, + the other one; `etcdtool import` with --dry-run shows what an import would change",
+            &message!(
+                "note: - is the state in the file, + the other one; `{}` with --dry-run shows what an import would change",
+                Suggestion::on_cluster("import")
+            ),
         );
     }
     let failure = (stats.different() > 0).then_some(Kind::ConditionNotMet);
@@ -212,12 +215,7 @@ fn mention_format(args: &DiffArgs, error: Error) -> Error {
     if error.kind() != Kind::Unhealthy || !args.sources().iter().any(Compared::is_stream) {
         return error;
     }
-    let hints = error.hint_text().into_iter();
-    let hints: Vec<_> = hints
-        .chain(["other formats in a pipe need --format"])
-        .collect();
-    let hint = hints.join("; ");
-    error.hint(hint)
+    error.add_hint("other formats in a pipe need --format")
 }
 
 async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {

@@ -5,7 +5,7 @@ use etcd_client::proto::{PbKeyValue, PbResponseHeader};
 use super::editor::Editor;
 use super::merge::{has_markers, merge};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::printable;
+use crate::base::{Suggestion, message, printable};
 use crate::client::Connection;
 use crate::client::request::{CompareTarget, PutRequest};
 use crate::commands::kv::put::output::PutOutput;
@@ -171,7 +171,8 @@ pub(super) async fn read(
     let found = connection.kv().await?.get(key, None).await?.0;
     let missing = || {
         let message = format!("no such key: '{}'", printable(key));
-        Error::new(Kind::NotFound, message).hint("`etcdtool put` creates keys")
+        Error::new(Kind::NotFound, message)
+            .hint(message!("`{}` creates keys", Suggestion::on_cluster("put")))
     };
     let current = found.kvs.into_iter().next().ok_or_else(missing)?;
     Ok((current, found.header))

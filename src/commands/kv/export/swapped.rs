@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::ExportArgs;
 use crate::base::error::{Error, Result};
-use crate::base::shell_word;
+use crate::base::{Suggestion, message};
 use crate::keys::count_keys;
 use crate::keys::past::State;
 use crate::settings::context::Context;
@@ -42,14 +42,13 @@ pub(super) async fn check(
         return Ok(());
     }
     let message = format!("no key has the prefix '{prefix}', which looks like a file name");
-    let hint = format!(
-        "the prefix follows --prefix: `etcdtool export --prefix {} {}`",
-        shell_word(&file),
-        shell_word(&prefix)
-    );
+    let export = Suggestion::on_cluster("export --prefix")
+        .arg(&file)
+        .arg(&prefix);
+    let hint = message!("the prefix follows --prefix: `{}`", export);
     if is_certain {
         return Err(Error::usage(message).hint(hint));
     }
-    cx.reporter().warn(&format!("{message}; {hint}"));
+    cx.reporter().warn(&message!("{message}; {}", hint));
     Ok(())
 }

@@ -9,7 +9,7 @@ use super::shared::missing;
 use super::shared::readable::readable;
 use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::golang::{boolean, integer};
-use crate::base::{Outcome, counted};
+use crate::base::{Outcome, Suggestion, counted, message};
 use crate::client::Pair;
 use crate::client::request::{GetRequest, KeyRange};
 use crate::keys::{Purpose, ReadMode, Scan, ScanOptions};
@@ -205,8 +205,10 @@ impl GetArgs {
             ));
         }
         if self.decode && !plain {
-            return Err(Error::usage("--decode is for plain output")
-                .hint("`etcdtool kube get` has objects as JSON"));
+            return Err(Error::usage("--decode is for plain output").hint(message!(
+                "`{}` has objects as JSON",
+                Suggestion::on_cluster("kube get")
+            )));
         }
         if (self.raw || self.null) && !plain {
             return Err(Error::usage(

@@ -10,7 +10,7 @@ use etcd_client::proto::{PbKeyValue, PbResponseOp, PbTxnOpResponse, PbTxnRespons
 use etcd_client::{Compare, CompareOp, Txn, TxnOp};
 
 use crate::base::error::{Error, Kind, Result};
-use crate::base::printable;
+use crate::base::{Suggestion, message, printable};
 use crate::client::Connection;
 use crate::client::concurrency::lease_of_key;
 use crate::client::request::{Operation, TxnRequest};
@@ -35,7 +35,10 @@ impl FenceOptions {
     pub(crate) fn check(&self) -> Result<()> {
         if self.fence.as_ref().is_some_and(|key| key.is_empty()) {
             let error = Error::usage("--fence has no key of a lock");
-            return Err(error.hint("`etcdtool lock` sets ETCD_LOCK_KEY for COMMAND"));
+            return Err(error.hint(message!(
+                "`{}` sets ETCD_LOCK_KEY for COMMAND",
+                Suggestion::on_cluster("lock")
+            )));
         }
         Ok(())
     }

@@ -1,6 +1,6 @@
 //! The undo command that `del` and `import` print.
 
-use crate::base::shell_bytes;
+use crate::base::{Suggestion, message};
 use crate::keys::{Revisions, WriteChecksum};
 use crate::settings::context::Context;
 
@@ -20,19 +20,21 @@ pub(crate) fn report(
         return;
     }
     if revisions.is_full() {
-        reporter.warn(&format!(
-            "no undo command: the writes are spread over too many revisions; `etcdtool diff rev={before}` shows the changes of all clients"
+        let diff = Suggestion::on_cluster("diff").arg(format!("rev={before}"));
+        reporter.warn(&message!(
+            "no undo command: the writes are spread over too many revisions; `{}` shows the changes of all clients", diff
         ));
         return;
     }
     if has_unknown {
         reporter.warn("a response was lost: the undo command may miss the keys of that request");
     }
-    let flag = if is_prefix { "--prefix " } else { "" };
-    let separator = if key.starts_with(b"-") { "-- " } else { "" };
-    let (connection, key) = (cx.settings().cluster_flags(), shell_bytes(key));
-    let command = format!(
-        "etcdtool {connection}revert --changes {revisions} --checksum {checksum} {flag}{separator}{key}"
-    );
-    reporter.labelled("undo", &command);
+    let revert = Suggestion::on_cluster("revert --changes")
+        .arg(revisions)
+        .words("--checksum")
+        .arg(checksum)
+        .words(if is_prefix { "--prefix" } else { "" })
+        .words(if key.starts_with(b"-") { "--" } else { "" })
+        .bytes(key);
+    reporter.labelled("undo", &revert.render(cx.connection_flags()));
 }

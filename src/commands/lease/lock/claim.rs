@@ -209,7 +209,7 @@ impl Claim<'_> {
         let (reason, ttl) = (unrevoked.message(), self.ttl);
         let message = format!("{reason}: the {self} may stay held for {ttl} s");
         let error = Error::new(Kind::OutcomeUnknown, message).because(unrevoked);
-        match unrevoked.hint_text() {
+        match unrevoked.hint_message() {
             Some(advice) => error.hint(advice),
             None => error,
         }

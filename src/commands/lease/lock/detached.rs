@@ -10,7 +10,7 @@ use serde::Serialize;
 use super::claim::Claim;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::process::Signals;
-use crate::base::{Outcome, printable};
+use crate::base::{Outcome, Suggestion, message, printable};
 use crate::client::concurrency::{Session, lease_of_key};
 use crate::client::request::{GetRequest, KeyRange};
 use crate::client::{self, Connection, lease};
@@ -75,7 +75,10 @@ pub(super) async fn release(token: &[u8], cx: &Context) -> Result<DoneOutput> {
 async fn held(token: &[u8], connection: &Connection) -> Result<i64> {
     let Some(lease) = lease_of_key(token) else {
         let message = format!("'{}' is no token of a lock", printable(token));
-        return Err(Error::usage(message).hint("`etcdtool lock --detach` prints one"));
+        return Err(Error::usage(message).hint(message!(
+            "`{}` prints one",
+            Suggestion::on_cluster("lock --detach")
+        )));
     };
     connection.require_one_cluster().await?;
     let request = GetRequest::of(KeyRange::single(token));

@@ -5,7 +5,7 @@ use clap::Args;
 use super::file;
 use super::output::ConfigChangeOutput;
 use crate::base::error::{Error, Result, Stage};
-use crate::base::{Outcome, shell_word};
+use crate::base::{Outcome, Suggestion, message};
 use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, ConfigFile, edit};
 use crate::settings::context::Context;
@@ -64,9 +64,9 @@ pub(super) fn refuse_existing(file: &ConfigFile, name: &str) -> Result<()> {
         return Ok(());
     }
     let error = Error::usage(format!("the context {name} exists already"));
-    Err(error.hint(format!(
-        "choose another name, or delete it first: `etcdtool config delete {}`",
-        shell_word(name)
+    Err(error.hint(message!(
+        "choose another name, or delete it first: `{}`",
+        Suggestion::on_config("config delete").arg(name)
     )))
 }
 

@@ -8,7 +8,7 @@ use super::file;
 use super::import_env::refuse_existing;
 use super::output::ConfigChangeOutput;
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, shell_word};
+use crate::base::{Outcome, Suggestion, message};
 use crate::kubernetes::etcd_access::{EtcdAccess, find};
 use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, edit};
@@ -86,9 +86,9 @@ fn not_one(found: &[EtcdAccess], name: &str) -> Error {
         let message =
             "there is no API server here, and no certificate for etcd that this user can read";
         let error = Error::new(Kind::NotFound, message);
-        let name = shell_word(name);
-        return error.hint(format!(
-            "run it as root on a control-plane node; for another machine, copy the CA, the certificate and the key from there, then run `etcdtool config set {name} endpoints=https://10.0.0.1:2379 cacert=ca.crt cert=client.crt key=client.key` with the node's address"
+        return error.hint(message!(
+            "run it as root on a control-plane node; for another machine, copy the CA, the certificate and the key from there, then run `{}` with the node's address",
+            Suggestion::on_config("config set").arg(name).words("endpoints=https://10.0.0.1:2379 cacert=ca.crt cert=client.crt key=client.key")
         ));
     }
     let endpoints: Vec<_> = found
@@ -99,5 +99,8 @@ fn not_one(found: &[EtcdAccess], name: &str) -> Error {
         "there are several clusters here: {}",
         endpoints.join(" and ")
     );
-    Error::usage(message).hint("choose one with `etcdtool config set`")
+    Error::usage(message).hint(message!(
+        "choose one with `{}`",
+        Suggestion::on_config("config set")
+    ))
 }

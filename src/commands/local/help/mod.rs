@@ -8,7 +8,7 @@ pub mod topics;
 use clap::Args;
 
 use crate::base::error::{Error, Result};
-use crate::base::{Outcome, nearest};
+use crate::base::{Message, Outcome, Suggestion, message, nearest};
 use crate::commands::shared::line::suggestion;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -69,8 +69,13 @@ fn unknown(command: &[String]) -> Error {
         .map_or(("", &[][..]), |(name, parents)| (name.as_str(), parents));
     let advice = suggestion(&parents.join(" "), name).map(str::to_owned);
     let similar = || nearest(name, topics::names()).map(|topic| format!("did you mean {topic}?"));
-    let lists = || "`etcdtool help` lists the commands and topics".to_owned();
+    let lists = || {
+        message!(
+            "`{}` lists the commands and topics",
+            Suggestion::local("help")
+        )
+    };
     let command = command.join(" ");
     Error::usage(format!("there is no command or topic '{command}'"))
-        .hint(advice.or_else(similar).unwrap_or_else(lists))
+        .hint(advice.or_else(similar).map_or_else(lists, Message::from))
 }

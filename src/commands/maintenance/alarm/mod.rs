@@ -8,8 +8,8 @@ use etcd_client::proto::{PbAlarmMember, PbAlarmResponse, PbMember};
 use self::output::AlarmOutput;
 use super::endpoint;
 use super::shared::members;
-use crate::base::Outcome;
 use crate::base::error::Result;
+use crate::base::{Outcome, Suggestion, message};
 use crate::client;
 use crate::cluster::naming;
 use crate::output::Printer;
@@ -114,8 +114,9 @@ async fn warn_of_full_members(cx: &Context) {
             .ok()
             .and_then(|it| (it.db_size * 100).checked_div(it.db_size_quota));
         if let Some(used @ NEARLY_FULL..) = used {
-            cx.reporter().warn(&format!(
-                "{endpoint} still uses {used}% of its quota, and soon raises the alarm again: `etcdtool space reclaim` frees space"
+            cx.reporter().warn(&message!(
+                "{endpoint} still uses {used}% of its quota, and soon raises the alarm again: `{}` frees space",
+                Suggestion::on_cluster("space reclaim")
             ));
         }
     }

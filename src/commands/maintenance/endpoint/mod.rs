@@ -83,7 +83,7 @@ fn left_out(member: &PbMember) -> String {
 pub(super) fn verdict<'a>(kind: Kind, errors: impl Iterator<Item = Option<&'a Error>>) -> Error {
     let verdict = Error::already_reported(kind);
     let errors: Option<Vec<_>> = errors.collect();
-    match errors.and_then(|errors| errors.first()?.hint_text()) {
+    match errors.and_then(|errors| errors.first()?.hint_message()) {
         Some(hint) => verdict.hint(hint),
         None => verdict,
     }

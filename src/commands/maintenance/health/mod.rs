@@ -142,14 +142,14 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
         Some(file) => health::load(file)?,
         None => observe(args, cx).await?,
     };
-    let flags = cx.settings().cluster_flags();
-    let mut health = HealthOutput::new(&seen, &flags);
+    let mut findings = health::judge(&seen);
     let is_for_person =
         checked::is_read_by_person(printer) || printer.is_terminal_table::<HealthOutput>();
     // `diagnose` cannot look behind the gRPC proxy.
     if is_for_person && seen.proxy.is_none() {
-        health.reduce_commands(&flags);
+        output::reduce_commands(&mut findings);
     }
+    let mut health = HealthOutput::new(&seen, findings, cx.connection_flags());
     health.is_for_plugin = args.exit_codes == ExitCodes::Nagios;
     let code = args.nagios_code(&seen);
     let failure = (code != nagios::OK).then_some(Kind::Unhealthy);

@@ -7,9 +7,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::time;
-use crate::cluster::health::{
-    Finding, LOST_MAJORITY, Level, Observation, QUORUM, Verdict, judge, verdict,
-};
+use crate::base::{ConnectionFlags, Suggestion};
+use crate::cluster::health::{Finding, Level, Observation, QUORUM, Verdict, verdict};
 use crate::output::{Cell, Output, Table, Text, Tone, table};
 
 /// The output of `health`.
@@ -51,18 +50,17 @@ pub(crate) struct CheckResult {
 }
 
 impl CheckResult {
-    /// `flags` select the cluster, for the command.
-    pub(crate) fn new(finding: Finding, flags: &str) -> Self {
+    pub(crate) fn new(finding: Finding, flags: &ConnectionFlags) -> Self {
         let is_release_note = finding.is_release_note();
-        let command = finding.command;
+        let message = finding.sentence().render(flags);
         Self {
             is_release_note,
             level: finding.level,
             check: finding.check,
             member: finding.member,
-            message: finding.message,
+            message,
             since: finding.since.map(time::date_and_time),
-            command: command.map(|command| format!("etcdtool {flags}{command}")),
+            command: finding.command.map(|command| command.render(flags)),
         }
     }
 
@@ -77,33 +75,31 @@ impl CheckResult {
 }
 
 impl HealthOutput {
-    /// `flags` select the cluster, for the commands in the output.
-    pub fn new(seen: &Observation, flags: &str) -> Self {
-        let findings = judge(seen);
+    pub fn new(seen: &Observation, findings: Vec<Finding>, flags: &ConnectionFlags) -> Self {
         Self {
             verdict: verdict(&findings),
             cluster_id: seen.cluster_id.clone(),
             measured_at: time::date_and_time(seen.taken),
             findings: findings
                 .into_iter()
-                .map(|it| CheckResult::new(it, flags))
+                .map(|finding| CheckResult::new(finding, flags))
                 .collect(),
             taken: seen.taken,
             is_for_plugin: false,
         }
     }
+}
 
-    /// Leaves one command if there is no quorum: the other findings follow from that, and `diagnose` has the remedy.
-    pub fn reduce_commands(&mut self, flags: &str) {
-        let is_lost = |it: &CheckResult| it.check == QUORUM && it.level == Level::Critical;
-        // A single finding has the command for its own reason.
-        if self.findings.len() < 2 || !self.findings.iter().any(is_lost) {
-            return;
-        }
-        for finding in &mut self.findings {
-            finding.command = is_lost(finding).then(|| format!("etcdtool {flags}diagnose"));
-            finding.message = finding.message.replace(LOST_MAJORITY, "");
-        }
+/// Leaves one command if there is no quorum: the other findings follow from that, and `diagnose` has the remedy.
+pub(super) fn reduce_commands(findings: &mut [Finding]) {
+    let is_lost = |finding: &Finding| finding.check == QUORUM && finding.level == Level::Critical;
+    // A single finding has the command for its own reason.
+    if findings.len() < 2 || !findings.iter().any(is_lost) {
+        return;
+    }
+    for finding in findings {
+        finding.command = is_lost(finding).then(|| Suggestion::on_cluster("diagnose"));
+        finding.advice = None;
     }
 }
 

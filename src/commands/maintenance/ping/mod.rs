@@ -115,6 +115,7 @@ async fn ping(endpoints: &[Endpoint], cx: &Context) -> Result<PingOutput> {
         endpoints: pinged.collect::<Result<_>>()?,
         members: None,
         is_brief: false,
+        flags: cx.connection_flags().clone(),
     })
 }
 

@@ -4,6 +4,7 @@ use std::io::ErrorKind;
 use std::path::Path;
 
 use crate::base::error::{Error, Kind, Stage, system_reason};
+use crate::base::{Suggestion, message};
 
 /// The error for a database that could not be changed.
 pub(crate) fn unchanged(file: &Path, error: etcd_files::Error) -> Error {
@@ -20,8 +21,10 @@ pub(crate) fn unchanged(file: &Path, error: etcd_files::Error) -> Error {
         etcd_files::Error::Io(error) => error,
     };
     match error.kind() {
-        ErrorKind::WouldBlock => Error::failed(format!("{name} is in use"))
-            .hint("stop etcd first, or use `etcdtool defrag` without --data-dir"),
+        ErrorKind::WouldBlock => Error::failed(format!("{name} is in use")).hint(message!(
+            "stop etcd first, or use `{}` without --data-dir",
+            Suggestion::on_cluster("defrag")
+        )),
         ErrorKind::NotFound => Error::usage(format!("{name} does not exist"))
             .hint("--data-dir is the directory that contains `member`"),
         _ => Error::failed(format!("{name} was not changed")).cause(

@@ -12,7 +12,7 @@ use super::history::History;
 use super::notes::notes;
 use super::output::{MemberLoad, TopOutput, Writes, rate, size};
 use super::state::State;
-use crate::base::printable;
+use crate::base::{ConnectionFlags, printable};
 use crate::cluster::health::{Level, QUORUM};
 use crate::commands::shared::wrap::{without_middle, wrap_words};
 use crate::output::go_duration;
@@ -55,6 +55,7 @@ const HEADING: Style = Style::new().add_modifier(Modifier::BOLD);
 pub(super) fn draw(
     frame: &mut Frame<'_>,
     cluster: &str,
+    flags: &ConnectionFlags,
     load: &TopOutput,
     history: &History,
     state: &State,
@@ -65,7 +66,7 @@ pub(super) fn draw(
         frame.render_widget(Paragraph::new(help(styles)), area);
         return;
     }
-    let notes = notes(load).into_iter().flat_map(|(level, text)| {
+    let notes = notes(load, flags).into_iter().flat_map(|(level, text)| {
         let lines = wrap_words(&text, usize::from(area.width).saturating_sub(INDENT.len()));
         lines.into_iter().enumerate().map(move |(place, line)| {
             let indent = if place == 0 { "" } else { INDENT };

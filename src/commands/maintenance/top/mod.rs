@@ -79,7 +79,8 @@ pub async fn run(args: &TopArgs, cx: &Context, printer: &mut Printer) -> Result<
     // From now on, the output has the problems of connections.
     cx.reporter().set_silent(true);
     let ended = if is_live {
-        screen::run(collector, options, args.count, styles, &cluster_name(cx)).await
+        let (cluster, flags) = (cluster_name(cx), cx.connection_flags());
+        screen::run(collector, options, args.count, styles, &cluster, flags).await
     } else {
         print(collector, options, args.count, show, cx.reporter()).await
     };

@@ -1,7 +1,7 @@
 //! Findings about the cluster that the view shows below the members, and those for stderr.
 
 use super::output::TopOutput;
-use crate::base::counted;
+use crate::base::{ConnectionFlags, Suggestion, counted, message};
 use crate::cluster::health::{Finding, Level, MEMBERS, QUORUM};
 use crate::cluster::thresholds::ELECTIONS;
 
@@ -9,14 +9,16 @@ use crate::cluster::thresholds::ELECTIONS;
 const MAX_FINDINGS: usize = 6;
 
 /// The worst first.
-pub(super) fn notes(load: &TopOutput) -> Vec<(Level, String)> {
+pub(super) fn notes(load: &TopOutput, flags: &ConnectionFlags) -> Vec<(Level, String)> {
     let findings = load
         .findings
         .iter()
         .filter(|it| it.level > Level::Ok && !it.is_release_note());
     // With a quorum, the summary has the number of voters.
     let findings = findings.filter(|it| it.check != QUORUM || !load.has_quorum);
-    let mut notes: Vec<_> = findings.map(|it| (it.level, it.message.clone())).collect();
+    let mut notes: Vec<_> = findings
+        .map(|finding| (finding.level, finding.sentence().render(flags)))
+        .collect();
     if load.elections > 0 {
         let elections = counted(load.elections as u64, "election", "elections");
         let level = ELECTIONS.severity(load.elections as f64).into();
@@ -26,7 +28,8 @@ pub(super) fn notes(load: &TopOutput) -> Vec<(Level, String)> {
     if notes.len() > MAX_FINDINGS {
         let more = notes.len() - (MAX_FINDINGS - 1);
         notes.truncate(MAX_FINDINGS - 1);
-        notes.push((Level::Ok, format!("{more} more: see `etcdtool health`")));
+        let note = message!("{more} more: see `{}`", Suggestion::on_cluster("health"));
+        notes.push((Level::Ok, note.render(flags)));
     }
     notes
 }

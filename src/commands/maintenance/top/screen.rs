@@ -7,8 +7,8 @@ use super::collect::{Collector, Options};
 use super::draw::{Styles, draw};
 use super::history::History;
 use super::state::{Action, State};
-use crate::base::Outcome;
 use crate::base::error::Result;
+use crate::base::{ConnectionFlags, Outcome};
 use crate::commands::shared::screen::{Input, Screen};
 
 /// Shows the documents until `q`, a signal, or the end of `count` intervals.
@@ -18,6 +18,7 @@ pub(super) async fn run(
     mut count: Option<u32>,
     styles: Styles,
     cluster: &str,
+    flags: &ConnectionFlags,
 ) -> Result<Outcome> {
     let mut screen = Screen::open()?;
     let mut state = State::new(options);
@@ -36,7 +37,7 @@ pub(super) async fn run(
                     .is_paused
                     .then(|| earlier.unwrap_or_else(|| history.clone()));
                 let history = paused.as_ref().unwrap_or(&history);
-                screen.draw(|frame| draw(frame, cluster, load, history, &state, styles))?;
+                screen.draw(|frame| draw(frame, cluster, flags, load, history, &state, styles))?;
             }
             tokio::select! {
                 input = screen.next() => match input? {

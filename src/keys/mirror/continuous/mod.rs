@@ -13,7 +13,7 @@ use super::checkpoint::{Checkpoint, CheckpointPlace, Cluster, OtherMirror};
 use super::comparison::{Comparison, Delete, Differences};
 use super::{Phase, SharedStats};
 use crate::base::error::{Error, Kind, Result, ServerError};
-use crate::base::{Reporter, Unit, counted, printable, shell_word};
+use crate::base::{Reporter, Suggestion, Unit, counted, message, printable};
 use crate::client::request::{GetRequest, KeyRange};
 use crate::client::watcher::RetryPolicy;
 use crate::client::{Connection, list_members};
@@ -174,9 +174,9 @@ impl ContinuousMirror {
         let source = self.cluster(&self.source);
         let reverse = source.reverse_mirror(destination, &self.options.rewrite);
         if let Some(OtherMirror { key, description }) = reverse.await? {
-            let key = shell_word(&printable(&key)).into_owned();
-            self.reporter.warn(&format!(
-                "the source has been the destination of a mirror, {description}: is this the right direction? If that one is still running, both repeat each change without end. If it is not, remove its checkpoint at the source: `etcdtool del {key}`"
+            self.reporter.warn(&message!(
+                "the source has been the destination of a mirror, {description}: is this the right direction? If that one is still running, both repeat each change without end. If it is not, remove its checkpoint at the source: `{}`",
+                Suggestion::on_cluster("del").bytes(key)
             ));
         }
         Ok(())
@@ -208,10 +208,9 @@ impl ContinuousMirror {
         let message = format!(
             "the destination holds the keys of another mirror, {description}: --prune would delete the keys that this source, cluster {source_cluster:x}, lacks"
         );
-        Err(Error::new(Kind::ConditionNotMet, message).hint(format!(
-            "check that the source is the right cluster; if it replaces the other one, remove the other checkpoint at the destination: `etcdtool --endpoints {} del {}`",
-            shell_word(&self.destination.endpoint_list()),
-            shell_word(&printable(&key))
+        Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
+            "check that the source is the right cluster; if it replaces the other one, remove the other checkpoint at the destination: `{}`",
+            self.delete_at_destination(&key)
         )))
     }
 
@@ -228,11 +227,17 @@ impl ContinuousMirror {
             return Ok(());
         }
         let message = "the source has no keys to mirror, and --prune would delete all of them at the destination";
-        Err(Error::new(Kind::ConditionNotMet, message).hint(format!(
-            "check that the source is the right cluster; if it is, delete the keys: `etcdtool --endpoints {} del {} --prefix`",
-            shell_word(&self.destination.endpoint_list()),
-            shell_word(&printable(self.options.rewrite.to()))
+        Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
+            "check that the source is the right cluster; if it is, delete the keys: `{}`",
+            self.delete_at_destination(self.options.rewrite.to())
+                .words("--prefix")
         )))
+    }
+
+    /// The connection flags of the running command select the source, so the command names the destination itself.
+    fn delete_at_destination(&self, key: &[u8]) -> Suggestion {
+        let destination = Suggestion::local("--endpoints").arg(self.destination.endpoint_list());
+        destination.words("del").bytes(key)
     }
 
     /// Reports the key that would be empty at the destination, if it exists.

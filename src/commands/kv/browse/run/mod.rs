@@ -23,8 +23,8 @@ use super::plan::{Intent, Written};
 use super::previews::Previews;
 use super::reader::Reader;
 use super::state::{Focus, State};
-use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
+use crate::base::{Outcome, message};
 use crate::client;
 use crate::commands::kv::edit::Edit;
 use crate::commands::shared::screen::{Input, Screen};
@@ -72,7 +72,11 @@ impl<'c> Browser<'c> {
         Self {
             cx,
             heading,
-            state: State::new(reader.tree(), reader.live_cluster().is_none()),
+            state: State::new(
+                reader.tree(),
+                reader.live_cluster().is_none(),
+                cx.connection_flags().clone(),
+            ),
             proposal: None,
             write: None,
             written: Vec::new(),
@@ -160,10 +164,10 @@ impl<'c> Browser<'c> {
                 let size = readable_size(text.len() as u64);
                 let encoded = STANDARD.encode(text);
                 self.state.notice = if encoded.len() > MAX_COPIED {
-                    format!("{size} are too much for the clipboard")
+                    message!("{size} are too much for the clipboard")
                 } else {
                     screen.send(&format!("\x1b]52;c;{encoded}\x07"))?;
-                    format!("copied {size}")
+                    message!("copied {size}")
                 };
             }
         }
@@ -175,15 +179,15 @@ impl<'c> Browser<'c> {
         if self.write.is_none() {
             self.write = Some(Box::pin(write));
         } else {
-            "not started: the last change still runs".clone_into(&mut self.state.notice);
+            self.state.notice = "not started: the last change still runs".into();
         }
     }
 
     fn find(&mut self, is_backward: bool) {
         let (Some(filter), Some(row)) = (&self.search, self.state.tree.selected_row()) else {
-            return "/ sets the text to find".clone_into(&mut self.state.notice);
+            return self.state.notice = "/ sets the text to find".into();
         };
-        self.state.notice = format!("searching '{}' (Esc stops)", filter.text);
+        self.state.notice = message!("searching '{}' (Esc stops)", &filter.text);
         self.loads
             .search(filter.clone(), row.name.clone(), is_backward);
     }
@@ -251,7 +255,7 @@ impl<'c> Browser<'c> {
                 self.state.is_limited = true;
                 self.loads.reader.ranges = ranges;
                 self.restart();
-                "only the keys that you may read".clone_into(&mut self.state.notice);
+                self.state.notice = "only the keys that you may read".into();
             }
             Message::Page(Err(error)) => self.state.problem = Some(error.reason()),
             // The pane can show a question by now.
@@ -302,11 +306,11 @@ impl<'c> Browser<'c> {
             }
             Message::Found(found) => match found {
                 Ok(Some(key)) => {
-                    self.state.notice.clear();
+                    self.state.notice = "".into();
                     self.state.reveal(&key, false);
                 }
-                Ok(None) => "no match".clone_into(&mut self.state.notice),
-                Err(error) => self.state.notice = error.reason(),
+                Ok(None) => self.state.notice = "no match".into(),
+                Err(error) => self.state.notice = error.reason().into(),
             },
         }
         Ok(())

@@ -2,6 +2,7 @@
 
 use super::Browser;
 use crate::base::error::{Error, Kind, Result};
+use crate::base::message;
 use crate::client::request::KeyRange;
 use crate::client::{OPERATIONS, Protection};
 use crate::commands::kv::browse::changes::{DiffText, diff_line};
@@ -91,8 +92,9 @@ impl Browser<'_> {
     pub(super) fn undo(&mut self) {
         match self.written.last() {
             Some(written) => self.plan(Intent::Undo(written.clone())),
-            None => "nothing to undo: h shows the changes of other clients"
-                .clone_into(&mut self.state.notice),
+            None => {
+                self.state.notice = "nothing to undo: h shows the changes of other clients".into()
+            }
         }
     }
 
@@ -154,8 +156,10 @@ impl Browser<'_> {
     }
 
     pub(super) fn report(&mut self, error: &Error) {
-        let hint = error.hint_text().map(|hint| format!("; {hint}"));
-        self.state.notice = error.reason() + &hint.unwrap_or_default();
+        self.state.notice = match error.hint_message() {
+            Some(hint) => message!("{}; {}", error.reason(), hint),
+            None => error.reason().into(),
+        };
     }
 
     /// Runs the editor, and asks whether to write the new value.
@@ -174,7 +178,7 @@ impl Browser<'_> {
                 self.state.propose(edit.key(), content, QUESTION);
                 self.proposal = Some(Proposal::Edit(edit, value));
             }
-            Ok(None) => SAME.clone_into(&mut self.state.notice),
+            Ok(None) => self.state.notice = SAME.into(),
             Err(error) => self.report(&edit.keep_text(error)),
         }
         Ok(())
@@ -203,7 +207,7 @@ impl Browser<'_> {
             }
             // The revision is then that of another client's write, which `u` must not undo.
             Step::Deleted(_, Ok(deleted)) if deleted.deleted == 0 => {
-                "deleted 0 keys".clone_into(&mut self.state.notice);
+                self.state.notice = "deleted 0 keys".into();
                 self.state.go_to_tree();
             }
             Step::Deleted(range, Ok(deleted)) => {
@@ -222,14 +226,14 @@ impl Browser<'_> {
                 let hint = written.undelete_hint();
                 self.record(written);
                 if deleted.deleted > OPERATIONS as i64 {
-                    self.state.notice = format!("{done}; {hint}");
+                    self.state.notice = message!("{done}; {}", hint);
                 }
                 self.state.go_to_tree();
             }
             Step::Written(plan, Ok(written)) => {
                 if plan.is_undo {
                     self.written.pop();
-                    self.state.notice = written.description.done;
+                    self.state.notice = written.description.done.into();
                 } else {
                     self.record(written);
                 }
@@ -255,7 +259,7 @@ impl Browser<'_> {
     }
 
     fn record(&mut self, written: Written) {
-        self.state.notice = format!("{}; u undoes it", written.description.done);
+        self.state.notice = message!("{}; u undoes it", &written.description.done);
         self.written.push(written);
     }
 }

@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::error::Error;
-use crate::base::printable;
+use crate::base::{Message, Suggestion, message, printable};
 use crate::cluster::comparison::{Hashes, Verdict, compacted_at, hashed_revision};
 use crate::commands::maintenance::shared::names;
 use crate::output::etcdctl::{self, fields, json};
@@ -52,12 +52,14 @@ impl DifferentKeys {
     }
 
     /// The next command.
-    pub fn hint(&self) -> String {
+    pub fn hint(&self) -> Message {
         let ([old, new], revision) = (&self.members, self.revision);
         if old == new {
-            return "with the members' own addresses in --endpoints, the command names a `diff` that shows all differing keys".to_owned();
+            return "with the members' own addresses in --endpoints, the command names a `diff` that shows all differing keys".into();
         }
-        format!("`etcdtool diff {old} {new} --rev {revision} --values` shows all differing keys")
+        let diff = Suggestion::on_cluster("diff").without_endpoints();
+        let diff = diff.arg(old).arg(new).words("--rev").arg(revision);
+        message!("`{}` shows all differing keys", diff.words("--values"))
     }
 }
 

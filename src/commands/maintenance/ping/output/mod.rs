@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use self::step::{StepResult, StepView, milliseconds, name};
 use self::tls::{CertificateView, TlsView};
-use crate::base::printable;
+use crate::base::{ConnectionFlags, printable};
 use crate::client::{PingReport, Step};
 use crate::commands::maintenance::endpoint::status::output::role;
 use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone, table};
@@ -25,6 +25,8 @@ pub struct PingOutput {
     pub members: Option<Vec<PbMember>>,
     /// Whether the table leaves out the steps of good endpoints.
     pub is_brief: bool,
+    /// For the commands in hints.
+    pub flags: ConnectionFlags,
 }
 
 impl PingOutput {
@@ -167,12 +169,12 @@ impl<'a> PingedMember<'a> {
 }
 
 impl<'a> EndpointPing<'a> {
-    fn new((endpoint, probed): &'a (String, PingReport)) -> Self {
+    fn new((endpoint, probed): &'a (String, PingReport), flags: &ConnectionFlags) -> Self {
         let member = probed.status.as_ref().map(PingedMember::new);
         let sentence = member.as_ref().map(PingedMember::sentence);
         let steps = probed.steps.iter();
         let steps: Vec<_> = steps
-            .map(|taken| StepView::new(taken, sentence.as_deref()))
+            .map(|taken| StepView::new(taken, sentence.as_deref(), flags))
             .collect();
         Self {
             endpoint,
@@ -281,7 +283,11 @@ impl Output for PingOutput {
         PingDocument {
             well: self.is_well(),
             remarks: self.remarks(),
-            endpoints: self.endpoints.iter().map(EndpointPing::new).collect(),
+            endpoints: self
+                .endpoints
+                .iter()
+                .map(|pinged| EndpointPing::new(pinged, &self.flags))
+                .collect(),
         }
     }
 

@@ -5,6 +5,7 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::base::ConnectionFlags;
 use crate::base::error::{Error, Stage};
 use crate::client::{Step, StepOutcome, StepReport};
 
@@ -43,16 +44,20 @@ struct StepError<'a> {
     /// The reason.
     message: &'a str,
     /// What to do about it.
-    hint: Option<&'a str>,
+    hint: Option<String>,
 }
 
 impl<'a> StepView<'a> {
     /// `member` describes the member, for the step that requests its status.
-    pub(super) fn new(taken: &'a StepReport, member: Option<&str>) -> Self {
+    pub(super) fn new(
+        taken: &'a StepReport,
+        member: Option<&str>,
+        flags: &ConnectionFlags,
+    ) -> Self {
         let (result, error) = match &taken.outcome {
             StepOutcome::Ok => (StepResult::Ok, None),
             StepOutcome::Skipped => (StepResult::Skipped, None),
-            StepOutcome::Failed(error) => (StepResult::Failed, Some(StepError::new(error))),
+            StepOutcome::Failed(error) => (StepResult::Failed, Some(StepError::new(error, flags))),
         };
         let member = member.filter(|_| taken.step == Step::Status);
         Self {
@@ -73,7 +78,7 @@ impl<'a> StepView<'a> {
             let stage = stage.filter(|stage| stage.to_lowercase() != name(self.step));
             let stage = stage.map_or_else(String::new, |stage| stage + ": ");
             details.push(stage + error.message);
-            details.extend(error.hint.map(|hint| format!("hint: {hint}")));
+            details.extend(error.hint.as_ref().map(|hint| format!("hint: {hint}")));
         }
         details.extend(Some(self.detail.clone()).filter(|detail| !detail.is_empty()));
         details
@@ -81,12 +86,12 @@ impl<'a> StepView<'a> {
 }
 
 impl<'a> StepError<'a> {
-    fn new(error: &'a Error) -> Self {
+    fn new(error: &'a Error, flags: &ConnectionFlags) -> Self {
         let cause = error.causes().first();
         Self {
             stage: cause.map(|cause| cause.stage),
             message: cause.map_or(error.message(), |cause| &cause.message),
-            hint: error.hint_text(),
+            hint: error.hint_message().map(|hint| hint.render(flags)),
         }
     }
 }

@@ -12,8 +12,8 @@ use super::output::RestoredMember;
 use crate::backups::snapshot::error::{damaged, in_use};
 use crate::backups::snapshot::summarize_with;
 use crate::backups::snapshot::{Snapshot, Verify};
-use crate::base::Reporter;
 use crate::base::error::{Error, Result};
+use crate::base::{Message, Reporter, Suggestion, message};
 use crate::keys::contents::is_kubernetes;
 
 pub(super) const RUN_ONCE: &str = "run --members only once, and use its result on all machines: the revision depends on the time, so each run makes another cluster";
@@ -99,12 +99,12 @@ pub(super) fn notes(
     bump: Bump,
     cluster: &NewCluster,
     restored: &[RestoredMember],
-) -> Vec<String> {
+) -> Vec<Message> {
     let members = cluster.members();
     let mut notes = Vec::new();
     let is_rising = bump.kind == BumpKind::Rising;
     if is_rising && restored.len() > 1 {
-        notes.push(RUN_ONCE.to_owned());
+        notes.push(RUN_ONCE.into());
     }
     if bump.revisions > 0 {
         let reason = if backup.is_kubernetes {
@@ -120,53 +120,53 @@ pub(super) fn notes(
         notes.push(format!(
             "the revision is raised by {}{compared} and marked as compacted, {reason}; --bump-revision 0 turns this off",
             bump.revisions
-        ));
+        ).into());
         if bump.kind == BumpKind::Fixed {
             notes.push(format!(
                 "if this cluster has been restored before, use --bump-revision {} for all members",
                 Bump::rising(backup.summary.revision).revisions
-            ));
+            ).into());
         }
     }
     if restored.len() > 1 && restored.iter().any(|it| it.restore.is_some()) && is_file {
-        notes.push("copy this file to each machine".to_owned());
+        notes.push("copy this file to each machine".into());
     }
     if restored.len() > 1 && !is_rising {
         notes.push(
-            "if this backup has been restored before, use another --initial-cluster-token, so that no old member can join".to_owned(),
+            "if this backup has been restored before, use another --initial-cluster-token, so that no old member can join".into(),
         );
     }
     if restored.len() < members.len() {
         notes.push(format!(
             "this is one of {} members of a new cluster: restore the others from the same snapshot. If that was restored before, use another --initial-cluster-token for all members, so that no old one can join",
             members.len()
-        ));
+        ).into());
     }
     let old = backup.members.iter().filter(|member| !member.is_learner);
     let old = old.count();
-    if members.len() < old {
-        notes.push(format!(
-            "the new cluster has {} of {old} members: add the others with `etcdtool member add`, or restore again with all {old} in --members",
-            members.len()
+    let count = members.len();
+    if count < old {
+        notes.push(message!(
+            "the new cluster has {count} of {old} members: add the others with `{}`, or restore again with all {old} in --members",
+            Suggestion::on_cluster("member add")
         ));
     }
     if backup.has_alarms {
-        notes.push(
-            "the backup has an alarm, which can forbid writes: see `etcdtool alarm list`"
-                .to_owned(),
-        );
+        notes.push(message!(
+            "the backup has an alarm, which can forbid writes: see `{}`",
+            Suggestion::on_cluster("alarm list")
+        ));
     }
     let mut urls = members.iter().flat_map(|member| &member.peer_urls);
     if urls.any(|url| url.starts_with("https:")) {
         notes.push(
-            "add the TLS flags of the old members to the commands, such as --peer-cert-file"
-                .to_owned(),
+            "add the TLS flags of the old members to the commands, such as --peer-cert-file".into(),
         );
     }
     if is_root() && restored.iter().any(|it| it.restore.is_none()) {
         notes.push(
             "the files belong to root: if etcd runs as another user, change that with chown -R"
-                .to_owned(),
+                .into(),
         );
     }
     notes

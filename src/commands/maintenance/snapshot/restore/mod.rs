@@ -22,7 +22,7 @@ use crate::backups::catalog::{BackupName, Location};
 use crate::backups::snapshot::Snapshot;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::files::shown_name;
-use crate::base::{Outcome, Reporter, shell_word};
+use crate::base::{Outcome, Reporter, Suggestion, message};
 use crate::cluster::new_members;
 use crate::keys::data_dir::LogCheck;
 use crate::output::Printer;
@@ -125,9 +125,10 @@ pub(super) async fn run(
         if error.kind() != Kind::Usage || !has_backups(address, cx) {
             return error;
         }
-        let location = address.to_string();
-        let location = shell_word(&location);
-        error.hint(format!("this location has backups: `etcdtool backup restore {location}` takes the newest good one"))
+        error.hint(message!(
+            "this location has backups: `{}` takes the newest good one",
+            Suggestion::local("backup restore").arg(address)
+        ))
     })
 }
 
@@ -218,7 +219,10 @@ pub(in crate::commands) async fn restore(
     restored.sort_by(|a, b| a.member.name.cmp(&b.member.name));
     let is_file = built_by.is_none() && !source.address().is_object();
     let restored = SnapshotRestoreOutput {
-        notes: notes(is_file, &backup, bump, &cluster, &restored),
+        notes: notes(is_file, &backup, bump, &cluster, &restored)
+            .iter()
+            .map(|note| note.render(cx.connection_flags()))
+            .collect(),
         revision,
         keys: backup.summary.latest.len(),
         cluster_id: cluster.id(),

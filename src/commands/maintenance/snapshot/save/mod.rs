@@ -13,11 +13,11 @@ use self::output::SnapshotSaveOutput;
 use crate::backups::Address;
 use crate::backups::save::{self, Check, Destination, Encoded, Fetched, Spool};
 use crate::backups::store::Bucket;
-use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files::{Encoding, Form, Target, is_stdout};
 use crate::base::golang::humanize;
 use crate::base::process::Signals;
+use crate::base::{Outcome, Suggestion, message};
 use crate::client::{self, Connection, Deadline, Endpoint};
 use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::output::Printer;
@@ -76,8 +76,12 @@ pub(crate) async fn run_save(
 
 fn check_object_name(url: &str, encoding: &Encoding) -> Result<()> {
     if url.ends_with('/') {
-        return Err(Error::usage(format!("{url} is not the name of an object"))
-            .hint("add a name; `etcdtool backup create` chooses one"));
+        return Err(
+            Error::usage(format!("{url} is not the name of an object")).hint(message!(
+                "add a name; `{}` chooses one",
+                Suggestion::on_cluster("backup create")
+            )),
+        );
     }
     if has_wrong_suffix(url, encoding) {
         let message = "the name ends with .age, but the snapshot would not be encrypted";

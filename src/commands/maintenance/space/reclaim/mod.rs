@@ -9,9 +9,9 @@ use tokio::time::sleep;
 
 use super::output::{ReclaimedMember, SpaceReclaimOutput};
 use super::read_keys;
-use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::process::Signals;
+use crate::base::{Outcome, Suggestion, message};
 use crate::client::request::CompactRequest;
 use crate::client::{self, Connection, Endpoint};
 use crate::cluster::defragmentation::{Target, Targets};
@@ -263,8 +263,11 @@ async fn disarm(connection: &Connection) -> Result<Vec<String>> {
 fn still_full(members: &[String], has_voter: bool) -> Error {
     let message = format!("the databases are still full: {}", members.join(", "));
     Error::new(Kind::Unhealthy, message).hint(if has_voter {
-        "delete keys and run the command again, or raise --quota-backend-bytes; `etcdtool space --keys` shows the largest prefixes"
+        message!(
+            "delete keys and run the command again, or raise --quota-backend-bytes; `{}` shows the largest prefixes",
+            Suggestion::on_cluster("space --keys")
+        )
     } else {
-        "a learner can't be defragmented: run the command again after 'member promote' or 'member remove'"
+        "a learner can't be defragmented: run the command again after 'member promote' or 'member remove'".into()
     })
 }

@@ -85,6 +85,7 @@ fn drawn(width: u16, height: u16, state: &State, has_colors: bool) -> (Vec<Strin
             draw(
                 frame,
                 "context prod",
+                &ConnectionFlags::default(),
                 &load(),
                 &History::default(),
                 state,

@@ -1,0 +1,184 @@
+//! Commands of this program that a hint, a warning or a finding suggests.
+//!
+//! A [`Suggestion`] is plain data: the arguments of a command, and which connection flags it needs. The flags are added
+//! when it is printed, so that it reaches the same cluster as the command that printed it.
+//!
+//! ```text
+//! Suggestion::on_cluster("user add").arg(name).words("--no-password")   // gets --endpoints, --context, --cacert, ...
+//! Suggestion::on_cluster("user list").as_other_user()                   // the same, without the refused credentials
+//! Suggestion::on_config("config delete").arg(name)                      // gets only --config
+//! Suggestion::local("help restore")                                     // gets no flags
+//! ```
+//!
+//! [`message!`](crate::base::message) puts suggestions into a sentence, and returns a [`Message`](crate::base::Message):
+//!
+//! ```text
+//! let reclaim = Suggestion::on_cluster("space reclaim");
+//! let warning = message!("{endpoint} uses {used}% of its quota: `{}` frees space", reclaim);
+//!
+//! plan.warnings.push(warning);             // a rule returns it as data
+//! reporter.warn(&warning);                 // also `warn_always`, `status`, `problem` and `line`
+//! error.hint(warning);
+//! warning.render(cx.connection_flags());   // a String, for a field of an output
+//! reclaim.render(cx.connection_flags());   // the command line alone
+//! warning.without_flags();                 // for unit tests
+//! ```
+//!
+//! Neither type implements `Display`, because `format!` would lose the flags.
+
+use std::fmt::Display;
+
+use super::printable::{shell_bytes, shell_word};
+
+/// A command of this program, without the program name and the connection flags.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Suggestion {
+    arguments: Vec<Vec<u8>>,
+    /// The roles of the connection flags that the command gets.
+    roles: Vec<FlagRole>,
+}
+
+/// The purpose of a connection flag, which decides whether a suggestion gets it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FlagRole {
+    /// Names the config file.
+    Config,
+    /// Names the endpoints.
+    Endpoints,
+    /// Selects or reaches the cluster in another way.
+    Cluster,
+    /// Identifies the user.
+    Credentials,
+}
+
+/// The connection flags of the running command. They contain no secret.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ConnectionFlags(Vec<(FlagRole, String)>);
+
+impl ConnectionFlags {
+    pub fn push(&mut self, role: FlagRole, name: &str, value: &str) {
+        self.0
+            .push((role, format!("--{name} {}", shell_word(value))));
+    }
+
+    /// Adds a switch, whose value must follow an equals sign.
+    pub fn push_switch(&mut self, role: FlagRole, name: &str, value: &str) {
+        self.0
+            .push((role, format!("--{name}={}", shell_word(value))));
+    }
+}
+
+impl Suggestion {
+    /// A command for the cluster of the running command. `words` are separated by spaces.
+    pub fn on_cluster(words: &'static str) -> Self {
+        use FlagRole::{Cluster, Config, Credentials, Endpoints};
+        Self::new(words, &[Config, Endpoints, Cluster, Credentials])
+    }
+
+    /// A `config` command, which needs only the same config file.
+    pub fn on_config(words: &'static str) -> Self {
+        Self::new(words, &[FlagRole::Config])
+    }
+
+    /// A command that needs no cluster, or that names another cluster in its arguments.
+    pub fn local(words: &'static str) -> Self {
+        Self::new(words, &[])
+    }
+
+    fn new(words: &'static str, roles: &[FlagRole]) -> Self {
+        let (arguments, roles) = (Vec::new(), roles.to_vec());
+        Self { arguments, roles }.words(words)
+    }
+
+    /// Appends fixed arguments, which are separated by spaces.
+    #[must_use]
+    pub fn words(self, words: &'static str) -> Self {
+        words.split_whitespace().fold(self, Self::bytes)
+    }
+
+    /// Appends one argument, such as a name, a path or a number. It must not be quoted.
+    #[must_use]
+    pub fn arg(self, value: impl Display) -> Self {
+        self.bytes(value.to_string())
+    }
+
+    /// Appends one argument that may not be text, such as a key.
+    #[must_use]
+    pub fn bytes(mut self, value: impl AsRef<[u8]>) -> Self {
+        self.arguments.push(value.as_ref().to_vec());
+        self
+    }
+
+    /// Leaves out the credentials of the running command: they were refused, and this command needs others.
+    #[must_use]
+    pub fn as_other_user(self) -> Self {
+        self.without(FlagRole::Credentials)
+    }
+
+    /// Leaves out `--endpoints`, for a command whose arguments name the members.
+    #[must_use]
+    pub fn without_endpoints(self) -> Self {
+        self.without(FlagRole::Endpoints)
+    }
+
+    fn without(mut self, role: FlagRole) -> Self {
+        self.roles.retain(|own| *own != role);
+        self
+    }
+
+    /// The command line for a shell: the program, the flags that the command needs, and the quoted arguments.
+    pub fn render(&self, flags: &ConnectionFlags) -> String {
+        let needed = flags.0.iter().filter(|(role, _)| self.roles.contains(role));
+        let mut words = vec!["etcdtool".to_owned()];
+        words.extend(needed.map(|(_, flag)| flag.clone()));
+        words.push(self.quoted_arguments());
+        words.join(" ")
+    }
+
+    /// The arguments for a shell, without the program and the flags.
+    pub fn quoted_arguments(&self) -> String {
+        let words = self.arguments.iter().map(|argument| shell_bytes(argument));
+        Vec::from_iter(words).join(" ")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn flags() -> ConnectionFlags {
+        let mut flags = ConnectionFlags::default();
+        flags.push(FlagRole::Config, "config", "c.toml");
+        flags.push(FlagRole::Endpoints, "endpoints", "a:1");
+        flags.push(FlagRole::Credentials, "cert", "ann.crt");
+        flags.push_switch(FlagRole::Cluster, "insecure-transport", "false");
+        flags
+    }
+
+    #[test]
+    fn each_command_gets_the_flags_that_it_needs() {
+        let defrag = || Suggestion::on_cluster("defrag");
+        #[rustfmt::skip]
+        let cases = [
+            (defrag(), "--config c.toml --endpoints a:1 --cert ann.crt --insecure-transport=false defrag"),
+            (defrag().as_other_user(), "--config c.toml --endpoints a:1 --insecure-transport=false defrag"),
+            (defrag().without_endpoints(), "--config c.toml --cert ann.crt --insecure-transport=false defrag"),
+            (Suggestion::on_config("config view"), "--config c.toml config view"),
+            (Suggestion::local("help restore"), "help restore"),
+        ];
+        for (suggestion, expected) in cases {
+            assert_eq!(suggestion.render(&flags()), format!("etcdtool {expected}"));
+        }
+    }
+
+    #[cfg(unix)]
+    #[test]
+    fn each_argument_stays_one_word() {
+        let del = Suggestion::local("del").arg("a b; c").arg("").arg(7);
+        let del = del.bytes(b"\xff\n").words("--prefix --all");
+        assert_eq!(
+            del.render(&flags()),
+            r"etcdtool del 'a b; c' '' 7 $'\xff\n' --prefix --all"
+        );
+    }
+}

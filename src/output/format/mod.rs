@@ -11,6 +11,7 @@ mod reader;
 mod report;
 mod sink;
 mod table;
+mod tone;
 mod yaml;
 
 pub use json::Lines;
@@ -22,4 +23,5 @@ pub use reader::reader_gone;
 pub use report::{Style, report, requested_color, wants_structure};
 pub(crate) use sink::Sink;
 pub(crate) use table::table;
-pub use table::{Cell, Table, Tone};
+pub use table::{Cell, Table};
+pub use tone::Tone;

@@ -96,9 +96,9 @@ impl<'a> Text<'a> {
         if !self.color || tone == Tone::Plain {
             return write(self);
         }
-        self.out.set_tone(tone)?;
+        self.out.start_tone(tone)?;
         write(self)?;
-        self.out.set_tone(Tone::Plain)
+        self.out.end_tone(tone)
     }
 
     /// How a sentence names a member: by name on a terminal, if it has one, and else by `id`, which scripts read.

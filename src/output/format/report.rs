@@ -1,7 +1,6 @@
 //! Reports an error on stderr, as text or as a JSON object.
 
-use colored::{ColoredString, Colorize};
-
+use super::Tone;
 use crate::base::env::{self, Environment, Variable};
 use crate::base::error::Error;
 use crate::base::exit;
@@ -97,21 +96,22 @@ pub fn report(error: &Error, style: Style, reporter: &Reporter) {
 
 /// Control characters other than line breaks are escaped, since errors may contain untrusted text.
 fn text(error: &Error, color: bool, reporter: &Reporter) -> String {
-    colored::control::set_override(color);
-    let entry = |indent: &str, label: ColoredString, text: &str| {
-        let line = format!("{indent}{} {}\n", &*label, printable_lines(text));
+    let entry = |indent: &str, label: &str, tone: Tone, text: &str| {
+        let line = format!("{indent}{label} {}\n", printable_lines(text));
         // The codes of colours take no room, so they are added last.
         let lines = reporter.wrapped(&without_url_secrets(&line));
-        lines.replacen(&*label, &format!("{label}"), 1)
+        let tone = if color { tone } else { Tone::Plain };
+        lines.replacen(label, &tone.paint(label), 1)
     };
-    let mut text = entry("", "error:".red().bold(), error.message());
+    let mut text = entry("", "error:", Tone::Error, error.message());
     for cause in error.causes() {
-        text += &entry("  ", "cause:".bold(), &cause.to_string());
+        text += &entry("  ", "cause:", Tone::Heading, &cause.to_string());
     }
     if let Some(advice) = error.hint_message() {
         text += &entry(
             "  ",
-            "hint:".bold(),
+            "hint:",
+            Tone::Heading,
             &advice.render(reporter.connection_flags()),
         );
     }

@@ -35,9 +35,14 @@ impl Sink {
         self.out.buffer()
     }
 
-    /// Sets the colour of the following text; `Plain` ends it.
-    pub(super) fn set_tone(&mut self, tone: Tone) -> io::Result<()> {
-        self.out.write_all(tone.code().as_bytes())
+    pub(super) fn start_tone(&mut self, tone: Tone) -> io::Result<()> {
+        let (start, _) = tone.escapes();
+        self.out.write_all(start.as_bytes())
+    }
+
+    pub(super) fn end_tone(&mut self, tone: Tone) -> io::Result<()> {
+        let (_, end) = tone.escapes();
+        self.out.write_all(end.as_bytes())
     }
 
     /// Writes lines of a table, which may be coloured. Their cells are escaped already.
@@ -74,7 +79,7 @@ mod tests {
     fn only_our_colours_reach_a_terminal() {
         let mut out = Sink::new(Box::new(io::sink()), true);
         let name = "\x1b[2J\u{202e}\u{9b}é\n".as_bytes();
-        out.set_tone(Tone::Bad).unwrap();
+        out.start_tone(Tone::Bad).unwrap();
         out.write_all(name).unwrap();
         let shown = "\x1b[31m\\x1b[2J\\u202e\\u009bé\n";
         assert_eq!(out.buffer(), shown.as_bytes());

@@ -4,35 +4,9 @@ use std::borrow::Cow;
 
 use unicode_width::UnicodeWidthStr;
 
+use super::Tone;
 use crate::base::printable_lines;
 use crate::output::{human_duration, with_human_durations};
-
-/// The meaning of a cell, which decides its colour.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tone {
-    Plain,
-    Good,
-    Bad,
-    /// The name of a field in a document.
-    Name,
-    /// A string in a document.
-    Quoted,
-    /// The names of columns.
-    Heading,
-}
-
-impl Tone {
-    /// The escape sequence that sets the colour of the following text; that of `Plain` ends it.
-    pub(super) fn code(self) -> &'static str {
-        match self {
-            Self::Plain => "\x1b[0m",
-            Self::Good | Self::Quoted => "\x1b[32m",
-            Self::Bad => "\x1b[31m",
-            Self::Name => "\x1b[1;34m",
-            Self::Heading => "\x1b[1m",
-        }
-    }
-}
 
 /// One cell. Control characters in its text are escaped, except line breaks.
 #[derive(Clone, Debug)]
@@ -107,7 +81,7 @@ impl Cell {
         }
         let lines = self.text.split('\n').map(|line| match line {
             "" => String::new(),
-            _ => format!("{}{line}{}", self.tone.code(), Tone::Plain.code()),
+            _ => self.tone.paint(line),
         });
         lines.collect::<Vec<_>>().join("\n").into()
     }

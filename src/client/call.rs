@@ -95,7 +95,11 @@ impl Connection {
         }
         let send = self.first_answer(rpc, head, Content::Whole(body.clone()));
         match self.adapt_to_kine(rpc, &body, Box::pin(send)).await {
-            Err(error) if self.is_native() => Err(self.explain_denial(error, &body).await),
+            Err(error) if self.is_native() => {
+                let mut error = self.explain_denial(error, &body).await;
+                error.own_flags.clone_from(&self.shared.settings.own_flags);
+                Err(error)
+            }
             answer => answer,
         }
     }

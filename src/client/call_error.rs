@@ -1,6 +1,7 @@
 //! Why a call failed, for the connection layer; `classify.rs` turns it into the user's error.
 
 use std::fmt;
+use std::sync::Arc;
 use std::time::Duration;
 
 use tonic::{Code, Status};
@@ -14,7 +15,7 @@ use super::member_state::MemberState;
 use super::refusals;
 use super::rpc::{self, Rpc};
 use crate::base::error::{Error, ServerError};
-use crate::base::{no_response_within, printable};
+use crate::base::{ConnectionFlags, no_response_within, printable};
 
 /// tonic's message for a response beyond the size limit.
 pub(super) const TOO_LARGE: &str = "decoded message length too large";
@@ -52,6 +53,8 @@ pub struct CallError {
     /// As the user wrote it; `None` if no endpoint was reached.
     pub endpoint: Option<String>,
     pub failure: Failure,
+    /// The flags for the commands in the hint, if the call went to a second cluster.
+    pub own_flags: Option<Arc<ConnectionFlags>>,
 }
 
 impl CallError {
@@ -61,6 +64,7 @@ impl CallError {
             rpc,
             endpoint: None,
             failure,
+            own_flags: None,
         }
     }
 

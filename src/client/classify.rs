@@ -47,80 +47,85 @@ impl From<CallError> for Error {
             rpc,
             endpoint,
             failure,
+            own_flags,
         } = error;
         let failed = format!("{} failed", rpc.doing);
-        match failure {
-            Failure::Settings(error) => error,
-            // etcdctl logs in when it creates its client.
-            Failure::LogIn(error) if !matches!(error.failure, Failure::Settings(_)) => {
-                Self::from(*error).etcdctl_code(exit::etcdctl::BAD_CONNECTION)
-            }
-            Failure::LogIn(error) => Self::from(*error),
-            Failure::Dial(failures) => {
-                let mut hints = failures.iter().filter_map(|failure| failure.hint.clone());
-                let error = Self::new(Kind::Unreachable, "no endpoint could be reached")
-                    .etcdctl_message(OUT_OF_TIME)
-                    .hint(hints.next().unwrap_or_else(|| UNREACHABLE.to_owned()));
-                let is_accepted = failures.iter().any(|failure| failure.is_accepted);
-                let error = if is_accepted {
+        let error =
+            match failure {
+                Failure::Settings(error) => error,
+                // etcdctl logs in when it creates its client.
+                Failure::LogIn(error) if !matches!(error.failure, Failure::Settings(_)) => {
+                    Self::from(*error).etcdctl_code(exit::etcdctl::BAD_CONNECTION)
+                }
+                Failure::LogIn(error) => Self::from(*error),
+                Failure::Dial(failures) => {
+                    let mut hints = failures.iter().filter_map(|failure| failure.hint.clone());
+                    let error = Self::new(Kind::Unreachable, "no endpoint could be reached")
+                        .etcdctl_message(OUT_OF_TIME)
+                        .hint(hints.next().unwrap_or_else(|| UNREACHABLE.to_owned()));
+                    let is_accepted = failures.iter().any(|failure| failure.is_accepted);
+                    let error = if is_accepted {
+                        error
+                    } else {
+                        error.unconnected()
+                    };
+                    failures.into_iter().fold(error, |error, failure| {
+                        error.cause(failure.stage, Some(failure.endpoint), failure.message)
+                    })
+                }
+                Failure::Deadline {
+                    sent,
+                    allowed,
+                    state,
+                } => {
+                    let reason = no_response_within(allowed);
+                    let (hint, stage, reason) = match state {
+                        None => (show_state_hint(), Stage::Timeout, reason),
+                        Some(state) => {
+                            let reason = format!("{reason}: {}", state.description());
+                            (state.hint(), state.stage(), reason)
+                        }
+                    };
+                    unanswered(rpc.access_if(sent), failed, hint)
+                        .etcdctl_message(OUT_OF_TIME)
+                        .cause(stage, endpoint, reason)
+                }
+                Failure::Denied(denied) => Error::new(Kind::Refused, failed)
+                    .with_server_error(refusals::identify(denied.status.message()))
+                    .etcdctl_message(go_message(rpc, &denied.status))
+                    .cause(Stage::Authentication, endpoint, denied.reason())
+                    .hint(denied.hint()),
+                Failure::Unreadable(message) => unreadable(rpc.access, failed, endpoint, &message),
+                Failure::Lost { sent, message } => unanswered(rpc.access_if(sent), failed, LOST)
+                    .cause(Stage::Transport, endpoint, message),
+                Failure::WrongCluster(wrong) => {
+                    let hint = "use --endpoints of one cluster only";
+                    let error = unanswered(rpc.access, failed, hint);
+                    error.cause(Stage::Connect, endpoint, wrong.to_string())
+                }
+                Failure::WrongMember(wrong) => {
+                    let error = unanswered(rpc.access, failed, WrongMember::HINT);
+                    error.cause(Stage::Connect, endpoint, wrong.reason())
+                }
+                Failure::Http(status) => {
+                    let error = match rpc.access {
+                        _ if status.is_failure() => unanswered(rpc.access, failed, status.hint()),
+                        Access::Read => Error::failed(failed).hint(status.hint()),
+                        Access::Write => Error::failed(format!("{failed}: it was not applied"))
+                            .hint(status.hint()),
+                    };
                     error
-                } else {
-                    error.unconnected()
-                };
-                failures.into_iter().fold(error, |error, failure| {
-                    error.cause(failure.stage, Some(failure.endpoint), failure.message)
-                })
+                        .with_server_error(status.is_too_large().then_some(ServerError::TooLarge))
+                        .cause(Stage::Transport, endpoint, status.to_string())
+                }
+                Failure::Status(status) => refused(rpc, failed, endpoint, &status),
+            };
+        match (own_flags, error.hint_message()) {
+            (Some(flags), Some(hint)) => {
+                let hint = hint.render(&flags);
+                error.hint(hint)
             }
-            Failure::Deadline {
-                sent,
-                allowed,
-                state,
-            } => {
-                let reason = no_response_within(allowed);
-                let (hint, stage, reason) = match state {
-                    None => (show_state_hint(), Stage::Timeout, reason),
-                    Some(state) => {
-                        let reason = format!("{reason}: {}", state.description());
-                        (state.hint(), state.stage(), reason)
-                    }
-                };
-                unanswered(rpc.access_if(sent), failed, hint)
-                    .etcdctl_message(OUT_OF_TIME)
-                    .cause(stage, endpoint, reason)
-            }
-            Failure::Denied(denied) => Error::new(Kind::Refused, failed)
-                .with_server_error(refusals::identify(denied.status.message()))
-                .etcdctl_message(go_message(rpc, &denied.status))
-                .cause(Stage::Authentication, endpoint, denied.reason())
-                .hint(denied.hint()),
-            Failure::Unreadable(message) => unreadable(rpc.access, failed, endpoint, &message),
-            Failure::Lost { sent, message } => unanswered(rpc.access_if(sent), failed, LOST).cause(
-                Stage::Transport,
-                endpoint,
-                message,
-            ),
-            Failure::WrongCluster(wrong) => {
-                let hint = "use --endpoints of one cluster only";
-                let error = unanswered(rpc.access, failed, hint);
-                error.cause(Stage::Connect, endpoint, wrong.to_string())
-            }
-            Failure::WrongMember(wrong) => {
-                let error = unanswered(rpc.access, failed, WrongMember::HINT);
-                error.cause(Stage::Connect, endpoint, wrong.reason())
-            }
-            Failure::Http(status) => {
-                let error = match rpc.access {
-                    _ if status.is_failure() => unanswered(rpc.access, failed, status.hint()),
-                    Access::Read => Error::failed(failed).hint(status.hint()),
-                    Access::Write => {
-                        Error::failed(format!("{failed}: it was not applied")).hint(status.hint())
-                    }
-                };
-                error
-                    .with_server_error(status.is_too_large().then_some(ServerError::TooLarge))
-                    .cause(Stage::Transport, endpoint, status.to_string())
-            }
-            Failure::Status(status) => refused(rpc, failed, endpoint, &status),
+            _ => error,
         }
     }
 }

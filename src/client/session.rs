@@ -208,6 +208,7 @@ impl Session {
             rpc,
             endpoint: Some(self.endpoint.clone()),
             failure,
+            own_flags: None,
         }
     }
 

@@ -8,8 +8,8 @@ use super::{
     Deadline, Discovery, Endpoint, EndpointMap, PasswordCommand, ProtectedContexts, Proxy, Secret,
     Tls,
 };
-use crate::base::Reporter;
 use crate::base::error::Result;
+use crate::base::{ConnectionFlags, Reporter};
 
 #[derive(Clone, Debug)]
 pub struct ConnectionSettings {
@@ -40,6 +40,8 @@ pub struct ConnectionSettings {
     pub is_native: bool,
     /// Whether the names of its TLS flags begin with `--dest-`.
     pub is_destination: bool,
+    /// For a second cluster: the flags that reach it. Those of the running command would send a suggestion to the first one.
+    pub own_flags: Option<Arc<ConnectionFlags>>,
     /// Whether the first connection is tried again until its time is up, since the server may be starting.
     pub redials: bool,
 }

@@ -82,6 +82,7 @@ pub(super) fn connection(
         token_cache: token_cache(values, environment)?,
         tls: Tls::new(tls),
         is_destination: false,
+        own_flags: None,
         endpoint_map: endpoint_map
             .and_then(std::result::Result::ok)
             .unwrap_or_default(),

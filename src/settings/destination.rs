@@ -1,10 +1,13 @@
 //! The settings of a second cluster: its own address, certificates and user, and everything else as for the first.
 
+use std::sync::Arc;
+
 use secrecy::{ExposeSecret, SecretString};
 
 use super::Settings;
 use super::config::ConfigFile;
 use super::options::{DestinationOptions, GlobalOptions};
+use crate::base::ConnectionFlags;
 use crate::base::env::{DEST_PASSWORD, DEST_USER, Environment};
 use crate::base::error::Result;
 use crate::client::ConnectionSettings;
@@ -24,6 +27,7 @@ impl Settings {
         let confirmed = self.confirmed.as_ref();
         Ok(ConnectionSettings {
             protected: self.contexts.protected(confirmed),
+            own_flags: Some(own_flags(&options, &settings)),
             endpoints: settings.endpoints,
             tls: settings.tls,
             identity: settings.identity,
@@ -57,7 +61,12 @@ impl Settings {
         let environment = environment.clone().without_cluster();
         let settings = Self::resolve(&options, &environment, self.mode)?;
         settings.check_password()?;
+        // A suggested command finds the same file without the flag.
+        if self.given.settings.get("config").is_none() {
+            options.settings.remove("config");
+        }
         Ok(ConnectionSettings {
+            own_flags: Some(own_flags(&options, &settings.connection)),
             command_timeout: self.connection.command_timeout,
             ..settings.connection
         })
@@ -71,6 +80,14 @@ impl Settings {
         options.settings.remove("discovery-srv");
         Self::resolve(&options, environment, self.mode)
     }
+}
+
+fn own_flags(options: &GlobalOptions, settings: &ConnectionSettings) -> Arc<ConnectionFlags> {
+    Arc::new(
+        options
+            .settings
+            .connection_flags(settings.identity.is_some()),
+    )
 }
 
 /// The flags of the destination as those of a first cluster.

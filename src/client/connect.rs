@@ -10,19 +10,19 @@ use futures_util::stream::FuturesUnordered;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::time::{Instant, sleep};
 
-use super::attempts::Endpoints;
-use super::call_error::{CallError, Failure};
+use super::call::attempts::Endpoints;
+use super::call::call_error::{CallError, Failure};
+use super::call::retry::{self, Retry};
 use super::connection::Connection;
+use super::dial::dialer::Dialer;
+use super::dial::trace::Trace;
 use super::dial_error::{DialError, MAX_CLOSED};
-use super::dialer::Dialer;
 use super::endpoint::Endpoint;
 use super::login::Token;
-use super::login_calls::authenticate;
+use super::login::login_calls::authenticate;
 use super::open_session::OpenSession;
-use super::retry::{self, Retry};
 use super::rpc::{self, Access, Rpc};
 use super::session::Session;
-use super::trace::Trace;
 use crate::base::error::{Error, Result, ServerError, Stage};
 use crate::base::no_response_within;
 

@@ -9,7 +9,7 @@ use tokio::sync::{Mutex, OnceCell};
 use tokio::time::Instant;
 use tower::util::BoxCloneSyncService;
 
-use super::attempts::Endpoints;
+use super::call::attempts::Endpoints;
 use super::cluster_id::ExpectedCluster;
 use super::deadline::Deadline;
 use super::endpoint::Endpoint;

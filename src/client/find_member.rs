@@ -3,10 +3,10 @@
 use etcd_client::proto::PbMemberListResponse;
 use tokio::time::Instant;
 
-use super::call_error::{CallError, Failure};
+use super::call::call_error::{CallError, Failure};
 use super::connection::Connection;
+use super::dial::dialer::Dialer;
 use super::dial_error::DialError;
-use super::dialer::Dialer;
 use super::endpoint::Endpoint;
 use super::login::Token;
 use super::member_id::{WrongMember, search};

@@ -5,7 +5,7 @@ use http_body_util::Empty;
 use hyper::client::conn::http1::{self, SendRequest};
 use hyper_util::rt::TokioIo;
 
-use super::stream::Stream;
+use super::dial::stream::Stream;
 
 /// Starts a connection for requests without a body. It ends with the sender and the last response.
 pub async fn connect(stream: Box<dyn Stream>) -> hyper::Result<SendRequest<Empty<Bytes>>> {

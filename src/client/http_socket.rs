@@ -6,10 +6,11 @@ use std::time::Duration;
 use http::Uri;
 use tokio_rustls::TlsConnector;
 
+use super::dial::socket;
+use super::dial::trace::Trace;
 use super::dial_error::root_cause;
 use super::silence::SilenceLimit;
-use super::trace::Trace;
-use super::{Deadline, Endpoint, Proxy, Stream, Tls, socket, tls};
+use super::{Deadline, Endpoint, Proxy, Stream, Tls, tls};
 use crate::base::error::{Error, Stage};
 
 #[derive(Debug)]

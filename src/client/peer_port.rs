@@ -3,10 +3,11 @@
 
 use tokio_rustls::rustls::pki_types::ServerName;
 
-use super::dialer::uses_tls;
-use super::stream::Stream;
-use super::trace::Trace;
-use super::{Certificate, Connection, socket, tls};
+use super::dial::dialer::uses_tls;
+use super::dial::socket;
+use super::dial::stream::Stream;
+use super::dial::trace::Trace;
+use super::{Certificate, Connection, tls};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::no_response_within;
 

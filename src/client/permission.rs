@@ -5,7 +5,7 @@ use etcd_client::proto::{PbAuthUserGetResponse, PbTxnOpRequest, PbTxnRequest, Pb
 use prost::Message;
 use prost::encoding::{WireType, encode_key, encode_varint};
 
-use super::call_error::{CallError, Failure};
+use super::call::call_error::{CallError, Failure};
 use super::connection::Connection;
 use super::deadline::Deadline;
 use super::denied::{Account, Denied, DeniedUser};

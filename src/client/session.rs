@@ -19,7 +19,7 @@ use tonic::Status;
 use tonic::body::Body as TonicBody;
 use tower::Service;
 
-use super::call_error::{CallError, Failure};
+use super::call::call_error::{CallError, Failure};
 use super::cluster_id::ExpectedCluster;
 use super::deadline::Deadline;
 use super::dial_error::root_cause;

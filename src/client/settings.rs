@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::token_cache::TokenCache;
+use super::login::token_cache::TokenCache;
 use super::{
     Deadline, Discovery, Endpoint, EndpointMap, PasswordCommand, ProtectedContexts, Proxy, Secret,
     Tls,

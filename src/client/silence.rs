@@ -8,7 +8,7 @@ use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::{Instant, Sleep, sleep};
 
-use super::stream::Stream;
+use super::dial::stream::Stream;
 use crate::base::no_response_within;
 
 /// A stream that fails once neither a read nor a write has succeeded for a time.

@@ -16,7 +16,7 @@ use http_body_util::StreamBody;
 use prost::Message;
 use tonic::body::Body;
 
-use super::call_error::{CallError, Failure};
+use super::call::call_error::{CallError, Failure};
 use super::connection::Connection;
 use super::raw::MemberListRequest;
 use super::rpc::{self, Rpc};

@@ -7,7 +7,7 @@ use prost::Message;
 
 use super::Result;
 use crate::base::error::{Error, Kind};
-use crate::client::call_error::{CallError, Failure};
+use crate::client::call::call_error::{CallError, Failure};
 use crate::client::connection::Connection;
 use crate::client::request::KeyRange;
 use crate::client::rpc;

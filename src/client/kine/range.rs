@@ -13,7 +13,7 @@ use prost::Message;
 
 use super::Result;
 use crate::base::error::{Error, ServerError, Stage};
-use crate::client::call_error::{CallError, Failure};
+use crate::client::call::call_error::{CallError, Failure};
 use crate::client::connection::Connection;
 use crate::client::request::{KeyRange, RangeRequest};
 use crate::client::rpc;

@@ -38,7 +38,7 @@ pub(super) use splitter::MAX_FRAGMENT;
 pub use txn::{Batch, BatchAnswer, NESTED_OPERATIONS, OPERATIONS, Write};
 pub use watch::{DELETE, Event, PUT, WatchResponse, WatchStream};
 
-use super::call_error::{CallError, Failure};
+use super::call::call_error::{CallError, Failure};
 use super::connection::Connection;
 use super::deadline::Deadline;
 use super::rpc::{self, Rpc};

@@ -10,7 +10,7 @@ use etcd_client::{CompareOp, PutOptions, Txn, TxnOp};
 use prost::Message;
 
 use crate::base::error::Error;
-use crate::client::call_error::CallError;
+use crate::client::call::call_error::CallError;
 use crate::client::connection::Connection;
 use crate::client::request::{Compare, GetRequest, KeyRange};
 use crate::client::rpc;

@@ -11,7 +11,7 @@ use tonic::{Status, Streaming};
 
 use super::key_value::KeyValue;
 use super::splitter::Splitter;
-use crate::client::call_error::CallError;
+use crate::client::call::call_error::CallError;
 use crate::client::connection::Connection;
 use crate::client::request::{EventKind, WatchRequest};
 use crate::client::rpc;

@@ -35,8 +35,8 @@ pub(super) use self::names::{is_substitute, server_name};
 use self::verify::Verifier;
 pub use self::verify::judge_certificate;
 use crate::base::error::{Error, Result, Stage};
-use crate::client::password_command::PasswordCommand;
-use crate::client::secret::Secret;
+use crate::client::login::password_command::PasswordCommand;
+use crate::client::login::secret::Secret;
 
 #[derive(Clone, Debug, Default)]
 pub struct TlsSettings {

@@ -4,7 +4,7 @@ use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::pki_types::ServerName;
 
 use super::{Certificate, Recorder, Tls, Verifier, client_config};
-use crate::client::stream::Stream;
+use crate::client::dial::stream::Stream;
 
 impl Tls {
     /// The server's certificate and its authorities; empty if it sends none. It sends them before it requests the client's.

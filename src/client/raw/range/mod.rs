@@ -20,7 +20,7 @@ pub use self::pair::Pair;
 pub use self::piece::Piece;
 use super::wire::Malformed;
 use crate::base::error::Error;
-use crate::client::call_error::{CallError, Failure, TOO_LARGE};
+use crate::client::call::call_error::{CallError, Failure, TOO_LARGE};
 use crate::client::connection::Connection;
 use crate::client::request::{GetRequest, RangeRequest};
 use crate::client::rpc;

@@ -37,12 +37,12 @@ impl Secret {
         latest.clone()
     }
 
-    pub(super) fn has_file(&self) -> bool {
+    pub(in crate::client) fn has_file(&self) -> bool {
         self.file.is_some()
     }
 
     /// Whether the file has another secret than at the start.
-    pub(super) fn is_renewed(&self) -> bool {
+    pub(in crate::client) fn is_renewed(&self) -> bool {
         self.read().expose_secret() != self.first.expose_secret()
     }
 }

@@ -6,11 +6,11 @@ use std::time::Duration;
 use simple_dns::Name;
 
 use super::dns::{self, Resolver};
-use super::endpoint::Endpoint;
 use crate::base::Reporter;
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::exit;
 use crate::base::no_response_within;
+use crate::client::endpoint::Endpoint;
 
 #[derive(Clone, Debug)]
 pub struct Discovery {

@@ -4,6 +4,11 @@
 //! of them, but a member that has not received it yet waits for it, possibly forever if it belongs to
 //! another cluster or is cut off. So a token from another connection is tried with a small read first.
 
+pub(super) mod login_calls;
+pub(super) mod password_command;
+pub(super) mod secret;
+pub mod token_cache;
+
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex as Lock, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -14,13 +19,13 @@ use tokio::sync::Mutex;
 use tokio::time::{Instant, sleep};
 use tonic::Code;
 
-use super::call_error::{CallError, Failure};
+use self::login_calls::{accepts_token, authenticate};
+use self::token_cache::{Purpose, TokenFile, Unusable};
+use super::call::call_error::{CallError, Failure};
+use super::call::retry::repeated;
 use super::deadline::Deadline;
 use super::endpoint::Endpoint;
-use super::login_calls::{accepts_token, authenticate};
-use super::retry::repeated;
 use super::session::Session;
-use super::token_cache::{Purpose, TokenFile, Unusable};
 use super::{ConnectionSettings, Identity, Secret};
 use crate::base::Reporter;
 

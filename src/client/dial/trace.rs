@@ -50,11 +50,11 @@ pub struct TlsSession {
     pub cipher: String,
     /// The protocol inside TLS, if the server chose one.
     pub alpn: Option<String>,
-    pub(super) chain: Vec<CertificateDer<'static>>,
+    pub(in crate::client) chain: Vec<CertificateDer<'static>>,
 }
 
 impl TlsSession {
-    pub(super) fn new(connection: &ClientConnection) -> Self {
+    pub(in crate::client) fn new(connection: &ClientConnection) -> Self {
         let version = match connection.protocol_version() {
             Some(ProtocolVersion::TLSv1_2) => "TLS 1.2".to_owned(),
             Some(ProtocolVersion::TLSv1_3) => "TLS 1.3".to_owned(),
@@ -73,31 +73,31 @@ impl TlsSession {
 }
 
 #[derive(Debug, Default)]
-pub(super) struct Trace {
+pub(in crate::client) struct Trace {
     steps: Vec<(Step, Duration)>,
     current: Option<(Step, Instant)>,
-    pub(super) addresses: Vec<SocketAddr>,
-    pub(super) address: Option<SocketAddr>,
-    pub(super) tls: Option<TlsSession>,
+    pub(in crate::client) addresses: Vec<SocketAddr>,
+    pub(in crate::client) address: Option<SocketAddr>,
+    pub(in crate::client) tls: Option<TlsSession>,
 }
 
 impl Trace {
-    pub(super) fn begin(&mut self, step: Step) {
+    pub(in crate::client) fn begin(&mut self, step: Step) {
         self.end();
         self.current = Some((step, Instant::now()));
     }
 
-    pub(super) fn end(&mut self) {
+    pub(in crate::client) fn end(&mut self) {
         if let Some((step, start)) = self.current.take() {
             self.steps.push((step, start.elapsed()));
         }
     }
 
-    pub(super) fn steps(&self) -> &[(Step, Duration)] {
+    pub(in crate::client) fn steps(&self) -> &[(Step, Duration)] {
         &self.steps
     }
 
-    pub(super) fn time_since(&self, first: Step) -> Duration {
+    pub(in crate::client) fn time_since(&self, first: Step) -> Duration {
         let steps = self.steps.iter().filter(|(step, _)| *step >= first);
         steps.map(|(_, time)| *time).sum()
     }

@@ -1,5 +1,11 @@
 //! Makes a call: gives `attempts.rs` the members, and sends the request to those that it chooses.
 
+pub(super) mod attempts;
+pub(super) mod call_error;
+pub(super) mod classify;
+pub(super) mod retry;
+pub(super) mod slow_call;
+
 use std::pin::Pin;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::task::Poll;
@@ -17,14 +23,13 @@ use tonic::Status;
 use tonic::body::Body;
 use tower::Service;
 
-use super::attempts::{Attempts, Endpoints, Members, Rules};
-use super::call_error::{CallError, Failure};
+use self::attempts::{Attempts, Endpoints, Members, Rules};
+use self::call_error::{CallError, Failure};
 use super::connection::Connection;
 use super::deadline::Deadline;
 use super::member_state::MemberState;
 use super::open_session::OpenSession;
 use super::protection::Protection;
-use super::retry;
 use super::rpc::{self, Access, Rpc};
 use super::session::{self, REQUIRE_LEADER};
 use crate::base::error::{Error, ServerError};

@@ -6,15 +6,15 @@ use prost::Message;
 use secrecy::SecretString;
 use tonic::Code;
 
-use super::call_error::{CallError, Failure};
-use super::deadline::Deadline;
-use super::request::RangeRequest;
-use super::rpc;
-use super::session::Session;
 use crate::base::error::ServerError;
+use crate::client::call::call_error::{CallError, Failure};
+use crate::client::deadline::Deadline;
+use crate::client::request::RangeRequest;
+use crate::client::rpc;
+use crate::client::session::Session;
 
 /// Whether the member accepts the token, whatever its user may do.
-pub(super) async fn accepts_token(
+pub(in crate::client) async fn accepts_token(
     session: &Session,
     token: Option<HeaderValue>,
     deadline: Deadline,
@@ -42,7 +42,7 @@ struct AuthenticateRequest {
 }
 
 /// A token for the user; `None` if authentication is off in this cluster.
-pub(super) async fn authenticate(
+pub(in crate::client) async fn authenticate(
     session: &Session,
     name: &str,
     password: &str,

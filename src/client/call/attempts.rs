@@ -14,10 +14,10 @@ use futures_util::stream::FuturesUnordered;
 use tokio::time::{Instant, sleep, sleep_until};
 
 use super::call_error::{CallError, Failure};
-use super::deadline::Deadline;
 use super::retry::{self, Retry};
-use super::rpc::Rpc;
 use crate::base::error::{Error, Kind, ServerError};
+use crate::client::deadline::Deadline;
+use crate::client::rpc::Rpc;
 
 /// Minimum time between two attempts at the same member.
 const PAUSE: Duration = Duration::from_millis(25);
@@ -26,10 +26,10 @@ const PAUSE: Duration = Duration::from_millis(25);
 /// applied. With little time, a fifth of it.
 const TIME_TO_ANSWER: Duration = Duration::from_millis(250);
 
-pub(super) type Endpoints = BTreeSet<String>;
+pub(in crate::client) type Endpoints = BTreeSet<String>;
 
 /// The members as a call sees them. The tests simulate them.
-pub(super) trait Members: Sync {
+pub(in crate::client) trait Members: Sync {
     type Session: Send;
     type Answer: Send;
 
@@ -50,18 +50,18 @@ pub(super) trait Members: Sync {
     fn silent(&self, endpoint: &str);
 }
 
-pub(super) struct Rules {
-    pub(super) rpc: Rpc,
+pub(in crate::client) struct Rules {
+    pub(in crate::client) rpc: Rpc,
     /// Time without any event before another member joins.
-    pub(super) interval: Duration,
+    pub(in crate::client) interval: Duration,
     /// Maximum number of further attempts.
-    pub(super) retries: Option<u32>,
+    pub(in crate::client) retries: Option<u32>,
     /// No attempt begins after it. A soft one begins again, once, when the request has waited for an election.
-    pub(super) deadline: Deadline,
+    pub(in crate::client) deadline: Deadline,
     /// Whether several members may have the request at the same time.
-    pub(super) is_parallel: bool,
+    pub(in crate::client) is_parallel: bool,
     /// Whether the call also waits while no member can be reached.
-    pub(super) waits_for_members: bool,
+    pub(in crate::client) waits_for_members: bool,
 }
 
 enum Event<M: Members> {
@@ -72,7 +72,7 @@ enum Event<M: Members> {
 /// An event, the endpoints of its attempt, and the start of the attempt.
 type Step<M> = (Event<M>, Endpoints, Instant);
 
-pub(super) struct Attempts<'a, M: Members> {
+pub(in crate::client) struct Attempts<'a, M: Members> {
     members: &'a M,
     rules: Rules,
     steps: FuturesUnordered<BoxFuture<'a, Step<M>>>,
@@ -84,7 +84,7 @@ pub(super) struct Attempts<'a, M: Members> {
 }
 
 impl<'a, M: Members> Attempts<'a, M> {
-    pub(super) fn new(members: &'a M, endpoints: Endpoints, rules: Rules) -> Self {
+    pub(in crate::client) fn new(members: &'a M, endpoints: Endpoints, rules: Rules) -> Self {
         let this = Self {
             members,
             rules,
@@ -98,7 +98,7 @@ impl<'a, M: Members> Attempts<'a, M> {
     }
 
     /// The first answer, or the most helpful error.
-    pub(super) async fn run(mut self) -> Result<M::Answer, CallError> {
+    pub(in crate::client) async fn run(mut self) -> Result<M::Answer, CallError> {
         let mut earlier: Option<CallError> = None;
         loop {
             while self.may_ask()

@@ -3,14 +3,14 @@
 use tonic::{Code, Status};
 
 use super::call_error::{CallError, Failure, TOO_LARGE, is_server_timeout, refuses_request};
-use super::denied::{Denied, DeniedUser};
-use super::member_id::WrongMember;
-use super::permission;
-use super::request::KeyRange;
-use super::rpc::{self, Access, Rpc};
-use super::{ConnectionSettings, refusals};
 use crate::base::error::{Error, Kind, ServerError, Stage};
 use crate::base::{Message, Suggestion, exit, message, no_response_within, printable};
+use crate::client::denied::{Denied, DeniedUser};
+use crate::client::member_id::WrongMember;
+use crate::client::permission;
+use crate::client::request::KeyRange;
+use crate::client::rpc::{self, Access, Rpc};
+use crate::client::{ConnectionSettings, refusals};
 
 /// etcdctl's message for every timeout.
 const OUT_OF_TIME: &str = "context deadline exceeded";

@@ -12,11 +12,11 @@ use hyper_util::client::proxy::matcher::{Intercept, Matcher};
 use hyper_util::rt::TokioIo;
 use tokio::net::TcpStream;
 
-use super::dial_error::DialError;
-use super::dial_error::root_cause;
-use super::http1;
 use super::stream::Stream;
 use crate::base::error::Stage;
+use crate::client::dial_error::DialError;
+use crate::client::dial_error::root_cause;
+use crate::client::http1;
 
 const DEFAULT_PORT: u16 = 80;
 
@@ -31,7 +31,7 @@ pub struct Proxy {
     address: Option<String>,
 }
 
-pub(super) struct Route(Intercept);
+pub(in crate::client) struct Route(Intercept);
 
 impl Proxy {
     /// `proxy` may begin with `http://`; `except` lists names, domains, addresses and networks.
@@ -56,7 +56,11 @@ impl Proxy {
     }
 
     /// The proxy for this host; `None` for a direct connection.
-    pub(super) fn route(&self, host: &str, port: u16) -> Result<Option<Route>, DialError> {
+    pub(in crate::client) fn route(
+        &self,
+        host: &str,
+        port: u16,
+    ) -> Result<Option<Route>, DialError> {
         let is_loopback = host
             .parse()
             .is_ok_and(|address: IpAddr| address.is_loopback());
@@ -111,14 +115,14 @@ impl fmt::Display for Route {
 }
 
 impl Route {
-    pub(super) fn address(&self) -> (&str, u16) {
+    pub(in crate::client) fn address(&self) -> (&str, u16) {
         let uri = self.0.uri();
         let host = uri.host().unwrap_or_default().trim_matches(['[', ']']);
         (host, uri.port_u16().unwrap_or(DEFAULT_PORT))
     }
 
     /// Opens a tunnel to `host` through the proxy at the other end of `stream`.
-    pub(super) async fn tunnel(
+    pub(in crate::client) async fn tunnel(
         &self,
         stream: TcpStream,
         host: &str,
@@ -160,7 +164,7 @@ impl Route {
         DialError::new(Stage::Connect, message).hint(hint)
     }
 
-    pub(super) fn unreachable(&self, mut error: DialError) -> DialError {
+    pub(in crate::client) fn unreachable(&self, mut error: DialError) -> DialError {
         error.message = format!("the proxy at {self}: {}", error.message);
         error.hint(NO_PROXY)
     }

@@ -4,15 +4,15 @@ use std::net::{Ipv6Addr, SocketAddr};
 
 use tokio::net::TcpStream;
 
-use super::deadline::Deadline;
-use super::dial_error::DialError;
-use super::endpoint::{Address, Endpoint};
 use super::proxy::{Proxy, Route};
-use super::read_ahead::ReadAhead;
 use super::stream::Stream;
 use super::trace::{Step, Trace};
 use crate::base::error::Stage;
 use crate::base::no_response_within;
+use crate::client::deadline::Deadline;
+use crate::client::dial_error::DialError;
+use crate::client::endpoint::{Address, Endpoint};
+use crate::client::read_ahead::ReadAhead;
 
 const SILENT: &str = "a member that has started is silent until a majority of the members runs: start the others; otherwise it is frozen or overloaded, or this is not etcd: check its machine and its log, or add other members to --endpoints";
 const UNREACHABLE: &str = "a firewall or a route drops the packets, or the machine is down: check the address, then the network path";
@@ -20,7 +20,7 @@ const NO_ROUTE: &str = "check the address, and this machine's network: its route
 const NO_NAME: &str = "check the name in --endpoints, /etc/hosts and the name server";
 
 /// Waits for a step after the connection was accepted.
-pub(super) async fn wait<T>(
+pub(in crate::client) async fn wait<T>(
     limit: Deadline,
     stage: Stage,
     step: impl Future<Output = Result<T, DialError>>,
@@ -36,7 +36,7 @@ fn timeout(limit: Deadline, stage: Stage, detail: &str, hint: &str) -> DialError
 }
 
 /// Connects to the endpoint, through the proxy if there is one for it.
-pub(super) async fn connect(
+pub(in crate::client) async fn connect(
     endpoint: &Endpoint,
     proxy: Option<&Proxy>,
     limit: Deadline,

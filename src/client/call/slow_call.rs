@@ -11,15 +11,15 @@ use futures_util::future::join;
 use http::HeaderValue;
 
 use super::call_error::{CallError, Failure, is_server_timeout};
-use super::connection::Connection;
-use super::deadline::Deadline;
-use super::login::Token;
-use super::member_state::MemberState;
-use super::raw::{MemberListRequest, is_of_proxy};
-use super::request::RangeRequest;
-use super::rpc::{self, Rpc};
-use super::session::Session;
 use crate::base::error::ServerError;
+use crate::client::connection::Connection;
+use crate::client::deadline::Deadline;
+use crate::client::login::Token;
+use crate::client::member_state::MemberState;
+use crate::client::raw::{MemberListRequest, is_of_proxy};
+use crate::client::request::RangeRequest;
+use crate::client::rpc::{self, Rpc};
+use crate::client::session::Session;
 
 /// Interval between two requests for the state during the same call.
 const INTERVAL: Duration = Duration::from_secs(1);
@@ -30,7 +30,7 @@ const PATIENCE: u32 = 10;
 const LONG_PATIENCE: u32 = 720;
 
 /// The state of the member at the other end of the session; `None` if the session ends.
-pub(super) async fn ask(
+pub(in crate::client) async fn ask(
     connection: &Connection,
     session: &Session,
     token: Option<HeaderValue>,
@@ -98,7 +98,7 @@ pub(super) async fn ask(
 impl Connection {
     /// Waits for a call at a member. If the call takes long, asks the member for its state, again and again. A soft deadline
     /// ends a call that makes no progress, and any other much later.
-    pub(super) async fn wait_for_call<T>(
+    pub(in crate::client) async fn wait_for_call<T>(
         &self,
         rpc: Rpc,
         session: &Session,
@@ -137,7 +137,7 @@ impl Connection {
     }
 
     /// Prints why a call takes long, each reason once.
-    pub(super) fn report_waiting(&self, rpc: Rpc, reason: &str) {
+    pub(in crate::client) fn report_waiting(&self, rpc: Rpc, reason: &str) {
         if self.record_message(reason) {
             let line = format!("still {}: {reason}", rpc.doing);
             self.shared.reporter.status(&line);
@@ -146,7 +146,7 @@ impl Connection {
 
     /// Time without a response before the state of the member is requested. Time is left to notice that the member is
     /// silent.
-    pub(super) fn slow_call_threshold(&self) -> Duration {
+    pub(in crate::client) fn slow_call_threshold(&self) -> Duration {
         let third = self.deadline.left().map_or(Duration::MAX, |left| left / 3);
         (self.dial_timeout() / 2).min(third)
     }

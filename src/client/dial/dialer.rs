@@ -10,18 +10,18 @@ use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::ClientConfig;
 use tokio_rustls::rustls::pki_types::ServerName;
 
-use super::cluster_id::ExpectedCluster;
-use super::deadline::Deadline;
-use super::dial_error::{DialError, NOT_ETCD, root_cause};
-use super::endpoint::Endpoint;
-use super::first_byte::FirstByte;
-use super::packets::Packets;
-use super::session::Session;
 use super::socket;
 use super::stream::Stream;
 use super::trace::{Step, TlsSession, Trace};
-use super::{Certificate, ConnectionSettings, tls};
 use crate::base::error::Stage;
+use crate::client::cluster_id::ExpectedCluster;
+use crate::client::deadline::Deadline;
+use crate::client::dial_error::{DialError, NOT_ETCD, root_cause};
+use crate::client::endpoint::Endpoint;
+use crate::client::first_byte::FirstByte;
+use crate::client::packets::Packets;
+use crate::client::session::Session;
+use crate::client::{Certificate, ConnectionSettings, tls};
 
 /// HTTP/2 window of a stream: enough for a fast or distant server. It also limits unread data.
 const WINDOW: u32 = 12 << 20;
@@ -31,14 +31,14 @@ const ALL_WINDOWS: u32 = 512 << 20;
 /// Servers close a connection with more frequent pings. Go's client has the same minimum.
 const MIN_PING_INTERVAL: Duration = Duration::from_secs(10);
 
-pub(super) struct Dialer {
-    pub(super) settings: Arc<ConnectionSettings>,
-    pub(super) cluster: Arc<ExpectedCluster>,
-    pub(super) tls: Option<Arc<ClientConfig>>,
+pub(in crate::client) struct Dialer {
+    pub(in crate::client) settings: Arc<ConnectionSettings>,
+    pub(in crate::client) cluster: Arc<ExpectedCluster>,
+    pub(in crate::client) tls: Option<Arc<ClientConfig>>,
 }
 
 impl Dialer {
-    pub(super) async fn dial(
+    pub(in crate::client) async fn dial(
         &self,
         endpoint: &Endpoint,
         trace: &mut Trace,
@@ -72,7 +72,10 @@ impl Dialer {
     }
 
     /// A socket to one endpoint, with TLS if it has that, for another protocol than HTTP/2.
-    pub(super) async fn connect(&self, endpoint: &Endpoint) -> Result<Box<dyn Stream>, DialError> {
+    pub(in crate::client) async fn connect(
+        &self,
+        endpoint: &Endpoint,
+    ) -> Result<Box<dyn Stream>, DialError> {
         let limit = Deadline::after(self.settings.dial_timeout);
         let tls = self.tls.as_ref().filter(|_| endpoint.is_tls());
         let mut trace = Trace::default();
@@ -246,7 +249,7 @@ impl Dialer {
 }
 
 /// Whether the server answers a TLS handshake, with any certificate. None if it does not respond in time.
-pub(super) async fn uses_tls(
+pub(in crate::client) async fn uses_tls(
     socket: Box<dyn Stream>,
     name: ServerName<'static>,
     limit: Deadline,

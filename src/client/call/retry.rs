@@ -10,10 +10,10 @@ use tokio::time::sleep;
 use tonic::Code;
 
 use super::call_error::{CallError, Failure};
-use super::deadline::Deadline;
-use super::request::RangeRequest;
-use super::rpc::{self, Access, Rpc};
 use crate::base::error::ServerError;
+use crate::client::deadline::Deadline;
+use crate::client::request::RangeRequest;
+use crate::client::rpc::{self, Access, Rpc};
 
 /// Go's client uses the same numbers for calls that were refused because users have changed. Each change
 /// takes milliseconds, but many may follow each other.
@@ -35,7 +35,7 @@ const NOT_APPLIED: [ServerError; 5] = [
 
 /// Where a call may be sent again after a failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Retry {
+pub(in crate::client) enum Retry {
     /// The failure is the result, or the call may have been applied.
     Never,
     /// At other endpoints only.
@@ -43,7 +43,7 @@ pub(super) enum Retry {
     Anywhere,
 }
 
-pub(super) fn after(rpc: Rpc, error: &CallError) -> Retry {
+pub(in crate::client) fn after(rpc: Rpc, error: &CallError) -> Retry {
     let is_harmless = rpc.access == Access::Read || rpc.is_repeatable;
     match &error.failure {
         Failure::LogIn(error) => after(rpc::AUTHENTICATE, error),
@@ -70,7 +70,7 @@ pub(super) fn after(rpc: Rpc, error: &CallError) -> Retry {
 /// Whether a request for one member has reached another one without any effect, so that it may be sent on the same connection
 /// again: a balancer can choose a member for each request. Waits for a random time first, or concurrent requests would take turns
 /// at a balancer that counts.
-pub(super) async fn pause_for_member(rpc: Rpc, error: &CallError, misses: u32) -> bool {
+pub(in crate::client) async fn pause_for_member(rpc: Rpc, error: &CallError, misses: u32) -> bool {
     let has_missed = match &error.failure {
         Failure::WrongMember(wrong) => rpc.access == Access::Read && wrong.is_of_same_cluster(),
         _ => error.is(ServerError::NotLeader),
@@ -86,7 +86,7 @@ pub(super) async fn pause_for_member(rpc: Rpc, error: &CallError, misses: u32) -
 }
 
 /// Whether the call needs a leader: a write, or a linearizable read. `body` is the framed request.
-pub(super) fn needs_leader(rpc: Rpc, body: &[u8]) -> bool {
+pub(in crate::client) fn needs_leader(rpc: Rpc, body: &[u8]) -> bool {
     if rpc.access == Access::Write {
         return rpc != rpc::DEFRAGMENT;
     }
@@ -99,14 +99,14 @@ pub(super) fn needs_leader(rpc: Rpc, body: &[u8]) -> bool {
 
 /// Waits before the next retry of a call that was refused because users have changed; false if there
 /// is to be none.
-pub(super) async fn pause_for_users(retries: u32, deadline: Deadline) -> bool {
+pub(in crate::client) async fn pause_for_users(retries: u32, deadline: Deadline) -> bool {
     let pause = tokio::time::sleep(PAUSE_FOR_USERS);
     retries < MAX_FOR_USERS && deadline.limit(pause).await.is_some()
 }
 
 /// Makes a small request again at this interval until one is answered. A member that passes it on to the leader loses it if
 /// the leader fails.
-pub(super) async fn repeated<T, F: Future<Output = T>>(
+pub(in crate::client) async fn repeated<T, F: Future<Output = T>>(
     interval: Duration,
     request: impl Fn() -> F,
 ) -> T {

@@ -26,21 +26,21 @@ const UDP_SIZE: u16 = 1232;
 type Records = Result<Vec<(String, u16)>, String>;
 
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Resolver {
+pub(in crate::client) struct Resolver {
     /// At least one.
     servers: Vec<SocketAddr>,
     is_tcp_only: bool,
 }
 
 impl Resolver {
-    pub(super) fn of_server(server: SocketAddr) -> Self {
+    pub(in crate::client) fn of_server(server: SocketAddr) -> Self {
         Self {
             servers: vec![server],
             is_tcp_only: false,
         }
     }
 
-    pub(super) fn of_system() -> Self {
+    pub(in crate::client) fn of_system() -> Self {
         Self::of_config(&std::fs::read("/etc/resolv.conf").unwrap_or_default())
     }
 
@@ -55,7 +55,7 @@ impl Resolver {
     }
 
     /// The records of the first server that can answer. The caller limits the time.
-    pub(super) async fn srv_records(&self, name: &Name<'_>) -> Records {
+    pub(in crate::client) async fn srv_records(&self, name: &Name<'_>) -> Records {
         let queries = (0..).zip(&self.servers).map(|(place, server)| {
             Box::pin(async move {
                 sleep(NEXT_SERVER_AFTER * place).await;
@@ -94,7 +94,7 @@ impl Resolver {
 }
 
 /// Fails with the reason if no query can have this name.
-pub(super) fn parse_name(text: &str) -> Result<Name<'_>, &'static str> {
+pub(in crate::client) fn parse_name(text: &str) -> Result<Name<'_>, &'static str> {
     if text.split('.').any(str::is_empty) {
         return Err("a label is empty");
     }

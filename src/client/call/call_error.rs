@@ -6,19 +6,19 @@ use std::time::Duration;
 
 use tonic::{Code, Status};
 
-use super::cluster_id::WrongCluster;
-use super::denied::Denied;
-use super::dial_error::DialError;
-use super::http_status::HttpStatus;
-use super::member_id::WrongMember;
-use super::member_state::MemberState;
-use super::refusals;
-use super::rpc::{self, Rpc};
 use crate::base::error::{Error, ServerError};
 use crate::base::{ConnectionFlags, no_response_within, printable};
+use crate::client::cluster_id::WrongCluster;
+use crate::client::denied::Denied;
+use crate::client::dial_error::DialError;
+use crate::client::http_status::HttpStatus;
+use crate::client::member_id::WrongMember;
+use crate::client::member_state::MemberState;
+use crate::client::refusals;
+use crate::client::rpc::{self, Rpc};
 
 /// tonic's message for a response beyond the size limit.
-pub(super) const TOO_LARGE: &str = "decoded message length too large";
+pub(in crate::client) const TOO_LARGE: &str = "decoded message length too large";
 
 #[derive(Clone, Debug)]
 pub enum Failure {
@@ -59,7 +59,7 @@ pub struct CallError {
 
 impl CallError {
     /// An error before an endpoint was reached.
-    pub(super) fn local(rpc: Rpc, failure: Failure) -> Self {
+    pub(in crate::client) fn local(rpc: Rpc, failure: Failure) -> Self {
         Self {
             rpc,
             endpoint: None,
@@ -111,21 +111,21 @@ impl CallError {
     }
 
     /// The endpoint that failed, also if it failed in the log-in.
-    pub(super) fn endpoint(&self) -> Option<&str> {
+    pub(in crate::client) fn endpoint(&self) -> Option<&str> {
         match &self.failure {
             Failure::LogIn(error) => error.endpoint(),
             _ => self.endpoint.as_deref(),
         }
     }
 
-    pub(super) fn is_unreachable(&self) -> bool {
+    pub(in crate::client) fn is_unreachable(&self) -> bool {
         match &self.failure {
             Failure::LogIn(error) => error.is_unreachable(),
             failure => matches!(failure, Failure::Dial(_)),
         }
     }
 
-    pub(super) fn wrong_cluster(&self) -> Option<&WrongCluster> {
+    pub(in crate::client) fn wrong_cluster(&self) -> Option<&WrongCluster> {
         match &self.failure {
             Failure::LogIn(error) => error.wrong_cluster(),
             Failure::WrongCluster(wrong) => Some(wrong),
@@ -133,7 +133,7 @@ impl CallError {
         }
     }
 
-    pub(super) fn with_state(mut self, found: Option<MemberState>) -> Self {
+    pub(in crate::client) fn with_state(mut self, found: Option<MemberState>) -> Self {
         if let Failure::Deadline { state, .. } = &mut self.failure {
             *state = found;
         }
@@ -142,7 +142,7 @@ impl CallError {
 }
 
 /// Whether every member would refuse a request that was refused with this code.
-pub(super) fn refuses_request(code: Code) -> bool {
+pub(in crate::client) fn refuses_request(code: Code) -> bool {
     matches!(
         code,
         Code::InvalidArgument
@@ -157,7 +157,7 @@ pub(super) fn refuses_request(code: Code) -> bool {
 }
 
 /// Whether the server gave up waiting for the cluster.
-pub(super) fn is_server_timeout(status: &Status) -> bool {
+pub(in crate::client) fn is_server_timeout(status: &Status) -> bool {
     matches!(
         status.code(),
         Code::DeadlineExceeded | Code::Cancelled | Code::Unavailable
@@ -172,14 +172,14 @@ impl fmt::Display for CallError {
 
 impl Failure {
     /// The failure of a call that has to come before the one of the command.
-    pub(super) fn before_call(error: CallError) -> Self {
+    pub(in crate::client) fn before_call(error: CallError) -> Self {
         match error.failure {
             failure @ Self::WrongMember(_) => failure,
             _ => Self::LogIn(Box::new(error)),
         }
     }
 
-    pub(super) fn reason(&self) -> String {
+    pub(in crate::client) fn reason(&self) -> String {
         match self {
             Self::Status(status) => printable(status.message().as_bytes()).into_owned(),
             Self::Denied(denied) => printable(denied.status.message().as_bytes()).into_owned(),

@@ -1,0 +1,9 @@
+//! From an endpoint to a stream of bytes: discovery, host name lookup, proxies and sockets.
+
+pub(super) mod dialer;
+pub(super) mod discovery;
+pub(super) mod dns;
+pub(super) mod proxy;
+pub(super) mod socket;
+pub(super) mod stream;
+pub(super) mod trace;

@@ -44,6 +44,7 @@ mod secrets;
 mod settings;
 mod smoke;
 mod sources;
+mod suggestions;
 mod tables;
 mod terminal_cluster;
 mod terminal_text;

@@ -113,7 +113,7 @@ impl MemberState {
             Self::ProxyAlone => {
                 message!(
                     "check the members: set --endpoints to their addresses, and run `{}`",
-                    Suggestion::on_cluster("health")
+                    Suggestion::on_cluster("health").without_endpoints()
                 )
             }
             Self::Defragmenting => "wait, or add the other members to --endpoints".into(),

@@ -331,7 +331,7 @@ fn explain_start(path: &Path, urls: &[String], cx: &Context) {
         ),
         message!(
             "  # if it has data of the old member, first use: {}",
-            Suggestion::local("member set-aside")
+            Suggestion::on_cluster("member set-aside")
         ),
         message!(
             "  set -a; . ./{}; etcd --data-dir /var/lib/etcd",

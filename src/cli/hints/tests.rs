@@ -50,7 +50,8 @@ fn check_grammar(command: &str) -> Parsed {
     assert_eq!(words.find(is_placeholder), None, "{command}");
     let parsed = read(&format!("etcdtool {command}"));
     if let Parsed::Wrong(error) = &parsed {
-        let mentions = ["required arguments", "needs a value"];
+        // The placeholder for a value does not have the form of every flag.
+        let mentions = ["required arguments", "needs a value", "invalid value '1'"];
         let is_mention = mentions.iter().any(|text| error.message().contains(text));
         assert!(is_mention, "{command}: {error}");
     }

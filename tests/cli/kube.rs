@@ -11,6 +11,7 @@ mod encrypting;
 mod from_log;
 mod judging;
 mod reading;
+mod restore_outputs;
 mod restoring;
 
 use serde_json::{Value, json};

@@ -2,6 +2,7 @@
 
 mod interrupted;
 mod mistakes;
+mod outputs;
 mod passwords;
 mod random;
 

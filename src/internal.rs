@@ -50,7 +50,7 @@ pub mod cluster {
 }
 
 pub mod commands {
-    pub use crate::commands::auth::definitions::check_file as check_auth_file;
+    pub use crate::auth::check_file as check_auth_file;
     pub use crate::commands::auth::role::output::{RoleGetOutput, RoleListOutput};
     pub use crate::commands::auth::status::AuthStatusOutput;
     pub use crate::commands::auth::user::output::{

@@ -2,6 +2,7 @@
 //!
 //! ARCHITECTURE.md describes the folders and which of them may use which.
 
+mod auth;
 mod backups;
 mod base;
 mod cli;

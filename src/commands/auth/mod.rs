@@ -2,7 +2,7 @@
 
 pub mod access;
 pub mod apply;
-pub mod definitions;
+mod definitions;
 pub mod disable;
 mod enable;
 pub mod export;
@@ -16,13 +16,11 @@ use etcd_client::AuthClient;
 use etcd_client::proto::PbAuthUserListResponse;
 use futures_util::{StreamExt, TryStreamExt, stream};
 
+use crate::auth::ROOT;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::output::Printer;
 use crate::settings::context::Context;
-
-/// etcd requires a user and a role of this name. The role has all permissions, whatever is granted to it.
-const ROOT: &str = "root";
 
 /// Number of concurrent requests for users or roles.
 const CONCURRENT: usize = 32;

@@ -1,25 +1,24 @@
 //! `auth apply`
 
-mod change;
-mod order;
 pub mod output;
 mod passwords;
-mod plan;
+mod send;
 
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 
-use self::change::Change;
 use self::output::AuthApplyOutput;
 use self::passwords::Passwords;
-use self::plan::Plan;
-use super::definitions::{AuthFile, Definitions};
+use self::send::make_change;
+use super::definitions::read_definitions;
+use crate::auth::change::Change;
+use crate::auth::plan::{Caller, Options, Plan, plan};
+use crate::auth::{AuthFile, Definitions};
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files::{read_small, shown_name};
-use crate::base::{Outcome, Reporter, Unit, counted};
-use crate::client::{self, Connection};
+use crate::base::{Outcome, Unit, counted};
+use crate::client::{self, Connection, Identity};
 use crate::keys::records::STDIN;
 use crate::output::Printer;
 use crate::settings::Format;
@@ -65,7 +64,10 @@ pub struct ApplyArgs {
 pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<AuthApplyOutput>()?;
     let wanted = read(args, cx)?;
-    let changes = plan(&wanted, args, cx).await?;
+    let Plan { changes, warnings } = plan_for_cluster(&wanted, args, cx).await?;
+    for warning in warnings {
+        cx.reporter().warn(&warning.to_string());
+    }
     let mut output = AuthApplyOutput::new(&changes);
     // A document is printed once, with the result.
     let is_document = matches!(
@@ -122,27 +124,26 @@ fn read(args: &ApplyArgs, cx: &Context) -> Result<Definitions> {
     Ok(file.definitions)
 }
 
-/// Returns the changes in their order, after all checks.
-async fn plan(wanted: &Definitions, args: &ApplyArgs, cx: &Context) -> Result<Vec<Change>> {
+async fn plan_for_cluster(wanted: &Definitions, args: &ApplyArgs, cx: &Context) -> Result<Plan> {
     let connection = cx.connection();
-    let current = Definitions::of_cluster(&mut connection.client().await?.auth_client()).await?;
+    let current = read_definitions(&mut connection.client().await?.auth_client()).await?;
     let passwords = Passwords {
         folder: args.file.parent().unwrap_or(Path::new("")),
         updates: args.update_passwords,
         connection: &connection,
         cx,
     };
-    let passwords = passwords.to_set(wanted, &current).await;
-    let plan = Plan {
-        current: &current,
-        wanted,
-        prunes: args.prune,
-        own_user: client::user_name(cx.connector().settings()),
-        reporter: cx.reporter(),
+    let settings = cx.connector().settings();
+    let caller = match settings.identity {
+        Some(Identity::Token(_)) => Caller::Token,
+        _ => client::user_name(settings).map_or(Caller::Anonymous, Caller::User),
     };
-    let changes = plan.changes(passwords?);
-    plan.check_own_access(&changes, cx.connector().settings().identity.as_ref())?;
-    Ok(changes)
+    let options = Options {
+        prunes: args.prune,
+        caller,
+        passwords: passwords.to_set(wanted, &current).await?,
+    };
+    plan(&current, wanted, options)
 }
 
 async fn make(changes: &[Change], wanted: &Definitions, prunes: bool, cx: &Context) -> Result<()> {
@@ -156,7 +157,7 @@ async fn make(changes: &[Change], wanted: &Definitions, prunes: bool, cx: &Conte
     let is_password = |change: &Change| matches!(change, Change::SetPassword(..));
     let last_checked = changes.iter().rposition(|change| !is_password(change));
     for (made, change) in changes.iter().enumerate() {
-        let result = Box::pin(change.make(&connection.with_command_timeout())).await;
+        let result = Box::pin(make_change(change, &connection.with_command_timeout())).await;
         result.map_err(|error| interrupted(error, made, total))?;
         progress.advance(1);
         if last_checked == Some(made) {
@@ -170,15 +171,12 @@ async fn make(changes: &[Change], wanted: &Definitions, prunes: bool, cx: &Conte
 
 /// Fails if the cluster still differs from the file: another client can make changes after the plan.
 async fn check_result(wanted: &Definitions, prunes: bool, connection: &Connection) -> Result<()> {
-    let current = Definitions::of_cluster(&mut connection.client().await?.auth_client()).await?;
-    let plan = Plan {
-        current: &current,
-        wanted,
+    let current = read_definitions(&mut connection.client().await?.auth_client()).await?;
+    let options = Options {
         prunes,
-        own_user: None,
-        reporter: &Reporter::silent(),
+        ..Options::default()
     };
-    if plan.changes(BTreeMap::new()).is_empty() {
+    if plan(&current, wanted, options)?.changes.is_empty() {
         return Ok(());
     }
     Err(Error::failed(

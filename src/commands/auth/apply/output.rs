@@ -6,9 +6,9 @@ use std::io::{self, Write};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::change::Change;
+use crate::auth::change::Change;
+use crate::auth::{Access, Keys};
 use crate::base::printable;
-use crate::commands::auth::definitions::{Access, Keys};
 use crate::commands::auth::role::output::Permission;
 use crate::output::{Lines, Output, Table, Text, Tone, table};
 

@@ -5,13 +5,14 @@ use std::path::Path;
 
 use secrecy::{ExposeSecret, SecretString};
 
-use super::change::{Password, random_password};
+use super::send::random_password;
+use crate::auth::change::Password;
+use crate::auth::passwords::{PasswordStep, password_step};
+use crate::auth::{Definitions, PasswordSource, ROOT};
 use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::{printable, prompt};
 use crate::client::{Connection, version_numbers};
 use crate::cluster::Survey;
-use crate::commands::auth::ROOT;
-use crate::commands::auth::definitions::{Definitions, PasswordSource, pending_role};
 use crate::settings::context::Context;
 
 /// bcrypt ignores further bytes, and newer servers refuse them.
@@ -27,7 +28,7 @@ pub(super) struct Passwords<'a> {
 }
 
 impl Passwords<'_> {
-    /// The passwords by user. Reads only the sources that are needed, so that a change of roles needs no secrets.
+    /// The passwords to set, by user.
     pub(super) async fn to_set(
         &self,
         wanted: &Definitions,
@@ -39,20 +40,20 @@ impl Passwords<'_> {
             let shown = printable(name.as_bytes());
             let place = format!("line {}, user {shown}", user.line);
             let is_new = !current.users.contains_key(name);
-            let is_pending = current.roles.contains_key(&pending_role(name));
-            let source = match &user.password {
-                None if is_new => return Err(no_source().about(&place)),
-                None if is_pending => {
+            let step = password_step(name, user, current, self.updates);
+            let source = match step {
+                PasswordStep::Set(source) | PasswordStep::Update(source) => source,
+                PasswordStep::Missing => return Err(no_source().about(&place)),
+                PasswordStep::StaysRandom => {
                     let reason = "an interrupted run has left it with a random password: name its password in the file";
                     reporter.warn(&format!("{place}: {reason}"));
                     continue;
                 }
-                Some(source) if is_new || is_pending || self.updates => source,
-                Some(PasswordSource::Hash(_)) => {
-                    kept_hashes.push(shown);
+                PasswordStep::Keep => {
+                    let is_hash = matches!(user.password, Some(PasswordSource::Hash(_)));
+                    kept_hashes.extend(is_hash.then_some(shown));
                     continue;
                 }
-                _ => continue,
             };
             let password = self.read(source).map_err(|error| error.about(&place))?;
             if is_new && name == ROOT && password.is_none() {
@@ -60,13 +61,17 @@ impl Passwords<'_> {
                     "the user root gets no password: without a client certificate for the name root, 'auth enable' locks everybody out",
                 );
             }
-            let is_set = is_new || is_pending || {
+            let is_set = matches!(step, PasswordStep::Set(_)) || {
                 let differs = self.differs(name, password.as_ref()).await;
                 let differs = differs.map_err(|error| error.about(&place))?;
                 is_unchecked |= differs.is_none();
                 differs.unwrap_or(true)
             };
-            passwords.extend(password.filter(|_| is_set).map(|it| (name.clone(), it)));
+            passwords.extend(
+                password
+                    .filter(|_| is_set)
+                    .map(|password| (name.clone(), password)),
+            );
         }
         if is_unchecked {
             reporter.warn(
@@ -79,7 +84,10 @@ impl Passwords<'_> {
                 "existing users keep their passwords without --update-passwords: {users}"
             ));
         }
-        if passwords.values().any(|it| matches!(it, Password::Hash(_))) {
+        if passwords
+            .values()
+            .any(|password| matches!(password, Password::Hash(_)))
+        {
             Box::pin(check_hashes_are_supported(self.cx)).await?;
         }
         Ok(passwords)
@@ -159,13 +167,13 @@ fn no_source() -> Error {
 async fn check_hashes_are_supported(cx: &Context) -> Result<()> {
     let connector = cx.connector();
     let survey = Survey::before_change(connector, connector.fresh_deadline()).await?;
-    let statuses = survey.visible().iter().filter_map(|it| it.status());
+    let statuses = survey.visible().iter().filter_map(|member| member.status());
     let versions = Vec::from_iter(statuses.map(|status| status.version.as_str()));
     let has_all = survey.behind_proxy.is_none() && versions.len() == survey.members.len();
-    let reason = match versions.iter().find(|it| !is_at_least(it, 5)) {
+    let reason = match versions.iter().find(|version| !is_at_least(version, 5)) {
         Some(old) => format!("a member has etcd {}", printable(old.as_bytes())),
         // The members of a cluster differ by at most one minor version.
-        None if has_all || versions.iter().any(|it| is_at_least(it, 6)) => return Ok(()),
+        None if has_all || versions.iter().any(|version| is_at_least(version, 6)) => return Ok(()),
         None => match cluster_version(&survey, cx).await {
             Some(version) if is_at_least(&version, 5) => return Ok(()),
             _ => "a member that does not respond may have etcd 3.4".to_owned(),

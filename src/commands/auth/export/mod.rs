@@ -8,7 +8,8 @@ use clap::Args;
 
 use self::output::AuthExportOutput;
 use super::connect;
-use super::definitions::Definitions;
+use super::definitions::read_definitions;
+use crate::auth::Definitions;
 use crate::backups::Address;
 use crate::backups::snapshot::{Snapshot, Verify};
 use crate::base::error::{Error, Result};
@@ -77,7 +78,7 @@ pub(super) async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) 
             .read(Verify::Checksum, |backend| {
                 Ok(Definitions::of_backup(backend)?)
             })?,
-        None => Definitions::of_cluster(&mut connect(cx).await?).await?,
+        None => read_definitions(&mut connect(cx).await?).await?,
     };
     let definitions = definitions.for_file();
     if let Some(file) = args.file() {

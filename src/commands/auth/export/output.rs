@@ -9,11 +9,10 @@ use schemars::JsonSchema;
 use secrecy::{ExposeSecret, SecretString};
 use serde::{Serialize, Serializer};
 
+use crate::auth::scope::Scope;
+use crate::auth::{Access, Definitions, Keys, PasswordSource, Permissions, User};
 use crate::base::printable;
-use crate::commands::auth::definitions::{
-    Access, Definitions, Keys, PasswordSource, Permissions, User,
-};
-use crate::commands::auth::role::output::{Permission, Scope};
+use crate::commands::auth::role::output::Permission;
 use crate::keys::records::yaml_inline;
 use crate::output::{Output, Table, Text, table};
 

@@ -8,8 +8,8 @@ use etcd_client::proto::{PbAuthRoleGetResponse, PbAuthRoleListResponse};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::auth::scope::Scope;
 use crate::base::golang::quote::quote;
-use crate::base::printable;
 use crate::client::request::KeyRange;
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::text_or_base64;
@@ -47,53 +47,6 @@ pub(crate) struct Permission {
     /// The keys in words.
     #[serde(skip)]
     keys: String,
-}
-
-/// The keys of a permission.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
-#[serde(rename_all = "snake_case")]
-pub(in crate::commands::auth) enum Scope {
-    /// Only `key`; `range_end` is empty.
-    Key,
-    /// All keys with the prefix `key`.
-    Prefix,
-    /// `key` and all later keys; `range_end` is a NUL.
-    FromKey,
-    /// All keys: `key` is a NUL or, for the root role, empty; `range_end` is a NUL.
-    All,
-    /// From `key` up to, but not including, `range_end`.
-    Range,
-}
-
-impl Scope {
-    pub(in crate::commands::auth) fn of(key: &[u8], range_end: &[u8]) -> Self {
-        if range_end.is_empty() {
-            return Self::Key;
-        }
-        // The range of the root role starts at the empty key.
-        let first = if key.is_empty() { b"\0" } else { key };
-        let range = KeyRange::between(first, range_end);
-        if range.is_whole_keyspace() {
-            Self::All
-        } else if KeyRange::prefix(key) == range {
-            Self::Prefix
-        } else if KeyRange::from_key(key) == range {
-            Self::FromKey
-        } else {
-            Self::Range
-        }
-    }
-
-    fn describe(self, key: &[u8], end: &[u8]) -> String {
-        let (key, end) = (printable(key), printable(end));
-        match self {
-            Self::Key => key.into_owned(),
-            Self::Prefix => format!("{key}* (prefix)"),
-            Self::FromKey => format!("from {key} on"),
-            Self::All => "all keys".to_owned(),
-            Self::Range => format!("from {key} up to {end}"),
-        }
-    }
 }
 
 impl Permission {
@@ -308,22 +261,5 @@ impl Output for RoleListOutput {
                 etcdctl::response(format, out, &response)
             }
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn scope_describes_key_and_range_end() {
-        assert_eq!(Scope::of(b"k", b""), Scope::Key);
-        assert_eq!(Scope::of(b"\0", b""), Scope::Key);
-        assert_eq!(Scope::of(b"p/", b"p0"), Scope::Prefix);
-        assert_eq!(Scope::of(b"\xff\xff", b"\0"), Scope::Prefix);
-        assert_eq!(Scope::of(b"k", b"\0"), Scope::FromKey);
-        assert_eq!(Scope::of(b"\0", b"\0"), Scope::All);
-        assert_eq!(Scope::of(b"", b"\0"), Scope::All);
-        assert_eq!(Scope::of(b"a", b"c"), Scope::Range);
     }
 }

@@ -7,6 +7,7 @@ use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
 use etcd_client::{AuthClient, Permission, PermissionType, RoleRevokePermissionOptions};
 
 use super::output::key_range;
+use crate::auth::scope::wide_prefix_warning;
 use crate::base::error::{Error, Result};
 use crate::base::{printable, shell_bytes};
 use crate::client::request::KeyRange;
@@ -228,12 +229,7 @@ impl PermissionOptions {
                 shell_bytes(&key)
             ));
         }
-        let is_inside_name = String::from_utf8_lossy(&key).ends_with(char::is_alphanumeric);
-        (self.prefix && is_inside_name).then(|| {
-            format!(
-                "the prefix '{shown}' also includes keys such as '{shown}2/a': for only the keys below it, use {}", shell_bytes(&[&key, &b"/"[..]].concat())
-            )
-        })
+        wide_prefix_warning(&key).filter(|_| self.prefix)
     }
 
     fn of_empty(&self) -> Result<(Vec<u8>, Vec<u8>)> {

@@ -4,8 +4,7 @@
 use std::collections::VecDeque;
 
 use super::change::Change;
-use crate::base::Reporter;
-use crate::commands::auth::definitions::{Definitions, keeping_role};
+use super::{Definitions, keeping_role};
 
 pub(super) struct Order<'a> {
     pub(super) current: &'a Definitions,
@@ -15,7 +14,8 @@ pub(super) struct Order<'a> {
 
 impl Order<'_> {
     /// Delays each change that waits for another one. If changes wait for each other, a grant comes first: it takes no access.
-    pub(super) fn sort(&self, changes: Vec<Change>, reporter: &Reporter) -> Vec<Change> {
+    /// Also returns whether there was such a cycle.
+    pub(super) fn sort(&self, changes: Vec<Change>) -> (Vec<Change>, bool) {
         let (mut rest, mut sorted) = (VecDeque::from(changes), Vec::new());
         let (mut delayed, mut has_cycle) = (0, false);
         while let Some(change) = rest.pop_front() {
@@ -31,12 +31,7 @@ impl Order<'_> {
             delayed = 0;
             sorted.push(change);
         }
-        if has_cycle {
-            reporter.warn(
-                "until all changes are made, a user that joins or leaves a role may have both its old and its new permissions",
-            );
-        }
-        sorted
+        (sorted, has_cycle)
     }
 
     /// Each cycle of this relation includes a grant.
@@ -54,7 +49,8 @@ impl Order<'_> {
             (RevokeRole { user, .. }, _) => self.gives_access(other, user),
             (Revoke { role, .. } | DeleteRole(role), Grant { .. } | GrantRole { .. }) => {
                 let mut users = self.current.users.iter();
-                users.any(|(name, it)| it.roles.contains(role) && self.gives_access(other, name))
+                users
+                    .any(|(name, user)| user.roles.contains(role) && self.gives_access(other, name))
             }
             _ => false,
         }

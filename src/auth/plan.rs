@@ -1,37 +1,94 @@
 //! The difference between a cluster and a file, as changes.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ffi::OsString;
+use std::fmt;
 
 use super::change::{Change, Password};
 use super::order::Order;
+use super::scope::likely_mistake;
+use super::{Access, Definitions, Keys, ROOT, TEMPORARY, keeping_role, pending_role};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Reporter, printable};
-use crate::client::Identity;
-use crate::commands::auth::ROOT;
-use crate::commands::auth::definitions::{
-    Access, Definitions, Keys, TEMPORARY, keeping_role, pending_role,
-};
-use crate::commands::auth::role::output::Scope;
-use crate::commands::auth::role::permission::PermissionOptions;
+use crate::base::printable;
 
-pub(super) struct Plan<'a> {
-    pub(super) current: &'a Definitions,
-    pub(super) wanted: &'a Definitions,
-    pub(super) prunes: bool,
-    /// None without a log-in, and with a token.
-    pub(super) own_user: Option<String>,
-    pub(super) reporter: &'a Reporter,
+#[derive(Debug, Default)]
+pub struct Options {
+    /// Whether the users and roles that the file lacks are deleted.
+    pub prunes: bool,
+    pub caller: Caller,
+    /// The passwords to set, by user. A new user without an entry gets no password.
+    pub passwords: BTreeMap<String, Password>,
 }
 
-impl Plan<'_> {
-    /// `passwords` has those to set, and lacks new users without a password. Those of existing users come last.
-    pub(super) fn changes(&self, mut passwords: BTreeMap<String, Password>) -> Vec<Change> {
-        let mut changes = Vec::new();
-        self.grant_permissions(&mut changes);
+/// The user of the command.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Caller {
+    #[default]
+    Anonymous,
+    User(String),
+    /// A token does not show its user, which can be any user with the role root.
+    Token,
+}
+
+#[derive(Debug)]
+pub struct Plan {
+    /// In the order in which they must be made.
+    pub changes: Vec<Change>,
+    pub warnings: Vec<Warning>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub enum Warning {
+    /// A new permission probably has fewer or more keys than was meant.
+    LikelyMistake {
+        role: String,
+        reason: String,
+    },
+    RootKeepsRole,
+    /// No order of the changes prevents access that a user has neither before nor afterwards.
+    MixedPermissions,
+}
+
+impl fmt::Display for Warning {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::LikelyMistake { role, reason } => {
+                write!(f, "role {}: {reason}", printable(role.as_bytes()))
+            }
+            Self::RootKeepsRole => f.write_str("the user root keeps the role root, which the file does not give it"),
+            Self::MixedPermissions => f.write_str(
+                "until all changes are made, a user that joins or leaves a role may have both its old and its new permissions",
+            ),
+        }
+    }
+}
+
+/// Returns the changes that make `current` match `wanted`. Fails if they may take the role root from the caller.
+pub fn plan(current: &Definitions, wanted: &Definitions, options: Options) -> Result<Plan> {
+    let planner = Planner {
+        current,
+        wanted,
+        prunes: options.prunes,
+        caller: options.caller,
+    };
+    let plan = planner.plan(options.passwords);
+    planner.check_own_access(&plan.changes)?;
+    Ok(plan)
+}
+
+struct Planner<'a> {
+    current: &'a Definitions,
+    wanted: &'a Definitions,
+    prunes: bool,
+    caller: Caller,
+}
+
+impl Planner<'_> {
+    fn plan(&self, mut passwords: BTreeMap<String, Password>) -> Plan {
+        let (mut changes, mut warnings) = (Vec::new(), Vec::new());
+        self.grant_permissions(&mut changes, &mut warnings);
         let mut needed = self.add_users(&mut passwords, &mut changes);
         self.grant_roles(&mut changes);
-        self.revoke_roles(&mut changes);
+        self.revoke_roles(&mut changes, &mut warnings);
         // Only a file with the role can restore the permission that an interrupted run has left in a temporary role.
         let roles = self.current.roles.keys();
         let others = roles.filter(|role| !self.prunes && !self.wanted.roles.contains_key(*role));
@@ -47,17 +104,19 @@ impl Plan<'_> {
             current: self.current,
             will_have: &|user, role| self.will_have(user, role),
         };
-        let mut changes = order.sort(changes, self.reporter);
-        // The command cannot continue after its own password has changed. With a token, any user with the role root may be
-        // its user.
+        let (mut changes, has_cycle) = order.sort(changes);
+        warnings.extend(has_cycle.then_some(Warning::MixedPermissions));
+        // The command cannot continue after its own password has changed.
         let mut passwords = Vec::from_iter(passwords);
-        passwords.sort_by_key(|(user, _)| {
-            let is_own = self.own_user.as_ref() == Some(user);
-            (is_own, self.current.has_role(user, ROOT))
-        });
+        passwords
+            .sort_by_key(|(user, _)| (self.is_caller(user), self.current.has_role(user, ROOT)));
         let passwords = passwords.into_iter();
         changes.extend(passwords.map(|(user, password)| Change::SetPassword(user, password)));
-        changes
+        Plan { changes, warnings }
+    }
+
+    fn is_caller(&self, user: &str) -> bool {
+        matches!(&self.caller, Caller::User(name) if name == user)
     }
 
     fn will_have(&self, user: &str, role: &str) -> bool {
@@ -67,7 +126,7 @@ impl Plan<'_> {
         }
     }
 
-    fn grant_permissions(&self, changes: &mut Vec<Change>) {
+    fn grant_permissions(&self, changes: &mut Vec<Change>, warnings: &mut Vec<Warning>) {
         for (role, permissions) in &self.wanted.roles {
             if !self.current.roles.contains_key(role) {
                 changes.push(Change::AddRole(role.clone()));
@@ -77,9 +136,9 @@ impl Plan<'_> {
                 let Some(access) = wanted.without(current) else {
                     continue;
                 };
-                if let Some(warning) = likely_mistake(keys).filter(|_| current.is_none()) {
-                    let role = printable(role.as_bytes());
-                    self.reporter.warn(&format!("role {role}: {warning}"));
+                if let Some(reason) = likely_mistake(keys).filter(|_| current.is_none()) {
+                    let role = role.clone();
+                    warnings.push(Warning::LikelyMistake { role, reason });
                 }
                 changes.push(Change::Grant {
                     role: role.clone(),
@@ -99,7 +158,8 @@ impl Plan<'_> {
     ) -> BTreeSet<String> {
         let existing = self.current.users.keys();
         let stays = |user: &&String| !self.is_pruned(user);
-        let mut pending = BTreeSet::from_iter(existing.filter(stays).map(|it| pending_role(it)));
+        let mut pending =
+            BTreeSet::from_iter(existing.filter(stays).map(|user| pending_role(user)));
         for user in self.wanted.users.keys() {
             let role = pending_role(user);
             if !self.current.users.contains_key(user) {
@@ -121,7 +181,7 @@ impl Plan<'_> {
 
     fn grant_roles(&self, changes: &mut Vec<Change>) {
         let all = [self.current, self.wanted];
-        let mut lacks_root = all.iter().all(|it| !it.roles.contains_key(ROOT));
+        let mut lacks_root = all.iter().all(|side| !side.roles.contains_key(ROOT));
         for (user, wanted) in &self.wanted.users {
             let roles = wanted.roles.iter();
             for role in roles.filter(|role| !self.current.has_role(user, role)) {
@@ -134,13 +194,12 @@ impl Plan<'_> {
         }
     }
 
-    fn revoke_roles(&self, changes: &mut Vec<Change>) {
+    fn revoke_roles(&self, changes: &mut Vec<Change>, warnings: &mut Vec<Warning>) {
         for (user, wanted) in &self.wanted.users {
             let current = self.current.users.get(user).into_iter();
-            for role in current.flat_map(|it| it.roles.difference(&wanted.roles)) {
+            for role in current.flat_map(|current| current.roles.difference(&wanted.roles)) {
                 if user == ROOT && role == ROOT {
-                    self.reporter
-                        .warn("the user root keeps the role root, which the file does not give it");
+                    warnings.push(Warning::RootKeepsRole);
                 } else {
                     let (user, role) = (user.clone(), role.clone());
                     changes.push(Change::RevokeRole { user, role });
@@ -168,7 +227,11 @@ impl Plan<'_> {
     }
 
     fn prune(&self, changes: &mut Vec<Change>) {
-        let users = self.current.users.keys().filter(|it| self.is_pruned(it));
+        let users = self
+            .current
+            .users
+            .keys()
+            .filter(|user| self.is_pruned(user));
         changes.extend(users.cloned().map(Change::DeleteUser));
         let roles = self.current.roles.keys().filter(|role| {
             *role != ROOT && !role.starts_with(TEMPORARY) && !self.wanted.roles.contains_key(*role)
@@ -177,19 +240,14 @@ impl Plan<'_> {
     }
 
     /// Fails if a change may take the role root from the user of this command.
-    pub(super) fn check_own_access(
-        &self,
-        changes: &[Change],
-        identity: Option<&Identity>,
-    ) -> Result<()> {
-        let has_token = matches!(identity, Some(Identity::Token(_)));
+    fn check_own_access(&self, changes: &[Change]) -> Result<()> {
+        let has_token = self.caller == Caller::Token;
         let mut demoted = changes.iter().filter_map(|change| match change {
             Change::DeleteUser(user) if self.current.has_role(user, ROOT) => Some(user),
             Change::RevokeRole { user, role } if role == ROOT => Some(user),
             _ => None,
         });
-        let Some(user) = demoted.find(|user| has_token || self.own_user.as_ref() == Some(*user))
-        else {
+        let Some(user) = demoted.find(|user| has_token || self.is_caller(user)) else {
             return Ok(());
         };
         let reason = if has_token {
@@ -207,20 +265,4 @@ impl Plan<'_> {
 
 fn access_in(definitions: &Definitions, role: &str, keys: &Keys) -> Option<Access> {
     definitions.roles.get(role)?.get(keys).copied()
-}
-
-/// The warning for keys that are probably fewer or more than was meant.
-fn likely_mistake(Keys { key, end }: &Keys) -> Option<String> {
-    let shown = printable(key);
-    match Scope::of(key, end) {
-        _ if key.contains(&b'*') => Some(format!("the * in '{shown}' is not a wildcard")),
-        Scope::Key if key.ends_with(b"/") => Some(format!(
-            "'{shown}' is only one key: for the keys below it, write 'prefix' instead of 'key'"
-        )),
-        Scope::Prefix => {
-            let prefix = OsString::from(str::from_utf8(key).ok()?);
-            PermissionOptions::of_prefix(&prefix).likely_mistake()
-        }
-        _ => None,
-    }
 }

@@ -4,11 +4,10 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
 use super::{
-    Access, Definitions, Keys, PasswordSource, Permissions, TEMPORARY, User, add_permission,
+    Access, Definitions, Keys, PasswordSource, Permissions, ROOT, TEMPORARY, User, add_permission,
 };
 use crate::base::{files, nearest, printable};
 use crate::client::request::KeyRange;
-use crate::commands::auth::ROOT;
 use crate::keys::records::{Content, Field, Node};
 
 /// The error begins with the line.
@@ -33,10 +32,10 @@ const KEYS_FIELDS: [&str; 9] = [
     "to_base64",
 ];
 
-pub(in crate::commands::auth) struct AuthFile {
-    pub(in crate::commands::auth) definitions: Definitions,
+pub struct AuthFile {
+    pub definitions: Definitions,
     /// `roles` or `users`, if the file lacks it or has nothing after its name.
-    pub(in crate::commands::auth) missing_section: Option<&'static str>,
+    pub missing_section: Option<&'static str>,
 }
 
 /// Checks the content of a file, for the fuzz target.
@@ -45,12 +44,12 @@ pub fn check_file(bytes: &[u8]) -> Result<()> {
 }
 
 impl AuthFile {
-    pub(in crate::commands::auth) fn parse(bytes: &[u8]) -> Result<Self> {
+    pub fn parse(bytes: &[u8]) -> Result<Self> {
         let text = files::decode(bytes).map_err(|error| format!("line {}: {error}", error.line))?;
         let root = Node::parse(&text).map_err(|error| error.to_string())?;
         let sections = fields(&root, "the file", &["roles", "users"])?;
         let section = |name: &str| {
-            let found = sections.iter().find(|(it, _)| *it == name);
+            let found = sections.iter().find(|(field, _)| *field == name);
             found.map(|(_, node)| *node).filter(|node| !node.is_null())
         };
         let (roles, users) = (section("roles"), section("users"));
@@ -82,7 +81,10 @@ fn role(name: &str, node: &Node) -> Result<Permissions> {
     }
     let mut permissions = Permissions::new();
     for (field, list) in fields(node, "a role", &Access::ALL.map(Access::name))? {
-        for access in Access::ALL.into_iter().filter(|it| it.name() == field) {
+        for access in Access::ALL
+            .into_iter()
+            .filter(|access| access.name() == field)
+        {
             for item in items(list, field)? {
                 add_permission(&mut permissions, keys(item)?, access);
             }
@@ -169,7 +171,7 @@ fn known_role(node: &Node, file: &Definitions) -> Result<String> {
 
 /// Whether the text has the form `$2a$10$` and 53 characters. etcd stores any text, with which no log-in works.
 fn is_bcrypt(hash: &str) -> bool {
-    let is_digit = |it: u8| it.is_ascii_alphanumeric() || matches!(it, b'.' | b'/');
+    let is_digit = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'/');
     match *Vec::from_iter(hash.split('$')) {
         ["", "2" | "2a" | "2b" | "2x" | "2y", cost, digits] => {
             let has_cost = cost.len() == 2 && matches!(cost.parse::<u8>(), Ok(4..=31));
@@ -211,7 +213,7 @@ fn fields<'a>(
 ) -> Result<Vec<(&'static str, &'a Node)>> {
     let mut found = Vec::new();
     for Field { name, value } in entries(node, what)? {
-        let Some(field) = known.iter().find(|it| it.as_bytes() == name) else {
+        let Some(field) = known.iter().find(|field| field.as_bytes() == name) else {
             // Without a blank after the colon, the name includes the value.
             let name = String::from_utf8_lossy(name);
             let name = name.split([':', '=', ' ', '$']).next().unwrap_or_default();

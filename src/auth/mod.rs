@@ -1,6 +1,11 @@
-//! The users and roles of a cluster, a backup or a file.
+//! The users and roles of a cluster, a backup or a file, and the plan of `auth apply`.
 
+pub mod change;
 mod file;
+mod order;
+pub mod passwords;
+pub mod plan;
+pub mod scope;
 mod stored;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,51 +14,53 @@ use std::path::PathBuf;
 use etcd_client::PermissionType;
 use secrecy::SecretString;
 
-pub(super) use self::file::AuthFile;
-pub use self::file::check_file;
-pub(super) use self::stored::read_permissions;
+pub use self::file::{AuthFile, check_file};
+pub use self::stored::effective_permissions;
+
+/// etcd requires a user and a role of this name. The role has all permissions, whatever is granted to it.
+pub const ROOT: &str = "root";
 
 /// Prefix of the roles that `auth apply` needs only while it runs.
-pub(super) const TEMPORARY: &str = "__etcdtool/apply/";
+const TEMPORARY: &str = "__etcdtool/apply/";
 
 /// The empty role that exists while a new user still has a random password. Without this role, a second run would keep that
 /// password like any existing one.
-pub(super) fn pending_role(user: &str) -> String {
+fn pending_role(user: &str) -> String {
     format!("{TEMPORARY}password/{user}")
 }
 
 /// The role that has a permission of `role` while that permission is revoked and granted again.
-pub(super) fn keeping_role(role: &str) -> String {
+fn keeping_role(role: &str) -> String {
     format!("{TEMPORARY}permission/{role}")
 }
 
 #[derive(Debug, Default)]
-pub(super) struct Definitions {
+pub struct Definitions {
     /// The role root has no permissions here: etcd ignores them.
-    pub(super) roles: BTreeMap<String, Permissions>,
-    pub(super) users: BTreeMap<String, User>,
+    pub roles: BTreeMap<String, Permissions>,
+    pub users: BTreeMap<String, User>,
 }
 
 impl Definitions {
-    pub(super) fn has_role(&self, user: &str, role: &str) -> bool {
+    fn has_role(&self, user: &str, role: &str) -> bool {
         let user = self.users.get(user);
         user.is_some_and(|user| user.roles.contains(role))
     }
 }
 
-pub(super) type Permissions = BTreeMap<Keys, Access>;
+pub type Permissions = BTreeMap<Keys, Access>;
 
 #[derive(Debug, Default)]
-pub(super) struct User {
-    pub(super) roles: BTreeSet<String>,
+pub struct User {
+    pub roles: BTreeSet<String>,
     /// None if it is not known.
-    pub(super) password: Option<PasswordSource>,
+    pub password: Option<PasswordSource>,
     /// The line in the file, if there is one.
-    pub(super) line: u64,
+    pub line: u64,
 }
 
 #[derive(Debug)]
-pub(super) enum PasswordSource {
+pub enum PasswordSource {
     File(PathBuf),
     Variable(String),
     Hash(SecretString),
@@ -62,10 +69,10 @@ pub(super) enum PasswordSource {
 
 /// The keys of a permission, in the notation of etcd's API.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Keys {
-    pub(super) key: Vec<u8>,
+pub struct Keys {
+    pub key: Vec<u8>,
     /// Empty for one key.
-    pub(super) end: Vec<u8>,
+    pub end: Vec<u8>,
 }
 
 impl Keys {
@@ -76,17 +83,17 @@ impl Keys {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Access {
+pub enum Access {
     Read,
     Write,
     Readwrite,
 }
 
 impl Access {
-    pub(super) const ALL: [Self; 3] = [Self::Read, Self::Write, Self::Readwrite];
+    pub const ALL: [Self; 3] = [Self::Read, Self::Write, Self::Readwrite];
 
     /// The field of a role in the file.
-    pub(super) fn name(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         match self {
             Self::Read => "read",
             Self::Write => "write",
@@ -94,7 +101,7 @@ impl Access {
         }
     }
 
-    pub(super) fn permission_type(self) -> PermissionType {
+    pub fn permission_type(self) -> PermissionType {
         match self {
             Self::Read => PermissionType::Read,
             Self::Write => PermissionType::Write,
@@ -102,14 +109,16 @@ impl Access {
         }
     }
 
-    pub(super) fn with(self, other: Option<Self>) -> Self {
+    /// The union of both.
+    fn with(self, other: Option<Self>) -> Self {
         match other {
             Some(other) if other != self => Self::Readwrite,
             _ => self,
         }
     }
 
-    pub(super) fn without(self, other: Option<Self>) -> Option<Self> {
+    /// The part that `other` lacks, if any.
+    fn without(self, other: Option<Self>) -> Option<Self> {
         match (self, other) {
             (Self::Readwrite, Some(Self::Read)) => Some(Self::Write),
             (Self::Readwrite, Some(Self::Write)) => Some(Self::Read),

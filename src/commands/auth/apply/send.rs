@@ -1,0 +1,84 @@
+//! Sends the requests of a change.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use etcd_client::{Permission, RoleRevokePermissionOptions};
+use secrecy::SecretString;
+
+use crate::auth::change::{Change, Password, Request};
+use crate::base::error::{Error, Result, ServerError};
+use crate::client::{self, Connection};
+use crate::commands::auth::definitions::read_permissions;
+use crate::commands::auth::holders;
+use crate::commands::auth::user::add::create;
+use crate::commands::auth::user::change_password;
+
+pub(super) async fn make_change(change: &Change, connection: &Connection) -> Result<()> {
+    let sent = send_all(change.requests(), connection).await;
+    if let Err(error) = &sent
+        && error.is(ServerError::UserExists)
+    {
+        send_all(Vec::from_iter(change.cleanup_if_user_exists()), connection).await?;
+    }
+    sent?;
+    let Some(reduction) = change.reduction() else {
+        return Ok(());
+    };
+    let auth = &mut connection.client().await?.auth_client();
+    let stored = read_permissions(reduction.role, auth).await?;
+    if reduction.is_complete(&stored.unwrap_or_default()) {
+        return Ok(());
+    }
+    let holders = holders(reduction.role, auth).await?.users;
+    send_all(reduction.regrant(holders), connection).await
+}
+
+async fn send_all(requests: Vec<Request>, connection: &Connection) -> Result<()> {
+    for request in requests {
+        Box::pin(send(request, connection)).await?;
+    }
+    Ok(())
+}
+
+async fn send(request: Request, connection: &Connection) -> Result<()> {
+    let auth = &mut connection.client().await?.auth_client();
+    match request {
+        Request::AddRole(role) => _ = auth.role_add(role).await?,
+        Request::EnsureRole(role) => match auth.role_add(role).await.map_err(Error::from) {
+            Err(error) if !error.is(ServerError::RoleExists) => return Err(error),
+            _ => {}
+        },
+        Request::DeleteRole(role) => _ = auth.role_delete(role).await?,
+        Request::Grant(role, keys, access) => {
+            let permission = Permission::new(access.permission_type(), keys.key);
+            auth.role_grant_permission(role, permission.with_range_end(keys.end))
+                .await?;
+        }
+        Request::Revoke(role, keys) => {
+            let options = RoleRevokePermissionOptions::new().with_range_end(keys.end);
+            auth.role_revoke_permission(role, keys.key, Some(options))
+                .await?;
+        }
+        Request::AddUser(user, password) => _ = create(&user, password, auth).await?,
+        Request::AddUserWithRandomPassword(user) => {
+            create(&user, Some(random_password()?), auth).await?;
+        }
+        Request::DeleteUser(user) => _ = auth.user_delete(user).await?,
+        Request::SetPassword(user, Password::Plain(password)) => {
+            change_password(&user, &password, connection).await?;
+        }
+        Request::SetPassword(user, Password::Hash(hash)) => {
+            client::set_password_hash(connection, &user, &hash).await?;
+        }
+        Request::GrantRole { user, role } => _ = auth.user_grant_role(user, role).await?,
+        Request::RevokeRole { user, role } => _ = auth.user_revoke_role(user, role).await?,
+    }
+    Ok(())
+}
+
+pub(super) fn random_password() -> Result<SecretString> {
+    let mut bytes = [0; 32];
+    getrandom::fill(&mut bytes)
+        .map_err(|error| Error::failed(format!("cannot make a random password: {error}")))?;
+    Ok(STANDARD.encode(bytes).into())
+}

@@ -65,7 +65,7 @@ impl Planned {
 }
 
 /// The names of the definitions that are created together with their resources.
-pub fn new_definitions(objects: &[Planned]) -> Vec<String> {
+pub(super) fn new_definitions(objects: &[Planned]) -> Vec<String> {
     let used: BTreeSet<_> = objects.iter().filter_map(Planned::definition).collect();
     let new = objects
         .iter()
@@ -122,6 +122,17 @@ pub fn arguments(name: &ObjectName) -> String {
 }
 
 impl Conflicts {
+    /// The result if the cluster could not be read. Marks all objects as missing: a partial result must not lead to a command
+    /// that overwrites.
+    pub fn unknown(objects: &mut [Planned]) -> Self {
+        objects.iter_mut().for_each(|object| object.exists = false);
+        let note = "could not check for existing objects: kubectl does not overwrite them, and can report errors for them";
+        Self {
+            notes: vec![note.to_owned()],
+            ..Self::default()
+        }
+    }
+
     /// Marks the objects that exist. Returns the arguments of those whose deletion must end first, by key.
     async fn find_existing(
         &mut self,

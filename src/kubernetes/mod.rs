@@ -11,6 +11,7 @@ pub mod history;
 mod installations;
 mod key_names;
 mod key_resource;
+pub mod kubectl;
 pub mod other_prefixes;
 pub mod plan;
 mod range;

@@ -66,20 +66,7 @@ impl Plan {
                     selected: Selected { range, named: None },
                     revision,
                 }));
-                let Ok(content) = object.content else {
-                    return Ok(());
-                };
-                if let Some(reason) = LeftOut::of(&content).filter(|_| named.is_none()) {
-                    plan.left_out.insert(object.key, (object.name, reason));
-                } else if named.is_some() || !objects.contains_key(&object.key) {
-                    let planned = Planned {
-                        key: object.key.clone(),
-                        owners: owners(&content),
-                        manifest: Manifest::of(content),
-                        exists: false,
-                    };
-                    objects.insert(object.key, planned);
-                }
+                plan.select(object, named.is_some(), &mut objects);
                 Ok(())
             });
             if let (0, Some(named)) = (found.await?, named) {
@@ -95,13 +82,9 @@ impl Plan {
                 moved.push(part);
             }
         }
-        plan.left_out.retain(|key, _| !objects.contains_key(key));
         plan.find_earlier_deletions(earlier, &moved, &objects).await;
         plan.find_controllers(earlier, &objects).await?;
-        plan.objects = objects.into_values().collect();
-        // An object precedes its owner, whose controller would otherwise make it anew.
-        let place = |it: &Planned| (it.manifest.rank(), it.owners.is_empty());
-        plan.objects.sort_by_cached_key(place);
+        plan.objects = in_order(objects);
         plan.read_definitions(earlier).await?;
         for (revision, names) in namespaces {
             earlier.move_to(revision);
@@ -115,6 +98,33 @@ impl Plan {
             }
         }
         Ok(plan)
+    }
+
+    /// Adds the object to `objects` or leaves it out. An object that the user has named is always restored, in that version.
+    fn select(
+        &mut self,
+        object: StoredObject,
+        is_named: bool,
+        objects: &mut BTreeMap<String, Planned>,
+    ) {
+        let Ok(content) = object.content else {
+            return;
+        };
+        if !is_named && objects.contains_key(&object.key) {
+            return;
+        }
+        if let Some(reason) = LeftOut::of(&content).filter(|_| !is_named) {
+            self.left_out.insert(object.key, (object.name, reason));
+            return;
+        }
+        self.left_out.remove(&object.key);
+        let planned = Planned {
+            key: object.key.clone(),
+            owners: owners(&content),
+            manifest: Manifest::of(content),
+            exists: false,
+        };
+        objects.insert(object.key, planned);
     }
 
     async fn find_earlier_deletions(
@@ -152,7 +162,7 @@ impl Plan {
     ) -> Result<()> {
         let reasons = self.left_out.iter();
         let mut reasons: BTreeMap<_, _> = reasons
-            .map(|(key, it)| (key.clone(), it.1.clone()))
+            .map(|(key, (_, reason))| (key.clone(), reason.clone()))
             .collect();
         let mut known_kinds = BTreeSet::new();
         for (key, (name, reason)) in &self.left_out {
@@ -258,6 +268,13 @@ impl Plan {
     }
 }
 
+/// The order of creation. An object precedes its owner, whose controller would otherwise make it anew.
+fn in_order(objects: BTreeMap<String, Planned>) -> Vec<Planned> {
+    let mut objects = Vec::from_iter(objects.into_values());
+    objects.sort_by_cached_key(|object| (object.manifest.rank(), object.owners.is_empty()));
+    objects
+}
+
 /// The objects that are restored together with a namespace or a definition.
 fn contents(object: &StoredObject, with_resources: bool) -> Option<ObjectRange> {
     if object.name.kind == "namespace" {
@@ -265,9 +282,12 @@ fn contents(object: &StoredObject, with_resources: bool) -> Option<ObjectRange> 
     }
     let content = object.content.as_ref().ok();
     let definition = content.filter(|_| with_resources && is_definition(&object.name))?;
-    Resource::of_definition(definition).map(|it| ObjectRange::of(&it))
+    Resource::of_definition(definition).map(|resource| ObjectRange::of(&resource))
 }
 
 pub fn is_definition(name: &ObjectName) -> bool {
     name.kind == "customresourcedefinition.apiextensions.k8s.io"
 }
+
+#[cfg(test)]
+mod tests;

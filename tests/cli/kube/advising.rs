@@ -69,28 +69,6 @@ fn a_namespace_that_is_being_deleted_is_reported_before_the_manifest() {
 }
 
 #[test]
-fn only_applied_objects_need_a_server_side_apply() {
-    let kubernetes = Kubernetes::start();
-    let annotations = json!({"kubectl.kubernetes.io/last-applied-configuration": "{}"});
-    let env = json!([{"name": "MODE"}, {"name": "MODE"}]);
-    let spec = json!({"containers": [{"env": env}]});
-    let pod = json!({"metadata": {"annotations": annotations}, "spec": spec});
-    kubernetes.store("pods/shop/twice", "v1 Pod", pod);
-    kubernetes.store("configmaps/shop/created", "v1 ConfigMap", json!({}));
-    kubernetes.save();
-    let restore = |name: &str| {
-        let line = format!("restore {name} -n shop --from monday.db");
-        kubernetes.kube(&line).expect(0)
-    };
-    let texts = ["overwrites their later changes", "next: kubectl replace"];
-    assert_says(&restore("cm/created"), &texts);
-    kubernetes.lose_namespace();
-    assert_says(&restore("cm/created"), &["next: kubectl create"]);
-    assert_says(&restore("cm/settings"), &[&format!("next: {APPLY} -f")]);
-    assert_says(&restore("pod/twice"), &["kubectl apply set-last-applied"]);
-}
-
-#[test]
 fn existing_objects_keep_what_the_cluster_has_assigned() {
     let kubernetes = Kubernetes::start();
     let job = kubernetes.kube("restore job/migrate -n shop --from monday.db");

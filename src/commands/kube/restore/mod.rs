@@ -18,6 +18,7 @@ use crate::keys::past::When;
 use crate::keys::{KeySource, Purpose};
 use crate::kubernetes::conflicts::{self, Conflicts};
 use crate::kubernetes::deletion::{self, Part};
+use crate::kubernetes::kubectl::KubectlPlan;
 use crate::kubernetes::plan::Plan;
 use crate::kubernetes::{ObjectReader, Selected, Selection, StoredObject};
 use crate::output::Printer;
@@ -109,6 +110,7 @@ pub(super) async fn run(
     let report = Report {
         plan: &plan,
         conflicts: &conflicts,
+        kubectl: KubectlPlan::new(&plan.objects, &conflicts),
         with_resources: args.with_resources,
         reporter: cx.reporter(),
     };
@@ -204,11 +206,6 @@ async fn conflicts(
         let reason = error.reason();
         let message = format!("conflicts with the current cluster are unknown: {reason}");
         cx.reporter().warn(&message);
-        // A partial result must not lead to a command that overwrites.
-        plan.objects.iter_mut().for_each(|it| it.exists = false);
-        let note = "could not check for existing objects: kubectl does not overwrite them, and can report errors for them";
-        let mut conflicts = Conflicts::default();
-        conflicts.notes.push(note.to_owned());
-        conflicts
+        Conflicts::unknown(&mut plan.objects)
     })
 }

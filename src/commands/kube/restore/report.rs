@@ -3,16 +3,19 @@
 use std::path::Path;
 
 use crate::base::{Reporter, counted, printable, shell_word};
-use crate::kubernetes::conflicts::{Conflicts, Planned, arguments, new_definitions};
+use crate::kubernetes::conflicts::{Conflicts, Planned, arguments};
 use crate::kubernetes::deletion::Part;
+use crate::kubernetes::kubectl::{KubectlPlan, Verb};
 use crate::kubernetes::plan::{Plan, is_definition};
 use crate::kubernetes::wording::APPLY;
 
 /// Prints the revisions that differ from the requested one.
 pub(super) fn name_revisions(parts: &[Part], asked: i64, reporter: &Reporter) {
-    for Part { selected, revision } in parts.iter().filter(|it| it.revision != asked) {
+    for Part { selected, revision } in parts.iter().filter(|part| part.revision != asked) {
         let named = selected.named.as_ref().filter(|_| parts.len() > 1);
-        let named = named.map(|it| format!(" of the {it}")).unwrap_or_default();
+        let named = named
+            .map(|name| format!(" of the {name}"))
+            .unwrap_or_default();
         let message = format!("reading revision {revision}, before the deletion{named}");
         reporter.status(&printable(message.as_bytes()));
     }
@@ -21,6 +24,7 @@ pub(super) fn name_revisions(parts: &[Part], asked: i64, reporter: &Reporter) {
 pub(super) struct Report<'a> {
     pub(super) plan: &'a Plan,
     pub(super) conflicts: &'a Conflicts,
+    pub(super) kubectl: KubectlPlan,
     pub(super) with_resources: bool,
     pub(super) reporter: &'a Reporter,
 }
@@ -44,19 +48,19 @@ impl Report<'_> {
         for key in &self.plan.elsewhere {
             warn(&format!("{key} is left out: it is below another prefix"));
         }
-        for (object, item) in self.refused_by_apply() {
-            let name = arguments(&object.manifest.name());
+        for object in &self.kubectl.refused {
+            let (name, item) = (arguments(&object.name), &object.duplicate);
             warn(&format!(
                 "{name} has {item} twice: kubectl apply refuses the object, unlike create and replace"
             ));
-            if is_applied(object) {
+            if object.is_applied {
                 warn(&format!(
                     "after create or replace, the next kubectl apply can delete fields of {name}: run `kubectl apply set-last-applied` with its original file first"
                 ));
             }
         }
-        let has_data = |it: &Planned| {
-            it.manifest.name().kind == "secret" && it.manifest.json().get("data").is_some()
+        let has_data = |Planned { manifest, .. }: &Planned| {
+            manifest.name().kind == "secret" && manifest.json().get("data").is_some()
         };
         if self.plan.objects.iter().any(has_data) && is_output_shared() {
             let file = output_file().unwrap_or_else(|| "FILE".to_owned());
@@ -122,98 +126,66 @@ impl Report<'_> {
         }
     }
 
-    /// Whether the advised command is a server-side apply.
-    fn needs_apply(&self) -> bool {
-        let (objects, conflicts) = (&self.plan.objects, self.conflicts);
-        if objects.iter().all(|it| it.exists) {
-            let needs_merge = conflicts.needs_merge || objects.iter().any(is_applied);
-            return needs_merge && !conflicts.is_immutable;
-        }
-        // The cluster makes this account at once, so that `kubectl create` would come too late.
-        let is_missing_account = |it: &Planned| {
-            !it.exists && it.key.starts_with("/serviceaccounts/") && it.key.ends_with("/default")
-        };
-        conflicts.has_new_account
-            || !conflicts.volumes.is_empty()
-            || objects.iter().any(is_missing_account)
-            || objects.iter().any(|it| !it.exists && is_applied(it))
-            || !new_definitions(objects).is_empty()
-    }
-
-    /// The objects that the advised command refuses, each with its duplicate item.
-    fn refused_by_apply(&self) -> impl Iterator<Item = (&Planned, String)> {
-        let needs_apply = self.needs_apply();
-        let objects = self.plan.objects.iter().filter(move |_| needs_apply);
-        objects.filter_map(|it| Some((it, it.manifest.duplicate()?)))
-    }
-
     fn advise(&self) {
-        let (objects, conflicts) = (&self.plan.objects, self.conflicts);
+        let plan = &self.kubectl;
+        let Some(verb) = plan.verb else {
+            return self.reporter.status_verbatim("all of them exist");
+        };
         let file = output_file().unwrap_or_else(|| "-".to_owned());
-        let kubectl = |verb: &str| format!("kubectl {verb} -f {file}");
         // A manager replaces and removes its own fields without a conflict, so that each restore needs a new one.
         let apply = format!("{APPLY}-{:08x}", fastrand::u32(..));
-        let overwrite = format!("{apply} --force-conflicts");
-        let existing = objects.iter().filter(|it| it.exists).count();
-        if existing == objects.len() {
-            if !conflicts.is_immutable {
-                self.status("the cluster's objects can be newer: the next command overwrites their later changes");
-            }
-            let message = if conflicts.is_immutable {
-                "all of them exist".to_owned()
-            } else if self.needs_apply() {
-                format!(
-                    "all of them exist, and keep the fields that were added; next: {}",
-                    kubectl(&overwrite)
-                )
-            } else {
-                format!("all of them exist; next: {}", kubectl("replace"))
+        let command = |verb| match verb {
+            Verb::Create => format!("kubectl create -f {file}"),
+            Verb::Apply => format!("kubectl {apply} -f {file}"),
+            Verb::Overwrite => format!("kubectl {apply} --force-conflicts -f {file}"),
+            Verb::Replace => format!("kubectl replace -f {file}"),
+        };
+        if plan.all_exist {
+            self.status("the cluster's objects can be newer: the next command overwrites their later changes");
+            let effect = match verb {
+                Verb::Overwrite => ", and keep the fields that were added",
+                _ => "",
             };
+            let message = format!("all of them exist{effect}; next: {}", command(verb));
             return self
                 .reporter
                 .status_verbatim(&printable(message.as_bytes()));
         }
-        let definitions = new_definitions(objects);
-        let (verb, effect) = if !conflicts.volumes.is_empty() {
-            (overwrite.as_str(), "kubectl overwrites their fields")
-        } else if self.needs_apply() {
-            (
-                apply.as_str(),
-                "get only the fields that they lack; if a field differs, kubectl reports a conflict and leaves the object unchanged",
-            )
-        } else {
-            ("create", "kubectl leaves these unchanged")
-        };
-        for object in objects.iter().filter(|it| it.exists) {
-            self.labelled("exists", &arguments(&object.manifest.name()));
-        }
-        if existing > 0 {
-            self.status(&format!("{existing} of them exist already, and {effect}"));
-        }
-        for command in &conflicts.commands {
+        self.list_existing(verb);
+        for command in &self.conflicts.commands {
             self.labelled("first", command);
         }
-        if !definitions.is_empty() {
+        if !plan.new_definitions.is_empty() {
             self.status("kubectl finds a custom kind only once its definition exists: the first attempt reports errors");
-            let names: Vec<_> = definitions.iter().map(|name| shell_word(name)).collect();
+            let names = Vec::from_iter(plan.new_definitions.iter().map(|name| shell_word(name)));
             let wait = format!(
                 "kubectl wait --for condition=established crd {}",
                 names.join(" ")
             );
-            self.labelled("first", &format!("{} || {wait}", kubectl(&apply)));
+            self.labelled("first", &format!("{} || {wait}", command(Verb::Apply)));
         }
-        self.labelled("next", &kubectl(verb));
-        if self.refused_by_apply().any(|(object, _)| !object.exists) {
+        self.labelled("next", &command(verb));
+        if plan.needs_create_afterwards() {
             self.status("kubectl create adds the objects that apply refuses, and reports errors for the others");
-            self.labelled("then", &kubectl("create"));
+            self.labelled("then", &command(Verb::Create));
         }
     }
-}
 
-/// Whether the object has the annotation of `kubectl apply`, which only [`APPLY`] keeps.
-fn is_applied(object: &Planned) -> bool {
-    let annotation = "/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration";
-    object.manifest.json().pointer(annotation).is_some()
+    fn list_existing(&self, verb: Verb) {
+        for name in &self.kubectl.existing {
+            self.labelled("exists", &arguments(name));
+        }
+        let effect = match verb {
+            Verb::Create => "kubectl leaves these unchanged",
+            Verb::Apply => {
+                "get only the fields that they lack; if a field differs, kubectl reports a conflict and leaves the object unchanged"
+            }
+            Verb::Overwrite | Verb::Replace => "kubectl overwrites their fields",
+        };
+        if let existing @ 1.. = self.kubectl.existing.len() {
+            self.status(&format!("{existing} of them exist already, and {effect}"));
+        }
+    }
 }
 
 /// The file to which standard output is redirected, as a word for a shell.

@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 
 use super::change::Change;
-use super::{Definitions, keeping_role};
+use super::{Definitions, keeping_role, pending_role};
 
 pub(super) struct Order<'a> {
     pub(super) current: &'a Definitions,
@@ -46,6 +46,8 @@ impl Order<'_> {
             (Revoke { role, .. }, Grant { role: same, .. }) if role == same => true,
             // A revocation may need the name of the temporary role.
             (Revoke { role, .. }, DeleteRole(left)) => *left == keeping_role(role),
+            // Only its pending role shows that a user has a random password.
+            (DeleteRole(role), DeleteUser(user)) => *role == pending_role(user),
             (RevokeRole { user, .. }, _) => self.gives_access(other, user),
             (Revoke { role, .. } | DeleteRole(role), Grant { .. } | GrantRole { .. }) => {
                 let mut users = self.current.users.iter();

@@ -150,7 +150,7 @@ impl Planner<'_> {
         }
     }
 
-    /// Also completes the users of an interrupted run. Returns the roles of [`pending_role`] that the plan must not delete.
+    /// Also completes the users of an interrupted run. Returns the roles of [`pending_role`] that are no leftovers to delete.
     fn add_users(
         &self,
         passwords: &mut BTreeMap<String, Password>,
@@ -164,10 +164,13 @@ impl Planner<'_> {
             let role = pending_role(user);
             if !self.current.users.contains_key(user) {
                 let password = passwords.remove(user);
-                if matches!(password, Some(Password::Hash(_))) {
-                    // The change itself deletes the role.
-                    pending.insert(role);
+                // With a hash, the change itself deletes the role. Otherwise a leftover role must go first: after an
+                // interruption it would mark the user's password as one to replace.
+                let has_hash = matches!(password, Some(Password::Hash(_)));
+                if !has_hash && self.current.roles.contains_key(&role) {
+                    changes.push(Change::DeleteRole(role.clone()));
                 }
+                pending.insert(role);
                 changes.push(Change::AddUser(user.clone(), password));
             } else if self.current.roles.contains_key(&role)
                 && let Some(password) = passwords.remove(user)

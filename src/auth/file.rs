@@ -163,7 +163,7 @@ fn known_role(node: &Node, file: &Definitions) -> Result<String> {
     }
     let advice = match nearest(name, file.roles.keys()) {
         Some(meant) => format!("did you mean '{}'?", printable(meant.as_bytes())),
-        None => "define it below 'roles'".to_owned(),
+        None => "define it below 'roles' with all its permissions: if the role exists, it loses those that the file lacks".to_owned(),
     };
     let name = printable(name.as_bytes());
     Err(at(node, &format!("unknown role '{name}': {advice}")))

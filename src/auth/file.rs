@@ -247,3 +247,6 @@ fn bytes<'a>(node: &'a Node, what: &str) -> Result<&'a [u8]> {
 fn text<'a>(node: &'a Node, what: &str) -> Result<&'a str> {
     str::from_utf8(bytes(node, what)?).map_err(|_| at(node, &format!("{what} is not UTF-8 text")))
 }
+
+#[cfg(test)]
+mod tests;

@@ -6,6 +6,8 @@ mod order;
 pub mod passwords;
 pub mod plan;
 pub mod scope;
+#[cfg(test)]
+mod simulation;
 mod stored;
 
 use std::collections::{BTreeMap, BTreeSet};

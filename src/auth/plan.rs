@@ -269,3 +269,6 @@ impl Planner<'_> {
 fn access_in(definitions: &Definitions, role: &str, keys: &Keys) -> Option<Access> {
     definitions.roles.get(role)?.get(keys).copied()
 }
+
+#[cfg(test)]
+mod tests;

@@ -5,6 +5,7 @@ mod mistakes;
 mod outputs;
 mod passwords;
 mod random;
+mod simulated;
 
 use etcd_client::{Client, ConnectOptions};
 use rustix::process::Signal;

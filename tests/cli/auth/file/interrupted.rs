@@ -6,8 +6,8 @@ use std::time::Duration;
 use etcdtool::internal::base::Reporter;
 use etcdtool::internal::client::{AuthStatusResponse, Connection, Deadline, rpc};
 
-use super::{HASH, Setup, assert_error, log_in};
-use crate::support::{Action, Proxy, block_on, connection_to, newest, newest_since, versions};
+use super::{HASH, Setup, log_in};
+use crate::support::{Action, Proxy, block_on, connection_to, newest_since, versions};
 
 /// The prefix `k` has the start key of another permission, which etcd's grant does not replace.
 const BEFORE: &str = "
@@ -61,61 +61,6 @@ fn access_that_the_file_keeps_exists_after_each_request() {
     }
 }
 
-#[test]
-fn users_that_leave_or_join_a_role_get_none_of_its_other_permissions() {
-    let setup = Setup::new(&newest(), 1, &[]);
-    let before = "
-roles: {ops: {read: [{key: app}, {key: old}]}}
-users: {alice: {roles: [ops], no_password: true}, bob: {no_password: true}, eve: {roles: [ops], no_password: true}}
-";
-    let after = "
-roles: {ops: {read: [{key: app}, {key: secret}]}, dev: {read: [{key: app}]}}
-users: {alice: {roles: [dev]}, bob: {roles: [ops]}}
-";
-    setup.apply(before, "").expect(0);
-    let applied = setup.apply(after, "--prune").expect(0);
-    let expected = "\
-+ role dev
-+ role dev: read app
-+ user alice: role dev
-- user alice: role ops
-- user eve
-+ role ops: read secret
-- role ops: read old
-+ user bob: role ops
-";
-    assert_eq!(applied.stdout_text(), expected);
-    assert!(!applied.stderr_text().contains("warning"), "{applied}");
-
-    let swapped = "
-roles: {ops: {read: [{key: x}, {key: secret}]}, dev: {read: [{key: y}]}}
-users: {alice: {roles: [ops]}, bob: {roles: [dev]}}
-";
-    assert_error(setup.apply(swapped, ""), 0, "both its old and its new");
-}
-
-#[test]
-fn permission_in_a_temporary_role_survives_an_export_and_another_file() {
-    let setup = Setup::new(&newest(), 1, &[]);
-    let file = "{roles: {a: }, users: {alice: {roles: [a], no_password: true}}}";
-    setup.apply(file, "").expect(0);
-    let temporary = "__etcdtool/apply/permission/a";
-    for line in [
-        format!("role add {temporary}"),
-        format!("role grant-permission {temporary} read k"),
-        format!("user grant-role alice {temporary}"),
-    ] {
-        setup.run(&line).expect(0);
-    }
-    let other = setup.apply("roles: {b: }", "").expect(0);
-    assert_eq!(other.stdout_text(), "+ role b\n");
-    let restored = setup.apply(setup.stdout("auth export"), "").expect(0);
-    assert_eq!(
-        restored.stdout_text(),
-        format!("+ role a: read k\n- user alice: role {temporary}\n- role {temporary}\n")
-    );
-}
-
 fn auth_revision(endpoint: &str) -> u64 {
     block_on(async {
         let deadline = Deadline::after(Duration::from_secs(60));
@@ -126,8 +71,8 @@ fn auth_revision(endpoint: &str) -> u64 {
 }
 
 #[test]
-#[ignore = "slow: a run for each request"]
-fn second_run_completes_after_an_interruption_at_any_request() {
+#[ignore = "slow: several runs"]
+fn second_run_completes_after_an_interruption() {
     let setup = Setup::new(&newest_since(&[3, 5]), 1, &[]);
     let endpoint = &setup.cluster.endpoints[0];
     let after = format!("{AFTER}  bob: {{roles: [a], password_hash: '{HASH}'}}");
@@ -142,7 +87,10 @@ fn second_run_completes_after_an_interruption_at_any_request() {
     let state = || ["auth export", "role list"].map(|line| setup.stdout(line));
     let expected = state();
     assert!(requests > 15, "{requests}");
-    for made in 1..=requests {
+    // The simulation tries every request. Here the run ends while bob has a random password, while only a temporary role
+    // has a permission, and before the check of the result.
+    let mut temporary_roles = String::new();
+    for made in [6, 14, requests] {
         let (last, member) = (reset() + made, endpoint.clone());
         let proxy = Proxy::filtering(endpoint, move |_, _| {
             if auth_revision(&member) < last {
@@ -157,6 +105,7 @@ fn second_run_completes_after_an_interruption_at_any_request() {
         assert!([1, 8].contains(&interrupted.code), "{interrupted}");
         let hint = "run the command again";
         assert!(interrupted.stderr_text().contains(hint), "{interrupted}");
+        temporary_roles += &setup.stdout("role list");
         setup.apply(&after, "--prune").expect(0);
         assert_eq!(state(), expected, "after {made} requests");
         setup.run("snapshot save backup.db").expect(0);
@@ -164,5 +113,8 @@ fn second_run_completes_after_an_interruption_at_any_request() {
             .run("auth export --from backup.db --with-passwords hashes.yaml")
             .expect(0);
         assert!(setup.read("hashes.yaml").contains(HASH), "after {made}");
+    }
+    for role in ["apply/password/bob", "apply/permission/a"] {
+        assert!(temporary_roles.contains(role), "{temporary_roles}");
     }
 }

@@ -26,19 +26,6 @@ fn existing_password_changes_only_with_the_flag() {
 }
 
 #[test]
-fn password_of_a_possible_owner_of_the_token_changes_last() {
-    let setup = Setup::new(&newest(), 1, &[]);
-    let file =
-        "users: {admin: {roles: [root], password_env: PASSWORD}, zoe: {password_env: PASSWORD}}";
-    setup.apply(file, "").expect(0);
-    let updated = setup.apply(file, "--update-passwords");
-    assert_eq!(
-        assert_error(updated, 0, "passwords are not checked").stdout_text(),
-        "~ user zoe: password\n~ user admin: password\n"
-    );
-}
-
-#[test]
 fn password_that_etcd_would_ignore_is_refused() {
     let setup = Setup::new(&newest(), 1, &[]).with_auth();
     let apply = |file| setup.apply(file, "--update-passwords");

@@ -109,7 +109,7 @@ fn server_permits_exactly_what_random_files_say() {
     for version in versions() {
         let setup = Setup::new(&version, 1, &[]).with_auth();
         let mut random = Rng::with_seed(number("AUTH_SEED").unwrap_or(1) as u64);
-        for _ in 0..number("AUTH_FILES").unwrap_or(repeats(8, 100)) {
+        for _ in 0..number("AUTH_FILES").unwrap_or(repeats(4, 100)) {
             let (file, permissions) = random_file(&mut random);
             setup.apply(file.to_string(), "--prune").expect(0);
             let endpoint = &setup.cluster.endpoints[0];

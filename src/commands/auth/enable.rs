@@ -7,6 +7,7 @@ use super::user::add::create;
 use super::user::new_password::ask;
 use super::{ROOT, connect, if_found};
 use crate::base::error::{Error, Kind, Result};
+use crate::base::{Message, Suggestion, message};
 use crate::client;
 use crate::output::{DoneOutput, DoneTextOutput};
 use crate::settings::context::Context;
@@ -57,16 +58,19 @@ impl MissingRoot {
 
     fn error(&self) -> Error {
         let mut commands = Vec::new();
-        commands.extend(self.lacks_user.then_some("`etcdtool user add root`"));
-        commands.extend(self.lacks_role.then_some("`etcdtool role add root`"));
-        commands.push("`etcdtool user grant-role root root`");
+        commands.extend(self.lacks_user.then_some("user add root"));
+        commands.extend(self.lacks_role.then_some("role add root"));
+        commands.push("user grant-role root root");
+        let commands = commands
+            .into_iter()
+            .map(|words| message!("`{}`", Suggestion::on_cluster(words)));
         let problem = if self.lacks_user {
             "there is no user root"
         } else {
             "the user root doesn't have the role root"
         };
         let message = format!("authentication was not enabled: {problem}");
-        let hint = format!("first run {}", commands.join(", "));
+        let hint = message!("first run {}", Message::join(commands, ", "));
         Error::new(Kind::ConditionNotMet, message).hint(hint)
     }
 

@@ -17,7 +17,7 @@ use crate::auth::plan::{Caller, Options, Plan, plan};
 use crate::auth::{AuthFile, Definitions};
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files::{read_small, shown_name};
-use crate::base::{Outcome, Unit, counted};
+use crate::base::{Outcome, Unit, counted, message};
 use crate::client::{self, Connection, Identity};
 use crate::keys::records::STDIN;
 use crate::output::Printer;
@@ -186,9 +186,9 @@ async fn check_result(wanted: &Definitions, prunes: bool, connection: &Connectio
 
 fn interrupted(error: Error, made: usize, total: usize) -> Error {
     let rest = format!("changes made: {made} of {total}; run the command again");
-    let hint = match error.hint_text() {
-        Some(advice) if error.kind() != Kind::OutcomeUnknown => format!("{advice}; {rest}"),
-        _ => rest,
+    let hint = match error.hint_message() {
+        Some(advice) if error.kind() != Kind::OutcomeUnknown => message!("{}; {rest}", advice),
+        _ => rest.into(),
     };
     // The exit code of an unreachable cluster means that nothing was changed, and one change can be several requests.
     match error.kind() {

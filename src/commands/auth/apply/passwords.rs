@@ -10,7 +10,7 @@ use crate::auth::change::Password;
 use crate::auth::passwords::{PasswordStep, password_step};
 use crate::auth::{Definitions, PasswordSource, ROOT};
 use crate::base::error::{Error, Kind, Result, ServerError};
-use crate::base::{printable, prompt};
+use crate::base::{Suggestion, message, printable, prompt};
 use crate::client::{Connection, version_numbers};
 use crate::cluster::Survey;
 use crate::settings::context::Context;
@@ -158,7 +158,10 @@ impl Passwords<'_> {
 
 fn no_source() -> Error {
     Error::usage("a new user needs password_file, password_env or no_password: true").hint(
-        "`etcdtool auth export --from backup.db --with-passwords auth.yaml` takes the passwords from a snapshot",
+        message!(
+            "`{}` takes the passwords from a snapshot",
+            Suggestion::local("auth export --from backup.db --with-passwords auth.yaml")
+        ),
     )
 }
 

@@ -14,7 +14,7 @@ use crate::backups::Address;
 use crate::backups::snapshot::{Snapshot, Verify};
 use crate::base::error::{Error, Result};
 use crate::base::files::{is_stdout, is_stream};
-use crate::base::{Outcome, counted};
+use crate::base::{Outcome, Suggestion, counted, message};
 use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -62,9 +62,13 @@ impl ExportArgs {
             Some(file) if !is_stream(file) => return Ok(()),
             _ => "needs the name of a regular file, which only its owner can read",
         };
-        Err(Error::usage(format!("--with-passwords {reason}")).hint(
-            "run `etcdtool snapshot save backup.db`, then `etcdtool auth export --from backup.db --with-passwords auth.yaml`",
-        ))
+        Err(
+            Error::usage(format!("--with-passwords {reason}")).hint(message!(
+                "run `{}`, then `{}`",
+                Suggestion::on_cluster("snapshot save backup.db"),
+                Suggestion::local("auth export --from backup.db --with-passwords auth.yaml")
+            )),
+        )
     }
 }
 

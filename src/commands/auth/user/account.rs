@@ -9,7 +9,7 @@ use etcd_client::{AuthClient, Permission, PermissionType};
 
 use super::output::{UserDetailOutput, UserGetOutput};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{printable, shell_word};
+use crate::base::{Suggestion, message, printable, shell_word};
 use crate::client::{self, request::KeyRange};
 use crate::commands::auth::role::output::RoleGetOutput;
 use crate::commands::auth::role::permission::PermissionOptions;
@@ -57,8 +57,10 @@ impl AccessOptions {
         }
         // An unset variable in a script must not open all keys.
         if types.keys().any(Vec::is_empty) {
-            return Err(Error::usage("the prefix is empty")
-                .hint("for all keys, use `etcdtool role grant-permission` with '' --prefix"));
+            return Err(Error::usage("the prefix is empty").hint(message!(
+                "for all keys, use `{}` with '' --prefix",
+                Suggestion::on_cluster("role grant-permission")
+            )));
         }
         if user == ROOT && !types.is_empty() {
             let error = Error::usage("the role root always has all permissions");
@@ -100,9 +102,11 @@ impl Account {
     ) -> Result<Self> {
         if if_found(auth.user_get(user).await)?.is_some() {
             let error = client::refusal("cannot add the user", None, "user name already exists");
-            return Err(error.hint(
-                "`etcdtool user grant-role` and `etcdtool role grant-permission` change its access",
-            ));
+            return Err(error.hint(message!(
+                "`{}` and `{}` change its access",
+                Suggestion::on_cluster("user grant-role"),
+                Suggestion::on_cluster("role grant-permission")
+            )));
         }
         let mut account = Self {
             user: user.to_owned(),
@@ -152,9 +156,10 @@ impl Account {
             // Only this role is of use without permissions.
             if role != ROOT {
                 let message = format!("no such role: {}", printable(role.as_bytes()));
-                return Err(Error::new(Kind::NotFound, message).hint(
-                    "`etcdtool role list` shows the roles; --read, --write and --readwrite create one for the user",
-                ));
+                return Err(Error::new(Kind::NotFound, message).hint(message!(
+                    "`{}` shows the roles; --read, --write and --readwrite create one for the user",
+                    Suggestion::on_cluster("role list")
+                )));
             }
             self.missing.insert(role.to_owned());
         }
@@ -211,9 +216,10 @@ impl Account {
         let roles = Vec::from_iter(self.roles.keys().map(String::as_str));
         for role in &roles {
             let granted = auth.user_grant_role(user, *role).await.map_err(|error| {
-                Error::from(error).hint(format!(
-                    "the user was created: grant the roles {} with `etcdtool user grant-role`",
-                    roles.join(", ")
+                Error::from(error).hint(message!(
+                    "the user was created: grant the roles {} with `{}`",
+                    roles.join(", "),
+                    Suggestion::on_cluster("user grant-role")
                 ))
             });
             header = granted?.0.header;
@@ -226,10 +232,12 @@ impl Account {
 
 /// The error for a role with the name of the user that is in use for something else.
 fn taken(role: &str, reason: &str) -> Error {
+    let get = Suggestion::on_cluster("role get").arg(role);
     let role = printable(role.as_bytes());
     let message = format!("the role {role} exists, and {reason}");
     let role = shell_word(&role);
-    Error::new(Kind::ConditionNotMet, message).hint(format!(
-        "`etcdtool role get {role}` shows it; to grant it as it is, use only --role {role}"
+    Error::new(Kind::ConditionNotMet, message).hint(message!(
+        "`{}` shows it; to grant it as it is, use only --role {role}",
+        get
     ))
 }

@@ -9,6 +9,7 @@ use super::new_password::{NewPasswordOptions, check_not_empty};
 use super::output::UserDetailOutput;
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
+use crate::base::{Suggestion, message};
 use crate::client;
 use crate::commands::auth::{ROOT, connect};
 use crate::output::{DoneOutput, Printer};
@@ -94,8 +95,11 @@ async fn add_with_access(args: &AddArgs, cx: &Context) -> Result<DoneOutput> {
     if cx.reporter().shows_status()
         && let Ok(false) = client::has_authentication(&cx.silent_connection()).await
     {
-        let note = "note: permissions apply only after `etcdtool auth enable`";
-        cx.reporter().status(note);
+        let note = message!(
+            "note: permissions apply only after `{}`",
+            Suggestion::on_cluster("auth enable")
+        );
+        cx.reporter().status(&note);
     }
     Ok(done)
 }

@@ -7,7 +7,7 @@ use secrecy::{ExposeSecret, SecretString};
 
 use crate::base::error::{Error, Result, ServerError};
 use crate::base::golang::boolean;
-use crate::base::{printable, prompt};
+use crate::base::{Suggestion, message, printable, prompt};
 use crate::client::Connection;
 use crate::commands::auth::ROOT;
 use crate::settings::context::Context;
@@ -82,10 +82,16 @@ pub(super) async fn check_effect(
             // etcd keeps root while authentication is on.
             let remedy = match name {
                 ROOT => {
-                    "`etcdtool user add admin --role root` adds an administrator with a password"
+                    message!(
+                        "`{}` adds an administrator with a password",
+                        Suggestion::on_cluster("user add admin --role root")
+                    )
                 }
                 _ => {
-                    "delete the user and add it again, with the roles that `etcdtool user get` shows"
+                    message!(
+                        "delete the user and add it again, with the roles that `{}` shows",
+                        Suggestion::on_cluster("user get")
+                    )
                 }
             };
             let name = printable(name.as_bytes());
@@ -93,7 +99,7 @@ pub(super) async fn check_effect(
                 format!("the new password of {name} has no effect: a log-in with it is refused");
             return Err(Error::failed(message)
                 .because(&error)
-                .hint(format!("{IGNORED}; {remedy}")));
+                .hint(message!("{IGNORED}; {}", remedy)));
         }
         Err(error) => error.reason(),
     };

@@ -6,7 +6,7 @@ use kube_objects::ObjectName;
 
 use super::{Earlier, KubeRestoreArgs};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{counted, printable};
+use crate::base::{Suggestion, counted, message, printable};
 use crate::client::request::KeyRange;
 use crate::keys::Purpose;
 use crate::keys::past::When;
@@ -182,8 +182,9 @@ fn warn_of_earlier_deletions(deleted: &[(u64, ObjectName)], cx: &Context) {
     }
     if let more @ 1.. = deleted.len().saturating_sub(MAX_NAMED) {
         let objects = counted(more, "further object was", "further objects were");
-        warn(format!(
-            "{objects} deleted before these: `etcdtool kube log` with --wal lists them"
+        cx.reporter().warn_always(&message!(
+            "{objects} deleted before these: `{}` with --wal lists them",
+            Suggestion::local("kube log")
         ));
     }
 }

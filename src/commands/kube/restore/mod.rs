@@ -11,7 +11,7 @@ use super::objects::{KubeObject, ShowObjects};
 use super::options::{FilterOptions, ReaderOptions};
 use super::problems::Problems;
 use crate::base::error::{Error, Result};
-use crate::base::{Outcome, counted};
+use crate::base::{Outcome, Suggestion, counted, message};
 use crate::client;
 use crate::client::request::KeyRange;
 use crate::keys::past::When;
@@ -135,9 +135,10 @@ pub(super) async fn run(
     if !plan.elsewhere.is_empty() {
         let objects = counted(plan.elsewhere.len() as u64, "object", "objects");
         let error = Error::failed(format!("the manifest lacks {objects} below other prefixes"));
-        return Err(error.hint(
-            "`etcdtool get --raw` with a key and the same --from or --rev reads its stored value",
-        ));
+        return Err(error.hint(message!(
+            "`{}` with a key and the same --from or --rev reads its stored value",
+            Suggestion::on_cluster("get --raw")
+        )));
     }
     log::check_complete(args, lacking)?;
     Ok(Outcome::DONE)

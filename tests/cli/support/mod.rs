@@ -51,7 +51,8 @@ pub(crate) use parallel::{both, in_parallel};
 pub(crate) use ports::{free_ports, free_url};
 pub(crate) use process::{Running, signal, wait_for};
 pub(crate) use program::{
-    ANNOUNCEMENT, Finished, Program, drop_in, etcdctl, offline, offline_etcdctl, tool, tool_as,
+    ANNOUNCEMENT, Finished, Program, binary, drop_in, etcdctl, offline, offline_etcdctl, tool,
+    tool_as,
 };
 pub(crate) use proxy::{Action, Proxy, Requests};
 pub(crate) use runner::skip;

@@ -22,7 +22,7 @@ pub(crate) struct Program {
 }
 
 /// The program under test. `BENCH_PROGRAM` can name another build of it.
-fn binary() -> &'static Path {
+pub(crate) fn binary() -> &'static Path {
     static BINARY: OnceLock<PathBuf> = OnceLock::new();
     BINARY.get_or_init(|| {
         let built = env!("CARGO_BIN_EXE_etcdtool").into();

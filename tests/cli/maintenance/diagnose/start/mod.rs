@@ -6,6 +6,7 @@ mod logs;
 mod messages;
 mod peers;
 mod remedies;
+mod set_aside;
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
@@ -13,7 +14,9 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use super::recording;
-use crate::support::{Finished, Members, Program, Running, Version, offline, versions, wait_for};
+use crate::support::{
+    Finished, Members, Program, Running, Version, binary, offline, versions, wait_for,
+};
 
 const M3: usize = 2;
 /// More than `--snapshot-count`.
@@ -124,7 +127,7 @@ impl Incident {
 
     /// A command in the folder of the members. `etcdtool` is our program, pointed at m1 and m2.
     fn shell(&self, command: &str) -> Program {
-        let program = Path::new(env!("CARGO_BIN_EXE_etcdtool")).parent().unwrap();
+        let program = binary().parent().unwrap();
         let path = format!("{}:{}", program.display(), std::env::var("PATH").unwrap());
         Program::new("sh", ["-ec", command])
             .in_folder(self.members.folder())

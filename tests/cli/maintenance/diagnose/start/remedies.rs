@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::{
     EXISTING, Incident, KEYS, M3, assert_keeps_data, assert_no_cause, diagnose, only_cause, text,
 };
-use crate::support::{Finished, Members, newest, stderr_of};
+use crate::support::{Finished, Members, newest};
 
 impl Incident {
     /// A cluster whose m3 has failed to start, with these flags, on a damaged write-ahead log.
@@ -21,19 +21,19 @@ impl Incident {
         it
     }
 
-    fn id(&self, name: &str) -> String {
+    pub(super) fn id(&self, name: &str) -> String {
         let list = self.shell("etcdtool member list -o json").run().json();
         let mut members = list["members"].as_array().unwrap().iter();
         let member = members.find(|it| it["name"] == name).unwrap();
         member["id"].as_str().unwrap().to_owned()
     }
 
-    fn set_aside(&self, id: &str, rest: &str) -> Finished {
+    pub(super) fn set_aside(&self, id: &str, rest: &str) -> Finished {
         let command = format!("etcdtool member set-aside {id} --data-dir {rest}");
         self.shell(&command).run()
     }
 
-    fn assert_refused(&self, id: &str, rest: &str, reason: &str) {
+    pub(super) fn assert_refused(&self, id: &str, rest: &str, reason: &str) {
         let refused = self.set_aside(id, rest).expect(5);
         assert!(refused.stderr_text().contains(reason), "{refused}");
     }
@@ -56,33 +56,6 @@ impl Incident {
 fn assert_has(cause: &Value, part: &str, expected: &str) {
     let steps = cause["remedy"][part].to_string();
     assert!(steps.contains(expected), "expected {expected}: {cause}");
-}
-
-#[test]
-fn set_aside_moves_only_the_data_of_that_stopped_member() {
-    let mut it = Incident::start(Members::planned(3), &newest(), &[]);
-    it.write(KEYS);
-    let [m1, m3] = ["m1", "m3"].map(|name| it.id(name));
-    it.assert_refused(&m3, "m3 --force", "etcd runs on");
-    it.members.stop(M3);
-    it.repeat("etcdtool put other value");
-    it.assert_refused(&m3, "m1 --force", &format!("belongs to the member {m1}"));
-    it.assert_refused(&m3, ". --force", "has no data of etcd");
-    it.run("mkdir db; cp -a --sparse=always m3 db/etcd-tmp");
-    it.assert_refused(&m3, "db/etcd-tmp", "temporary copy");
-    it.run("mkdir -p empty site/member; touch site/member/list");
-    for directories in ["m3 --wal-dir m1", "m3 --wal-dir empty", "site"] {
-        it.assert_refused(&m3, &format!("{directories} --force"), "does not fit");
-    }
-    it.set_aside(&m3, "m3 --wal-dir m3/member/wal --dry-run")
-        .expect(0);
-    stderr_of(it.shell("etcdtool member set-aside m3 --data-dir m3"), 2);
-
-    let planned = it.set_aside(&m3, "m3 --dry-run -o json").expect(0).json();
-    crate::schema::check("member-set-aside", &planned);
-    it.run("test -d m3/member");
-    it.set_aside(&m3, "m3").expect(0);
-    it.run("test -d m3/member.old/wal; test ! -e m3/member; test -d m1/member");
 }
 
 #[test]

@@ -1,0 +1,71 @@
+//! `member set-aside`, and the remedy of `diagnose` that leads to it.
+
+use regex::Regex;
+
+use super::{Incident, KEYS, M3, text};
+use crate::support::{Members, Transcript, newest, normalize};
+
+impl Incident {
+    /// Runs a command line, and records it without the folder of the members.
+    fn transcribe(&self, transcript: &mut Transcript, line: &str) {
+        let output = self.shell(&format!("etcdtool {line}")).run().snapshot();
+        let (line, output) = (self.masked(line), self.masked(&output));
+        transcript.record_text(&line, &output);
+    }
+
+    fn masked(&self, output: &str) -> String {
+        let folder = self.members.folder().canonicalize().unwrap();
+        normalize(&output.replace(&text(&folder), "[folder]"))
+    }
+}
+
+#[test]
+fn set_aside_moves_only_the_data_of_that_stopped_member() {
+    let mut it = Incident::start(Members::planned(3), &newest(), &[]);
+    it.write(KEYS);
+    let m3 = it.id("m3");
+    let mut transcript = Transcript::default();
+    let mut set_aside = |incident: &Incident, rest: &str| {
+        let line = format!("member set-aside {m3} --data-dir {rest}");
+        incident.transcribe(&mut transcript, &line);
+    };
+    set_aside(&it, "m3 --force");
+    it.members.stop(M3);
+    it.repeat("etcdtool put other value");
+    it.run("mkdir db; cp -a --sparse=always m3 db/etcd-tmp");
+    it.run("mkdir -p empty site/member; touch site/member/list");
+    it.run("cp -a --sparse=always m3 split; mv split/member/wal wal; mkdir wal.old");
+    for rest in [
+        "m1 --force",
+        ". --force",
+        "db/etcd-tmp",
+        "site --force",
+        "site --dry-run -o json",
+        "m3 --wal-dir m3/member/wal --dry-run",
+        "m3 --dry-run -o json",
+        "split --wal-dir wal --dry-run",
+        "split --wal-dir wal",
+    ] {
+        set_aside(&it, rest);
+    }
+    it.run("test -d split/member.old/snap; test -d wal.old2; test ! -e wal; test -d m3/member");
+    for directories in ["m3 --wal-dir m1", "m3 --wal-dir empty"] {
+        it.assert_refused(&m3, &format!("{directories} --force"), "does not fit");
+    }
+    let planned = it.set_aside(&m3, "m3 --dry-run -o json").expect(0).json();
+    crate::schema::check("member-set-aside", &planned);
+    set_aside(&it, "m3");
+    it.run("test -d m3/member.old/wal; test ! -e m3/member; test -d m1/member");
+    it.transcribe(&mut transcript, "member set-aside m3 --data-dir m3");
+
+    it.run("mv m3/member.old m3/member; rm m3/member/snap/db");
+    let line = "diagnose --sample 0s --data-dir m3";
+    let diagnosed = it.shell(&format!("etcdtool {line}")).run().expect(6);
+    // A busy machine can add further causes. The numbers of entries depend on the elections.
+    let first_cause = diagnosed.stdout_text().split("\n\n").next().unwrap();
+    let masked = it.masked(first_cause.trim_end());
+    // The members are listed in the order of their IDs.
+    let varying = Regex::new(r"\b\d+\b(?<end>[,;\n])|m\d and m\d|\bm\d=").unwrap();
+    transcript.record_text(line, &varying.replace_all(&masked, "[..]$end"));
+    insta::assert_snapshot!(transcript.text());
+}

@@ -12,6 +12,7 @@ pub(super) fn run(bytes: &[u8]) {
         seen: None,
         logs: &logs,
         files: None,
+        now: 0,
     });
     // No log can show a quorum, so no remedy gives up data.
     for step in diagnosis.causes.iter().flat_map(|it| &it.now) {

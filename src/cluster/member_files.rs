@@ -27,13 +27,22 @@ pub struct MemberFiles {
     /// The types of the alarms in the database.
     pub alarms: Vec<i32>,
     pub history: History,
+    /// A path that contradicts etcd's layout, so that `member/` or the directory of the write-ahead log can be something else.
+    pub stray_path: Option<PathBuf>,
 }
 
 /// Whether a cluster has the writes in the files, with the evidence or the reason.
 #[derive(Debug)]
 pub enum History {
+    /// The cluster has each of the newest writes.
     Shared(String),
+    /// The cluster has some of them. The others cannot be compared, for example after a compaction.
+    Incomplete(String),
+    /// The cluster lacks a write of the write-ahead log. The files do not show whether that request has succeeded.
+    Unconfirmed(String),
+    /// The member has applied a write that the cluster lacks.
     Differs(String),
+    /// The files were not compared, or the result suggests another history.
     Unknown(String),
 }
 
@@ -101,7 +110,9 @@ impl MemberFiles {
             state: State::Sound,
             alarms: Vec::new(),
             history: History::default(),
+            stray_path: None,
         };
+        files.stray_path = files.find_stray_path();
         files.state = files
             .read_database()
             .err()
@@ -119,8 +130,7 @@ impl MemberFiles {
         self.wal_dir.clone().unwrap_or_else(inside)
     }
 
-    /// A path that contradicts etcd's layout, so that `member/` or the directory of the write-ahead log can be something else.
-    pub fn stray_path(&self) -> Option<PathBuf> {
+    fn find_stray_path(&self) -> Option<PathBuf> {
         let member = self.data_dir.join("member");
         let is_member = ["snap", "wal"].iter().any(|it| member.join(it).is_dir());
         let in_member = paths(&member).next().filter(|_| !is_member);

@@ -21,6 +21,7 @@ pub mod peer_urls;
 pub mod plan;
 pub mod quorum;
 pub mod quota;
+pub mod set_aside;
 mod survey;
 pub mod thresholds;
 pub mod upgrade;

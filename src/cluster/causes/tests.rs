@@ -95,7 +95,12 @@ fn of_start(incident: &str, seen: Option<&Observation>, files: Option<&MemberFil
     let log = File::open(path(&format!("{incident}.log"))).unwrap();
     let logs = &[MemberLog::read("m3.log", log)];
     let mut diagnosis = seen.map(Diagnosis::of).unwrap_or_default();
-    diagnosis.add(Sources { seen, logs, files });
+    diagnosis.add(Sources {
+        seen,
+        logs,
+        files,
+        now: time::now(),
+    });
     diagnosis
 }
 
@@ -211,6 +216,7 @@ fn files_decide_between_causes_with_the_same_log() {
             disk: Disk::default(),
             alarms: Vec::new(),
             history: History::default(),
+            stray_path: None,
         };
         let found = of_start(incident, Some(&as_of_now(incident)), Some(&files));
         assert_eq!(names(&found), [format!("{incident} m3")], "{found:#?}");

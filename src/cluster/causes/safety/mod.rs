@@ -3,7 +3,6 @@
 //! `diagnose` checks them before it prints such a step. `member set-aside` checks them again, on the machine where it is typed.
 
 use super::others_have_quorum;
-use crate::base::time;
 use crate::cluster::health::{Member, Observation};
 use crate::cluster::member_files::{History, MemberFiles, State};
 use crate::cluster::quorum::majority;
@@ -12,7 +11,7 @@ use crate::cluster::quorum::majority;
 const MAX_AGE: i64 = 300;
 
 /// A condition that does not hold, or that could not be checked.
-#[derive(Debug)]
+#[derive(Debug, PartialEq, Eq)]
 pub struct Obstacle {
     pub reason: String,
     /// What to do about it, as an instruction.
@@ -35,22 +34,27 @@ pub(super) fn can_stop(members: &[Member], id: &str) -> bool {
     others.count() >= majority(voters.count())
 }
 
-/// The names of the members other than `id`, if they were just seen to have a quorum.
-pub(super) fn quorum<'a>(seen: &'a Observation, id: &str) -> Option<Vec<&'a str>> {
+/// The names of the members other than `id`, if they had a quorum shortly before the Unix time `now`.
+pub(super) fn quorum<'a>(seen: &'a Observation, id: &str, now: i64) -> Option<Vec<&'a str>> {
     let members = seen.members.as_deref().ok()?;
     let others = members
         .iter()
         .filter(|it| it.id != id && it.read_seconds.is_ok());
-    (time::now() - seen.taken <= MAX_AGE && others_have_quorum(members, id))
+    (now - seen.taken <= MAX_AGE && others_have_quorum(members, id))
         .then(|| others.map(Member::shown_name).collect())
 }
 
 /// Checks that the files are those of the stopped member `id`, in hex, and that the cluster works without them.
-pub fn check_member(files: &MemberFiles, id: &str, seen: &Observation) -> Result<(), Obstacle> {
+pub fn check_member(
+    files: &MemberFiles,
+    id: &str,
+    seen: &Observation,
+    now: i64,
+) -> Result<(), Obstacle> {
     check_directory(files, id)?;
     let members = seen.members.as_deref().unwrap_or_default();
     let obstacle = |reason: &str, next: &str| Err(Obstacle::new(reason, next));
-    if quorum(seen, id).is_none() {
+    if quorum(seen, id, now).is_none() {
         return obstacle(
             "the others were not seen to have a quorum",
             "start the other members, and name them in --endpoints",
@@ -110,7 +114,7 @@ pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Obstacle> {
             format!("{path} is the temporary copy of k3s or RKE2"),
             "give the directory etcd beside it as --data-dir",
         ),
-        _ => match files.stray_path() {
+        _ => match &files.stray_path {
             Some(stray) => Obstacle::new(
                 format!("{} does not fit the given directories", stray.display()),
                 "give --data-dir and --wal-dir as the member has them, and keep other files out of its log's directory",
@@ -120,10 +124,14 @@ pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Obstacle> {
     })
 }
 
-/// The evidence that the others have the writes in the files.
+/// The result of the comparison, unless it suggests that the others lack a write in the files.
 pub fn check_history(files: &MemberFiles) -> Result<&str, Obstacle> {
     match &files.history {
-        History::Shared(evidence) => Ok(evidence),
+        History::Shared(evidence) | History::Incomplete(evidence) => Ok(evidence),
+        History::Unconfirmed(reason) => Err(Obstacle::new(
+            reason,
+            "check whether that write is needed: see `etcdtool help diagnose`",
+        )),
         History::Differs(reason) => Err(Obstacle::new(
             format!("the files have writes that the others lack: {reason}"),
             "decide which data is right, and save the keys that are needed: see `etcdtool help diagnose`",
@@ -134,3 +142,6 @@ pub fn check_history(files: &MemberFiles) -> Result<&str, Obstacle> {
         )),
     }
 }
+
+#[cfg(test)]
+pub(in crate::cluster) mod tests;

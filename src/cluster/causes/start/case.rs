@@ -14,6 +14,8 @@ pub struct Sources<'a> {
     pub seen: Option<&'a Observation>,
     pub logs: &'a [MemberLog],
     pub files: Option<&'a MemberFiles>,
+    /// Unix time of the diagnosis. `seen` can be from an earlier report.
+    pub now: i64,
 }
 
 pub(super) struct Case<'a> {
@@ -255,7 +257,8 @@ impl<'a> Case<'a> {
         let own = self.listed.map_or("", |it| it.id.as_str());
         // A member that is not found in the list can be any of them, unless it was removed.
         let is_known = self.listed.is_some() || self.cluster_id.is_some();
-        safety::quorum(self.sources.seen?, own).filter(|_| is_known && !self.members.is_empty())
+        safety::quorum(self.sources.seen?, own, self.sources.now)
+            .filter(|_| is_known && !self.members.is_empty())
     }
 
     /// A cause about this member; `None` without evidence.

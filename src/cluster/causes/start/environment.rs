@@ -76,10 +76,7 @@ pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
         Some((((user, group), _), files)) => {
             // The given directories can hold the files of other users. The slash follows a link.
             let member = files.data_dir.join("member/");
-            let wal = files
-                .wal_dir
-                .iter()
-                .filter(|_| files.stray_path().is_none());
+            let wal = files.wal_dir.iter().filter(|_| files.stray_path.is_none());
             let paths = [&member].into_iter().chain(wal);
             let paths = Vec::from_iter(paths.map(|it| shell_path(it))).join(" ");
             Step::Shell(format!("chown -R {user}:{group} {paths}"))

@@ -75,7 +75,7 @@ impl Case<'_> {
                 "its data directory was not compared with the cluster".to_owned(),
             ));
         };
-        safety::check_member(files, id, seen)?;
+        safety::check_member(files, id, seen, self.sources.now)?;
         // The path in a container does not exist on its host.
         let used = logged.and_then(|it| it.canonicalize().ok());
         if used.is_some_and(|it| it != files.data_dir) {

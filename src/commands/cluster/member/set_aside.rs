@@ -11,11 +11,12 @@ use serde::Serialize;
 
 use crate::base::error::{Error, Kind, Result, system_reason};
 use crate::base::golang::integer::hex_digits;
-use crate::base::printable;
+use crate::base::{printable, time};
 use crate::cluster::causes::safety::{self, Obstacle};
 use crate::cluster::health::{self, Scope};
 use crate::cluster::history;
 use crate::cluster::member_files::MemberFiles;
+use crate::cluster::set_aside::{self, Move, Plan};
 use crate::output::{Output, Table, Text, table};
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;
@@ -86,34 +87,33 @@ pub(super) async fn run(args: &SetAsideArgs, cx: &Context) -> Result<SetAsideOut
     let mut files = MemberFiles::read(&args.data_dir, args.wal_dir.as_deref())?;
     safety::check_directory(&files, id).map_err(refusal)?;
     let seen = health::collect(&Scope::default(), cx.connector()).await?;
-    safety::check_member(&files, id, &seen).map_err(refusal)?;
+    safety::check_member(&files, id, &seen, time::now()).map_err(refusal)?;
     let cluster_id = seen.cluster_id.as_deref().unwrap_or_default();
-    files.history = history::compare(&files, cluster_id, &cx.connection()).await;
-    match safety::check_history(&files) {
-        Err(obstacle) if args.force => cx.reporter().warn(&obstacle.reason),
-        Err(obstacle) => return Err(refusal(obstacle)),
-        Ok(_) => {}
+    files.history = Box::pin(history::compare(&files, cluster_id, &cx.connection())).await;
+    let exists = |path: &Path| path.symlink_metadata().is_ok();
+    let plan = set_aside::plan(&files, args.force, exists).map_err(refusal)?;
+    if let Some(doubt) = &plan.doubt {
+        cx.reporter().warn_always(doubt);
     }
-    let member = files.data_dir.join("member");
-    let wal = files.wal_dir.clone().filter(|it| !it.starts_with(&member));
-    let moves = [member].into_iter().chain(wal);
-    let moves = Vec::from_iter(moves.map(|from| (free_name(&from), from)));
+    for warning in &plan.warnings {
+        cx.reporter().warn(*warning);
+    }
     if !args.guard.dry_run {
         if cx.must_ask(args.guard) {
             cx.agree(&format!(
-                "Without its data, the member can found an empty cluster unless it is configured to join. Move the data in {} aside?",
+                "Move the data in {} aside?",
                 shown(&files.data_dir)
             ))?;
         }
         // A supervisor can have started etcd meanwhile.
-        if MappedFile::open(files.database()).is_ok_and(|it| it.is_in_use()) {
+        if MappedFile::open(files.database()).is_ok_and(|database| database.is_in_use()) {
             let message = format!("etcd has started on {}", shown(&files.data_dir));
             let error = Error::new(Kind::ConditionNotMet, message);
             return Err(error.hint("stop it, so that nothing restarts it"));
         }
-        rename_all(&moves)?;
+        rename_all(&plan)?;
     }
-    let moved = moves.iter().map(|(to, from)| Moved {
+    let moved = plan.moves.iter().map(|Move { from, to }| Moved {
         from: shown(from),
         to: shown(to),
     });
@@ -129,42 +129,33 @@ fn refusal(obstacle: Obstacle) -> Error {
     Error::new(Kind::ConditionNotMet, message).hint(obstacle.next)
 }
 
-/// Renames all directories or none: etcd must not start on a part of its files.
-fn rename_all(moves: &[(PathBuf, PathBuf)]) -> Result<()> {
-    for (done, (to, from)) in moves.iter().enumerate() {
-        if let Err(error) = fs::rename(from, to) {
-            let mut message = format!("cannot rename {}: {}", shown(from), system_reason(&error));
-            for (to, from) in moves.iter().take(done) {
-                if fs::rename(to, from).is_err() {
-                    message = format!("{message}; {} is now {}", shown(from), shown(to));
-                }
+/// Renames all directories or none.
+fn rename_all(plan: &Plan) -> Result<()> {
+    for (done, Move { from, to }) in plan.moves.iter().enumerate() {
+        let Err(error) = fs::rename(from, to) else {
+            continue;
+        };
+        let mut message = format!("cannot rename {}: {}", shown(from), system_reason(&error));
+        for back in plan.rollback(done) {
+            if fs::rename(&back.from, &back.to).is_err() {
+                message = format!(
+                    "{message}; {} is now {}",
+                    shown(&back.to),
+                    shown(&back.from)
+                );
             }
-            let is_mount_point = error.kind() == io::ErrorKind::ResourceBusy;
-            let error = Error::failed(message);
-            return Err(if is_mount_point {
-                error.hint(
-                    "a mount point cannot be renamed: unmount it, mount an empty volume there, and run the command again before etcd starts",
-                )
-            } else {
-                error
-            });
         }
+        let is_mount_point = error.kind() == io::ErrorKind::ResourceBusy;
+        let error = Error::failed(message);
+        return Err(if is_mount_point {
+            error.hint(
+                "a mount point cannot be renamed: unmount it, mount an empty volume there, and run the command again before etcd starts",
+            )
+        } else {
+            error
+        });
     }
     Ok(())
-}
-
-fn free_name(path: &Path) -> PathBuf {
-    let numbered = |number: u32| {
-        let mut name = path.as_os_str().to_owned();
-        name.push(".old");
-        if number > 1 {
-            name.push(number.to_string());
-        }
-        PathBuf::from(name)
-    };
-    let mut names = (1..u32::MAX).map(numbered);
-    let free = names.find(|it| it.symlink_metadata().is_err());
-    free.unwrap_or_default()
 }
 
 fn shown(path: &Path) -> String {
@@ -179,13 +170,13 @@ impl Output for SetAsideOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let verb = if self.dry_run { "would move" } else { "moved" };
         let mut moved = self.moved.iter();
-        moved.try_for_each(|it| writeln!(out, "{verb} {} to {}", it.from, it.to))
+        moved.try_for_each(|Moved { from, to }| writeln!(out, "{verb} {from} to {to}"))
     }
 
     fn table(&self) -> Table {
-        table!(&self.moved, |it| {
-            "FROM" => &it.from,
-            "TO" => &it.to,
+        table!(&self.moved, |moved| {
+            "FROM" => &moved.from,
+            "TO" => &moved.to,
         })
     }
 }

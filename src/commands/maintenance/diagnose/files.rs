@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 
-use crate::base::Unit;
 use crate::base::error::{Error, Result, system_reason};
+use crate::base::{Unit, time};
 use crate::cluster::causes::Sources;
 use crate::cluster::health::{Observation, has_quorum};
 use crate::cluster::history;
@@ -103,6 +103,7 @@ impl Files {
             seen,
             logs: &self.logs,
             files: self.member.as_ref(),
+            now: time::now(),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use regex::Regex;
 
-use super::{Incident, KEYS, M3, text};
+use super::{Incident, KEYS, M3, each, text};
 use crate::support::{Members, Transcript, newest, normalize};
 
 impl Incident {
@@ -68,4 +68,77 @@ fn set_aside_moves_only_the_data_of_that_stopped_member() {
     let varying = Regex::new(r"\b\d+\b(?<end>[,;\n])|m\d and m\d|\bm\d=").unwrap();
     transcript.record_text(line, &varying.replace_all(&masked, "[..]$end"));
     insta::assert_snapshot!(transcript.text());
+}
+
+/// The histories of the simulation in `src/cluster/history/`, on real files and servers.
+#[test]
+#[ignore = "slow: incident"]
+fn each_write_of_the_files_is_compared_with_the_cluster() {
+    each(|it| {
+        let m3 = it.id("m3");
+        let verdict = |it: &Incident, directory: &str, code, expected: &str| {
+            let finished = it
+                .set_aside(&m3, &format!("{directory} --dry-run"))
+                .expect(code);
+            let stderr = finished.stderr_text();
+            let doubts = stderr
+                .lines()
+                .filter(|line| !line.contains("empty cluster"));
+            let doubts = String::from_iter(doubts);
+            let is_right = doubts.contains(expected) && doubts.is_empty() == expected.is_empty();
+            assert!(is_right, "expected {expected:?}: {finished}");
+        };
+        // Two copies of m3: one with its database, and one with only its write-ahead log.
+        let copy = |it: &Incident, name: &str| {
+            it.run(&format!(
+                "cp -a --sparse=always m3 {name}; cp -a --sparse=always m3 {name}-log; rm {name}-log/member/snap/db"
+            ));
+        };
+        let write_at_m3 = |it: &mut Incident, commands: &str| {
+            it.start_one(M3, &[]);
+            let endpoint = format!("export ETCDTOOL_ENDPOINTS={}", it.members.client_urls[M3]);
+            it.repeat(&format!("{endpoint}; etcdtool get k"));
+            it.run(&format!("{endpoint}; {commands}"));
+            it.members.stop(M3);
+        };
+
+        // A member that is only behind, although the cluster has overwritten and deleted its keys.
+        write_at_m3(
+            it,
+            "etcdtool put beat 1; etcdtool del /app/1; etcdtool put beat 1; etcdtool del none",
+        );
+        copy(it, "behind");
+        it.repeat("etcdtool put beat 2; etcdtool put /app/1 again; etcdtool put /app/2 new; etcdtool del /app/3; etcdtool get k");
+        verdict(it, "behind", 0, "");
+        verdict(it, "behind-log", 0, "");
+
+        // m2 and m3 confirm writes, and the cluster continues from m1.
+        it.members.stop(0);
+        write_at_m3(it, "etcdtool put order paid; etcdtool put beat 1");
+        copy(it, "put");
+        write_at_m3(it, "etcdtool del /app/5; etcdtool put beat 1");
+        it.members.stop(1);
+        it.start_one(0, &["--force-new-cluster"]);
+        let at_m1 = format!("export ETCDTOOL_ENDPOINTS={}", it.members.client_urls[0]);
+        it.repeat(&format!(
+            "{at_m1}; for n in $(seq 20); do etcdtool put beat 1; etcdtool del none; done"
+        ));
+        it.members.client_urls[1] = it.members.client_urls[0].clone();
+        copy(it, "deletion");
+        verdict(it, "put", 5, "lacks its last write of the key order");
+        // The log does not show whether a deletion has made a revision, so the revision of the put is not exact.
+        verdict(
+            it,
+            "put-log",
+            0,
+            "seems to lack its last write of the key order",
+        );
+        for directory in ["deletion", "deletion-log"] {
+            verdict(it, directory, 5, "lacks its deletion of the key /app/5");
+        }
+
+        // A compaction hides whether the cluster has had the overwritten values.
+        it.run("etcdtool put /app/3 again; etcdtool compaction 55 --physical");
+        verdict(it, "behind", 0, "cannot be compared");
+    });
 }

@@ -1,5 +1,6 @@
 //! The log of a member, as `diagnose --log` reads it.
 
+use etcdtool::internal::base::ConnectionFlags;
 use etcdtool::internal::cluster::{Diagnosis, MemberLog, Sources, Step};
 use etcdtool::internal::commands::DiagnoseOutput;
 
@@ -18,9 +19,12 @@ pub(super) fn run(bytes: &[u8]) {
     for step in diagnosis.causes.iter().flat_map(|it| &it.now) {
         assert!(match step {
             Step::Shell(command) => !command.starts_with("mv "),
-            Step::Tool(command) => !command.starts_with("member "),
-            Step::Advice(_) => true,
+            Step::Tool(command) => !command.quoted_arguments().starts_with("member "),
+            Step::Unchecked(_) | Step::Advice(_) => true,
         });
     }
-    show(&DiagnoseOutput::new(diagnosis, ""), bytes.len() as u8);
+    show(
+        &DiagnoseOutput::new(diagnosis, &ConnectionFlags::default()),
+        bytes.len() as u8,
+    );
 }

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use super::causes::safety::{self, Obstacle};
 use super::member_files::{History, MemberFiles, State};
+use crate::base::message;
 
 /// The files do not show the flags of the next start. The first member of kubeadm lists only itself.
 const EMPTY_CLUSTER: &str = "without its data, the member can found an empty cluster: before it starts, give it --initial-cluster-state existing and all members in --initial-cluster";
@@ -38,7 +39,7 @@ pub fn plan(
         (_, Ok(_)) => None,
         (_, Err(obstacle)) if force => Some(obstacle.reason),
         (_, Err(Obstacle { reason, next })) => {
-            let next = format!("{next}; --force moves the data anyway");
+            let next = message!("{}; --force moves the data anyway", next);
             return Err(Obstacle { reason, next });
         }
     };
@@ -153,7 +154,9 @@ mod tests {
             assert!(forced.doubt.as_ref().unwrap().contains("REASON"));
             match plan(&files, false, |_| false) {
                 Ok(plan) => assert!(!needs_force && plan == forced, "{files:?}"),
-                Err(obstacle) => assert!(needs_force && obstacle.next.contains("--force")),
+                Err(obstacle) => {
+                    assert!(needs_force && obstacle.next.without_flags().contains("--force"))
+                }
             }
         }
         let shared = plan(&files(), false, |_| false).unwrap();

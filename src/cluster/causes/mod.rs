@@ -8,6 +8,7 @@ mod tests;
 
 pub use self::start::Sources;
 use super::health::{Member, Observation};
+use crate::base::{Message, Suggestion, message};
 use crate::cluster::quorum::majority;
 
 /// The ID of a member that does not respond. Its log or its files can show why.
@@ -38,17 +39,25 @@ pub struct Cause {
 /// A step of a remedy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// A command of this program, without the program name and the flags that select the cluster.
-    Tool(String),
+    /// A command of this program.
+    Tool(Suggestion),
+    /// A command of this program whose conditions were not all checked. It is printed so that pasting it runs nothing.
+    Unchecked(Suggestion),
     /// Any other command, quoted for the shell.
     Shell(String),
     /// An instruction for a person.
-    Advice(String),
+    Advice(Message),
 }
 
 impl Step {
-    pub fn advice(text: impl Into<String>) -> Self {
+    pub fn advice(text: impl Into<Message>) -> Self {
         Self::Advice(text.into())
+    }
+
+    /// The last resort for a cluster without a quorum.
+    fn lost_majority() -> Self {
+        let help = Suggestion::local("help lost-majority");
+        Self::Advice(message!("if a majority is lost for good, see `{}`", help))
     }
 }
 
@@ -89,7 +98,7 @@ pub struct Gap {
     /// What was not checked, and why.
     pub subject: String,
     /// The source or flag that would close the gap, as an instruction.
-    pub needs: String,
+    pub needs: Message,
     /// Whether "nothing found" would be unfounded with this gap.
     pub is_essential: bool,
 }

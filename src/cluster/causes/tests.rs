@@ -112,9 +112,12 @@ fn names(diagnosis: &Diagnosis) -> Vec<String> {
     diagnosis.causes.iter().map(name).collect()
 }
 
-fn text(step: &Step) -> &str {
-    let (Step::Tool(text) | Step::Shell(text) | Step::Advice(text)) = step;
-    text
+fn text(step: &Step) -> String {
+    match step {
+        Step::Tool(command) | Step::Unchecked(command) => command.quoted_arguments(),
+        Step::Shell(command) => command.clone(),
+        Step::Advice(advice) => advice.without_flags().to_owned(),
+    }
 }
 
 fn gives_up_data(diagnosis: &Diagnosis) -> bool {

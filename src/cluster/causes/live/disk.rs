@@ -31,7 +31,7 @@ pub(super) fn hangs(it: &Subject<'_>) -> Option<Cause> {
     let mut cause = it.cause("the disk of", "hangs").evidence(evidence);
     if safety::can_stop(it.members, &it.member.id) {
         let stop = format!("stop {}, so that its clients fail over", it.name());
-        cause = cause.now(Step::Advice(stop));
+        cause = cause.now(Step::advice(stop));
     }
     Some(cause.then(Step::advice(
         "repair the disk or its mount, and restart the member with the data that it has",

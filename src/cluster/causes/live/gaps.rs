@@ -2,6 +2,7 @@
 
 use super::disk::stalls;
 use super::subject::is_stalled;
+use crate::base::{Message, Suggestion, message};
 use crate::cluster::causes::{Cause, Gap, MEMBER_DOWN, NO_QUORUM};
 use crate::cluster::health::{Finding, Level, Member, Observation, ProblemKind, readable};
 
@@ -24,7 +25,10 @@ pub(in crate::cluster::causes) fn find(
 ) -> Vec<Gap> {
     let members = match &seen.members {
         Ok(_) if seen.is_kine => {
-            let needs = "check its database; `etcdtool health` measures a read";
+            let needs = message!(
+                "check its database; `{}` measures a read",
+                Suggestion::on_cluster("health")
+            );
             return vec![essential(
                 "kine, which has no members and no metrics of etcd",
                 needs,
@@ -59,10 +63,10 @@ pub(in crate::cluster::causes) fn find(
     gaps
 }
 
-fn essential(subject: impl Into<String>, needs: &str) -> Gap {
+fn essential(subject: impl Into<String>, needs: impl Into<Message>) -> Gap {
     Gap {
         subject: subject.into(),
-        needs: needs.to_owned(),
+        needs: needs.into(),
         is_essential: true,
     }
 }

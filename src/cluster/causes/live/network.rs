@@ -57,7 +57,7 @@ pub(super) fn port_blocked(it: &Subject<'_>) -> Option<Cause> {
             "it receives messages from the leader and responds, but the leader receives nothing",
         )
         .evidence("it serves no reads")
-        .now(Step::Advice(format!(
+        .now(Step::advice(format!(
             "allow connections from the other members to {urls}"
         )));
     Some(cause)

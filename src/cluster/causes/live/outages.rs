@@ -1,11 +1,10 @@
 //! Members that are down, a lost quorum, and alarms.
 
 use super::subject::{Subject, receives};
+use crate::base::{Suggestion, message};
 use crate::cluster::causes::{Cause, NO_QUORUM, Step};
 use crate::cluster::health::{Finding, Level, Member, Observation, ProblemKind, has_quorum};
 use crate::cluster::quorum::majority;
-
-const LOST_MAJORITY: &str = "if a majority is lost for good, see `etcdtool help lost-majority`";
 
 fn is_down(member: &Member) -> bool {
     !member.is_up() && !member.is_unreached() && !member.is_untried() && member.metrics.is_err()
@@ -25,13 +24,15 @@ pub(super) fn member_down(it: &Subject<'_>) -> Option<Cause> {
     let (state, step) = if it.member.name.is_empty() {
         (
             "was added, but has never started",
-            "start it with --initial-cluster-state existing, or use `etcdtool member remove`"
-                .to_owned(),
+            message!(
+                "start it with --initial-cluster-state existing, or use `{}`",
+                Suggestion::on_cluster("member remove")
+            ),
         )
     } else {
         (
             "is down",
-            format!(
+            message!(
                 "start {} with the data that it has; if its process runs, read its log first: it can still be starting",
                 it.name()
             ),
@@ -40,7 +41,7 @@ pub(super) fn member_down(it: &Subject<'_>) -> Option<Cause> {
     Some(
         it.cause("", state)
             .evidence(&problem.reason)
-            .now(Step::Advice(step)),
+            .now(Step::advice(step)),
     )
 }
 
@@ -51,7 +52,7 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
         Ok(members) => members,
         Err(problem) if problem.kind == ProblemKind::NoQuorum => {
             let cause = cause.evidence(&problem.reason);
-            return Some(cause.now(start).then(Step::advice(LOST_MAJORITY)));
+            return Some(cause.now(start).then(Step::lost_majority()));
         }
         Err(_) => return None,
     };
@@ -90,7 +91,7 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
             it.status.as_ref().err()?.reason
         ))
     }));
-    Some(cause.then(Step::advice(LOST_MAJORITY)))
+    Some(cause.then(Step::lost_majority()))
 }
 
 /// The findings of `health` already have the kind of each alarm, and the command for it.
@@ -99,12 +100,7 @@ pub(super) fn alarms(findings: &[Finding]) -> impl Iterator<Item = Cause> {
         .iter()
         .filter(|it| it.check == "alarms" && it.level == Level::Critical);
     raised.map(|finding| Cause {
-        now: Vec::from_iter(
-            finding
-                .command
-                .as_ref()
-                .map(|command| Step::Tool(command.quoted_arguments())),
-        ),
+        now: Vec::from_iter(finding.command.clone().map(Step::Tool)),
         ..Cause::new("alarm", finding.member.as_deref(), &finding.message)
             .evidence("the alarm is in the status of the members")
     })

@@ -2,7 +2,7 @@
 
 use std::ops::Deref;
 
-use crate::base::shell_word;
+use crate::base::Suggestion;
 use crate::cluster::causes::{Cause, Step};
 use crate::cluster::health::{Compared, Member, ProblemKind, readable};
 
@@ -89,7 +89,7 @@ impl<'a> Subject<'a> {
                     "send clients to the other members: {} slows only its own",
                     self.name()
                 );
-                cause.now(Step::Advice(step))
+                cause.now(Step::advice(step))
             }
             None => cause,
         }
@@ -97,7 +97,7 @@ impl<'a> Subject<'a> {
 }
 
 pub(super) fn move_leader(to: &Member) -> Step {
-    Step::Tool(format!("move-leader {}", shell_word(to.shown_name())))
+    Step::Tool(Suggestion::on_cluster("move-leader").arg(to.shown_name()))
 }
 
 /// Whether the member does not respond, has no leader, or does not serve reads. Learners never serve them.

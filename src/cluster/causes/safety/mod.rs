@@ -3,6 +3,7 @@
 //! `diagnose` checks them before it prints such a step. `member set-aside` checks them again, on the machine where it is typed.
 
 use super::others_have_quorum;
+use crate::base::{Message, Suggestion, message};
 use crate::cluster::health::{Member, Observation};
 use crate::cluster::member_files::{History, MemberFiles, State};
 use crate::cluster::quorum::majority;
@@ -15,11 +16,11 @@ const MAX_AGE: i64 = 300;
 pub struct Obstacle {
     pub reason: String,
     /// What to do about it, as an instruction.
-    pub next: String,
+    pub next: Message,
 }
 
 impl Obstacle {
-    pub(super) fn new(reason: impl Into<String>, next: impl Into<String>) -> Self {
+    pub(super) fn new(reason: impl Into<String>, next: impl Into<Message>) -> Self {
         Self {
             reason: reason.into(),
             next: next.into(),
@@ -71,10 +72,13 @@ pub fn check_member(
         .filter(|it| it.id != id)
         .flat_map(|it| &it.alarms);
     if alarms.any(|it| it == "CORRUPT") {
-        return obstacle(
+        return Err(Obstacle::new(
             "another member has the alarm CORRUPT",
-            "compare the members with `etcdtool endpoint hashkv --compare --cluster`",
-        );
+            message!(
+                "compare the members with `{}`",
+                Suggestion::on_cluster("endpoint hashkv --compare --cluster")
+            ),
+        ));
     }
     if members.iter().any(|it| it.id == id && it.is_up()) {
         let reason = format!("the member {id} responds");
@@ -130,15 +134,24 @@ pub fn check_history(files: &MemberFiles) -> Result<&str, Obstacle> {
         History::Shared(evidence) | History::Incomplete(evidence) => Ok(evidence),
         History::Unconfirmed(reason) => Err(Obstacle::new(
             reason,
-            "check whether that write is needed: see `etcdtool help diagnose`",
+            message!(
+                "check whether that write is needed: see `{}`",
+                Suggestion::local("help diagnose")
+            ),
         )),
         History::Differs(reason) => Err(Obstacle::new(
             format!("the files have writes that the others lack: {reason}"),
-            "decide which data is right, and save the keys that are needed: see `etcdtool help diagnose`",
+            message!(
+                "decide which data is right, and save the keys that are needed: see `{}`",
+                Suggestion::local("help diagnose")
+            ),
         )),
         History::Unknown(reason) => Err(Obstacle::new(
             format!("the others were not shown to have the data: {reason}"),
-            "check that the cluster was not restored or founded again: see `etcdtool help diagnose`",
+            message!(
+                "check that the cluster was not restored or founded again: see `{}`",
+                Suggestion::local("help diagnose")
+            ),
         )),
     }
 }

@@ -3,6 +3,7 @@
 use etcd_files::Mismatch;
 
 use super::case::Case;
+use crate::base::{Suggestion, message};
 use crate::cluster::causes::{Cause, Step};
 use crate::cluster::logs::Sign;
 use crate::cluster::member_files::{History, State};
@@ -244,7 +245,7 @@ pub(super) fn of_other_member(case: &Case<'_>) -> Option<Cause> {
                 member.peer_urls.join(",")
             )))
             .then(Step::advice(
-                "start it on its own data, or use `etcdtool member replace` and a new, empty --data-dir",
+                message!("start it on its own data, or use `{}` and a new, empty --data-dir", Suggestion::on_cluster("member replace")),
             )),
     )
 }

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use crate::base::Suggestion;
 use crate::cluster::causes::Step;
 use crate::cluster::logs::Flags;
 
@@ -56,7 +57,7 @@ impl Deployment {
 
     /// Stops etcd so that nothing restarts it.
     pub(super) fn stop(self, who: &str) -> Step {
-        Step::Advice(match self {
+        Step::advice(match self {
             Self::Kubeadm => format!(
                 "on {who}, move etcd.yaml out of {MANIFESTS}, and wait until the kubelet has stopped etcd"
             ),
@@ -97,8 +98,8 @@ impl Deployment {
         removed: Option<&str>,
         set_aside: Step,
     ) -> Option<Vec<Step>> {
-        let advice = |text: String| Some(Step::Advice(text));
-        let remove = removed.map(|id| Step::Tool(format!("member remove {id}")));
+        let advice = |text: String| Some(Step::advice(text));
+        let remove = removed.map(|id| Step::Tool(Suggestion::on_cluster("member remove").arg(id)));
         let steps = match self {
             Self::Plain | Self::Kubeadm => return None,
             Self::Rancher(service) => vec![
@@ -124,7 +125,7 @@ impl Deployment {
             Self::Talos => vec![
                 advice(format!("save /var/lib/etcd of {who} with talosctl copy")),
                 removed.map(|id| {
-                    Step::Advice(format!("at another node, run talosctl etcd remove-member {id}"))
+                    Step::advice(format!("at another node, run talosctl etcd remove-member {id}"))
                 }),
                 advice(format!(
                     "reset only {who} with talosctl reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL, which erases all of /var, also local volumes"

@@ -5,6 +5,7 @@ use regex::Regex;
 use super::case::Case;
 use super::remedy::shell_path;
 use crate::base::golang::humanize;
+use crate::base::{Suggestion, message};
 use crate::cluster::causes::{Cause, Step};
 use crate::cluster::logs::Sign;
 use crate::cluster::member_files::{Disk, State};
@@ -118,9 +119,10 @@ pub(super) fn newer_data(case: &Case<'_>) -> Option<Cause> {
     Some(
         cause
             .now(Step::advice("start the newer etcd again"))
-            .then(Step::advice(
-                "to return to the older one, downgrade the cluster first: `etcdtool help upgrades`",
-            )),
+            .then(Step::advice(message!(
+                "to return to the older one, downgrade the cluster first: `{}`",
+                Suggestion::local("help upgrades")
+            ))),
     )
 }
 
@@ -143,15 +145,20 @@ pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
         urls.split(' ').map(move |url| format!("{name}={url}"))
     });
     Some(cause.now(Step::advice(if members.is_empty() {
-        "compare its --initial-cluster with `etcdtool member list`".to_owned()
+        message!(
+            "compare its --initial-cluster with `{}`",
+            Suggestion::on_cluster("member list")
+        )
     } else if is_listed {
-        format!(
+        message!(
             "start it with --initial-cluster {}",
             Vec::from_iter(pairs).join(",")
         )
     } else {
-        "add it with `etcdtool member add`, and start it with the variables that this prints"
-            .to_owned()
+        message!(
+            "add it with `{}`, and start it with the variables that this prints",
+            Suggestion::on_cluster("member add")
+        )
     })))
 }
 

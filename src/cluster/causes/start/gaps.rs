@@ -9,7 +9,7 @@ use crate::cluster::member_files::State;
 fn gap(subject: impl Into<String>, needs: &str, is_essential: bool) -> Gap {
     Gap {
         subject: subject.into(),
-        needs: needs.to_owned(),
+        needs: needs.into(),
         is_essential,
     }
 }

@@ -2,7 +2,7 @@
 
 use super::case::{Case, quote};
 use super::peers::UNREACHABLE;
-use crate::base::counted;
+use crate::base::{Message, Suggestion, counted, message};
 use crate::cluster::causes::{Cause, Step};
 use crate::cluster::logs::{Fault, Refusal, Side, Sign, Tally};
 
@@ -11,7 +11,7 @@ const MIN_REFUSALS: u64 = 3;
 /// A scanner leaves within this number of seconds. A client with wrong settings keeps trying.
 const MAX_SCAN: i64 = 60;
 
-/// The ID for a client, the ID for a peer, the summary and the remedy.
+/// The ID for a client, the ID for a peer, the summary and the remedy. [`cause`] adds the command for a peer URL.
 #[rustfmt::skip]
 fn texts(fault: Fault) -> [&'static str; 4] {
     match fault {
@@ -38,7 +38,7 @@ fn texts(fault: Fault) -> [&'static str; 4] {
             "read the reason in the log of OTHER: for an unknown authority, correct the CA file there; else renew the --FLAGcert-file of MEMBER with the right names and key usage"],
         Fault::Plain => ["tls-mismatch", "tls-mismatch",
             "one of MEMBER and OTHER uses plain HTTP, and the other one TLS",
-            "use the same scheme on both sides; the list of members keeps the peer URLs of the first start until `etcdtool member update`"],
+            "use the same scheme on both sides; the list of members keeps the peer URLs of the first start until"],
         Fault::Protocol => ["tls-mismatch", "tls-mismatch",
             "MEMBER and OTHER have no version of TLS or cipher suite in common",
             "update OTHER, or change --cipher-suites and --tls-min-version of MEMBER"],
@@ -52,9 +52,7 @@ fn cause(case: &Case<'_>, refusal: Refusal, tally: &Tally, host: Option<&str>) -
         summary = "OTHER sends plain HTTP to a TLS port of MEMBER";
         remedy = match side {
             Side::Client => "make OTHER use https, with the authority of MEMBER",
-            _ => {
-                "make OTHER use https; for a peer, correct the URL of MEMBER with `etcdtool member update`"
-            }
+            _ => "make OTHER use https; for a peer, correct the URL of MEMBER with",
         };
     }
     let (id, other, flag) = match side {
@@ -73,7 +71,11 @@ fn cause(case: &Case<'_>, refusal: Refusal, tally: &Tally, host: Option<&str>) -
         format!("{count} failed in this way"),
     ];
     let cause = case.cause(id, fill(summary), evidence.map(Some))?;
-    Some(cause.now(Step::advice(fill(remedy))))
+    let mut remedy = Message::from(fill(remedy));
+    if fault == Fault::Plain && side != Side::Client {
+        remedy.push(message!(" `{}`", Suggestion::on_cluster("member update")));
+    }
+    Some(cause.now(Step::Advice(remedy)))
 }
 
 /// The refusals for which a member finds no majority, or cannot join.

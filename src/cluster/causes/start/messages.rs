@@ -1,10 +1,11 @@
 //! The causes that a single message of etcd names. No remedy here changes data.
 
 use super::case::Case;
+use crate::base::{Suggestion, message};
 use crate::cluster::causes::{Cause, Step};
 use crate::cluster::logs::Sign;
 
-/// The sign, the ID, the summary and the remedy. `{}` stands for the member.
+/// The sign, the ID, the summary and the remedy. `{}` stands for the member. [`remedy`] completes the remedy.
 pub(super) type Row = (Sign, &'static str, &'static str, &'static str);
 
 const UNRESOLVED: Row = (
@@ -23,14 +24,14 @@ pub(super) const INCOMPATIBLE: Row = (
     Sign::Incompatible,
     "version-mismatch",
     "the version of {} does not fit that of another member",
-    "run the minor version of the cluster, or the next one; see `etcdtool help upgrades`",
+    "run the minor version of the cluster, or the next one; see",
 );
 
 const INCONSISTENT: Row = (
     Sign::Inconsistent,
     "data-inconsistent",
     "the keys of {} differ from those of a peer: one of the databases is damaged, and the log does not show which",
-    "keep the files of all members, and compare the others with `etcdtool endpoint hashkv --compare --cluster`",
+    "keep the files of all members, and compare the others with",
 );
 
 /// The reasons outside of the data for which etcd ends.
@@ -62,7 +63,7 @@ const FAILURES: &[Row] = &[
 #[rustfmt::skip]
 const OBSTACLES: &[Row] = &[
     (Sign::NotListed, "peer-url-changed", "the list of members has another address or name for {} than its host has now",
-        "give the host its previous address and name again, or see `etcdtool member update`"),
+        "give the host its previous address and name again, or see"),
     (Sign::Killed, "killed", "{} was killed with SIGKILL",
         "look for the OOM killer in the messages of the kernel, and start etcd again"),
 ];
@@ -74,9 +75,21 @@ const JOIN: Row = (
     "start the other members, open their peer ports, or correct their URLs; only a running cluster can be joined",
 );
 
-pub(super) fn cause(case: &Case<'_>, &(sign, id, summary, remedy): &Row) -> Option<Cause> {
+pub(super) fn cause(case: &Case<'_>, &(sign, id, summary, text): &Row) -> Option<Cause> {
     let cause = case.cause(id, summary.replace("{}", case.who()), [case.line(sign)])?;
-    Some(cause.now(Step::advice(remedy)))
+    Some(cause.now(remedy(sign, text)))
+}
+
+/// The remedy of a row, with the command that ends its sentence.
+pub(super) fn remedy(sign: Sign, text: &str) -> Step {
+    let command = match sign {
+        Sign::Incompatible => Suggestion::local("help upgrades"),
+        Sign::Inconsistent => Suggestion::on_cluster("endpoint hashkv --compare --cluster"),
+        Sign::NotListed => Suggestion::on_cluster("member update"),
+        Sign::Quota => Suggestion::on_cluster("space reclaim --dry-run"),
+        _ => return Step::advice(text),
+    };
+    Step::Advice(message!("{text} `{}`", command))
 }
 
 pub(super) fn failure(case: &Case<'_>) -> Option<Cause> {
@@ -110,8 +123,10 @@ pub(super) fn obstacle(case: &Case<'_>) -> Option<Cause> {
 /// etcd has compared its keys with those of its peers at its start. It also ends if its own keys are the right ones.
 pub(super) fn inconsistent(case: &Case<'_>) -> Option<Cause> {
     cause(case, &INCONSISTENT).map(|cause| {
-        cause.then(Step::advice(
-            "only if the others agree and have the right keys, use `etcdtool member set-aside` and `etcdtool member replace`",
-        ))
+        cause.then(Step::advice(message!(
+            "only if the others agree and have the right keys, use `{}` and `{}`",
+            Suggestion::on_cluster("member set-aside"),
+            Suggestion::on_cluster("member replace")
+        )))
     })
 }

@@ -18,7 +18,7 @@ pub(super) fn of_log(log: &MemberLog) -> impl Iterator<Item = Gap> {
             "the last start in {}: it has no result yet, and the cause is that of the start before",
             log.source
         ),
-        needs: "give the log again after 15 seconds".to_owned(),
+        needs: "give the log again after 15 seconds".into(),
         is_essential: true,
     });
     messages(log).chain(earlier).chain(age(log))
@@ -38,7 +38,7 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
             counted(it.count, "timeout", "timeouts"),
             quote(log, it)
         ),
-        needs: measure.to_owned(),
+        needs: measure.into(),
         is_essential: !case.works() && (log.is_excerpt() || log.ends_with(it)),
     });
     let delays = log.get(Sign::Delay).filter(|it| is_shown(it.count));
@@ -48,7 +48,7 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
             counted(it.count, "short delay", "short delays"),
             log.source
         ),
-        needs: measure.to_owned(),
+        needs: measure.into(),
         is_essential: false,
     });
     let refusals = log.refusals.iter();
@@ -61,7 +61,7 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
             host.unwrap_or("an unknown address"),
             quote(log, tally)
         ),
-        needs: "unless that is a scanner, correct the TLS settings there".to_owned(),
+        needs: "unless that is a scanner, correct the TLS settings there".into(),
         is_essential: false,
     });
     timeouts.into_iter().chain(delays).chain(refusals).collect()
@@ -88,7 +88,7 @@ fn messages(log: &MemberLog) -> impl Iterator<Item = Gap> {
                 last.unwrap_or_default(),
                 quote(log, tally)
             ),
-            needs: "read the lines around that message".to_owned(),
+            needs: "read the lines around that message".into(),
             is_essential: is_error,
         }
     })
@@ -109,7 +109,7 @@ fn age(log: &MemberLog) -> Option<Gap> {
     };
     Some(Gap {
         subject: format!("the present state: {} {end} {age} ago", log.source),
-        needs: "give a current log, if there is one".to_owned(),
+        needs: "give a current log, if there is one".into(),
         is_essential: false,
     })
 }

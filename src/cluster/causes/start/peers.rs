@@ -2,7 +2,7 @@
 
 use super::case::{Case, quote, works};
 use super::remedy::listing;
-use crate::base::shell_word;
+use crate::base::{Suggestion, message};
 use crate::cluster::causes::{Cause, Step};
 use crate::cluster::logs::{Peer, Sign, Tally};
 use crate::cluster::quorum::majority;
@@ -89,8 +89,8 @@ pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
                 format!("{} does not reach {name}{}", case.who(), in_dns([probes])),
                 probes,
             )
-            .now(Step::advice(format!(
-                "start {name} with the data that it has, or open its peer port; if it has moved, see `etcdtool member update`"
+            .now(Step::advice(message!(
+                "start {name} with the data that it has, or open its peer port; if it has moved, see `{}`", Suggestion::on_cluster("member update")
             )))
             .now(ask()),
         })
@@ -159,18 +159,23 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
     let member = match case.check_change() {
         Ok(_) => &case.listed?.id,
         Err(obstacle) => {
-            let later = "give it the new URL with `etcdtool member update`";
+            let later = message!(
+                "give it the new URL with `{}`",
+                Suggestion::on_cluster("member update")
+            );
             return Some(case.keep(cause, obstacle).then(Step::advice(later)));
         }
     };
     Some(
         cause
-            .now(Step::Tool(format!(
-                "member update {member} --peer-urls {}",
-                shell_word(&flags)
-            )))
+            .now(Step::Tool(
+                Suggestion::on_cluster("member update")
+                    .arg(member)
+                    .words("--peer-urls")
+                    .arg(&flags),
+            ))
             // On an idle etcd 3.7 the member completes its start only with an entry after its snapshot, which this makes.
-            .now(Step::Tool("alarm list".to_owned()))
+            .now(Step::Tool(Suggestion::on_cluster("alarm list")))
             .now(Step::advice(format!(
                 "repeat the last command until {} responds",
                 case.who()
@@ -216,8 +221,9 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
             .now(Step::advice(format!(
                 "start {names} with the existing data, or open the peer ports"
             )))
-            .then(Step::advice(
-                "if they are lost for good, see `etcdtool help lost-majority`",
-            )),
+            .then(Step::advice(message!(
+                "if they are lost for good, see `{}`",
+                Suggestion::local("help lost-majority")
+            ))),
     })
 }

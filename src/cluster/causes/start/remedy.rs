@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::case::Case;
 use super::deployment::{Deployment, real_data_dir};
-use crate::base::{shell_bytes, shell_word};
+use crate::base::{Suggestion, message, shell_bytes, shell_word};
 use crate::cluster::causes::safety::{self, Obstacle};
 use crate::cluster::causes::{Cause, Step};
 use crate::cluster::member_files::History;
@@ -33,7 +33,7 @@ impl Case<'_> {
             Ok(()) => cause.now.extend(steps),
             Err(obstacle) => {
                 cause = self.keep(cause, obstacle);
-                cause.then.extend(steps.into_iter().map(in_words));
+                cause.then.extend(steps.into_iter().map(unchecked));
             }
         }
         cause
@@ -47,9 +47,9 @@ impl Case<'_> {
         }
         self.quorum().ok_or_else(|| {
             let next = if self.members.len() <= 1 {
-                format!("{AGAIN} with --endpoints of the other members; if it is the only one, see `etcdtool help restore`")
+                message!("{AGAIN} with --endpoints of the other members; if it is the only one, see `{}`", Suggestion::local("help restore"))
             } else {
-                format!("start the other members, and {AGAIN}")
+                message!("start the other members, and {AGAIN}")
             };
             Obstacle::new("the others were not seen to have a quorum", next)
         })
@@ -88,12 +88,17 @@ impl Case<'_> {
             return Err(elsewhere("its write-ahead log was not checked".to_owned()));
         }
         let evidence = safety::check_history(files)?;
-        let mut command = format!(
-            "member set-aside {id} --data-dir {}",
-            shell_path(&files.data_dir)
-        );
-        let wal = files.wal_dir.as_deref();
-        command.extend(wal.map(|it| format!(" --wal-dir {}", shell_path(it))));
+        let mut command = Suggestion::on_cluster("member set-aside").arg(id);
+        for (flag, path) in [
+            ("--data-dir", Some(&files.data_dir)),
+            ("--wal-dir", files.wal_dir.as_ref()),
+        ] {
+            if let Some(path) = path {
+                command = command
+                    .words(flag)
+                    .bytes(path.as_os_str().as_encoded_bytes());
+            }
+        }
         Ok((Step::Tool(command), evidence))
     }
 
@@ -121,13 +126,12 @@ impl Case<'_> {
     /// Its data can be the last copy of the latest writes.
     pub(super) fn keep(&self, cause: Cause, obstacle: Obstacle) -> Cause {
         let keep = format!("keep all files of {}: {}", self.who(), obstacle.reason);
-        let lost = "if a majority is lost for good, see `etcdtool help lost-majority`";
         let mut cause = cause
-            .now(Step::Advice(keep))
-            .now(Step::Advice(obstacle.next));
+            .now(Step::advice(keep))
+            .now(Step::advice(obstacle.next));
         cause
             .then
-            .extend(self.quorum().is_none().then(|| Step::advice(lost)));
+            .extend(self.quorum().is_none().then(Step::lost_majority));
         cause
     }
 
@@ -144,16 +148,19 @@ impl Case<'_> {
         } else {
             "once the others are known to have its data:"
         };
+        let set_aside = Suggestion::on_cluster("member set-aside");
         let steps = if self.deployment().has_own_flags() {
-            vec![Step::advice(format!(
-                "{}, and use `etcdtool member set-aside` and `etcdtool member replace`",
-                self.join_flags()
+            vec![Step::advice(message!(
+                "{}, and use `{}` and `{}`",
+                self.join_flags(),
+                set_aside,
+                Suggestion::on_cluster("member replace")
             ))]
         } else {
-            let set_aside = format!("on {}, use `etcdtool member set-aside`", self.who());
-            self.procedure(Step::Advice(set_aside))
+            let set_aside = message!("on {}, use `{}`", self.who(), set_aside);
+            self.procedure(Step::advice(set_aside))
         };
-        let steps = steps.into_iter().map(in_words);
+        let steps = steps.into_iter().map(unchecked);
         [Step::advice(condition)].into_iter().chain(steps).collect()
     }
 
@@ -179,19 +186,20 @@ impl Case<'_> {
         let start = deployment.start(who);
         let mut steps = vec![
             deployment.stop(who),
-            Step::Advice(self.join_flags()),
+            Step::advice(self.join_flags()),
             set_aside,
         ];
         match self.listed {
-            Some(listed) if listed.name.is_empty() => steps.push(Step::Advice(start)),
+            Some(listed) if listed.name.is_empty() => steps.push(Step::advice(start)),
             // An hour later, the name would select the new member.
             Some(listed) => steps.extend([
-                Step::Tool(format!(
-                    "member replace {} --peer-urls {}",
-                    listed.id,
-                    shell_word(&listed.peer_urls.join(","))
-                )),
-                Step::Advice(format!("while that command waits, {start}")),
+                Step::Tool(
+                    Suggestion::on_cluster("member replace")
+                        .arg(&listed.id)
+                        .words("--peer-urls")
+                        .arg(listed.peer_urls.join(",")),
+                ),
+                Step::advice(format!("while that command waits, {start}")),
             ]),
             None => steps.extend(self.add_again(start)),
         }
@@ -209,15 +217,17 @@ impl Case<'_> {
     fn add_again(&self, start: String) -> Vec<Step> {
         let urls = self.peer_urls().join(",");
         let Some(name) = self.name.as_deref().filter(|_| !urls.is_empty()) else {
-            return vec![Step::advice(
-                "unless a new member has taken its place, add it again as a learner with `etcdtool member add`",
-            )];
+            return vec![Step::advice(message!(
+                "unless a new member has taken its place, add it again as a learner with `{}`",
+                Suggestion::on_cluster("member add")
+            ))];
         };
-        let (name, urls) = (shell_word(name), shell_word(&urls));
+        let add = Suggestion::on_cluster("member add").arg(name);
+        let promote = Suggestion::on_cluster("member promote").arg(name);
         vec![
-            Step::Tool(format!("member add {name} --peer-urls {urls} --learner")),
-            Step::Advice(start),
-            Step::Tool(format!("member promote {name} --wait=10m")),
+            Step::Tool(add.words("--peer-urls").arg(urls).words("--learner")),
+            Step::advice(start),
+            Step::Tool(promote.words("--wait=10m")),
         ]
     }
 
@@ -239,12 +249,10 @@ impl Case<'_> {
     }
 }
 
-/// A step whose conditions were not all checked. It does nothing if it is pasted into a shell.
-fn in_words(step: Step) -> Step {
+/// The same step if its conditions were not all checked.
+fn unchecked(step: Step) -> Step {
     match step {
-        Step::Tool(command) => Step::Advice(format!(
-            "with the same connection flags, run etcdtool {command}"
-        )),
+        Step::Tool(command) => Step::Unchecked(command),
         step => step,
     }
 }

@@ -24,7 +24,7 @@ const ALARM_TYPES: [i32; 2] = [1, 2];
 #[rustfmt::skip]
 const ALARMS: [Row; 2] = [
     (Sign::Quota, "alarm", "the database of {} has exceeded its quota: the alarm NOSPACE refuses writes",
-        "start the member if it is down, with a higher --quota-backend-bytes if need be, and see `etcdtool space reclaim --dry-run`"),
+        "start the member if it is down, with a higher --quota-backend-bytes if need be, and see"),
     (Sign::HashMismatch, "alarm", "the data of the members differs, as the log of {} shows: a database is corrupt",
         "keep all files, and run this command with the --endpoints of all members"),
 ];
@@ -71,7 +71,7 @@ fn alarms<'a>(case: &'a Case<'_>) -> impl Iterator<Item = Cause> + 'a {
         let stored = files.map(|it| format!("{} has the alarm", it.data_dir.display()));
         let summary = summary.replace("{}", case.who());
         let cause = case.cause(id, summary, [case.line(sign), stored])?;
-        Some(cause.now(Step::advice(remedy)))
+        Some(cause.now(messages::remedy(sign, remedy)))
     })
 }
 

@@ -11,7 +11,7 @@ use serde::Serialize;
 
 use crate::base::error::{Error, Kind, Result, system_reason};
 use crate::base::golang::integer::hex_digits;
-use crate::base::{printable, time};
+use crate::base::{Suggestion, message, printable, time};
 use crate::cluster::causes::safety::{self, Obstacle};
 use crate::cluster::health::{self, Scope};
 use crate::cluster::history;
@@ -76,8 +76,10 @@ struct Moved {
 /// The ID as etcd shows it.
 fn parse_id(text: &str) -> Result<String> {
     let id = u64::from_str_radix(hex_digits(text), 16).map_err(|_| {
-        Error::usage(format!("{} is no member ID", printable(text.as_bytes())))
-            .hint("`etcdtool member list` shows the IDs")
+        Error::usage(format!("{} is no member ID", printable(text.as_bytes()))).hint(message!(
+            "`{}` shows the IDs",
+            Suggestion::on_cluster("member list")
+        ))
     })?;
     Ok(format!("{id:x}"))
 }

@@ -73,7 +73,7 @@ pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Re
     if seen.is_some() && !args.reads_file() {
         Box::pin(prefix::add(&mut diagnosis, cx)).await;
     }
-    let output = DiagnoseOutput::new(diagnosis, &cx.settings().cluster_flags());
+    let output = DiagnoseOutput::new(diagnosis, cx.connection_flags());
     let shown = printer.print(&output);
     if output.failure().is_none() {
         checked::report(&files.with(seen.as_ref()).describe(), cx, printer);

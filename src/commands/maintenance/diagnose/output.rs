@@ -6,7 +6,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::error::Kind;
-use crate::base::printable;
+use crate::base::{ConnectionFlags, printable};
 use crate::cluster::causes::{Cause, Diagnosis, Step};
 use crate::output::{Cell, Output, Table, Text, Tone, table};
 
@@ -64,6 +64,9 @@ struct RemedyStep {
     text: String,
     /// Whether `text` is a command for the shell.
     is_command: bool,
+    /// Whether `text` is a command, or ends with one. Wrapping could separate that from its last flags.
+    #[serde(skip)]
+    is_one_line: bool,
 }
 
 /// Something that could not be checked.
@@ -77,7 +80,7 @@ struct NotChecked {
 
 impl DiagnoseOutput {
     /// `flags` select the cluster, for the commands in the output.
-    pub fn new(diagnosis: Diagnosis, flags: &str) -> Self {
+    pub fn new(diagnosis: Diagnosis, flags: &ConnectionFlags) -> Self {
         let Diagnosis { causes, gaps } = diagnosis;
         let result = match () {
             () if !causes.is_empty() => Conclusion::Found,
@@ -87,7 +90,7 @@ impl DiagnoseOutput {
         let causes = causes.into_iter().map(|it| FoundCause::new(it, flags));
         let gaps = gaps.into_iter().map(|gap| NotChecked {
             subject: gap.subject,
-            needs: gap.needs,
+            needs: gap.needs.render(flags),
         });
         Self {
             result,
@@ -98,14 +101,20 @@ impl DiagnoseOutput {
 }
 
 impl FoundCause {
-    fn new(cause: Cause, flags: &str) -> Self {
-        let step = |step| {
+    fn new(cause: Cause, flags: &ConnectionFlags) -> Self {
+        let step = |step: Step| {
+            let is_one_line = !matches!(step, Step::Advice(_));
             let (text, is_command) = match step {
-                Step::Tool(command) => (format!("etcdtool {flags}{command}"), true),
+                Step::Tool(command) => (command.render(flags), true),
+                Step::Unchecked(command) => (format!("run {}", command.render(flags)), false),
                 Step::Shell(command) => (command, true),
-                Step::Advice(text) => (text, false),
+                Step::Advice(text) => (text.render(flags), false),
             };
-            RemedyStep { text, is_command }
+            RemedyStep {
+                text,
+                is_command,
+                is_one_line,
+            }
         };
         Self {
             cause: cause.id,
@@ -125,8 +134,7 @@ impl FoundCause {
         for (label, steps) in [("now: ", &self.remedy.now), ("then:", &self.remedy.then)] {
             for (index, step) in steps.iter().enumerate() {
                 let label = if index == 0 { label } else { "     " };
-                // Wrapping could separate a command within advice from its last flags.
-                if step.is_command || step.text.contains("run etcdtool ") {
+                if step.is_one_line {
                     writeln!(out, "{label} {}", printable(step.text.as_bytes()))?;
                 } else {
                     line(out, label, &step.text)?;

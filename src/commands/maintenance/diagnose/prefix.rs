@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::base::shell_bytes;
+use crate::base::{Suggestion, message, shell_bytes};
 use crate::cluster::causes::{Diagnosis, Gap};
 use crate::commands::maintenance::top::writes::sample;
 use crate::settings::context::Context;
@@ -36,7 +36,10 @@ pub(super) async fn add(diagnosis: &mut Diagnosis, cx: &Context) {
             .unwrap_or("a watch has received no event");
         diagnosis.gaps.push(Gap {
             subject: format!("the keys that are written: {reason}"),
-            needs: "run `etcdtool top` as a user that may read all keys".to_owned(),
+            needs: message!(
+                "run `{}` as a user that may read all keys",
+                Suggestion::on_cluster("top")
+            ),
             is_essential: false,
         });
     }

@@ -270,7 +270,9 @@ impl Incident {
         let steps = &cause["remedy"][if is_deferred { "then" } else { "now" }];
         for step in steps.as_array().unwrap() {
             let step_text = step["text"].as_str().unwrap();
-            let in_words = step_text.strip_prefix("with the same connection flags, run ");
+            let in_words = step_text
+                .strip_prefix("run ")
+                .filter(|rest| rest.starts_with("etcdtool "));
             let step_text = in_words.unwrap_or(step_text);
             if step_text.contains("member replace") {
                 let mut replace = Running::start(self.shell(&format!("exec {step_text}")));

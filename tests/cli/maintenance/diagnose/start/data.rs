@@ -102,39 +102,6 @@ fn a_damaged_log_is_replaced_only_while_the_others_have_a_quorum() {
     it.run("test -d m3/member.old2/wal");
 }
 
-#[test]
-#[ignore = "slow: incident"]
-fn the_log_of_another_member_costs_no_data() {
-    let mut it = Incident::start(Members::planned(3), &newest(), &[]);
-    it.write(KEYS);
-    it.members.stop(M3);
-    it.run("cp -a m3 intact");
-    it.damage_wal();
-    it.fail(&[]);
-    it.run("cat m2.log m3.log > mixed.log");
-    let diagnosed = |sources: &str| {
-        let command = format!("etcdtool diagnose --sample 0s {sources} -o json");
-        it.shell(&command).run().expect(6).json()
-    };
-    let contradicted = diagnosed("--log m3.log --data-dir intact");
-    assert_eq!(contradicted["causes"][0]["cause"], "member-down");
-    assert!(
-        contradicted.to_string().contains("are intact"),
-        "{contradicted}"
-    );
-    let mixed = diagnosed("--log mixed.log");
-    assert_eq!(mixed["causes"][0]["cause"], "wal-corrupt");
-    assert_keeps_data(&mixed["causes"][0]);
-
-    // The log is now that of a member that the cluster no longer has, and a new one has its name and its address.
-    it.run("cp m3.log old.log");
-    it.carry_out(&it.all_show("wal-corrupt"));
-    it.members.stop(M3);
-    let stale = it.shell("etcdtool diagnose --sample 0s --log old.log -o json");
-    let stale = stale.run().expect(6).json();
-    assert_keeps_data(&stale["causes"][0]);
-}
-
 /// etcd takes a record with a wrong length for the end of the log.
 #[test]
 fn a_log_that_ends_before_the_database_is_damaged() {

@@ -10,12 +10,16 @@ mod set_aside;
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
 
+use etcdtool::internal::base::{Reporter, Result};
+use etcdtool::internal::client::Deadline;
 use serde_json::Value;
 
 use super::recording;
 use crate::support::{
-    Finished, Members, Program, Running, Version, binary, offline, versions, wait_for,
+    Finished, Members, Program, Running, Version, binary, block_on, connection_to, offline,
+    versions, wait_for,
 };
 
 const M3: usize = 2;
@@ -150,11 +154,24 @@ impl Incident {
 
     /// Writes further keys, and waits until all members have them.
     fn write(&mut self, count: usize) {
-        let (first, last) = (self.keys + 1, self.keys + count);
-        self.repeat(&format!(
-            "for n in $(seq {first} {last}); do etcdtool put /app/$n value; done"
-        ));
-        self.keys = last;
+        let reporter = Reporter::new(Box::new(std::io::sink()), "test", true, 0);
+        let urls = self.members.client_urls[..M3].iter().map(String::as_str);
+        let connection = connection_to(&Vec::from_iter(urls), Deadline::never(), reporter);
+        // One revision for each key, without a process for each.
+        block_on(async {
+            let end = Instant::now() + Duration::from_secs(120);
+            for number in self.keys + 1..=self.keys + count {
+                let put = async || -> Result<_> {
+                    let mut kv = connection.kv().await?;
+                    Ok(kv.put(format!("/app/{number}"), "value", None).await?)
+                };
+                // An election can interrupt it.
+                while let Err(error) = put().await {
+                    assert!(Instant::now() < end, "{error:?}");
+                }
+            }
+        });
+        self.keys += count;
         self.wait_until_healthy();
     }
 

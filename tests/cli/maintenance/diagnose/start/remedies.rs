@@ -139,62 +139,6 @@ fn member_that_would_found_a_cluster_gets_other_flags_first() {
 
 #[test]
 #[ignore = "slow: incident"]
-fn steps_fit_the_deployment() {
-    let it = Incident::damaged(&[]);
-    let (log, data) = (
-        fs::read_to_string(it.log(M3)).unwrap(),
-        text(&it.data_dir()),
-    );
-    let remedy_with = |log: String| {
-        fs::write(it.members.folder().join("other.log"), log).unwrap();
-        it.cluster_shows("--log other.log --data-dir m3", "wal-corrupt")
-    };
-    for (certificate, part, expected) in [
-        (
-            "/etc/kubernetes/pki/etcd/peer.crt",
-            "now",
-            "move etcd.yaml back",
-        ),
-        (
-            "/etc/kubernetes/static-pod-certs/peer.crt",
-            "now",
-            "forceRedeploymentReason",
-        ),
-        (
-            "/system/secrets/etcd/peer.crt",
-            "then",
-            "talosctl etcd remove-member",
-        ),
-    ] {
-        let flag = format!("\"--peer-cert-file={certificate}\",\"--name\"");
-        assert_has(
-            &remedy_with(log.replace("\"--name\"", &flag)),
-            part,
-            expected,
-        );
-    }
-    for (path, expected) in [
-        (
-            "/none/rancher/k3s/server/db/etcd-tmp",
-            "stop the service k3s",
-        ),
-        ("/none/rancher/rke2/server/db/etcd", "rke2-killall.sh"),
-        ("/none/bitnami/etcd/data", "volume claim"),
-    ] {
-        let found = remedy_with(log.replace(&data, path));
-        assert_keeps_data(&found);
-        assert_has(&found, "then", expected);
-        let remedy = found["remedy"].to_string();
-        assert!(!remedy.contains("etcd-tmp") && !remedy.contains("member replace"));
-    }
-    let copy = log.replace(&data, "/none/db/etcd-tmp");
-    fs::write(it.members.folder().join("other.log"), copy).unwrap();
-    let found = it.cluster_shows("--log other.log", "wal-corrupt");
-    assert_has(&found, "now", "--data-dir /none/db/etcd\"");
-}
-
-#[test]
-#[ignore = "slow: incident"]
 fn copy_of_another_member_is_named() {
     let mut it = Incident::start(Members::planned(3), &newest(), &[]);
     it.write(KEYS);

@@ -1,5 +1,7 @@
 //! The rules on recordings of real incidents, in `tests/incidents/`. The tests in `tests/cli/maintenance/diagnose/` make them.
 
+mod remedies;
+
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::path::{Path, PathBuf};

@@ -20,6 +20,7 @@ mod mirror;
 mod model;
 mod put;
 mod quota;
+mod recorded;
 mod rename;
 mod revert;
 mod txn;

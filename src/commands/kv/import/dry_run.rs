@@ -8,6 +8,7 @@ use crate::base::MAX_LISTED_KEYS;
 use crate::base::error::Result;
 use crate::commands::kv::shared::kubernetes;
 use crate::keys::bulk::Stop;
+use crate::keys::import::prune::plan::check_limit;
 use crate::keys::import::{ImportOptions, ImportPreview, Importer};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -47,7 +48,7 @@ pub(super) async fn run(
     warn_left_out(args, &preview.failed, &preview.formats, cx);
     printer.print(&preview)?;
     ended?;
-    prune::check_limit(args, &stale)?;
+    check_limit(&stale, args.max_deletes)?;
     check_tally(&preview.failed)
 }
 

@@ -7,7 +7,6 @@ pub mod output;
 mod parts;
 mod plan;
 mod prune;
-mod prune_mistakes;
 mod report;
 mod source;
 mod summary;
@@ -31,7 +30,7 @@ use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, Ttl};
 
-pub(super) use self::report::report_restored;
+pub(super) use self::report::{report_notices, report_restored};
 pub(super) use self::summary::RestoredKeys;
 pub(super) use self::write::start_undo_log;
 

@@ -6,6 +6,7 @@ use super::ImportArgs;
 use crate::base::error::{Error, Result};
 use crate::keys::PrefixRewrite;
 use crate::keys::bulk::{BulkOptions, Stop};
+use crate::keys::import::prune::plan::pruned_prefix;
 use crate::keys::import::{ImportOptions, LeaseMode, WriteIf};
 use crate::settings::options::{Ttl, bytes_of};
 
@@ -90,18 +91,4 @@ impl ImportArgs {
         .find_map(|(is_given, flag)| is_given.then_some(flag))
         .or(self.reading.given())
     }
-}
-
-/// The prefix that the imported keys have in the cluster.
-fn pruned_prefix(prefix: &[u8], rewrite: &PrefixRewrite) -> Result<Vec<u8>> {
-    // If the stripped prefix is the longer one, the keys have only the added one in common.
-    let rest = prefix.strip_prefix(rewrite.from()).unwrap_or_default();
-    let pruned = [rewrite.to(), rest].concat();
-    if pruned.is_empty() {
-        let error =
-            Error::usage("--prune needs a prefix: it would delete all other keys in the store");
-        return Err(error
-            .hint("name it with --prefix, or with --add-prefix if the keys of the file lack it"));
-    }
-    Ok(pruned)
 }

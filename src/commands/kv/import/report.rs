@@ -6,10 +6,24 @@ use super::summary::RestoredKeys;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{counted, printable};
 use crate::commands::kv::shared::stoppable::report_interruption;
+use crate::keys::Notice;
 use crate::keys::import::{CountedKeys, ImportStats, LineProblem, RepeatedKey, RepeatedKeys};
 use crate::keys::records::{RecordError, RecordFormat};
 use crate::output::Printer;
 use crate::settings::context::Context;
+
+pub(in crate::commands::kv) fn report_notices<'a>(
+    notices: impl IntoIterator<Item = &'a Notice>,
+    cx: &Context,
+) {
+    for notice in notices {
+        match notice {
+            Notice::Status(message) => cx.reporter().status(message),
+            Notice::Warning(message) => cx.reporter().warn(message),
+            Notice::Risk(message) => cx.reporter().warn_always(message),
+        }
+    }
+}
 
 /// Reports the lines that were not written, also with `--quiet`.
 pub(super) fn report_problems(tally: &ImportStats, cx: &Context) {

@@ -17,6 +17,7 @@ use crate::base::{Outcome, counted};
 use crate::commands::kv::shared::stoppable::{report_interruption, run_until_signal};
 use crate::keys::bulk::Stop;
 use crate::keys::diff::KeyDifference;
+use crate::keys::import::prune::plan::check_limit;
 use crate::keys::import::{ImportOptions, Importer, Inspected, UndoLog};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -40,7 +41,7 @@ pub(super) async fn run(
     }
     parts::check(&parts::headers(&inspected))?;
     let stale = prune::find(&plan, &inspected, cx).await?;
-    prune::check_limit(args, &stale)?;
+    check_limit(&stale, args.max_deletes)?;
     plan.confirmed_at = confirm(args, &plan, sources, &inspected, &stale, cx, &stop).await?;
     cx.endless_connection().confirm("importing").await?;
     let checked = Checked { inspected, stale };

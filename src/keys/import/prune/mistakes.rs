@@ -1,41 +1,29 @@
-//! Warnings if `--prune` deletes keys that the files were probably not meant to describe.
+//! Detects that `--prune` deletes keys that the files were probably not meant to describe.
 
+use super::StaleKeys;
 use crate::base::{counted, printable};
 use crate::client::request::KeyRange;
-use crate::keys::import::{CountedKeys, ImportOptions, Inspected, StaleKeys};
+use crate::keys::PrefixRewrite;
+use crate::keys::diff::KeyDifference;
+use crate::keys::import::{CountedKeys, Inspected};
 use crate::keys::records::Range;
-use crate::settings::context::Context;
 
-/// `prefix` is the pruned one. Warnings about deleted keys are printed also with `--quiet`.
-pub(super) fn warn(
-    plan: &ImportOptions,
+/// The most specific description of a likely mistake. `prefix` is the pruned one.
+pub(super) fn find(
     prefix: &[u8],
+    rewrite: &PrefixRewrite,
     files: &[Inspected],
     stale: &StaleKeys,
-    cx: &Context,
-) {
-    for left_out in files.iter().map(|file| &file.invalid.left_out) {
-        if left_out.count > 0 {
-            let message = left_out.left_out_warning("the file");
-            if stale.keys.is_empty() {
-                cx.reporter().warn(&message);
-            } else {
-                cx.reporter().warn_always(&message);
-            }
-        }
-    }
+) -> Option<String> {
     if stale.keys.is_empty() {
-        return;
+        return None;
     }
     let directory = common_directory(files);
-    let mistake = wrong_added_prefix(plan, directory, stale)
+    wrong_added_prefix(rewrite, directory, stale)
         .or_else(|| missing_slash(prefix, directory, stale))
-        .or_else(|| outside_of_export(plan, files, stale))
+        .or_else(|| outside_of_export(rewrite, files, stale))
         .or_else(|| outside_of_directory(directory, stale))
-        .or_else(|| no_key_left(prefix, stale));
-    if let Some(mistake) = mistake {
-        cx.reporter().warn_always(&mistake);
-    }
+        .or_else(|| no_key_left(prefix, stale))
 }
 
 /// The longest common prefix of the imported keys that ends with a slash.
@@ -53,7 +41,7 @@ fn common_directory(files: &[Inspected]) -> &[u8] {
 /// The deleted keys that are not expected; none if there is no such key.
 fn unexpected(stale: &StaleKeys, is_expected: impl Fn(&[u8]) -> bool) -> Option<CountedKeys> {
     let mut found = CountedKeys::default();
-    for key in stale.keys.iter().map(|it| it.key()) {
+    for key in stale.keys.iter().map(KeyDifference::key) {
         if !is_expected(key) {
             found.add(key);
         }
@@ -61,8 +49,12 @@ fn unexpected(stale: &StaleKeys, is_expected: impl Fn(&[u8]) -> bool) -> Option<
     (found.count > 0).then_some(found)
 }
 
-fn wrong_added_prefix(plan: &ImportOptions, directory: &[u8], stale: &StaleKeys) -> Option<String> {
-    let added = plan.rewrite.to();
+fn wrong_added_prefix(
+    rewrite: &PrefixRewrite,
+    directory: &[u8],
+    stale: &StaleKeys,
+) -> Option<String> {
+    let added = rewrite.to();
     if added.is_empty() || stale.imported > 0 {
         return None;
     }
@@ -74,7 +66,7 @@ fn wrong_added_prefix(plan: &ImportOptions, directory: &[u8], stale: &StaleKeys)
         && stale
             .keys
             .iter()
-            .any(|it| it.key().starts_with(&with_slash))
+            .any(|key| key.key().starts_with(&with_slash))
     {
         "the slash at its end is probably missing"
     } else {
@@ -87,7 +79,7 @@ fn wrong_added_prefix(plan: &ImportOptions, directory: &[u8], stale: &StaleKeys)
 }
 
 fn missing_slash(prefix: &[u8], directory: &[u8], stale: &StaleKeys) -> Option<String> {
-    let meant = Some([prefix, b"/"].concat()).filter(|it| directory.starts_with(it))?;
+    let meant = Some([prefix, b"/"].concat()).filter(|meant| directory.starts_with(meant))?;
     let keys = unexpected(stale, |key| key.starts_with(&meant))?;
     let (prefix, meant) = (printable(prefix), printable(&meant));
     (!prefix.ends_with('/')).then(|| {
@@ -96,7 +88,7 @@ fn missing_slash(prefix: &[u8], directory: &[u8], stale: &StaleKeys) -> Option<S
 }
 
 fn outside_of_export(
-    plan: &ImportOptions,
+    rewrite: &PrefixRewrite,
     files: &[Inspected],
     stale: &StaleKeys,
 ) -> Option<String> {
@@ -107,7 +99,7 @@ fn outside_of_export(
             None => KeyRange::single(key),
         })
     });
-    let (ranges, original) = (ranges.collect::<Option<Vec<_>>>()?, plan.rewrite.reversed());
+    let (ranges, original) = (ranges.collect::<Option<Vec<_>>>()?, rewrite.reversed());
     let keys = unexpected(stale, |key| {
         let key = original.apply(key);
         ranges.iter().any(|range| range.contains(&key))

@@ -1,0 +1,10 @@
+//! Messages of a plan, which the command prints on stderr.
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Notice {
+    Status(String),
+    /// `--quiet` hides it.
+    Warning(String),
+    /// A warning that data may be lost or wrong. `--quiet` does not hide it.
+    Risk(String),
+}

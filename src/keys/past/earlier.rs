@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use futures_util::{StreamExt, TryStreamExt, stream};
 
+use super::restoration::take_unleased;
 use crate::base::Progress;
 use crate::base::error::{Error, Result};
 use crate::client::request::{GetRequest, KeyRange};
@@ -81,30 +82,11 @@ pub(in crate::keys) async fn ended_leases(
     Ok(ended.into_iter().flatten().collect())
 }
 
-/// Replaces each old lease that has ended by the key's current one, if any. Removes and returns the keys that have none; they
-/// still have their old lease.
+/// Looks the old leases up, and calls [`take_unleased`].
 pub async fn replace_ended_leases(
     differences: &mut Vec<KeyDifference>,
     cluster: &Connection,
 ) -> Result<Vec<KeyDifference>> {
     let ended = ended_leases(differences.iter(), cluster).await?;
-    let mut without_lease = Vec::new();
-    differences.retain_mut(|difference| {
-        let old = difference.old.as_mut();
-        let Some(old) = old.filter(|old| ended.contains(&old.lease)) else {
-            return true;
-        };
-        let current = difference.new.as_ref();
-        let lease = current.map_or(0, |new| new.lease);
-        if current.is_some_and(|new| new.value == old.value) {
-            return false;
-        }
-        if lease == 0 {
-            without_lease.push(difference.clone());
-            return false;
-        }
-        old.lease = lease;
-        true
-    });
-    Ok(without_lease)
+    Ok(take_unleased(differences, &ended))
 }

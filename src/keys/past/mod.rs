@@ -2,8 +2,13 @@
 
 pub mod deletion;
 pub mod earlier;
+#[cfg(test)]
+mod fixtures;
 pub mod history;
+pub mod restoration;
+pub mod revert;
 pub mod time;
+pub mod undelete;
 pub mod wal;
 
 use std::collections::HashMap;

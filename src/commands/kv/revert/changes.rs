@@ -1,8 +1,9 @@
 //! `revert --changes`: takes the writes of some revisions back, and leaves all others.
 
-use super::restore::{Restoration, RestoreOptions, restore};
+use super::restore::{RestoreOptions, restore};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, Unit, counted};
+use crate::keys::past::restoration::Restoration;
 use crate::keys::undo::Undo;
 use crate::keys::{Revisions, WriteChecksum};
 use crate::output::Printer;
@@ -30,6 +31,10 @@ pub(super) async fn run(
             "{keys} had a lease that has ended: expired keys are not restored, and do not exist after the revert"
         ));
     }
-    let restoration = Restoration::with_conflicts(undo.differences, undo.conflicts);
-    restore(options, restoration, cx, printer).await
+    let restoration = Restoration {
+        differences: undo.differences,
+        conflicts: undo.conflicts,
+        ..Restoration::default()
+    };
+    restore(options, restoration, None, cx, printer).await
 }

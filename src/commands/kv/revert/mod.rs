@@ -6,14 +6,14 @@ pub(crate) mod restore;
 
 use clap::Args;
 
-use self::restore::{Restoration, RestoreOptions, restore};
+use self::restore::{RestoreOptions, restore};
 use super::import::output::ImportOutput;
+use super::import::report_notices;
 use super::shared::missing;
 use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::Result;
 use crate::client::request::GetRequest;
-use crate::keys::diff::KeyDifference;
-use crate::keys::past::When;
+use crate::keys::past::{When, revert};
 use crate::keys::{Revisions, WriteChecksum};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -63,37 +63,24 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
         Some(when) => (when, None),
         None => {
             let last = last_change::find(&range, cx).await?;
+            report_notices([&last.notice()], cx);
             let revision = last.revision - 1;
             (When::Cluster { revision }, Some(last))
         }
     };
     let state = options.open(&when, cx).await?;
     let changes = options.changes(&state, cx).await?;
+    revert::check_changes(&range, &changes, last)?;
     let differences = changes.differences;
-    // The earlier state may have no keys because its revision or the prefix is wrong.
-    if range.is_whole_keyspace() && matches!(changes.keys, (0, 1..)) {
-        let message = "no key existed then: this would delete every key in the store";
-        return Err(
-            Error::usage(message).hint("`etcdtool del '' --prefix --all` deletes every key")
-        );
-    }
-    if let Some(last) = last {
-        last.check_still_last(&differences)?;
-    } else if differences.is_empty() {
+    if differences.is_empty() {
         cx.reporter().status("no key differs from that state");
         let now = GetRequest::of(range);
         missing::mention_prefix(cx.endless_connection().into(), &now, cx).await;
     }
-    let is_same_value = |it: &KeyDifference| {
-        it.old.as_ref().map(|kv| &kv.value) == it.new.as_ref().map(|kv| &kv.value)
-    };
-    let has_same_values = differences.iter().all(is_same_value);
-    let restoration = Restoration::plan(options, differences, &state, cx).await?;
-    if last.is_some() && has_same_values && restoration.differences.is_empty() {
-        let message =
-            "nothing was written: the key has its earlier value, and its earlier lease has ended";
-        return Err(Error::new(Kind::ConditionNotMet, message)
-            .hint("`etcdtool history` lists the revisions for --rev"));
+    let is_change_of_lease = last.is_some() && revert::has_same_values(&differences);
+    let restoration = options.plan(differences, &state, cx).await?;
+    if is_change_of_lease {
+        revert::check_restores_lease(&restoration)?;
     }
-    restore(options, restoration, cx, printer).await
+    restore(options, restoration, None, cx, printer).await
 }

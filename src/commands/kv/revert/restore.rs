@@ -4,28 +4,28 @@ use std::collections::HashMap;
 use std::ffi::OsString;
 use std::path::PathBuf;
 
+use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
-use clap::{Args, ValueEnum};
 use tokio::sync::watch;
 
-use crate::base::error::{Error, Result, ServerError};
+use crate::base::error::{Error, Result};
 use crate::base::{Outcome, Unit, counted};
 use crate::client::grant_lease;
 use crate::client::request::KeyRange;
-use crate::commands::kv::import::{RestoredKeys, report_restored, start_undo_log};
+use crate::commands::kv::import::{RestoredKeys, report_notices, report_restored, start_undo_log};
 use crate::commands::kv::shared::stoppable::run_until_signal;
 use crate::keys::Purpose;
 use crate::keys::bulk::{BulkOptions, Stop};
 use crate::keys::diff::KeyDifference;
 use crate::keys::import::Revert;
 use crate::keys::past::earlier::{Changes, changes_since, replace_ended_leases};
+use crate::keys::past::restoration::{self, EndedLeases, Restoration};
+use crate::keys::past::revert::mention_snapshot;
 use crate::keys::past::{State, When};
 use crate::output::Printer;
 use crate::output::undecided::{Preview, UndecidedKey};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions, WhenOptions, bytes_of};
-
-pub(super) const BACKUP_HINT: &str = "--from FILE takes the earlier state from a snapshot";
 
 /// Options of commands that restore keys.
 #[derive(Args, Clone, Debug)]
@@ -50,17 +50,6 @@ pub(crate) struct RestoreOptions {
     pub(crate) ended_leases: Option<EndedLeases>,
     #[command(flatten)]
     guard: GuardOptions,
-}
-
-/// What happens to a key whose earlier lease has ended, and that has no lease now.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(crate) enum EndedLeases {
-    /// Leave the key out
-    Skip,
-    /// Give the key a new lease with the old TTL
-    Renew,
-    /// Write the key without a lease, so that it never expires
-    Permanent,
 }
 
 impl RestoreOptions {
@@ -91,123 +80,64 @@ impl RestoreOptions {
         let (range, timeout) = (self.range(), cx.command_timeout());
         let progress = cx.reporter().progress("comparing", None, Unit::Items);
         let changes = changes_since(source, revision, &cluster, &range, timeout, &progress).await;
-        changes.map_err(mention_backup)
-    }
-}
-
-/// Adds a hint if the earlier state is compacted.
-pub(super) fn mention_backup(error: Error) -> Error {
-    if error.is(ServerError::Compacted) {
-        error.hint(BACKUP_HINT)
-    } else {
-        error
-    }
-}
-
-/// The changes that restore an earlier state.
-#[derive(Default)]
-pub(crate) struct Restoration {
-    pub(crate) differences: Vec<KeyDifference>,
-    /// The keys that stay, because they were changed.
-    pub(super) conflicts: Vec<KeyDifference>,
-    /// The ended leases that get a successor, each with its time to live.
-    renewals: HashMap<i64, i64>,
-    /// The keys that a log does not decide; none for other sources.
-    pub(crate) undecided: Option<Vec<UndecidedKey>>,
-}
-
-impl Restoration {
-    /// With the old leases as they are.
-    pub(super) fn with_conflicts(
-        differences: Vec<KeyDifference>,
-        conflicts: Vec<KeyDifference>,
-    ) -> Self {
-        Self {
-            differences,
-            conflicts,
-            ..Self::default()
-        }
+        changes.map_err(mention_snapshot)
     }
 
-    /// Replaces the old leases that have ended. `state` has the old keys.
+    /// The plan that writes the old states, which are from `state`. Asks about ended leases on a terminal.
     pub(crate) async fn plan(
-        options: &RestoreOptions,
+        &self,
         mut differences: Vec<KeyDifference>,
         state: &State,
         cx: &Context,
-    ) -> Result<Self> {
-        let mut ended = replace_ended_leases(&mut differences, &cx.endless_connection()).await?;
-        let (all, reporter) = (ended.len(), cx.reporter());
-        let keys = counted(all, "key", "keys");
-        let choice = match options.ended_leases {
+    ) -> Result<Restoration> {
+        let unleased = replace_ended_leases(&mut differences, &cx.endless_connection()).await?;
+        let must_ask = !unleased.is_empty() && cx.must_ask(self.guard) && !self.guard.dry_run;
+        let choice = match self.ended_leases {
             Some(choice) => choice,
-            None if all > 0 && cx.must_ask(options.guard) && !options.guard.dry_run => {
-                reporter.some_keys(ended.iter().map(KeyDifference::key), all);
-                let question = format!(
-                    "{keys} had a lease that has ended. Restore without a lease, never to expire?"
-                );
-                match cx.agree(&question) {
-                    Ok(()) => EndedLeases::Permanent,
-                    Err(error) if error.is_declined() => EndedLeases::Skip,
-                    Err(error) => return Err(error),
-                }
-            }
+            None if must_ask => ask_about_leases(&unleased, cx)?,
             None => EndedLeases::Permanent,
         };
-        let lease = |it: &KeyDifference| it.old.as_ref().map_or(0, |old| old.lease);
-        let mut renewals = HashMap::new();
-        match choice {
-            _ if all == 0 => {}
-            EndedLeases::Permanent => {
-                let old = ended.iter_mut().filter_map(|it| it.old.as_mut());
-                old.for_each(|old| old.lease = 0);
-                reporter.warn(&format!(
-                    "{keys} had a lease that has ended; restored keys have none, and do not expire"
-                ));
-            }
-            EndedLeases::Skip => {
-                ended.clear();
-                reporter.warn(&format!("leaving out {keys} whose lease has ended"));
-            }
-            EndedLeases::Renew => {
-                let ttls = state.ttls()?;
-                renewals.extend(ended.iter().filter_map(|it| ttls.get_key_value(&lease(it))));
-                ended.retain(|it| renewals.contains_key(&lease(it)));
-                if ended.len() < all {
-                    let keys = counted(all - ended.len(), "key", "keys");
-                    reporter.warn_always(&format!(
-                        "leaving out {keys} whose lease has ended: only a snapshot or a write-ahead log from that time has the TTL"
-                    ));
-                }
-            }
-        }
-        differences.extend(ended);
-        differences.sort_by(|one, other| one.key().cmp(other.key()));
-        Ok(Self {
-            differences,
-            renewals,
-            ..Self::default()
-        })
-    }
-
-    /// Keys that had one lease share its successor.
-    async fn renew_leases(&mut self, cx: &Context) -> Result<()> {
-        let mut successors = HashMap::new();
-        for (lease, ttl) in self.renewals.drain() {
-            let connection = cx.endless_connection().with_command_timeout();
-            successors.insert(lease, grant_lease(&connection, ttl, 0).await?.id);
-        }
-        for old in self.differences.iter_mut().filter_map(|it| it.old.as_mut()) {
-            old.lease = successors.get(&old.lease).copied().unwrap_or(old.lease);
-        }
-        Ok(())
+        let ttls = if choice == EndedLeases::Renew && !unleased.is_empty() {
+            state.ttls()?
+        } else {
+            HashMap::new()
+        };
+        Ok(restoration::plan(differences, unleased, choice, &ttls))
     }
 }
 
-/// Restores the old states, or shows what would change.
+fn ask_about_leases(unleased: &[KeyDifference], cx: &Context) -> Result<EndedLeases> {
+    let names = unleased.iter().map(KeyDifference::key);
+    cx.reporter().some_keys(names, unleased.len());
+    let keys = counted(unleased.len(), "key", "keys");
+    let question =
+        format!("{keys} had a lease that has ended. Restore without a lease, never to expire?");
+    match cx.agree(&question) {
+        Ok(()) => Ok(EndedLeases::Permanent),
+        Err(error) if error.is_declined() => Ok(EndedLeases::Skip),
+        Err(error) => Err(error),
+    }
+}
+
+/// Grants a new lease for each renewal. Keys that shared a lease share the new one.
+async fn renew_leases(restoration: &mut Restoration, cx: &Context) -> Result<()> {
+    let mut successors = HashMap::new();
+    for (lease, ttl) in restoration.renewals.drain() {
+        let connection = cx.endless_connection().with_command_timeout();
+        successors.insert(lease, grant_lease(&connection, ttl, 0).await?.id);
+    }
+    let differences = restoration.differences.iter_mut();
+    for old in differences.filter_map(|key| key.old.as_mut()) {
+        old.lease = successors.get(&old.lease).copied().unwrap_or(old.lease);
+    }
+    Ok(())
+}
+
+/// Runs the plan, or prints it with `--dry-run`. Only a write-ahead log has `undecided` keys.
 pub(crate) async fn restore(
     options: &RestoreOptions,
     mut restoration: Restoration,
+    undecided: Option<Vec<UndecidedKey>>,
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
@@ -216,24 +146,25 @@ pub(crate) async fn restore(
         conflicts,
         ..
     } = &restoration;
+    report_notices(&restoration.notice, cx);
     if options.guard.dry_run {
         if !conflicts.is_empty() {
             let keys = counted(conflicts.len(), "key", "keys");
             let message = format!("would leave {keys} that other clients have changed since");
             cx.reporter().warn(&message);
         }
-        show(restoration, cx, printer)?;
+        show(restoration.differences, undecided.as_deref(), cx, printer)?;
         return Ok(Outcome::DONE);
     }
     if cx.must_ask(options.guard) && differences.len() > 1 {
         // As in `diff`, from the current state to the earlier one.
-        let lines = differences.iter().map(|it| {
-            let sign = match (&it.old, &it.new) {
+        let lines = differences.iter().map(|key| {
+            let sign = match (&key.old, &key.new) {
                 (None, _) => b"- ",
                 (_, None) => b"+ ",
                 _ => b"~ ",
             };
-            [sign, it.key()].concat()
+            [sign, key.key()].concat()
         });
         let lines: Vec<_> = lines.collect();
         let shown = lines.iter().map(Vec::as_slice);
@@ -241,14 +172,14 @@ pub(crate) async fn restore(
         cx.agree(&format!("{}?", summary(differences, "Write", "delete")))?;
     }
     cx.endless_connection().confirm("restoring keys").await?;
-    restoration.renew_leases(cx).await?;
+    renew_leases(&mut restoration, cx).await?;
     let (stopper, stop) = watch::channel(false);
-    let work = write(options, restoration, cx, printer, stop);
+    let work = write(options, restoration, undecided, cx, printer, stop);
     run_until_signal(Box::pin(work), stopper, cx).await
 }
 
 fn summary(differences: &[KeyDifference], write: &str, delete: &str) -> String {
-    let deleted = differences.iter().filter(|it| it.old.is_none()).count();
+    let deleted = differences.iter().filter(|key| key.old.is_none()).count();
     let written = counted(differences.len() - deleted, "key", "keys");
     match deleted {
         0 => format!("{write} {written}"),
@@ -256,14 +187,18 @@ fn summary(differences: &[KeyDifference], write: &str, delete: &str) -> String {
     }
 }
 
-fn show(restoration: Restoration, cx: &Context, printer: &mut Printer) -> Result<()> {
-    let (differences, undecided) = (restoration.differences, restoration.undecided);
+fn show(
+    differences: Vec<KeyDifference>,
+    undecided: Option<&[UndecidedKey]>,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<()> {
     let message = summary(&differences, "would write", "delete");
     cx.reporter().status(&message);
     let mut show = printer.series::<Preview<'_>>()?;
     for KeyDifference { old, new } in differences {
         let difference = KeyDifference { old: new, new: old };
-        show.add(&Preview::new(difference, undecided.as_deref()))?;
+        show.add(&Preview::new(difference, undecided))?;
     }
     show.end()
 }
@@ -271,11 +206,12 @@ fn show(restoration: Restoration, cx: &Context, printer: &mut Printer) -> Result
 async fn write(
     options: &RestoreOptions,
     restoration: Restoration,
+    undecided: Option<Vec<UndecidedKey>>,
     cx: &Context,
     printer: &mut Printer,
     mut stop: Stop,
 ) -> Result<()> {
-    let (differences, undecided) = (restoration.differences, restoration.undecided);
+    let differences = restoration.differences;
     let undo = start_undo_log(options.undo.as_deref(), cx).await?;
     let keys = RestoredKeys::new(&differences, undecided);
     let progress = cx.reporter().progress("restoring", keys.total, Unit::Items);

@@ -5,14 +5,14 @@ mod log;
 use clap::Args;
 
 use super::import::output::ImportOutput;
-use super::revert::restore::{EndedLeases, Restoration, RestoreOptions, restore};
+use super::import::report_notices;
+use super::revert::restore::{RestoreOptions, restore};
 use super::shared::missing;
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Unit, counted, printable};
-use crate::client::Pair;
+use crate::base::{Outcome, Unit};
 use crate::client::request::{GetRequest, KeyRange};
-use crate::keys::diff::KeyDifference;
-use crate::keys::past::deletion::{Deletion, LastDeletion, last_deletion};
+use crate::keys::past::deletion::{Deletion, last_deletion};
+use crate::keys::past::undelete::{self, HISTORY, Selection};
 use crate::keys::past::{State, When};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -49,14 +49,23 @@ pub struct UndeleteArgs {
     filter: FilterOptions,
 }
 
+impl UndeleteArgs {
+    fn selection(&self) -> Selection {
+        Selection {
+            range: self.options.range(),
+            filter: self.filter.patterns(),
+            ended_leases: self.options.ended_leases,
+        }
+    }
+}
+
 pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ImportOutput>()?;
     let (options, range) = (&args.options, args.options.range());
     args.filter.check_range(&range)?;
     let (when, deletion) = match args.wal.given(&options.when, &cx.storage())? {
         Some(When::Wal { log, index, .. }) => {
-            let restoration = Box::pin(log::missing_keys(args, &log, index, cx)).await?;
-            return restore(options, restoration, cx, printer).await;
+            return Box::pin(log::run(args, &log, index, cx, printer)).await;
         }
         Some(when) => (when, None),
         None => {
@@ -67,47 +76,14 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
     };
     let state = options.open(&when, cx).await?;
     let changes = options.changes(&state, cx).await?;
-    let (then, now) = changes.keys;
-    if then == 0 && (now == 0 || !range.is_single()) {
+    if undelete::lacks_keys(&range, &changes) {
         return Err(nothing_to_restore(options, state, cx).await);
     }
-    let mut differences = changes.differences;
-    let all = format!("--rev {}", state.revision);
-    keep_missing(&mut differences, args, deletion.as_ref(), &all, cx);
-    let restoration = Restoration::plan(options, differences, &state, cx).await?;
-    restore(options, restoration, cx, printer).await
-}
-
-/// Keeps the selected keys that are missing now, and of a deletion only its own. `all` is the flag for all keys of that state.
-fn keep_missing(
-    differences: &mut Vec<KeyDifference>,
-    args: &UndeleteArgs,
-    deletion: Option<&Deletion>,
-    all: &str,
-    cx: &Context,
-) {
-    let filter = args.filter.patterns();
-    differences.retain(|difference| match difference {
-        KeyDifference {
-            old: Some(old),
-            new: None,
-        } => {
-            filter.accepts(&Pair::from(old)) && deletion.is_none_or(|it| it.keys.contains(&old.key))
-        }
-        _ => false,
-    });
-    if differences.is_empty() {
-        let selected = if filter.is_empty() { "" } else { "selected " };
-        let message = format!("no {selected}key of that state is missing");
-        cx.reporter().status(&message);
-    }
-    let restores_leased = args
-        .options
-        .ended_leases
-        .is_some_and(|it| it != EndedLeases::Skip);
-    if deletion.is_some() && !args.options.range().is_single() && !restores_leased {
-        leave_out_leases(differences, all, cx);
-    }
+    let (selection, flag) = (args.selection(), format!("--rev {}", state.revision));
+    let plan = undelete::plan(&selection, changes.differences, deletion.as_ref(), &flag);
+    report_notices(&plan.notices, cx);
+    let restoration = options.plan(plan.differences, &state, cx).await?;
+    restore(options, restoration, None, cx, printer).await
 }
 
 async fn nothing_to_restore(options: &RestoreOptions, state: State, cx: &Context) -> Error {
@@ -121,116 +97,15 @@ async fn nothing_to_restore(options: &RestoreOptions, state: State, cx: &Context
         ..GetRequest::of(options.range())
     };
     missing::mention_prefix(source, &read, cx).await;
-    let keys = describe(&read.range);
+    let keys = undelete::describe_keys(&read.range);
     Error::new(Kind::NotFound, format!("{state} does not have {keys}"))
-}
-
-fn describe(range: &KeyRange) -> String {
-    let key = printable(range.key());
-    if range.is_single() {
-        format!("'{key}'")
-    } else {
-        format!("keys with the prefix '{key}'")
-    }
-}
-
-/// Such keys belong to a running process, such as the holder of a lock.
-fn leave_out_leases(differences: &mut Vec<KeyDifference>, flag: &str, cx: &Context) {
-    let all = differences.len();
-    differences.retain(|it| it.old.as_ref().is_none_or(|old| old.lease == 0));
-    if differences.len() < all {
-        let keys = counted(all - differences.len(), "key", "keys");
-        cx.reporter().warn(&format!(
-            "leaving out {keys} with a lease: {flag} restores all keys"
-        ));
-    }
 }
 
 async fn find_deletion(range: &KeyRange, cx: &Context) -> Result<Deletion> {
     let progress = cx.reporter().progress("searching", None, Unit::Items);
     let found = last_deletion(&cx.endless_connection(), range, &progress).await?;
     drop(progress);
-    accept(found, range, &HISTORY, cx)
-}
-
-/// The words for a source of deletions.
-struct Terms {
-    source: &'static str,
-    step: &'static str,
-    steps: &'static str,
-    /// The flag that selects the state after a step.
-    flag: &'static str,
-    /// The hint if the source has no deletion.
-    elsewhere: &'static str,
-}
-
-const HISTORY: Terms = Terms {
-    source: "history",
-    step: "revision",
-    steps: "revisions",
-    flag: "--rev",
-    elsewhere: "after a compaction, --from FILE restores keys from a snapshot, and --from DATA_DIR --wal from a member's write-ahead log",
-};
-
-/// Reports a deletion, and fails for any other result of the search.
-fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms, cx: &Context) -> Result<Deletion> {
-    let Terms {
-        source, step, flag, ..
-    } = terms;
-    let (kind, message, hint) = match found {
-        LastDeletion::Found(deletion) => {
-            report(&deletion, terms, cx);
-            return Ok(deletion);
-        }
-        LastDeletion::Unclear { earliest, last } => (
-            Kind::ConditionNotMet,
-            format!("nothing was restored: the last deletion may have begun before {step} {last}"),
-            format!(
-                "if it began with {step} {earliest}, {flag} {} restores its keys; if it is {step} {last} alone, {flag} {} does; --dry-run shows them",
-                earliest - 1,
-                last - 1
-            ),
-        ),
-        LastDeletion::Compacted(first) => (
-            Kind::ConditionNotMet,
-            "nothing was restored: the beginning of the last deletion is compacted".to_owned(),
-            format!(
-                "--from FILE restores all keys from a snapshot, and --rev {} the remaining ones",
-                first - 1
-            ),
-        ),
-        LastDeletion::OnlyWithLease(revision) => (
-            Kind::NotFound,
-            format!(
-                "only keys with a lease were deleted with the prefix '{}', last in {step} {revision}",
-                printable(range.key())
-            ),
-            format!(
-                "most of them have expired; {flag} {} restores those of that {step}",
-                revision - 1
-            ),
-        ),
-        LastDeletion::None => (
-            Kind::NotFound,
-            format!("the {source} has no deletion of {}", describe(range)),
-            terms.elsewhere.to_owned(),
-        ),
-    };
-    Err(Error::new(kind, message).hint(hint))
-}
-
-fn report(deletion: &Deletion, terms: &Terms, cx: &Context) {
-    let Terms {
-        step, steps, flag, ..
-    } = terms;
-    let mut message = match deletion.revisions {
-        (first, last) if first < last => format!("last deletion: {steps} {first} to {last}"),
-        (_, last) => format!("last deletion: {step} {last}"),
-    };
-    if let Some((first, last)) = deletion.previous {
-        let before = first - 1;
-        message +=
-            &format!("; the one before is {step} {last}: {flag} {before} also restores that");
-    }
-    cx.reporter().status(&message);
+    let (deletion, notice) = undelete::accept(found, range, &HISTORY)?;
+    report_notices([&notice], cx);
+    Ok(deletion)
 }

@@ -4,7 +4,7 @@ use super::ImportArgs;
 use super::output::ImportOutput;
 use super::summary::RestoredKeys;
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{counted, printable};
+use crate::base::{counted, message, printable};
 use crate::commands::kv::shared::stoppable::report_interruption;
 use crate::keys::Notice;
 use crate::keys::import::{CountedKeys, ImportStats, LineProblem, RepeatedKey, RepeatedKeys};
@@ -121,9 +121,9 @@ pub(super) fn check_end(args: &ImportArgs, file: &str, broken: Option<&RecordErr
         Some(error) if !(args.partial && error.is_truncated()) => {
             let error = error.explained(file);
             let written = "the keys before that were written";
-            let hint = match error.hint_text() {
-                Some(advice) => format!("{written}; {advice}"),
-                None => written.to_owned(),
+            let hint = match error.hint_message() {
+                Some(advice) => message!("{written}; {}", advice),
+                None => written.into(),
             };
             Err(if args.guard.dry_run {
                 error

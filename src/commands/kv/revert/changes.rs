@@ -2,8 +2,9 @@
 
 use super::restore::{RestoreOptions, restore};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Unit, counted};
+use crate::base::{Outcome, Unit, counted, message};
 use crate::keys::past::restoration::Restoration;
+use crate::keys::past::revert::history_hint;
 use crate::keys::undo::Undo;
 use crate::keys::{Revisions, WriteChecksum};
 use crate::output::Printer;
@@ -23,7 +24,7 @@ pub(super) async fn run(
     if !undo.has_writes {
         let message = "these revisions have written none of the selected keys";
         return Err(Error::new(Kind::NotFound, message)
-            .hint("check the key and --prefix; `etcdtool history` lists the revisions"));
+            .hint(message!("check the key and --prefix; {}", history_hint())));
     }
     if undo.expired > 0 {
         let keys = counted(undo.expired, "key", "keys");

@@ -7,13 +7,21 @@ use etcd_client::proto::PbKeyValue;
 
 use super::earlier::Changes;
 use super::restoration::Restoration;
-use crate::base::counted;
 use crate::base::error::{Error, Kind, Result, ServerError};
+use crate::base::{Message, Suggestion, counted, message};
 use crate::client::request::KeyRange;
 use crate::keys::Notice;
 use crate::keys::diff::KeyDifference;
 
 const SNAPSHOT_HINT: &str = "--from FILE takes the earlier state from a snapshot";
+
+/// The hint for finding a revision.
+pub fn history_hint() -> Message {
+    message!(
+        "`{}` lists the revisions",
+        Suggestion::on_cluster("history")
+    )
+}
 
 /// Adds a hint if the earlier state is compacted.
 pub fn mention_snapshot(error: Error) -> Error {
@@ -91,7 +99,8 @@ impl Search {
             // The last write has not created the key, so a deletion would be a guess.
             Ok(None) => {
                 let error = refusal("the key has had this value since its creation");
-                return Err(error.hint("`etcdtool del` deletes it"));
+                let del = Suggestion::on_cluster("del");
+                return Err(error.hint(message!("`{}` deletes it", del)));
             }
             Err(error) if self.repetitions > 0 && error.is(ServerError::Compacted) => {
                 let error = refusal("the value has not changed since the compaction");
@@ -127,7 +136,7 @@ pub fn check_has_last_change(range: &KeyRange) -> Result<()> {
         return Ok(());
     }
     let error = Error::usage("--prefix needs the state to restore: --rev, --at or --from");
-    Err(error.hint("`etcdtool history` lists the revisions"))
+    Err(error.hint(history_hint()))
 }
 
 /// Fails if the earlier state must not be written. `last` is the change to take back, unless the user has chosen a state.
@@ -135,7 +144,10 @@ pub fn check_changes(range: &KeyRange, changes: &Changes, last: Option<LastChang
     // The earlier state may have no keys because its revision or the prefix is wrong.
     if range.is_whole_keyspace() && matches!(changes.keys, (0, 1..)) {
         let error = Error::usage("no key existed then: this would delete every key in the store");
-        return Err(error.hint("`etcdtool del '' --prefix --all` deletes every key"));
+        let del = Suggestion::on_cluster("del")
+            .arg("")
+            .words("--prefix --all");
+        return Err(error.hint(message!("`{}` deletes every key", del)));
     }
     let Some(last) = last else {
         return Ok(());
@@ -160,7 +172,7 @@ pub fn has_same_values(differences: &[KeyDifference]) -> bool {
 pub fn check_restores_lease(restoration: &Restoration) -> Result<()> {
     if restoration.differences.is_empty() {
         let error = refusal("the key has its earlier value, and its earlier lease has ended");
-        return Err(error.hint("`etcdtool history` lists the revisions for --rev"));
+        return Err(error.hint(message!("{} for --rev", history_hint())));
     }
     Ok(())
 }

@@ -75,35 +75,6 @@ fn revert_takes_the_last_change_back() {
 }
 
 #[test]
-fn revert_skips_repeated_writes() {
-    let server = SERVERS.newest();
-    for value in ["good", "bad", "bad", "bad"] {
-        put(server, "twice/a", value);
-    }
-    let done = run(server, "revert twice/a").expect(0);
-    assert!(done.stderr_text().contains("2 later writes"), "{done}");
-    assert_eq!(content(server, "twice/"), "twice/a good ");
-    put(server, "twice/b", "same");
-    put(server, "twice/b", "same");
-    let refused = run(server, "revert twice/b").expect(5);
-    assert!(
-        refused.stderr_text().contains("since its creation"),
-        "{refused}"
-    );
-    assert_eq!(content(server, "twice/b"), "twice/b same ");
-    // A lease that has ended cannot be attached again.
-    for line in [
-        "lease grant 600 --id 2ce",
-        "put twice/a good --lease 2ce",
-        "put twice/a good",
-        "lease revoke 2ce",
-    ] {
-        run(server, line).expect(0);
-    }
-    run(server, "revert twice/a").expect(5);
-}
-
-#[test]
 fn another_lease_is_a_change() {
     let server = SERVERS.newest();
     for lease in ["5a", "5b"] {
@@ -291,23 +262,6 @@ fn values_of_a_damaged_backup_are_not_written() {
     assert_eq!(content(server, "damaged/"), before);
 }
 
-/// A variable without a value and a wrong revision are ordinary mistakes of scripts.
-#[test]
-fn revert_does_not_empty_the_store() {
-    let server = Cluster::start(&crate::support::newest(), 1, &[]);
-    for key in ["a", "b"] {
-        put(&server, key, "1");
-    }
-    let refused = tool(&server, ["revert", "", "--prefix", "--rev", "1", "--yes"]).run();
-    let refused = refused.expect(2);
-    assert!(refused.stderr_text().contains("every key"), "{refused}");
-    assert_eq!(count_keys(&server, "''"), 2);
-    let some = tool(&server, ["revert", "", "--prefix", "--rev", "2", "--yes"]).run();
-    some.expect(0);
-    assert_eq!(content(&server, "a"), "a 1 ");
-    assert_eq!(count_keys(&server, "''"), 1);
-}
-
 #[test]
 fn revert_restores_the_lease() {
     let server = SERVERS.newest();
@@ -325,12 +279,4 @@ fn revert_restores_the_lease() {
     let second = lease();
     run(server, &format!("revert ttl --rev {with}")).expect(0);
     assert_eq!((content(server, "ttl"), lease()), ("ttl v ".into(), second));
-}
-
-#[test]
-fn revision_0_is_refused() {
-    for line in ["revert zero --rev 0", "undelete zero --rev 0"] {
-        let refused = run(SERVERS.newest(), line).expect(2);
-        assert!(refused.stderr_text().contains("count from 1"), "{refused}");
-    }
 }

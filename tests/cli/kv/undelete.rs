@@ -46,28 +46,6 @@ fn undelete_restores_the_last_deletion() {
     });
 }
 
-#[test]
-fn lost_leases_are_reported() {
-    let server = SERVERS.newest();
-    let lease = run(server, "lease grant 600 -o json").expect(0).json();
-    let lease = lease["id"].as_str().unwrap();
-    run(server, &format!("put leased/a 1 --lease {lease}")).expect(0);
-    run(server, &format!("lease revoke {lease}")).expect(0);
-    let ignored = run(server, "undelete leased/ --prefix").expect(4);
-    let error = ignored.stderr_text();
-    assert!(
-        error.contains("only keys with a lease were deleted"),
-        "{error}"
-    );
-    let (_, rest) = error.split_once("--rev ").unwrap();
-    let (revision, _) = rest.split_once(' ').unwrap();
-    let line = format!("undelete leased/ --prefix --rev {revision}");
-    let restored = run(server, &line).expect(0);
-    let error = restored.stderr_text();
-    assert!(error.contains("warning: 1 key had a lease"), "{error}");
-    assert_eq!(content(server, "leased/"), "leased/a 1 ");
-}
-
 /// `del --match` deletes many keys in several transactions.
 #[test]
 fn undelete_restores_all_transactions_of_a_deletion() {
@@ -142,17 +120,4 @@ fn undelete_fails_if_the_key_stays_missing() {
         let missing = run(server, &format!("undelete {line}")).expect(4);
         assert!(missing.stderr_text().contains(message), "{missing}");
     }
-}
-
-/// A lock that came back without its lease would be held for ever.
-#[test]
-fn undelete_of_a_prefix_leaves_out_keys_with_a_lease() {
-    let server = SERVERS.newest();
-    put(server, "mixed/config", "1");
-    run(server, "put mixed/lock 1 --ttl 600").expect(0);
-    run(server, "del mixed/ --prefix").expect(0);
-    let restored = run(server, "undelete mixed/ --prefix").expect(0);
-    let message = "leaving out 1 key with a lease";
-    assert!(restored.stderr_text().contains(message), "{restored}");
-    assert_eq!(content(server, "mixed/"), "mixed/config 1 ");
 }

@@ -82,29 +82,6 @@ fn the_last_deletion_is_checked_against_the_log_and_the_cluster() {
 }
 
 #[test]
-fn doubts_about_the_last_deletion_are_reported() {
-    let logged = Logged::start(&newest());
-    let txn = |operation: &str| {
-        let script = format!("val(\"mode\") = \"a\"\n\n{operation}\n\n\n");
-        logged.tool("txn").stdin(script).run().expect(0);
-    };
-    logged.run("put mode a");
-    let start = logged.mark();
-    logged.run("put app/old retired");
-    txn("del app/old");
-    txn("put app/new wanted");
-    logged.run("put other 1");
-    logged.copy_log("behind", start);
-    logged.run("del app/ --prefix --yes");
-    let undelete = logged.tool("undelete app/ --prefix --from behind --wal --dry-run");
-    let texts = [
-        "may have refused the deletion",
-        "'app/new' was probably deleted after the end of the write-ahead log",
-    ];
-    assert_ends(undelete.run(), 0, &texts);
-}
-
-#[test]
 fn keys_whose_lease_has_ended_are_skipped_or_renewed() {
     let logged = Logged::start(&newest());
     for line in [

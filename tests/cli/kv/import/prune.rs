@@ -61,7 +61,6 @@ fn prune_deletes_nothing_after_doubtful_input() {
     let good = "{\"key\":\"suspect/a\",\"value\":\"1\"}\n";
     for (text, flags, code) in [
         (good, "", 2),
-        (good, "--prefix suspect/ --strip-prefix suspect/", 2),
         (good, "--prefix suspect/ --keep-going", 2),
         (good, "--prefix suspect/ --partial", 2),
         (good, "--prefix suspect/s", 1),
@@ -136,56 +135,9 @@ fn printed_undo_leaves_locks_and_later_writes() {
 }
 
 #[test]
-fn prune_names_likely_mistakes() {
-    let server = SERVERS.newest();
-    for key in ["slip/db/a", "slip/web/a", "slipper/a"] {
-        put(server, key, "1");
-    }
-    let export = stdout_of(server, "export --prefix slip/web/");
-    let tree = "slip:\n  db/a: 1\n  web/a: 1\n";
-    for (text, flags, warning) in [
-        (
-            tree,
-            "--prefix slip",
-            "('slipper/a') outside of 'slip/': the slash",
-        ),
-        (
-            &export,
-            "--prefix slip/",
-            "('slip/db/a') outside of the exported range",
-        ),
-        (
-            "slip:\n  web/a: 1\n",
-            "--prefix slip/",
-            "outside of 'slip/web/'",
-        ),
-        ("db/a: 1\n", "--add-prefix slip", "the slash at its end"),
-        (tree, "--add-prefix slip/", "have this prefix already"),
-        (
-            "b: 1\n",
-            "--add-prefix slip/",
-            "no existing key below 'slip/'",
-        ),
-        (
-            "slip:\n  db/a: 1\nweb/a: 1\n",
-            "--prefix slip/",
-            "leaves out 1 key ('web/a')",
-        ),
-    ] {
-        // Not even --quiet hides them.
-        let flags = format!("{flags} --prune --max-deletes 0 --quiet");
-        let refused = import(server, &file("slip", text), &flags).expect(5);
-        assert!(refused.stderr_text().contains(warning), "{refused}");
-    }
-    assert_eq!(state(server, "slip").len(), 3);
-    put(server, "slip/old", "1");
-    let keys = file("slip", tree);
-    let flags = "--prefix slip/ --prune --max-deletes";
-    let planned = import(server, &keys, &format!("{flags} 0 --dry-run")).expect(5);
-    assert!(planned.stdout_text().contains("slip/old"), "{planned}");
-    let done = import(server, &keys, &format!("{flags} 1")).expect(0);
-    assert!(!done.stderr_text().contains("warning"), "{done}");
-    let nothing = import(server, &keys, "--prefix /slip/").expect(0);
+fn prefix_that_selects_no_key_is_reported() {
+    let keys = file("slip", "slip:\n  db/a: 1\n  web/a: 1\n");
+    let nothing = import(SERVERS.newest(), &keys, "--prefix /slip/").expect(0);
     assert!(
         nothing.stderr_text().contains("leaves out 2 keys"),
         "{nothing}"

@@ -154,14 +154,14 @@ fn question_wraps_but_not_its_keys_and_declining_is_no_error() {
 }
 
 #[test]
-fn revert_and_undelete_name_keys_and_values() {
+fn revert_and_undelete_show_sizes_instead_of_values() {
     let server = Cluster::start(&newest(), 1, &[]);
     put(&server, "a", "old");
     put(&server, "a", "new");
     result(
         &server,
         "revert a",
-        "restored 1 key in revision 4\n  a = old\n",
+        "restored 1 key in revision 4\n  a (3 B)\nvalues: etcdtool get a\n",
     );
     assert_eq!(
         stdout_of(&server, "revert a"),
@@ -171,7 +171,7 @@ fn revert_and_undelete_name_keys_and_values() {
     result(
         &server,
         "undelete a",
-        "restored 1 key in revision 7\n  a = new\n",
+        "restored 1 key in revision 7\n  a (3 B)\nvalues: etcdtool get a\n",
     );
     put(&server, "b", "1");
     result(
@@ -180,39 +180,11 @@ fn revert_and_undelete_name_keys_and_values() {
         "deleted 1 key in revision 9\n  b (deleted)\n",
     );
 
-    let secret = "/registry/secrets/shop/db";
-    for (key, value, shown) in [
-        (secret, "hidden".to_owned(), format!("{secret} (6 B)\n")),
-        ("url", "pg://u:x@db".to_owned(), "url (11 B)\n".to_owned()),
-        ("conf", "pwd=x".to_owned(), "conf (5 B)\n".to_owned()),
-        ("dsn", "u:x@tcp(db)".to_owned(), "dsn (11 B)\n".to_owned()),
-        ("basicAuth", "x".to_owned(), "basicAuth (1 B)\n".to_owned()),
-        (
-            "signingKey",
-            "x".to_owned(),
-            "signingKey (1 B)\n".to_owned(),
-        ),
-        ("tls.key", "x".to_owned(), "tls.key (1 B)\n".to_owned()),
-        (
-            "db/Password",
-            "hidden".to_owned(),
-            "db/Password (6 B)\n".to_owned(),
-        ),
-        (
-            "long",
-            "x".repeat(99),
-            format!("= {}… (99 B)\n", "x".repeat(60)),
-        ),
-    ] {
-        put(&server, key, &value);
-        run(&server, &format!("del {key}")).expect(0);
-        result(&server, &format!("undelete {key} --yes"), &shown);
-    }
     for number in 10..22 {
         put(&server, &format!("many/{number}"), "v");
     }
     assert_eq!(stdout_of(&server, "del many/ --prefix"), "12\n");
-    let end = "  many/19 = v\n  … and 2 more\n";
+    let end = "  many/19 (1 B)\n  … and 2 more\nvalues: etcdtool get --prefix many/\n";
     result(&server, "undelete many/ --prefix --yes", end);
 }
 
@@ -318,13 +290,4 @@ fn declined_edit_names_the_file_with_the_text() {
     terminal.type_line("n");
     let (rest, _) = terminal.end();
     assert!(rest.contains("hint: your text is in "), "{rest}");
-}
-
-#[test]
-fn restored_secret_of_any_api_server_shows_only_its_size() {
-    let server = SERVERS.newest();
-    put(server, "/k3s/secrets/shop/db", "hunter2");
-    run(server, "del /k3s/secrets/shop/db").expect(0);
-    let line = "undelete /k3s/secrets/shop/db";
-    result(server, line, "  /k3s/secrets/shop/db (7 B)\n");
 }

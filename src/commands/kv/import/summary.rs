@@ -2,53 +2,46 @@
 
 use std::io::{self, Write};
 
-use etcd_client::proto::PbKeyValue;
-
-use crate::base::{MAX_LISTED_KEYS, counted, printable};
+use crate::base::{ConnectionFlags, MAX_LISTED_KEYS, Suggestion, counted, printable};
+use crate::client::request::KeyRange;
 use crate::keys::diff::KeyDifference;
 use crate::keys::import::ImportStats;
-use crate::kubernetes::KeyNames;
 use crate::output::undecided::UndecidedKey;
 use crate::output::{Text, readable_size};
-
-/// Maximum number of characters of a value that is shown.
-const MAX_VALUE: usize = 60;
-/// A value is not shown if it or its key contains one of these: the user has not asked to see it.
-const SECRET_WORDS: [&str; 8] = [
-    "secret",
-    "pass",
-    "pwd",
-    "token",
-    "credential",
-    "private",
-    "auth",
-    "key",
-];
 
 /// The plan of a command that restores keys, as far as its output needs it.
 #[derive(Debug, Default)]
 pub struct RestoredKeys {
     /// The number of keys to restore, if it is known.
     pub total: Option<u64>,
-    /// A line for each of the first keys.
+    /// A line for each of the first keys. It has the size instead of the value, since any value can be a secret.
     lines: Vec<String>,
+    /// The command that prints the values; none if all keys are deleted.
+    get_command: Option<String>,
     /// The keys that a write-ahead log does not decide; none for other sources.
     pub undecided: Option<Vec<UndecidedKey>>,
 }
 
 impl RestoredKeys {
     /// The old side of each difference is the state to restore.
-    pub fn new(differences: &[KeyDifference], undecided: Option<Vec<UndecidedKey>>) -> Self {
-        let lines = differences.iter().take(MAX_LISTED_KEYS).map(|it| {
-            let state = it
-                .old
-                .as_ref()
-                .map_or_else(|| "(deleted)".to_owned(), value);
-            format!("{} {state}", printable(it.key()))
+    pub fn new(
+        differences: &[KeyDifference],
+        undecided: Option<Vec<UndecidedKey>>,
+        range: &KeyRange,
+        flags: &ConnectionFlags,
+    ) -> Self {
+        let lines = differences.iter().take(MAX_LISTED_KEYS).map(|difference| {
+            let key = printable(difference.key());
+            match &difference.old {
+                Some(old) => format!("{key} ({})", readable_size(old.value.len() as u64)),
+                None => format!("{key} (deleted)"),
+            }
         });
+        let has_values = differences.iter().any(|key| key.old.is_some());
         Self {
             total: Some(differences.len() as u64),
             lines: lines.collect(),
+            get_command: has_values.then(|| get_command(range).render(flags)),
             undecided,
         }
     }
@@ -62,31 +55,12 @@ impl RestoredKeys {
     }
 }
 
-fn may_be_secret(bytes: &[u8]) -> bool {
-    let text = String::from_utf8_lossy(bytes).to_lowercase();
-    let has_login = text
-        .split_once(':')
-        .is_some_and(|(_, rest)| rest.contains('@'));
-    has_login || SECRET_WORDS.iter().any(|word| text.contains(word))
-}
-
-/// The value in one short line. Binary values, Kubernetes objects and likely secrets have only their size.
-fn value(kv: &PbKeyValue) -> String {
-    let size = readable_size(kv.value.len() as u64);
-    let text = str::from_utf8(&kv.value).ok();
-    let is_secret = may_be_secret(&kv.key) || may_be_secret(&kv.value);
-    let is_hidden = is_secret || KeyNames::object(&kv.key).is_some();
-    let text = text.filter(|it| !it.contains('\0') && !is_hidden);
-    let Some(text) = text.filter(|it| !it.is_empty()) else {
-        return format!("({size})");
-    };
-    let start = String::from_iter(text.chars().take(MAX_VALUE));
-    let shown = printable(start.as_bytes());
-    if start.len() < text.len() {
-        format!("= {shown}… ({size})")
-    } else {
-        format!("= {shown}")
-    }
+fn get_command(range: &KeyRange) -> Suggestion {
+    let key = range.key();
+    Suggestion::on_cluster("get")
+        .words(if range.is_single() { "" } else { "--prefix" })
+        .words(if key.starts_with(b"-") { "--" } else { "" })
+        .bytes(if range.is_whole_keyspace() { &[] } else { key })
 }
 
 pub(super) fn write(
@@ -119,12 +93,34 @@ pub(super) fn write(
     out.sentence(&sentence)?;
     // After a conflict, a failure or a signal, some of the planned keys have another value.
     let done = tally.written + tally.unchanged;
-    let Some(RestoredKeys { lines, .. }) = restored.filter(|it| it.total == Some(done)) else {
+    let Some(keys) = restored.filter(|keys| keys.total == Some(done)) else {
         return Ok(());
     };
-    lines.iter().try_for_each(|it| writeln!(out, "  {it}"))?;
-    match done.saturating_sub(lines.len() as u64) {
-        more @ 1.. if !lines.is_empty() => writeln!(out, "  … and {more} more"),
-        _ => Ok(()),
+    for line in &keys.lines {
+        writeln!(out, "  {line}")?;
+    }
+    let more = done.saturating_sub(keys.lines.len() as u64);
+    if more > 0 && !keys.lines.is_empty() {
+        writeln!(out, "  … and {more} more")?;
+    }
+    match &keys.get_command {
+        Some(command) => writeln!(out, "values: {command}"),
+        None => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn get_command_selects_the_same_keys() {
+        for (range, arguments) in [
+            (KeyRange::single("a b"), "get 'a b'"),
+            (KeyRange::prefix("-a"), "get --prefix -- -a"),
+            (KeyRange::prefix(""), "get --prefix ''"),
+        ] {
+            assert_eq!(get_command(&range).quoted_arguments(), arguments);
+        }
     }
 }

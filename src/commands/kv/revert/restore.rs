@@ -213,7 +213,12 @@ async fn write(
 ) -> Result<()> {
     let differences = restoration.differences;
     let undo = start_undo_log(options.undo.as_deref(), cx).await?;
-    let keys = RestoredKeys::new(&differences, undecided);
+    let keys = RestoredKeys::new(
+        &differences,
+        undecided,
+        &options.range(),
+        cx.connection_flags(),
+    );
     let progress = cx.reporter().progress("restoring", keys.total, Unit::Items);
     let bulk = BulkOptions {
         repeats_lost: true,

@@ -22,8 +22,8 @@ pub struct Rpc {
     pub in_pieces: bool,
     /// Whether a member without a leader must refuse the call. Otherwise it would keep it in silence.
     pub needs_leader: bool,
-    /// The first version of etcd with this RPC, if some supported versions lack it.
-    pub since: Option<&'static str>,
+    /// The first minor version of etcd 3 with this RPC, if some supported versions lack it.
+    pub since_minor: Option<u8>,
     /// Whether this write may be sent again although it may have been applied.
     pub is_repeatable: bool,
     /// Whether the member passes this small read on to the leader, so that it is lost if the leader fails.
@@ -60,9 +60,9 @@ impl Rpc {
         if sent { self.access } else { Access::Read }
     }
 
-    const fn since(self, version: &'static str) -> Self {
+    const fn since_minor(self, minor: u8) -> Self {
         Self {
-            since: Some(version),
+            since_minor: Some(minor),
             ..self
         }
     }
@@ -119,7 +119,7 @@ const fn read(path: &'static str, doing: &'static str) -> Rpc {
         endless: false,
         in_pieces: false,
         needs_leader: false,
-        since: None,
+        since_minor: None,
         is_repeatable: false,
         is_forwarded: false,
         is_long: false,
@@ -135,7 +135,7 @@ const fn write(path: &'static str, doing: &'static str) -> Rpc {
 
 pub const RANGE: Rpc = read("/etcdserverpb.KV/Range", "reading keys");
 pub const RANGE_STREAM: Rpc = read("/etcdserverpb.KV/RangeStream", "reading keys as a stream")
-    .since("3.7")
+    .since_minor(7)
     .in_pieces();
 pub const STATUS: Rpc = read("/etcdserverpb.Maintenance/Status", "reading the status");
 /// gRPC's own service, which is not part of etcd's API.
@@ -158,7 +158,7 @@ pub const AUTH_STATUS: Rpc = read(
     "/etcdserverpb.Auth/AuthStatus",
     "reading the authentication status",
 )
-.since("3.5")
+.since_minor(5)
 .forwarded();
 pub const USER_GET: Rpc = read("/etcdserverpb.Auth/UserGet", "reading the user").forwarded();
 pub const USER_CHANGE_PASSWORD: Rpc = write(
@@ -187,7 +187,7 @@ pub const ALARM_LIST: Rpc =
 pub const ALARM: Rpc = write("/etcdserverpb.Maintenance/Alarm", "changing the alarm");
 
 /// The request decides which of the next three it is.
-const DOWNGRADE: Rpc = write("/etcdserverpb.Maintenance/Downgrade", "the downgrade").since("3.5");
+const DOWNGRADE: Rpc = write("/etcdserverpb.Maintenance/Downgrade", "the downgrade").since_minor(5);
 pub const DOWNGRADE_VALIDATE: Rpc = Rpc {
     doing: "validating the downgrade",
     access: Access::Read,

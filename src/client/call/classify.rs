@@ -237,9 +237,9 @@ fn unimplemented(rpc: Rpc, failed: String, endpoint: Option<String>, message: &s
     let is_missing = ["unknown method", "unknown service"]
         .iter()
         .any(|text| message.starts_with(text));
-    match rpc.since {
-        Some(version) if is_missing => {
-            let cause = format!("needs etcd {version}, and the server is older");
+    match rpc.since_minor {
+        Some(minor) if is_missing => {
+            let cause = format!("needs etcd 3.{minor}, and the server is older");
             error.cause(Stage::ServerRefusal, endpoint, cause)
         }
         None if is_missing => error

@@ -20,6 +20,10 @@ const TIMEOUT: Duration = Duration::from_secs(3);
 /// For calls that the server refuses. A busy machine delays the refusal.
 const LONG: Duration = Duration::from_secs(60);
 
+fn first_version(rpc: &Rpc) -> Option<String> {
+    rpc.since_minor.map(|minor| format!("3.{minor}"))
+}
+
 /// Whether the version is `since`, as in `3.5`, or a later one.
 fn is_at_least(version: &Version, since: &str) -> bool {
     let numbers: Vec<u32> = since
@@ -58,14 +62,15 @@ fn rpcs_exist_since_their_documented_version() {
 
 fn check(version: &Version) {
     let server = Cluster::start(version, 1, &[]);
-    let is_missing = |rpc: &Rpc| rpc.since.is_some_and(|since| !is_at_least(version, since));
+    let is_missing =
+        |rpc: &Rpc| first_version(rpc).is_some_and(|since| !is_at_least(version, &since));
     let calls = KNOWN.iter().map(|rpc| {
         let timeout = if is_missing(rpc) { LONG } else { TIMEOUT };
         error_if_unknown(&server, *rpc, timeout)
     });
     let errors = block_on(join_all(calls));
     for (rpc, error) in KNOWN.iter().zip(errors) {
-        match rpc.since {
+        match first_version(rpc) {
             Some(since) if is_missing(rpc) => {
                 let error = error.unwrap_or_else(|| panic!("{version} has {}", rpc.path));
                 assert!(error.contains(&format!("needs etcd {since}")), "{error}");
@@ -95,15 +100,15 @@ const ADDED_LATER: &[(&str, &[&str])] = &[
 #[test]
 #[ignore = "slow: older etcd"]
 fn command_on_an_older_server_names_the_required_version() {
-    let late = KNOWN.iter().filter(|rpc| rpc.since.is_some());
+    let late = KNOWN.iter().filter(|rpc| rpc.since_minor.is_some());
     let late: BTreeSet<_> = late.map(|rpc| rpc.path).collect();
     assert_eq!(late, ADDED_LATER.iter().map(|(path, _)| *path).collect());
     for version in every_version() {
         let server = Cluster::start(&version, 1, &[]);
         for (path, lines) in ADDED_LATER {
-            let since = KNOWN.iter().find(|rpc| rpc.path == *path).unwrap().since;
-            let since = since.unwrap();
-            if is_at_least(&version, since) {
+            let rpc = KNOWN.iter().find(|rpc| rpc.path == *path).unwrap();
+            let since = first_version(rpc).unwrap();
+            if is_at_least(&version, &since) {
                 continue;
             }
             let expected = format!("needs etcd {since}, and the server is older");
@@ -279,9 +284,9 @@ fn rpcs_page_has_every_rpc_without_a_command_of_its_name() {
     let rows = documented();
     let row_of = |path: &str| rows.iter().find(|row| row.0.iter().any(|it| it == path));
     for rpc in KNOWN {
-        let since = rpc.since.unwrap_or_default();
+        let since = first_version(rpc).unwrap_or_default();
         match row_of(rpc.path) {
-            Some((_, documented, _)) => assert_eq!(documented, since, "{}", rpc.path),
+            Some((_, documented, _)) => assert_eq!(*documented, since, "{}", rpc.path),
             None => {
                 assert_eq!(since, "", "{} has no row", rpc.path);
                 let mut commands = commands_named_like(rpc.path).into_iter();

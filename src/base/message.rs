@@ -44,10 +44,6 @@ impl Message {
         &self.text
     }
 
-    pub fn has_command(&self) -> bool {
-        !self.commands.is_empty()
-    }
-
     pub fn push(&mut self, part: impl Into<Self>) {
         let (part, offset) = (part.into(), self.text.len());
         self.text += &part.text;

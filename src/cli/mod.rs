@@ -23,7 +23,6 @@ use crate::settings::options::GlobalOptions;
 
 pub use command::Command;
 pub use help::help_of;
-pub use hints::with_connection;
 pub use parse::{Parsed, parse};
 
 /// A parsed command line.

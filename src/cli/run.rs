@@ -105,7 +105,6 @@ fn resolve_and_run(
     let mut settings = match resolved {
         Ok(settings) => settings,
         Err(error) => {
-            let error = cli::with_connection(error, &cli.options);
             let reporter = Reporter::new(process.stderr, mode.program(), false, 0)
                 .with_connection_flags(cli.options.settings.connection_flags(false))
                 .on_terminal(terminals.stderr);
@@ -187,7 +186,6 @@ fn resolve_and_run(
         return etcdctl::finish(ended, &reporter);
     }
     let outcome = ready.and_then(|()| block_on(cli.command.run(&context, &mut printer)));
-    let outcome = outcome.map_err(|error| cli::with_connection(error, &cli.options));
     finish(outcome, mode, style, &reporter)
 }
 

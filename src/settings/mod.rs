@@ -153,11 +153,6 @@ impl Settings {
         })
     }
 
-    /// The given flags that select the cluster, for commands in the output.
-    pub fn cluster_flags(&self) -> String {
-        self.given.settings.of_cluster()
-    }
-
     /// Without a user whose password would have to be read or asked for, and without a prompt for a passphrase.
     #[must_use]
     pub fn without_prompt(mut self) -> Self {

@@ -147,24 +147,16 @@ fn command_without_a_cluster_gets_no_flags_of_one() {
 
 /// Files that spell out a command of this program outside the help of a command, and why.
 const SPELLED_OUT: &[(&str, &str)] = &[
-    ("cli/hints", "a line that cannot be parsed has no flags"),
+    ("cli/hints/", "a line that cannot be parsed has no flags"),
     ("commands/local/help/markdown.rs", "links of the manual"),
     ("commands/local/help/topics.rs", "links of the manual"),
 ];
 
 /// Files whose messages do not use `Suggestion` yet.
 const NOT_CONVERTED: &[&str] = &[
-    "auth/",
     "backups/catalog/",
     "backups/changes/",
-    "cluster/causes/",
-    "commands/auth/",
-    "commands/cluster/member/set_aside.rs",
-    "commands/kube/restore/",
-    "commands/kv/import/",
-    "commands/kv/revert/",
     "commands/maintenance/backup/",
-    "commands/maintenance/diagnose/",
 ];
 
 /// The lines of code, without comments, unit tests and the constants that hold the help of a command.
@@ -188,7 +180,9 @@ fn messages_suggest_commands_only_through_the_type() {
     let (mut wrong, mut unused) = (Vec::new(), SPELLED_OUT.to_vec());
     for file in sources(&root) {
         let name = file.strip_prefix(&root).unwrap().to_str().unwrap();
-        if !name.ends_with(".rs") || name.ends_with("tests.rs") {
+        let is_test =
+            name.ends_with("tests.rs") || name.contains("/tests/") || name.contains("/simulation");
+        if !name.ends_with(".rs") || is_test {
             continue;
         }
         let text = fs::read_to_string(&file).unwrap();

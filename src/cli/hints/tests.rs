@@ -2,7 +2,7 @@ use std::ffi::OsString;
 use std::fs;
 use std::path::Path;
 
-use super::*;
+use crate::base::Suggestion;
 use crate::base::mode::Mode;
 use crate::cli::{Parsed, parse};
 use crate::keys::txn::words;
@@ -132,40 +132,31 @@ fn each_suggestion_can_be_run_and_needs_its_flags() {
 }
 
 #[test]
-fn commands_in_hints_reach_the_same_cluster() {
-    let hint = |line: &str, hint: &str| {
-        let Parsed::Run(cli) = read(line) else {
+fn suggestions_repeat_the_flags_of_the_cluster_and_no_secret() {
+    let render = |line: &str, suggestion: Suggestion| {
+        let Parsed::Run(cli) = read(&format!("etcdtool {line}")) else {
             panic!("{line}");
         };
-        let error = with_connection(Error::failed("x").hint(hint), &cli.options);
-        error.hint_text().unwrap().to_owned()
+        suggestion.render(&cli.options.settings.connection_flags(false))
     };
-    let create = "`etcdtool config set a endpoints=b`";
     assert_eq!(
-        hint("etcdtool --config c.toml --context a get a", create),
-        "`etcdtool --config c.toml config set a endpoints=b`"
-    );
-    let shown = "`etcdtool member list`, or `etcdtool help`";
-    assert_eq!(hint("etcdtool get a", shown), shown);
-    assert_eq!(
-        hint(
-            "etcdtool get a --context 'my prod' --user ann:secret --password pw",
-            shown
+        render(
+            "--config c.toml --context a get a",
+            Suggestion::on_config("config view")
         ),
-        "`etcdtool --context 'my prod' member list`, or `etcdtool help`"
+        "etcdtool --config c.toml config view"
     );
-    assert_eq!(
-        hint(
-            "etcdtool --endpoints a:1,b:1 get a --command-timeout 1s",
-            "`etcdtool defrag`"
-        ),
-        "`etcdtool --endpoints a:1,b:1 defrag`"
-    );
-    assert_eq!(
-        hint(
-            "etcdtool get a --insecure-skip-tls-verify --endpoint-map a:1=b:1",
-            "`etcdtool defrag`"
-        ),
-        "`etcdtool --endpoint-map a:1=b:1 --insecure-skip-tls-verify=true defrag`"
-    );
+    #[rustfmt::skip]
+    let cases = [
+        ("get a", ""),
+        ("get a --context 'my prod' --user ann:secret --password pw", "--context 'my prod' "),
+        ("get a --auth-jwt-token secret", ""),
+        ("--endpoints a:1,b:1 get a --command-timeout 1s", "--endpoints a:1,b:1 "),
+        ("get a --insecure-skip-tls-verify --endpoint-map a:1=b:1", "--endpoint-map a:1=b:1 --insecure-skip-tls-verify=true "),
+    ];
+    for (line, flags) in cases {
+        let defrag = Suggestion::on_cluster("defrag");
+        assert_eq!(render(line, defrag), format!("etcdtool {flags}defrag"));
+        assert_eq!(render(line, Suggestion::local("help")), "etcdtool help");
+    }
 }

@@ -7,7 +7,7 @@ use std::fmt;
 use clap::{ArgAction, ArgMatches, Args, Command, FromArgMatches};
 
 use super::Candidates;
-use crate::base::{ConnectionFlags, FlagRole, shell_word};
+use crate::base::{ConnectionFlags, FlagRole};
 use crate::settings::table::{self, Kind, OUTPUT};
 
 /// The flags that suggested commands repeat. The user is left out, because the next command may need another one, and
@@ -69,12 +69,6 @@ impl GivenSettings {
         names.find(|name| !table::is_local(name)).copied()
     }
 
-    /// The given flags that select the cluster, for another command. Variables and the config file apply without being
-    /// repeated.
-    pub fn of_cluster(&self) -> String {
-        self.repeated(&Vec::from_iter(CONNECTION_FLAGS.iter().map(|flag| flag.0)))
-    }
-
     /// The given flags that suggested commands repeat. Variables and the config file apply without being repeated.
     ///
     /// `has_login` is whether a user or a token is set. The client certificate then only opens the connection, and another
@@ -95,17 +89,6 @@ impl GivenSettings {
             }
         }
         flags
-    }
-
-    /// Those of the named flags that were given, each followed by a space.
-    pub fn repeated(&self, names: &[&str]) -> String {
-        let given = names.iter().filter_map(|name| {
-            let value = shell_word(self.get(name)?);
-            let is_switch = matches!(table::setting_named(name)?.kind, Kind::Switch);
-            let separator = if is_switch { '=' } else { ' ' };
-            Some(format!("--{name}{separator}{value} "))
-        });
-        given.collect()
     }
 }
 

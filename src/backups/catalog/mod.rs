@@ -263,9 +263,9 @@ impl Catalog {
         let is_listed = |file: &str| {
             BackupName::of_file(file).is_some_and(|name| names.binary_search(&name).is_ok())
         };
-        // An unfinished snapshot, or a description of one.
+        // An unfinished snapshot, a description of one, or a folder of a bucket.
         let is_other = |file: &str| {
-            [".part", ".json", ".sha256"]
+            [".part", ".json", ".sha256", "/"]
                 .iter()
                 .any(|end| file.ends_with(end))
         };

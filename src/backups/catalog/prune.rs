@@ -3,10 +3,10 @@
 use std::collections::{BTreeSet, HashMap};
 
 use super::retention::{Kept, RetentionPolicy, UNCHECKED};
-use super::{Backup, BackupName, Catalog};
+use super::{Backup, BackupName, Catalog, Location};
 use crate::backups::changes::{ChangeFile, ChangeListing, Changes};
-use crate::base::counted;
 use crate::base::error::{Error, Result};
+use crate::base::{Message, Suggestion, counted, message};
 
 pub enum PruneStep {
     /// The plan depends on this backup, which may have decayed since it was made.
@@ -58,7 +58,8 @@ impl RetentionPolicy {
         // A store can lose or replace the new backup. The policy of another job with a newer one can have removed it, too.
         if catalog.newest().is_none_or(|newest| newest.name < new) {
             let message = "no old backup was removed, because the new one cannot be read back";
-            return Err(Error::failed(message).hint("`etcdtool backup list` shows the problem"));
+            let list = Suggestion::local("backup list").arg(catalog.location());
+            return Err(Error::failed(message).hint(message!("`{}` shows the problem", list)));
         }
         let mut plan = self.with_changes(self.apply(catalog.backups().to_vec()), listing);
         // The new one is not the newest if the clock was set back.
@@ -109,15 +110,19 @@ impl PrunePlan {
         })
     }
 
-    pub fn warning(&self) -> Option<String> {
+    pub fn warning(&self, location: &Location) -> Option<Message> {
         let unchecked = self
             .backups
             .iter()
             .filter(|kept| kept.reasons == [UNCHECKED]);
         let count = Some(unchecked.count()).filter(|count| *count > 0)?;
         let backups = counted(count, "backup", "backups");
-        Some(format!(
-            "keeping {backups} beyond the policy, because an earlier release has not checked the pages of the next one; `etcdtool backup check` with --all does that"
+        let check = Suggestion::local("backup check")
+            .arg(location)
+            .words("--all");
+        Some(message!(
+            "keeping {backups} beyond the policy, because an earlier release has not checked the pages of the next one; `{}` does that",
+            check
         ))
     }
 }

@@ -16,7 +16,7 @@ pub struct RetentionPolicy {
     pub yearly: u32,
     /// Counted from the newest backup.
     pub within: Option<Duration>,
-    /// The time for which changes are kept, counted from the newest file.
+    /// The time for which changes are kept, counted from the newest ones that can be restored.
     pub changes: Option<Duration>,
 }
 

@@ -42,7 +42,7 @@ pub struct Content {
 pub struct ReceivedRevision {
     #[prost(int64, tag = "1")]
     pub revision: i64,
-    /// The time of receipt.
+    /// The time of receipt, or an earlier one at which the cluster had the revision.
     #[prost(int64, tag = "2")]
     pub time: i64,
     /// The earliest time at which it can have been made, if it was received late; 0 otherwise.

@@ -56,12 +56,12 @@ impl Changes {
     /// Warns of gaps, and of the files that are left out. Empty if the cluster was restored after the newest file.
     pub async fn lineage(&self, cluster: &Connection, reporter: &Reporter) -> Lineage {
         let mut newest = self.nodes.last();
-        if let Some(file) = newest.map(|it| it.file) {
+        if let Some(node) = newest {
             let present = self.backups.iter().rfind(|it| it.has_record);
-            let history = self.history_of(&file);
+            let history = self.history_of(node);
             // Some versions allow the status only for root.
             let position = Position::ask(cluster).await;
-            if position.is_ok_and(|it| !it.can_follow(&file))
+            if position.is_ok_and(|it| !it.can_follow(&node.file))
                 || history.is_some() && history < present.map(|it| it.history)
             {
                 reporter.warn(
@@ -77,16 +77,13 @@ impl Changes {
         let mut nodes = Vec::from_iter(nodes);
         nodes.reverse();
         let files = Vec::from_iter(nodes.iter().map(|it| it.file));
-        if let Some(first) = files.first()
-            && let mut earlier = self
-                .nodes
-                .iter()
-                .take_while(|it| it.file.until < first.until)
+        if let Some(first) = nodes.first()
+            && let mut earlier = self.nodes.iter().take_while(|it| it.time < first.time)
             && earlier.any(|it| it.file.last > it.file.after)
         {
             reporter.warn(&format!(
                 "leaving out the changes that were saved before {}: the cluster may have been restored since then",
-                date_and_time(first.until / 1000)
+                date_and_time(first.file.until / 1000)
             ));
         }
         for (file, next) in files.iter().zip(files.iter().skip(1)) {

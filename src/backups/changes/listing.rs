@@ -9,7 +9,9 @@ use crate::base::time;
 impl ChangeListing {
     /// Nothing is requested from a location that was never followed.
     pub fn of(catalog: &Catalog) -> Result<Self> {
-        let is_followed = catalog.has_file(SIGN) || catalog.has_file(FOLDER);
+        // A lifecycle rule removes the sign first, since that is the oldest object.
+        let names = [SIGN, FOLDER, &format!("{FOLDER}/")];
+        let is_followed = names.iter().any(|name| catalog.has_file(name));
         Self::read(ChangeFolder::of(catalog.location()), is_followed)
     }
 

@@ -16,9 +16,11 @@ mod proof;
 mod restore;
 mod retention;
 mod route;
+#[cfg(test)]
+mod simulation;
 mod status;
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 pub use self::content::Content;
 pub use self::folder::ChangeFolder;
@@ -27,7 +29,7 @@ pub use self::name::ChangeFile;
 pub use self::position::Position;
 pub use self::restore::ChosenBackup;
 pub use self::route::{Route, Target};
-pub use self::status::ChangeStatus;
+pub use self::status::{ChangeStatus, Doubt};
 use super::catalog::Backup;
 use crate::base::time::date_and_time;
 
@@ -48,10 +50,11 @@ pub struct ChangeListing {
 /// The files of changes of one cluster, with their links.
 pub struct Changes {
     folder: ChangeFolder,
-    /// The oldest first, so that each one follows its parent.
+    /// In the order of their times, but each one after its parent.
     nodes: Vec<Node>,
     is_followed: bool,
-    has_future_files: bool,
+    /// The IDs of the files that are left out.
+    future: HashSet<u64>,
     /// The cluster's backups, the oldest first.
     backups: Vec<Backup>,
 }
@@ -59,6 +62,8 @@ pub struct Changes {
 /// A file. The numbers are places in [`Changes`].
 struct Node {
     file: ChangeFile,
+    /// Its `until`, but later than the `time` of its parent, also if the clock was set back. It orders files and snapshots.
+    time: i64,
     /// The file before it, if that exists.
     parent: Option<usize>,
     /// The same, unless revisions are missing between the two.
@@ -98,15 +103,24 @@ impl Changes {
             folder: listing.folder.clone(),
             nodes: Vec::new(),
             is_followed: listing.is_followed,
-            has_future_files: !future.is_empty(),
+            future: future.iter().map(|file| file.id).collect(),
             backups: backups.cloned().collect(),
         };
-        let mut places = HashMap::new();
+        let ids = HashSet::<u64>::from_iter(files.iter().map(|file| file.id));
+        // A file waits for its parent if the clock was set back.
+        let (mut places, mut waiting) = (HashMap::new(), HashMap::<u64, Vec<_>>::new());
         for file in files {
-            let place = changes.nodes.len();
-            let node = changes.link(file, places.get(&file.parent).copied());
-            changes.nodes.push(node);
-            places.insert(file.id, place);
+            if ids.contains(&file.parent) && !places.contains_key(&file.parent) {
+                waiting.entry(file.parent).or_default().push(file);
+                continue;
+            }
+            let mut ready = vec![file];
+            while let Some(file) = ready.pop() {
+                let node = changes.link(file, places.get(&file.parent).copied());
+                places.insert(file.id, changes.nodes.len());
+                changes.nodes.push(node);
+                ready.extend(waiting.remove(&file.id).into_iter().flatten().rev());
+            }
         }
         changes
     }
@@ -125,8 +139,10 @@ impl Changes {
             backups.position(|it| it.name == name && it.problem.is_none() && is_continued(it))
         });
         let inherited = previous.and_then(|it| self.node(it)?.base);
+        let earliest = parent.and_then(|parent| Some(self.node(parent)?.time + 1));
         Node {
             file,
+            time: file.until.max(earliest.unwrap_or_default()),
             parent,
             previous,
             snapshot,
@@ -148,12 +164,19 @@ impl Changes {
         self.backups.get(node.snapshot?)
     }
 
+    /// The good snapshots with their Unix seconds.
+    fn snapshots(&self) -> impl DoubleEndedIterator<Item = (i64, &Backup)> {
+        let good = self.backups.iter().filter(|it| it.problem.is_none());
+        good.map(|it| (it.name.time.as_second(), it))
+    }
+
     /// The files that can be restored, each with the time and the revisions that it adds.
     fn spans(&self) -> impl DoubleEndedIterator<Item = (usize, Period)> {
         self.nodes.iter().enumerate().filter_map(|(place, node)| {
             node.base?;
-            let previous = node.previous.and_then(|it| self.node(it));
-            let (from, first_revision) = match previous.filter(|it| it.base.is_some()) {
+            let previous = node.previous.and_then(|previous| self.node(previous));
+            let (from, first_revision) = match previous.filter(|previous| previous.base.is_some()) {
+                Some(_) if self.set_back_from(node).is_some() => (node.file.until, node.file.after),
                 Some(previous) => (previous.file.until, node.file.after.saturating_add(1)),
                 None => (node.file.until, self.snapshot_of(node)?.revision?),
             };
@@ -167,27 +190,49 @@ impl Changes {
         })
     }
 
-    /// The file that a new follower continues.
-    pub fn last_file(&self) -> Option<ChangeFile> {
-        self.nodes.last().map(|node| node.file)
+    /// The time that the clock showed before, if it was set back for this file.
+    fn set_back_from(&self, node: &Node) -> Option<i64> {
+        Some(self.node(node.parent?)?.file.until).filter(|before| *before > node.file.until)
+    }
+
+    /// The file that a new follower continues, and the time that orders it.
+    pub fn last_file(&self) -> Option<(ChangeFile, i64)> {
+        self.nodes.last().map(|node| (node.file, node.time))
     }
 
     pub fn is_empty(&self) -> bool {
         self.nodes.is_empty()
     }
 
-    /// The times that can be restored, the oldest first.
+    /// The times that can be restored, the oldest first. A clock that was set back begins a new period.
     pub fn periods(&self) -> Vec<Period> {
-        let mut spans = Vec::from_iter(self.spans().map(|(_, span)| span));
-        spans.sort_by_key(|span| span.from);
-        spans.dedup_by(|next, period| {
-            let is_joined = next.from <= period.to;
-            if is_joined && next.to > period.to {
-                (period.to, period.last_revision) = (next.to, next.last_revision);
+        let jumps = self.nodes.iter().enumerate();
+        let jumps = jumps.filter_map(|(place, node)| self.set_back_from(node).and(Some(place)));
+        let jumps = Vec::from_iter(jumps);
+        let spans = self
+            .spans()
+            .map(|(place, span)| (jumps.partition_point(|jump| *jump <= place), span));
+        let mut spans = Vec::from_iter(spans);
+        spans.sort_by_key(|(clock, span)| (*clock, span.from));
+        spans.dedup_by(|(next_clock, next), (clock, period)| {
+            let is_joined = next_clock == clock
+                && next.from <= period.to
+                && next.first_revision - 1 <= period.last_revision;
+            if is_joined {
+                period.to = period.to.max(next.to);
+                period.last_revision = period.last_revision.max(next.last_revision);
             }
             is_joined
         });
-        spans
+        // A restore needs a backup from before its time, and the name of one can be ahead of the clock.
+        let first = self
+            .snapshots()
+            .next()
+            .map_or(0, |(second, _)| second * 1000);
+        Vec::from_iter(spans.into_iter().map(|(_, period)| Period {
+            from: period.from.max(first),
+            ..period
+        }))
     }
 
     /// A warning if the newest changes cannot be restored.
@@ -202,8 +247,8 @@ impl Changes {
     }
 
     /// The number of the cluster's history when a file was written.
-    fn history_of(&self, file: &ChangeFile) -> Option<u32> {
-        let is_earlier = |it: &Backup| it.name.time.as_millisecond() <= file.until;
+    fn history_of(&self, node: &Node) -> Option<u32> {
+        let is_earlier = |it: &Backup| it.name.time.as_millisecond() <= node.time;
         let earlier = self
             .backups
             .get(..self.backups.partition_point(is_earlier))?;
@@ -211,3 +256,6 @@ impl Changes {
         last.map(|it| it.history)
     }
 }
+
+#[cfg(test)]
+mod tests;

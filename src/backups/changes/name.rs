@@ -9,10 +9,15 @@ use crate::base::files::Form;
 
 const EXTENSION: &str = ".changes";
 const NO_SNAPSHOT: &str = "none";
+/// The `until` of a file is its parent's plus this number if no later time was confirmed.
+pub(super) const UNCONFIRMED: i64 = 1;
+/// The same for a file with revisions that were received late. Readers without a private key see an outage only by that.
+pub(super) const RECEIVED_LATE: i64 = 2;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ChangeFile {
-    /// Unix milliseconds. All revisions that were made before then are in this file or in earlier ones.
+    /// Unix milliseconds. All revisions that were made before then are in this file or in earlier ones. It is before the
+    /// parent's only if the clock was set back.
     pub until: i64,
     pub cluster: u64,
     /// The file has the revisions after `after` up to `last`. The two are equal in a sign of life.

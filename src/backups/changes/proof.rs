@@ -59,13 +59,13 @@ impl Changes {
     fn nodes_since(&self, backups: &[Backup]) -> Vec<&Node> {
         let oldest = backups.iter().map(|it| it.name).min().unwrap_or_default();
         let newest = self.nodes.last();
-        if newest.is_none_or(|it| it.file.until < oldest.time.as_millisecond()) {
+        if newest.is_none_or(|it| it.time < oldest.time.as_millisecond()) {
             return Vec::new();
         }
         let named = self.nodes.iter().filter_map(|it| self.snapshot_of(it));
         let start = named.map(|it| it.name).filter(|it| *it < oldest).max();
         let start = start.unwrap_or(oldest).time.as_millisecond();
-        Vec::from_iter(self.nodes.iter().filter(|it| it.file.until >= start))
+        Vec::from_iter(self.nodes.iter().filter(|it| it.time >= start))
     }
 
     /// Compares a snapshot with the one before it and the changes between them, if those exist.
@@ -113,15 +113,16 @@ impl Changes {
     /// The file before the missing parent of a node. Retention removes only the oldest files of a history, so an earlier file
     /// without a successor shows a loss.
     pub(super) fn before_loss(&self, node: &Node) -> Option<&Node> {
-        if node.parent.is_some() || node.file.parent == 0 {
+        if node.parent.is_some() || node.file.parent == 0 || self.future.contains(&node.file.parent)
+        {
             return None;
         }
         let parents = HashSet::<usize>::from_iter(self.nodes.iter().filter_map(|it| it.parent));
         let is_cut_off = |(place, it): &(usize, &Node)| {
             !parents.contains(place)
-                && it.file.until < node.file.until
+                && it.time < node.time
                 && it.file.last <= node.file.after
-                && self.history_of(&it.file) == self.history_of(&node.file)
+                && self.history_of(it) == self.history_of(node)
         };
         Some(self.nodes.iter().enumerate().rfind(is_cut_off)?.1)
     }

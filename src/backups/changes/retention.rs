@@ -38,7 +38,9 @@ impl Changes {
         plan: &mut [Kept],
         limit: Option<Duration>,
     ) -> Vec<ChangeFile> {
-        let Some(newest) = self.nodes.last() else {
+        // The limit counts from the latest state that can be restored, so that it never removes that one.
+        let restorable = self.nodes.iter().rfind(|node| node.base.is_some());
+        let Some(newest) = restorable.or(self.nodes.last()) else {
             return Vec::new();
         };
         let mut plan = Vec::from_iter(
@@ -48,18 +50,18 @@ impl Changes {
         // A snapshot that the store does not return may be the only start of some changes.
         let is_unclear = self.backups.iter().any(|it| it.failure.is_some());
         let starts = self.starts(&plan);
-        let limit = limit.and_then(|it| {
-            newest
-                .file
-                .until
-                .checked_sub(it.as_millis().try_into().ok()?)
-        });
+        let limit =
+            limit.and_then(|limit| newest.time.checked_sub(limit.as_millis().try_into().ok()?));
         let parents = HashSet::<usize>::from_iter(self.nodes.iter().filter_map(|it| it.parent));
-        let is_wanted = |place: usize, file: &ChangeFile| {
+        // The seconds of a file begin at the end of the one before it.
+        let recent = self.nodes.iter().filter(|node| Some(node.time) > limit);
+        let before_recent = HashSet::<usize>::from_iter(recent.filter_map(|node| node.previous));
+        let is_wanted = |place: usize, node: &Node| {
             let grace = if parents.contains(&place) { 0 } else { GRACE };
-            let start = self.history_of(file).and_then(|it| starts.get(&it));
+            let start = self.history_of(node).and_then(|it| starts.get(&it));
             let start = start.or(starts.values().min()).copied();
-            is_unclear || Some(file.until + grace) >= start.max(limit)
+            let limit = limit.filter(|_| !before_recent.contains(&place));
+            is_unclear || Some(node.time + grace) >= start.max(limit)
         };
         let (mut kept, mut restorable) = (HashSet::new(), HashSet::new());
         // The reasons to keep snapshots, by the places of the files that name them.
@@ -68,7 +70,7 @@ impl Changes {
             .nodes
             .iter()
             .enumerate()
-            .filter(|(place, it)| is_wanted(*place, &it.file))
+            .filter(|(place, it)| is_wanted(*place, it))
         {
             kept.insert(place);
             let Some(base) = node.base else { continue };
@@ -108,7 +110,7 @@ impl Changes {
         // Only the oldest files of a history are removed: readers take a hole for a loss.
         let mut begun = HashSet::new();
         let old = self.nodes.iter().enumerate().filter(|(place, node)| {
-            let history = self.history_of(&node.file);
+            let history = self.history_of(node);
             if kept.contains(place) {
                 begun.insert(history);
             }
@@ -122,7 +124,7 @@ impl Changes {
         let named = self
             .nodes
             .iter()
-            .filter_map(|it| Some((it.file.snapshot?, it.file.until)));
+            .filter_map(|it| Some((it.file.snapshot?, it.time)));
         let named = BTreeMap::from_iter(named);
         let mut starts = HashMap::new();
         for Kept { backup, reasons } in plan.iter().map(|it| &**it) {

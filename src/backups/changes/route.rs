@@ -3,9 +3,9 @@
 use super::content::ReceivedRevision;
 use super::{ChangeFile, ChangeFolder, Changes, Node, Period};
 use crate::backups::catalog::{Backup, BackupName};
-use crate::base::counted;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::time::date_and_time;
+use crate::base::{Suggestion, counted, message};
 
 const NEWER_USERS: &str = "the users and roles are those of that snapshot, and have changed since";
 /// In seconds. A follower writes a file long before that, also if it is killed right after its snapshot.
@@ -28,6 +28,8 @@ pub struct Route {
     pub(super) files: Vec<ChangeFile>,
     pub end: ChangeFile,
     target: Target,
+    /// The last revision from before the clock was set back. Its time is of another clock than the target.
+    untimed: i64,
     /// The way from the snapshot before `base`, in case that one is damaged.
     pub(super) detour: Option<Box<Route>>,
     /// The snapshots after `base` up to the target's time. In an outage, one of them is nearer than the changes.
@@ -55,7 +57,7 @@ impl Changes {
         match end.and_then(|end| self.route_to(end, target)) {
             None if end.is_some() || target.file.is_some() => {
                 let message = "no snapshot and changes lead to that state";
-                Err(Error::new(Kind::NotFound, message).hint(STATUS_HINT))
+                Err(self.gap(message.to_owned(), std::iter::empty()))
             }
             route => Ok(route),
         }
@@ -67,8 +69,9 @@ impl Changes {
         if time > Some(self.node(end)?.file.until) {
             return None;
         }
-        let bases = self.back_from(Some(end)).filter_map(|(_, node)| {
-            let is_early = time.is_none_or(|time| node.file.until <= time);
+        let jump = self.last_jump(end, target).map(|(place, _)| place);
+        let bases = self.back_from(Some(end)).filter_map(|(place, node)| {
+            let is_early = Some(place) < jump || time.is_none_or(|time| node.file.until <= time);
             let is_before =
                 |it: &&Backup| target.revision.is_none() || it.revision <= target.revision;
             self.snapshot_of(node)
@@ -78,6 +81,47 @@ impl Changes {
         let mut route = routes.next()??;
         route.detour = routes.next().flatten().map(Box::new);
         Some(route)
+    }
+
+    /// The last file up to `end` and the target's time for which the clock was set back.
+    fn last_jump(&self, end: usize, target: Target) -> Option<(usize, &Node)> {
+        let time = target.at?.saturating_mul(1000);
+        let mut nodes = self.back_from(Some(end));
+        nodes.find(|(_, node)| node.file.until <= time && self.set_back_from(node).is_some())
+    }
+
+    /// A warning if the clock has shown the target's time twice.
+    fn repeated_time(&self, end: usize, target: Target) -> Option<String> {
+        let time = target.at?.saturating_mul(1000);
+        let (jump, from, to) = self
+            .nodes
+            .iter()
+            .enumerate()
+            .rev()
+            .find_map(|(place, node)| {
+                let before = self.set_back_from(node)?;
+                (node.file.until..=before).contains(&time).then_some((
+                    place,
+                    before,
+                    node.file.until,
+                ))
+            })?;
+        let [from, to] = [from, to].map(|time| date_and_time(time / 1000));
+        let occurrence = if end < jump { "first" } else { "second" };
+        let mut warning = format!(
+            "the follower's clock was set back from {from} to {to}, so this time can mean two states: this is the {occurrence} one"
+        );
+        let mut spans = self.spans();
+        let other = spans.rfind(|(place, span)| {
+            (*place < jump) != (end < jump) && (span.from..=span.to).contains(&time)
+        });
+        if let Some(other) = other.and_then(|(place, _)| self.node(place)) {
+            warning += &format!(
+                "; 'backup restore' with --last-file {:016x} gives the other one",
+                other.file.id
+            );
+        }
+        Some(warning)
     }
 
     pub(super) fn route_from(&self, base: &Backup, end: usize, target: Target) -> Option<Route> {
@@ -94,6 +138,11 @@ impl Changes {
         let has_newer_users = own
             .zip(named().next())
             .is_some_and(|(own, last)| own.users != last.users);
+        let mut warnings = Vec::from_iter(self.repeated_time(end, target));
+        warnings.extend(has_newer_users.then(|| NEWER_USERS.to_owned()));
+        let untimed = self
+            .last_jump(end, target)
+            .map_or(0, |(_, node)| node.file.after);
         let end = self.node(end)?.file;
         let later = self.snapshots();
         let later = later.filter(|(second, it)| it.name > base.name && Some(*second) <= target.at);
@@ -105,14 +154,9 @@ impl Changes {
             target,
             detour: None,
             later: later.map(|(_, it)| it.clone()).collect(),
-            warnings: Vec::from_iter(has_newer_users.then(|| NEWER_USERS.to_owned())),
+            untimed,
+            warnings,
         })
-    }
-
-    /// The good snapshots with their Unix seconds.
-    fn snapshots(&self) -> impl DoubleEndedIterator<Item = (i64, &Backup)> {
-        let good = self.backups.iter().filter(|it| it.problem.is_none());
-        good.map(|it| (it.name.time.as_second(), it))
     }
 
     /// The file with the highest revision that continues the newest named snapshot up to this history, and that snapshot. The
@@ -123,12 +167,17 @@ impl Changes {
             nodes.filter_map(|(place, node)| {
                 let base = self.node(node.base?)?;
                 let snapshot = self.snapshot_of(base).filter(|it| it.history <= history)?;
-                Some((base.file.until, (place, node, snapshot)))
+                Some((base, (place, node, snapshot)))
             })
         };
-        let (since, _) = restorable().next_back()?;
+        let (since, (_, _, newest)) =
+            restorable().max_by_key(|(_, (_, _, snapshot))| snapshot.name)?;
         let files = restorable().map(|(_, file)| file);
-        let files = files.filter(|(_, node, _)| node.file.until >= since);
+        // After a clock was set back, the times do not order the files of two followers.
+        let is_set_back = since.time > since.file.until;
+        let files = files.filter(|(_, node, snapshot)| {
+            snapshot.history == newest.history && (node.time >= since.time || is_set_back)
+        });
         files.max_by_key(|(_, node, _)| node.file.last)
     }
 
@@ -136,7 +185,7 @@ impl Changes {
     fn newest_file(&self) -> Option<usize> {
         let (second, snapshot) = self.snapshots().next_back()?;
         let (place, node, base) = self.furthest(snapshot.history)?;
-        let is_newer = second * 1000 > node.file.until || snapshot.revision >= Some(node.file.last);
+        let is_newer = second * 1000 > node.time || snapshot.revision >= Some(node.file.last);
         (!is_newer || snapshot.name == base.name).then_some(place)
     }
 
@@ -152,12 +201,12 @@ impl Changes {
     /// Whether snapshots were saved long after the last file: the location is used without a follower.
     pub fn is_abandoned(&self) -> bool {
         let times = self.nodes.last().zip(self.snapshots().next_back());
-        times.is_some_and(|(node, (second, _))| second > node.file.until / 1000 + ABANDONED_AFTER)
+        times.is_some_and(|(node, (second, _))| second > node.time / 1000 + ABANDONED_AFTER)
     }
 
     /// A warning if the latest state can lack saved changes.
     pub fn loss(&self) -> Option<String> {
-        if self.has_future_files {
+        if !self.future.is_empty() {
             let message = "ignoring saved changes whose time is in the future: check the clock";
             return Some(message.to_owned());
         }
@@ -204,7 +253,7 @@ impl Changes {
             "the changes of that time are not saved"
         };
         let message = format!("{} is in a gap: {reason}", date_and_time(at));
-        Err(gap(message, flags))
+        Err(self.gap(message, flags))
     }
 
     fn file_with_revision(&self, revision: i64) -> Result<usize> {
@@ -223,7 +272,7 @@ impl Changes {
                 .chain(after)
                 .map(|it| format!("--rev {it}"));
             let message = format!("revision {revision} is in a gap: no saved changes lead to it");
-            return Err(gap(message, flags));
+            return Err(self.gap(message, flags));
         };
         // Followers of one history have a common file, or receive a revision at the same time.
         let root = |place| std::iter::successors(Some(place), |it| self.node(*it)?.parent).last();
@@ -243,16 +292,18 @@ impl Changes {
         );
         Err(Error::usage(message).hint(choices.join("; ")))
     }
-}
 
-const STATUS_HINT: &str = "`etcdtool backup status` shows the periods that can be restored";
-
-fn gap(message: String, nearest: impl Iterator<Item = String>) -> Error {
-    let error = Error::new(Kind::NotFound, message);
-    match Vec::from_iter(nearest).as_slice() {
-        [] => error.hint(STATUS_HINT),
-        [flag] => error.hint(format!("the nearest state is {flag}")),
-        flags => error.hint(format!("the nearest states are {}", flags.join(" and "))),
+    fn gap(&self, message: String, nearest: impl Iterator<Item = String>) -> Error {
+        let error = Error::new(Kind::NotFound, message);
+        let status = Suggestion::local("backup status").arg(self.folder.backups());
+        match Vec::from_iter(nearest).as_slice() {
+            [] => error.hint(message!(
+                "`{}` shows the periods that can be restored",
+                status
+            )),
+            [flag] => error.hint(format!("the nearest state is {flag}")),
+            flags => error.hint(format!("the nearest states are {}", flags.join(" and "))),
+        }
     }
 }
 
@@ -329,6 +380,7 @@ impl Route {
     pub(super) fn is_beyond(&self, received: &ReceivedRevision) -> bool {
         let Target { at, revision, .. } = self.target;
         revision.is_some_and(|it| received.revision > it)
-            || at.is_some_and(|it| received.time >= it.saturating_mul(1000))
+            || received.revision > self.untimed
+                && at.is_some_and(|it| received.time >= it.saturating_mul(1000))
     }
 }

@@ -2,14 +2,33 @@
 
 use std::time::Duration;
 
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::name::{RECEIVED_LATE, UNCONFIRMED};
 use super::{Changes, Period};
+use crate::base::go_duration;
 
 const DEFAULT_LAG: Duration = Duration::from_secs(600);
+
+/// Why the state of a time is not exact.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Doubt {
+    /// The follower has received the changes late, so the state can lack some.
+    Outage,
+    /// The follower's clock was set back, so the time has occurred twice.
+    Clock,
+}
 
 #[derive(Debug)]
 pub struct ChangeStatus {
     /// The times that can be restored, the oldest first.
     pub periods: Vec<Period>,
+    /// The times whose states are not exact: the first and the last Unix second, and the cause.
+    pub inexact: Vec<(i64, i64, Doubt)>,
+    /// Whether the last period ends more than `max_lag` after now. A stopped follower would not be noticed until then.
+    pub is_ahead: bool,
     /// Seconds since the end of the last period.
     pub lag: Option<u64>,
     pub max_lag: Duration,
@@ -29,15 +48,57 @@ impl Changes {
         let (periods, max_lag) = (self.periods(), max_lag.unwrap_or(DEFAULT_LAG));
         let end = periods.last().map(|period| period.seconds().1);
         let lag = end.map(|end| u64::try_from(now - end).unwrap_or(0));
-        let problem = self.problem();
+        let ahead = end.and_then(|end| u64::try_from(end - now).ok());
+        let ahead = ahead.filter(|ahead| *ahead > max_lag.as_secs() + 1);
+        let problem = self.problem().or(ahead.map(|ahead| {
+            let ahead = go_duration(Duration::from_secs(ahead));
+            format!("the time of the newest changes is {ahead} in the future, so their age is unknown: check the clocks")
+        }));
         let stopped = "`backup follow` has stopped, and only snapshots are saved; with --max-lag, that is a failure";
         Some(ChangeStatus {
             periods,
+            inexact: self.inexact_seconds(),
+            is_ahead: ahead.is_some(),
             lag,
             max_lag,
             is_ok: problem.is_none() && lag.is_some_and(|lag| lag <= max_lag.as_secs()),
             is_required,
             warning: (!is_required).then(|| stopped.to_owned()).or(problem),
         })
+    }
+
+    fn inexact_seconds(&self) -> Vec<(i64, i64, Doubt)> {
+        let mut times = Vec::new();
+        // For each file, whether late revisions have arrived since the last confirmed time.
+        let mut in_outage = Vec::with_capacity(self.nodes.len());
+        for node in &self.nodes {
+            let parent = node.parent.and_then(|parent| self.node(parent));
+            let (from, to) = (
+                parent.map_or(0, |parent| parent.file.until),
+                node.file.until,
+            );
+            let is_late = to - from == RECEIVED_LATE
+                || node.parent.and_then(|parent| in_outage.get(parent)) == Some(&true);
+            in_outage.push(is_late && matches!(to - from, UNCONFIRMED | RECEIVED_LATE));
+            if to < from {
+                times.push((Doubt::Clock, to, from));
+            } else if node.base.is_some() && is_late {
+                times.push((Doubt::Outage, from, to));
+            }
+        }
+        times.sort_unstable();
+        times.dedup_by(|(next_doubt, next_from, next_to), (doubt, _, to)| {
+            let is_joined = next_doubt == doubt && next_from <= to;
+            if is_joined {
+                *to = (*to).max(*next_to);
+            }
+            is_joined
+        });
+        let seconds = times
+            .into_iter()
+            .map(|(doubt, from, to)| ((from + 999) / 1000, to / 1000, doubt));
+        let mut seconds = Vec::from_iter(seconds.filter(|(from, to, _)| from <= to));
+        seconds.sort_unstable();
+        seconds
     }
 }

@@ -15,7 +15,7 @@ const MAX_PAGES: usize = 10_000;
 /// `object_store` panics if a token makes the URL too long.
 const MAX_TOKEN: usize = 8192;
 
-/// The names and sizes of the objects directly below the key, sorted by name.
+/// The names and sizes of the objects directly below the key, sorted by name. The name of a folder ends with a slash.
 pub(super) async fn list(
     client: Arc<dyn Client>,
     key: Key,
@@ -34,6 +34,8 @@ pub(super) async fn list(
         // Some programs mark a folder with an empty object.
         let listed = page.result.objects.iter().filter(|it| it.location != key);
         objects.extend(listed.filter_map(|it| Some((it.location.filename()?.to_owned(), it.size))));
+        let folders = page.result.common_prefixes.iter().filter_map(Key::filename);
+        objects.extend(folders.map(|folder| (format!("{folder}/"), 0)));
         let Some(token) = page.page_token.filter(|it| !it.trim().is_empty()) else {
             return Ok(objects.into_iter().collect());
         };

@@ -254,7 +254,8 @@ impl Store {
     pub(crate) fn names(&self, path: &str) -> Vec<String> {
         let Some(folder) = self.file(path) else {
             let objects = self.object(path).list().unwrap();
-            return objects.into_iter().map(|(name, _)| name).collect();
+            let names = objects.into_iter().map(|(name, _)| name);
+            return names.filter(|name| !name.ends_with('/')).collect();
         };
         let entries = fs::read_dir(folder).into_iter().flatten().flatten();
         let files = entries.filter(|it| it.path().is_file());

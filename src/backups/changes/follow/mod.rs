@@ -14,7 +14,7 @@ pub use self::snapshots::SavedSnapshot;
 use self::snapshots::Snapshots;
 pub use self::start::{Start, WatchedRevision};
 use super::content::{Batch, EncodedEvents, ReceivedRevision};
-use super::name::ChangeFile;
+use super::name::{ChangeFile, RECEIVED_LATE, UNCONFIRMED};
 use super::position::Position;
 use crate::base::error::{Error, Result};
 use crate::base::files::Encoding;
@@ -26,6 +26,8 @@ const MAX_BATCH: usize = 4 << 20;
 const QUIET_INTERVALS: u32 = 6;
 /// In milliseconds. The watch is behind if its last confirmation is older than two intervals plus this time.
 const LATE: i64 = 2000;
+/// In milliseconds. After a smaller step back, files keep the last time until the clock has reached it again.
+const MAX_CLOCK_STEP: i64 = 1000;
 
 pub struct FollowOptions {
     pub interval: Duration,
@@ -42,8 +44,8 @@ pub struct Now {
 }
 
 pub enum Event {
-    /// The store was listed, as [`FollowState::needs_listing`] demands: the last file of the cluster.
-    Listed(Option<ChangeFile>),
+    /// The store was listed, as [`FollowState::needs_listing`] demands: the result of `Changes::last_file`.
+    Listed(Option<(ChangeFile, i64)>),
     /// A watch was started after this position.
     Started(Position, Start),
     Received(WatchedRevision),
@@ -70,6 +72,16 @@ pub enum Action {
     Warn(String),
 }
 
+/// A position that the watch has to reach.
+#[derive(Clone, Copy)]
+struct Awaited {
+    position: Position,
+    /// The time of the answer. All revisions up to the position were made before then.
+    answered: i64,
+    /// A snapshot that was complete before the position was asked for.
+    snapshot: Option<SavedSnapshot>,
+}
+
 pub struct FollowState {
     options: FollowOptions,
     /// The last file, which may not be stored yet.
@@ -83,10 +95,15 @@ pub struct FollowState {
     unmarked: Option<EncodedEvents>,
     /// The last revision that was made before the watch began.
     made_before: i64,
-    /// A position that the watch has to reach, and a snapshot that was complete before it was asked for.
-    awaited: Option<(Position, Option<SavedSnapshot>)>,
-    /// The highest reading of the clock.
+    awaited: Option<Awaited>,
+    /// The highest time in a file or in `batch` since the clock was last set back.
     time: i64,
+    /// The time by which readers sort `tip`.
+    order: i64,
+    /// Whether the clock was set back since the last confirmation, whose age is unknown then.
+    was_set_back: bool,
+    /// Whether `batch` has a revision that was received late.
+    has_late: bool,
     leases: Leases,
     snapshots: Snapshots,
     actions: Vec<Action>,
@@ -104,6 +121,9 @@ impl FollowState {
             made_before: 0,
             awaited: None,
             time: 0,
+            order: 0,
+            was_set_back: false,
+            has_late: false,
             leases: Leases::default(),
             snapshots: Snapshots::default(),
             actions: Vec::new(),
@@ -132,14 +152,27 @@ impl FollowState {
     /// After an error, the watch must be started again.
     pub fn handle(&mut self, event: Event, now: Now) -> Result<Vec<Action>> {
         match event {
-            Event::Listed(tip) => {
-                (self.tip, self.digest, self.awaited) = (tip, None, None);
-                self.begin_period(tip.map_or(0, |tip| tip.last));
+            Event::Listed(last) => {
+                (self.tip, self.digest, self.awaited) = (last.map(|(file, _)| file), None, None);
+                let (tip, order) = last.unwrap_or_default();
+                (self.time, self.order) = (tip.until, order);
+                self.begin_period(tip.last);
             }
-            Event::Started(position, start) => self.start(&position, start),
-            Event::Received(revision) => self.receive(revision, now)?,
+            Event::Started(position, start) => {
+                self.start(&position, start);
+                self.check_clock(now)?;
+            }
+            Event::Received(revision) => {
+                self.check_clock(now)?;
+                self.receive(revision, now)?;
+            }
             Event::Asked(position, users) => {
-                self.awaited = Some((position, self.snapshots.complete()));
+                self.check_clock(now)?;
+                self.awaited = Some(Awaited {
+                    position,
+                    answered: now.time,
+                    snapshot: self.snapshots.complete(),
+                });
                 let interval = self.options.snapshot_interval;
                 let period = self.snapshots.request_if_due(users, now.uptime, interval);
                 (self.actions).extend(period.map(|period| Action::SaveSnapshot { period }));
@@ -160,6 +193,7 @@ impl FollowState {
         let tip = self.tip.unwrap_or_default();
         if start == Start::Continued {
             self.next = successor(&tip);
+            self.snapshots.resume(tip.last);
             return;
         }
         // Without missing revisions, a parent would mean that the history is verified.
@@ -175,6 +209,10 @@ impl FollowState {
                 "there is a gap after {time} (revision {}): {reason}; a new snapshot follows",
                 tip.last
             )));
+        }
+        if !is_compacted {
+            // Only its time places a new history after the old one.
+            self.time = self.time.max(self.order);
         }
         self.begin_period(revision);
         self.next = ChangeFile {
@@ -193,17 +231,45 @@ impl FollowState {
         self.snapshots.begin_period(revision);
     }
 
+    /// If the clock was set back, writes a file with its highest time and one with its new time. Readers then know which times
+    /// have occurred twice.
+    fn check_clock(&mut self, now: Now) -> Result<()> {
+        let highest = self.time.max(self.next.until);
+        if now.time + MAX_CLOCK_STEP >= highest {
+            return Ok(());
+        }
+        self.next.until = highest;
+        self.seal()?;
+        self.write(ChangeFile {
+            until: now.time,
+            ..self.next
+        })?;
+        (self.time, self.was_set_back, self.awaited) = (now.time, true, None);
+        // For earlier releases, and for readers that ignore the first file as one from the future, this is a gap.
+        self.snapshots.begin_period(self.next.last);
+        let [highest, now] = [highest, now.time].map(|time| date_and_time(time / 1000));
+        self.actions.push(Action::Warn(format!(
+            "the clock shows {now}, but changes up to {highest} are saved: --at is uncertain between these times; check the clock"
+        )));
+        Ok(())
+    }
+
     fn receive(&mut self, revision: WatchedRevision, now: Now) -> Result<()> {
         let (number, last) = (revision.number, self.next.last);
-        self.time = self.time.max(now.time);
         // A watch begins with the last revision of the file before.
         if number != last {
             if number - 1 != last {
                 let message = format!("the member has sent revision {number} after {last}");
                 return Err(Error::failed(message));
             }
+            let awaited = self
+                .awaited
+                .filter(|awaited| number <= awaited.position.revision);
+            let time = awaited.map_or(now.time, |awaited| awaited.answered);
+            self.time = self.time.max(time);
             let is_behind = self.time - self.next.until > self.intervals(2) + LATE;
-            let is_late = is_behind || number <= self.made_before;
+            let is_late = is_behind || self.was_set_back || number <= self.made_before;
+            self.has_late |= is_late;
             let head = ReceivedRevision {
                 revision: number,
                 time: self.time,
@@ -224,7 +290,7 @@ impl FollowState {
     }
 
     fn seal_if_due(&mut self) -> Result<()> {
-        let reached = (self.awaited).filter(|(position, _)| position.revision <= self.next.last);
+        let reached = (self.awaited).filter(|awaited| awaited.position.revision <= self.next.last);
         if reached.is_none() && self.batch.size() < MAX_BATCH {
             return Ok(());
         }
@@ -233,14 +299,14 @@ impl FollowState {
             return Ok(());
         }
         match reached {
-            Some((position, snapshot)) => self.confirm(&position, snapshot),
+            Some(awaited) => self.confirm(&awaited.position, awaited.snapshot),
             None => self.seal(),
         }
     }
 
     /// The watch has delivered all revisions that were made before the position, so the cluster had this history then.
     fn confirm(&mut self, position: &Position, snapshot: Option<SavedSnapshot>) -> Result<()> {
-        self.awaited = None;
+        (self.awaited, self.was_set_back) = (None, false);
         self.next.until = self.next.until.max(position.time);
         self.next.surplus = self.next.surplus.max(position.surplus);
         if let Some(saved) = snapshot
@@ -258,19 +324,46 @@ impl FollowState {
         Ok(())
     }
 
+    /// Writes the next file with a time after its parent's. Late revisions get a file of their own.
     fn seal(&mut self) -> Result<()> {
-        let (mut file, encoding) = (self.next, &self.options.encoding);
+        let (mut file, tip) = (self.next, self.tip.unwrap_or_default());
+        let mut earliest = tip.until;
+        if std::mem::take(&mut self.has_late) && (tip.id, tip.last) == (file.parent, file.after) {
+            earliest += RECEIVED_LATE;
+            self.write(ChangeFile {
+                until: earliest,
+                snapshot: None,
+                users: 0,
+                ..file
+            })?;
+            if file.until <= earliest && file.snapshot.is_none() {
+                return Ok(());
+            }
+            file = ChangeFile {
+                until: file.until,
+                snapshot: file.snapshot,
+                users: file.users,
+                ..self.next
+            };
+        }
+        if file.until <= earliest + RECEIVED_LATE {
+            file.until = earliest + UNCONFIRMED;
+        }
+        self.write(file)
+    }
+
+    fn write(&mut self, mut file: ChangeFile) -> Result<()> {
+        let encoding = &self.options.encoding;
         if let Some(events) = self.unmarked.take() {
             file.mark = events.mark(encoding.form().is_encrypted);
             self.digest = Some(events.mark(false));
         }
-        // Readers rely on the order of the names.
-        file.until = file.until.max(self.tip.map_or(0, |tip| tip.until + 1));
         // Readers skip files without revisions.
         let ttls = (file.last > file.after).then(|| self.leases.take());
         let batch = std::mem::take(&mut self.batch);
         let bytes = batch.seal(&mut file, ttls.unwrap_or_default(), encoding)?;
         self.actions.push(Action::Store(file, bytes));
+        (self.time, self.order) = (self.time.max(file.until), file.until.max(self.order + 1));
         (self.tip, self.next) = (Some(file), successor(&file));
         Ok(())
     }
@@ -286,3 +379,6 @@ fn successor(file: &ChangeFile) -> ChangeFile {
         ..*file
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -20,6 +20,9 @@ pub(super) struct Snapshots {
     period: u64,
     /// The revision after which this period has all changes.
     start: i64,
+    /// The revision up to which the history is verified, if the watch was started again since the last request. A snapshot
+    /// with a higher one can be from before a restore.
+    resumed_at: Option<i64>,
     /// The uptime of the last request; none if a snapshot is due.
     requested: Option<Duration>,
     is_running: bool,
@@ -34,6 +37,10 @@ impl Snapshots {
     pub(super) fn begin_period(&mut self, revision: i64) {
         self.period += 1;
         (self.start, self.requested) = (revision, None);
+    }
+
+    pub(super) fn resume(&mut self, revision: i64) {
+        self.resumed_at.get_or_insert(revision);
     }
 
     /// The period, if a snapshot is to be saved now.
@@ -52,7 +59,7 @@ impl Snapshots {
             return None;
         }
         (self.requested, self.is_running) = (Some(uptime), true);
-        self.requested_users = self.users;
+        (self.requested_users, self.resumed_at) = (self.users, None);
         Some(self.period)
     }
 
@@ -69,6 +76,9 @@ impl Snapshots {
         self.complete = None;
         let has_history = saved.period == self.period
             && saved.name.cluster == position.cluster
+            && self
+                .resumed_at
+                .is_none_or(|verified| saved.revision <= verified)
             && (self.start..=position.revision).contains(&saved.revision);
         self.requested = self.requested.filter(|_| has_history);
         has_history.then_some(self.requested_users)

@@ -13,7 +13,7 @@ use crate::backups::changes::Changes;
 use crate::backups::snapshot::Snapshot;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::files::Form;
-use crate::base::{Outcome, shell_word};
+use crate::base::{Outcome, Suggestion, message};
 use crate::commands::maintenance::snapshot::check::{BootOptions, check_file};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -92,9 +92,10 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
     if backups.is_empty() {
         let directory = address.to_string();
         let message = format!("{directory} has no snapshot");
-        let directory = shell_word(&directory);
-        return Err(Error::new(Kind::Unhealthy, message).hint(format!(
-            "`etcdtool backup create {directory}` saves one; with --pipe, snapshots are stored elsewhere"
+        let create = Suggestion::on_cluster("backup create").arg(directory);
+        return Err(Error::new(Kind::Unhealthy, message).hint(message!(
+            "`{}` saves one; with --pipe, snapshots are stored elsewhere",
+            create
         )));
     }
     let mut is_good = backups.iter().all(Backup::may_be_good);

@@ -17,7 +17,7 @@ use crate::backups::snapshot::{damage_of, summarize};
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files::{Draft, Encoding, Form, Target};
 use crate::base::process::Signals;
-use crate::base::{Outcome, Reporter, shell_word};
+use crate::base::{Outcome, Reporter, Suggestion, message, shell_word};
 use crate::client::Connection;
 use crate::commands::maintenance::snapshot::save::{EncodingOptions, choose, within_timeout};
 use crate::output::Printer;
@@ -175,7 +175,10 @@ async fn back_up(
                 Some(endpoint.as_str().to_owned()),
                 "it has no leader",
             )
-            .hint("`etcdtool snapshot save` saves its data, which may be old"));
+            .hint(message!(
+                "`{}` saves its data, which may be old",
+                Suggestion::on_cluster("snapshot save")
+            )));
     }
     let source = Sender { endpoint, status };
     let cluster = source.status.header.unwrap_or_default().cluster_id;
@@ -262,7 +265,7 @@ fn remove_old(
     let plan = keep
         .policy()
         .prune_after(new, &catalog, &ChangeListing::of(&catalog)?)?;
-    if let Some(warning) = plan.warning() {
+    if let Some(warning) = plan.warning(location) {
         reporter.warn_always(&warning);
     }
     remove(&plan, location)?;

@@ -18,7 +18,7 @@ use crate::backups::Address;
 use crate::backups::catalog::{BackupName, Catalog, Location};
 use crate::base::error::Result;
 use crate::base::golang::integer::hex_form;
-use crate::base::{Outcome, counted, printable};
+use crate::base::{Outcome, Suggestion, counted, message, printable};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{location, member_id};
@@ -88,9 +88,11 @@ fn mention_foreign(catalog: &Catalog, cx: &Context) {
     let named = foreign.iter().take(MAX_NAMED);
     let mut named = Vec::from_iter(named.map(|file| printable(file.as_bytes())));
     named.extend((foreign.len() > MAX_NAMED).then(|| "…".into()));
-    cx.reporter().status(&format!(
-        "note: ignoring {count} without a JSON file: {}; `etcdtool snapshot restore` and `etcdtool snapshot check` can read them",
-        named.join(", ")
+    cx.reporter().status(&message!(
+        "note: ignoring {count} without a JSON file: {}; `{}` and `{}` can read them",
+        named.join(", "),
+        Suggestion::local("snapshot restore"),
+        Suggestion::local("snapshot check")
     ));
 }
 

@@ -101,7 +101,7 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
     let catalog = args.selection.catalog(cx)?;
     let (plan, reporter) = (verified_plan(args, &policy, &catalog, cx)?, cx.reporter());
-    if let Some(warning) = plan.warning() {
+    if let Some(warning) = plan.warning(catalog.location()) {
         reporter.warn_always(&warning);
     }
     if let Some(problems) = catalog.problems() {

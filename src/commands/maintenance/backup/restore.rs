@@ -6,7 +6,7 @@ use super::SelectionArgs;
 use crate::backups::catalog::Verdict;
 use crate::backups::changes::{Changes, ChosenBackup, Route, Target};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, shell_word, time};
+use crate::base::{Outcome, Suggestion, message, time};
 use crate::commands::maintenance::snapshot::restore::{RestoreOptions, restore};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -136,8 +136,9 @@ fn nothing_to_restore(args: &RestoreArgs) -> Error {
         "{location} has no good backup{}",
         before.unwrap_or_default()
     );
-    let location = shell_word(&location);
-    Error::new(Kind::NotFound, message).hint(format!(
-        "`etcdtool backup list {location}` shows what it has; 'snapshot restore' takes any single snapshot"
+    let list = Suggestion::local("backup list").arg(location);
+    Error::new(Kind::NotFound, message).hint(message!(
+        "`{}` shows what it has; 'snapshot restore' takes any single snapshot",
+        list
     ))
 }

@@ -199,6 +199,11 @@ fn outage_is_bridged_and_compaction_is_a_named_gap() {
     follower.signal(Signal::KILL);
     assert_eq!(it.periods().len(), 1);
     assert_ends(
+        it.run("backup status b"),
+        0,
+        &["the follower had an outage"],
+    );
+    assert_ends(
         it.run(&format!("get k {in_outage} --backups b")),
         0,
         &["upper bounds"],
@@ -348,6 +353,68 @@ fn check_proves_changes_and_retention_keeps_them() {
     follower.wait_for_stderr("removed etcd-");
     it.wait_until_saved(it.write("put k 3"));
     assert_eq!(it.restored("k", ""), "3");
+}
+
+#[test]
+#[ignore = "slow: waits for several whole seconds"]
+fn follower_continues_after_a_clock_that_was_ahead() {
+    let it = Followed::start();
+    it.write("put k old");
+    it.follow("").signal(Signal::KILL);
+    // Only the name of a file without revisions is read here.
+    let last = *it.files().last().unwrap();
+    let ahead = ChangeFile {
+        until: last.until + 300_000,
+        parent: last.id,
+        id: 1,
+        snapshot: None,
+        users: 0,
+        ..last
+    };
+    std::fs::write(it.folder.path(&format!("b/changes/{ahead}")), "").unwrap();
+    assert_ends(
+        it.run("backup status b --max-lag 1m"),
+        6,
+        &["in the future"],
+    );
+
+    let mut follower = it.follow("");
+    follower.wait_for_stderr("check the clock");
+    it.write("put k good");
+    let second = time::now() + 1;
+    wait_for("the next second", || time::now() >= second);
+    it.wait_until_saved(it.write("put k mistake"));
+    let is_saved = |file: &ChangeFile| (second * 1000..ahead.until).contains(&file.until);
+    wait_for("the second", || it.files().iter().any(is_saved));
+    let read = it.run(&format!(
+        "get k --at @{second} --backups b --print-value-only"
+    ));
+    assert_eq!(
+        assert_ends(read, 0, &["was set back"]).stdout_text(),
+        "good\n"
+    );
+    assert_eq!(it.restored("k", ""), "mistake");
+    assert_ends(it.run("backup status b --max-lag 1m"), 0, &["is not exact"]);
+}
+
+#[test]
+#[ignore = "slow: MinIO"]
+fn changes_in_a_bucket_are_found_after_their_sign_has_expired() {
+    let (it, minio) = (Followed::start(), Store::minio());
+    let run = |line: &str| minio.serve(it.tool(line)).run();
+    let location = "s3://backups/expired";
+    let mut follower =
+        Running::start(minio.serve(it.tool(&format!("backup follow {location} --interval 100ms"))));
+    follower.wait_for_stderr("saved etcd-");
+    let revision = it.write("put k 1");
+    wait_for("the revision", || {
+        let status = run(&format!("backup status {location} -o json")).json();
+        status["clusters"][0]["changes"]["periods"][0]["last_revision"] == revision
+    });
+    follower.signal(Signal::KILL);
+    minio.remove("backups/expired/changes.json");
+    let restored = run(&format!("backup restore {location} -o json")).expect(0);
+    assert_eq!(restored.json()["revision"], revision);
 }
 
 #[test]

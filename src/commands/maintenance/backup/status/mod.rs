@@ -73,7 +73,8 @@ pub(super) fn run(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Res
     let failure = (!status.ok).then_some(Kind::Unhealthy);
     let shown = printer.print(&status);
     // Not on stdout, whose lines scripts compare.
-    status.checks().for_each(|line| cx.reporter().status(&line));
+    let notes = status.notes().chain(status.checks(catalog.location()));
+    notes.for_each(|line| cx.reporter().status(&line));
     if let Some(problems) = catalog.problems() {
         cx.reporter().warn(&problems);
     }

@@ -7,8 +7,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::periods::SavedChanges;
-use crate::backups::catalog::Backup;
-use crate::base::{go_duration, time};
+use crate::backups::catalog::{Backup, Location};
+use crate::base::{Message, Suggestion, go_duration, message, time};
 use crate::commands::maintenance::backup::output::ListedBackup;
 use crate::output::{Cell, Id, Output, Table, Text, table};
 
@@ -138,16 +138,28 @@ impl BackupStatusOutput {
         }
     }
 
+    /// The lines about the times that cannot be restored exactly.
+    pub fn notes(&self) -> impl Iterator<Item = Message> {
+        self.clusters.iter().flat_map(|cluster| {
+            let notes = cluster.changes.iter().flat_map(SavedChanges::notes);
+            notes.map(|note| format!("{}: {note}", cluster.cluster_id).into())
+        })
+    }
+
     /// For each newest good backup, a line about its last check.
-    pub fn checks(&self) -> impl Iterator<Item = String> {
+    pub fn checks(&self, location: &Location) -> impl Iterator<Item = Message> {
         let backups = self.clusters.iter().filter_map(|it| it.backup.as_ref());
-        backups.map(|Backup { name, checked, .. }| match checked {
-            Some(checked) => format!(
+        backups.map(move |Backup { name, checked, .. }| match checked {
+            Some(checked) => message!(
                 "{name} was last checked at {}",
                 time::date_and_time(*checked)
             ),
             None => {
-                format!("the pages of {name} were never checked: `etcdtool backup check` does that")
+                let check = Suggestion::local("backup check").arg(location);
+                message!(
+                    "the pages of {name} were never checked: `{}` does that",
+                    check
+                )
             }
         })
     }

@@ -5,8 +5,10 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::backups::changes::{ChangeStatus, Period};
-use crate::base::{go_duration, time};
+use crate::backups::changes::{ChangeStatus, Doubt, Period};
+use crate::base::{counted, go_duration, time};
+
+const MAX_NOTES: usize = 3;
 
 /// The changes of a cluster.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -17,6 +19,10 @@ pub struct SavedChanges {
     pub(super) lag_seconds: Option<u64>,
     /// The periods in which each second can be restored, the oldest first. Between them are gaps.
     periods: Vec<RestorablePeriod>,
+    /// The times for which `--at` can give the state of another time, with a warning.
+    inexact: Vec<InexactTime>,
+    #[serde(skip)]
+    is_ahead: bool,
     /// The ends of the last period, for the metrics.
     #[serde(skip)]
     pub(super) last_seconds: Option<(i64, i64)>,
@@ -40,6 +46,17 @@ struct RestorablePeriod {
     last_revision: i64,
 }
 
+/// A time without exact states.
+#[derive(Debug, Serialize, JsonSchema)]
+struct InexactTime {
+    /// The first second, in UTC.
+    from: String,
+    /// The last second, in UTC.
+    to: String,
+    /// The cause.
+    reason: Doubt,
+}
+
 impl From<ChangeStatus> for SavedChanges {
     fn from(status: ChangeStatus) -> Self {
         let periods = status.periods.iter().map(|period| RestorablePeriod {
@@ -48,7 +65,17 @@ impl From<ChangeStatus> for SavedChanges {
             first_revision: period.first_revision,
             last_revision: period.last_revision,
         });
+        let inexact = status
+            .inexact
+            .iter()
+            .map(|&(from, to, reason)| InexactTime {
+                from: time::date_and_time(from),
+                to: time::date_and_time(to),
+                reason,
+            });
         Self {
+            inexact: inexact.collect(),
+            is_ahead: status.is_ahead,
             ok: status.is_ok,
             lag_seconds: status.lag,
             periods: periods.collect(),
@@ -62,6 +89,26 @@ impl From<ChangeStatus> for SavedChanges {
 impl SavedChanges {
     pub(super) fn gaps(&self) -> usize {
         self.periods.len().saturating_sub(1)
+    }
+
+    /// A line for each of the last inexact times.
+    pub(super) fn notes(&self) -> impl Iterator<Item = String> {
+        let earlier = self.inexact.len().saturating_sub(MAX_NOTES);
+        let more = (earlier > 0).then(|| {
+            format!(
+                "{} not exact; -o json lists all",
+                counted(earlier, "earlier time is", "earlier times are")
+            )
+        });
+        let last = self.inexact.iter().skip(earlier);
+        more.into_iter()
+            .chain(last.map(|InexactTime { from, to, reason }| {
+                let reason = match reason {
+                    Doubt::Outage => "the follower had an outage",
+                    Doubt::Clock => "the follower's clock was set back",
+                };
+                format!("--at is not exact from {from} to {to}: {reason}")
+            }))
     }
 
     /// A line for each period, and whether it is good news.
@@ -84,6 +131,8 @@ impl SavedChanges {
         );
         if lag > self.max_lag.as_secs() {
             line += &format!(": more than {}", go_duration(self.max_lag));
+        } else if self.is_ahead {
+            line += ": its end is in the future";
         } else if !self.ok {
             line += ": newer changes cannot be restored";
         }

@@ -135,21 +135,6 @@ fn locked_file_does_not_keep_older_ones() {
 }
 
 #[test]
-#[ignore = "slow: each snapshot needs a second of its own"]
-fn retention_leaves_no_hole_after_two_followers() {
-    let it = Followed::start();
-    for follower in [it.follow(""), it.follow("")] {
-        for _ in 0..3 {
-            it.wait_until_saved(it.write("put k v"));
-        }
-        follower.signal(Signal::KILL);
-    }
-    it.follow("").signal(Signal::KILL);
-    it.run("backup prune b --keep-last 1 --yes").expect(0);
-    it.run("backup check b").expect(0);
-}
-
-#[test]
 fn lease_that_is_granted_again_has_its_new_time_to_live() {
     let it = Followed::start();
     it.run("lease grant 500 --id 7").expect(0);

@@ -1,0 +1,248 @@
+//! Each rule of a follower, with the files that it gives.
+
+use jiff::Timestamp;
+
+use super::*;
+use crate::backups::catalog::BackupName;
+use crate::backups::changes::Content;
+use crate::client::{self, KeyValue};
+
+/// A follower with an interval of 10 seconds. Times are seconds.
+struct Follower {
+    state: FollowState,
+    uptime: Duration,
+    files: Vec<(ChangeFile, Content)>,
+}
+
+fn position(second: i64, revision: i64) -> Position {
+    Position {
+        time: second * 1000,
+        cluster: 1,
+        revision,
+        surplus: 3,
+        max_surplus: Some(3),
+    }
+}
+
+fn revision(number: i64, value: &[u8], lease: i64) -> WatchedRevision {
+    let pair = KeyValue {
+        mod_revision: number,
+        value: value.to_vec().into(),
+        ..KeyValue::default()
+    };
+    let mut revision = WatchedRevision {
+        number,
+        ..WatchedRevision::default()
+    };
+    revision.events.add(&client::Event {
+        kv: Some(pair),
+        ..client::Event::default()
+    });
+    revision.leases.extend((lease != 0).then_some(lease));
+    revision
+}
+
+impl Follower {
+    /// It has begun at second 100 and revision 2, and has saved a snapshot.
+    fn started() -> Self {
+        let state = FollowState::new(FollowOptions {
+            interval: Duration::from_secs(10),
+            snapshot_interval: Duration::from_secs(3600),
+            encoding: Encoding::default(),
+        });
+        let mut follower = Self {
+            state,
+            uptime: Duration::ZERO,
+            files: Vec::new(),
+        };
+        follower.handle(100, Event::Listed(None));
+        follower.handle(100, Event::Started(position(100, 2), Start::Unrelated));
+        follower.receive(100, 2);
+        assert_eq!(follower.ask(100, 2), "snapshot 2; 100000 2..2");
+        assert_eq!(follower.save(101, 2, 2), "101000 2..2 named");
+        follower
+    }
+
+    /// The actions as text: a file is its `until` and its revisions.
+    fn handle(&mut self, second: i64, event: Event) -> String {
+        let now = Now {
+            time: second * 1000,
+            uptime: self.uptime,
+        };
+        let actions = self.state.handle(event, now).unwrap().into_iter();
+        let actions = actions.map(|action| match action {
+            Action::Store(file, bytes) => {
+                self.files
+                    .push((file, Content::parse(&file, bytes.into()).unwrap().unwrap()));
+                let named = file.snapshot.map_or("", |_| " named");
+                format!("{} {}..{}{named}", file.until, file.after, file.last)
+            }
+            Action::SaveSnapshot { period } => format!("snapshot {period}"),
+            Action::LookUpLeases => "leases".to_owned(),
+            Action::Warn(message) => message,
+        });
+        Vec::from_iter(actions).join("; ")
+    }
+
+    fn receive(&mut self, second: i64, number: i64) -> String {
+        self.handle(second, Event::Received(revision(number, b"v", 0)))
+    }
+
+    fn ask(&mut self, second: i64, revision: i64) -> String {
+        self.handle(second, Event::Asked(position(second, revision), None))
+    }
+
+    fn save(&mut self, second: i64, period: u64, revision: i64) -> String {
+        let name = BackupName {
+            time: Timestamp::from_second(second).unwrap(),
+            cluster: 1,
+        };
+        self.handle(
+            second,
+            Event::Saved(SavedSnapshot {
+                period,
+                name,
+                revision,
+            }),
+        );
+        self.ask(second, self.state.revision())
+    }
+}
+
+#[test]
+fn time_is_confirmed_only_when_the_watch_has_reached_the_position() {
+    let mut follower = Follower::started();
+    assert_eq!(follower.ask(111, 4), "");
+    assert_eq!(follower.receive(112, 3), "");
+    assert_eq!(follower.handle(113, Event::Stalled), "101001 2..3");
+    assert_eq!(follower.receive(114, 4), "111000 3..4");
+}
+
+#[test]
+fn quiet_cluster_gets_a_file_after_six_intervals() {
+    let mut follower = Follower::started();
+    assert_eq!(follower.ask(160, 2), "");
+    assert_eq!(follower.ask(161, 2), "161000 2..2");
+}
+
+#[test]
+fn skipped_revision_is_an_error() {
+    let now = Now {
+        time: 102_000,
+        uptime: Duration::ZERO,
+    };
+    let event = Event::Received(revision(4, b"v", 0));
+    let error = Follower::started().state.handle(event, now).unwrap_err();
+    assert_eq!(error.message(), "the member has sent revision 4 after 2");
+}
+
+#[test]
+fn large_batch_is_stored_before_its_time_with_its_leases() {
+    let mut follower = Follower::started();
+    let large = revision(3, &vec![0; MAX_BATCH], 7);
+    assert_eq!(follower.handle(102, Event::Received(large)), "leases");
+    assert_eq!(
+        follower.handle(102, Event::LookedUp(vec![(7, 30)])),
+        "101001 2..3"
+    );
+    assert_eq!(follower.files[2].1.ttls, [(7, 30)].into());
+}
+
+#[test]
+fn snapshot_is_due_by_the_uptime_and_after_a_change_of_users() {
+    let mut follower = Follower::started();
+    assert_eq!(follower.ask(9000, 2), "9000000 2..2");
+    follower.uptime = Duration::from_secs(3600);
+    assert_eq!(follower.ask(9001, 2), "snapshot 2");
+    let with_users = |second| Event::Asked(position(second, 2), Some(5));
+    assert_eq!(
+        follower.handle(9002, with_users(9002)),
+        "",
+        "one is still running"
+    );
+    follower.save(9003, 2, 2);
+    assert_eq!(follower.handle(9004, with_users(9004)), "snapshot 2");
+    follower.save(9005, 2, 2);
+    let users = follower.files.iter().rev().map(|(file, _)| file.users);
+    assert_eq!(Vec::from_iter(users.take(2)), [5, 0]);
+}
+
+#[test]
+fn only_the_same_events_continue_the_last_file() {
+    let state = Follower::started().state;
+    assert_eq!(state.resume_revision(&position(200, 9)), Some(2));
+    assert!(state.is_continued_by(&revision(2, b"v", 0)));
+    assert!(!state.is_continued_by(&revision(2, b"w", 0)));
+    let restored = Position {
+        max_surplus: Some(-5),
+        ..position(200, 9)
+    };
+    assert_eq!(state.resume_revision(&restored), None);
+    assert!(!state.is_followed_by(&restored));
+}
+
+#[test]
+fn gap_is_reported_and_needs_a_snapshot_from_after_it() {
+    for (start, reason, has_parent) in [
+        (
+            Start::Compacted,
+            "the changes since then were compacted",
+            true,
+        ),
+        (Start::Unrelated, "as after a restore", false),
+    ] {
+        let mut follower = Follower::started();
+        let warning = follower.handle(200, Event::Started(position(200, 9), start));
+        assert!(warning.starts_with("there is a gap after 1970-01-01T00:01:41Z (revision 2): "));
+        assert!(warning.contains(reason), "{warning}");
+        assert_eq!(follower.ask(200, 9), "snapshot 3; 200000 9..9");
+        assert_eq!(follower.files[2].0.parent != 0, has_parent);
+        assert_eq!(
+            follower.save(201, 2, 9),
+            "",
+            "it was requested before the gap"
+        );
+        assert_eq!(follower.ask(202, 9), "snapshot 3");
+        assert_eq!(
+            follower.save(203, 3, 8),
+            "",
+            "a member that is behind has sent it"
+        );
+        follower.ask(204, 9);
+        assert_eq!(follower.save(205, 3, 9), "205000 9..9 named");
+    }
+}
+
+#[test]
+fn snapshot_from_before_a_new_watch_is_named_only_up_to_the_verified_revision() {
+    for (revision, named) in [(2, true), (3, false)] {
+        let mut follower = Follower::started();
+        follower.uptime = Duration::from_secs(3600);
+        assert_eq!(follower.ask(102, 2), "snapshot 2");
+        follower.handle(103, Event::Started(position(103, 2), Start::Continued));
+        follower.receive(104, 3);
+        assert_eq!(follower.save(105, 2, revision).ends_with("named"), named);
+    }
+}
+
+#[test]
+fn late_revisions_have_a_file_of_their_own() {
+    let mut follower = Follower::started();
+    follower.handle(105, Event::Started(position(105, 3), Start::Continued));
+    follower.ask(105, 3);
+    assert_eq!(follower.receive(109, 3), "101002 2..3; 105000 3..3");
+    let late = &follower.files[2].1.revisions[0];
+    assert_eq!((late.late_since, late.time), (101_000, 105_000));
+}
+
+#[test]
+fn clock_that_is_set_back_shows_in_the_names() {
+    let mut follower = Follower::started();
+    follower.ask(400, 2);
+    assert_eq!(follower.ask(399, 2), "", "a small step is no jump");
+    assert_eq!(
+        follower.ask(110, 2),
+        "400001 2..2; 110000 2..2; the clock shows 1970-01-01T00:01:50Z, but changes up to 1970-01-01T00:06:40Z are saved: \
+         --at is uncertain between these times; check the clock; snapshot 3"
+    );
+}

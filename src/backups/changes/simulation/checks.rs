@@ -1,0 +1,287 @@
+//! What must always be true, judged by the timeline of the cluster.
+
+use std::time::Duration;
+
+use fastrand::Rng;
+
+use super::cluster::{Cluster, State};
+use super::follower::INTERVAL;
+use super::store::{Restored, Store, View};
+use crate::backups::catalog::{PrunePlan, RetentionPolicy};
+use crate::backups::changes::route::Target;
+use crate::base::error::{Kind, Result};
+
+/// In milliseconds. A change has the time of its receipt, and counts as late only beyond this delay.
+const PRECISION: i64 = 2 * INTERVAL + 2000;
+/// In milliseconds. A smaller step of the clock is not a jump.
+const CLOCK_STEP: i64 = 1000;
+const MAX_LAG: i64 = 30;
+
+/// How often each result has occurred: a rule that always refuses must not pass.
+#[derive(Debug, Default)]
+pub struct Outcomes {
+    exact: usize,
+    inexact: usize,
+    gaps: usize,
+    damaged: usize,
+    good_statuses: usize,
+    pub removed_files: usize,
+}
+
+impl Outcomes {
+    pub fn assert_varied(&self) {
+        let rare = [self.inexact, self.gaps, self.damaged, self.removed_files];
+        assert!(rare.iter().all(|count| *count > 100), "{self:?}");
+        assert!(
+            self.exact > 5 * self.inexact && self.good_statuses > self.exact / 4,
+            "{self:?}"
+        );
+    }
+}
+
+pub struct Checks<'a> {
+    pub truth: &'a Cluster,
+    pub store: &'a Store,
+    /// The ID of the cluster in `view`.
+    pub cluster: u64,
+    pub view: View<'a>,
+    /// Whether each file has its parent and at most one successor. Only then the names show each jump of the clock.
+    pub is_one_chain: bool,
+}
+
+/// What a prune must leave.
+pub struct Restorable {
+    latest: Option<State>,
+    /// Seconds with an exact state.
+    seconds: Vec<i64>,
+}
+
+fn at(second: i64) -> Target {
+    Target {
+        at: Some(second),
+        ..Target::default()
+    }
+}
+
+impl Checks<'_> {
+    pub fn run(&self, outcomes: &mut Outcomes, rng: &mut Rng) {
+        let now = self.truth.clock.read() / 1000;
+        let status = self
+            .view
+            .changes
+            .status(now, Some(Duration::from_secs(MAX_LAG as u64)))
+            .unwrap();
+        let latest = self.restore(Target::default());
+        if let Ok(latest) = &latest {
+            self.check_latest(latest);
+        }
+        if status.is_ok {
+            outcomes.good_statuses += 1;
+            self.check_good_status(&latest, now);
+        }
+
+        let near = rng
+            .choice(&self.store.files)
+            .map_or(now, |file| file.name.until / 1000);
+        let second = near + rng.i64(-20..=20);
+        let is_claimed = status.periods.iter().any(|period| {
+            let (from, to) = period.seconds();
+            (from..=to).contains(&second)
+        });
+        let is_called_exact = !status
+            .inexact
+            .iter()
+            .any(|(from, to, _)| (from..=to).contains(&&second));
+        match self.restore(at(second)) {
+            Ok(restored) if restored.has_changes && !restored.is_inexact => {
+                outcomes.exact += 1;
+                self.check_exact(restored.state, second * 1000);
+            }
+            Ok(restored) => {
+                outcomes.inexact += usize::from(restored.is_inexact);
+                // Readers ignore the files of a clock that was far ahead, and with them the cause of a warning.
+                let is_named =
+                    restored.is_inexact && (!is_called_exact || self.truth.clock.was_far_ahead());
+                assert!(
+                    !is_claimed || is_named,
+                    "status claims {second}: {restored:?}"
+                );
+            }
+            Err(error) if error.kind() == Kind::Unhealthy => outcomes.damaged += 1,
+            Err(error) => {
+                outcomes.gaps += 1;
+                assert!(!is_claimed, "status claims {second}: {error}");
+            }
+        }
+
+        if let Some(period) = rng.choice(&status.periods)
+            && period.first_revision <= period.last_revision
+        {
+            let revision = rng.i64(period.first_revision..=period.last_revision);
+            let target = Target {
+                revision: Some(revision),
+                ..Target::default()
+            };
+            match self.restore(target) {
+                Ok(restored) => assert_eq!(restored.state.revision, revision),
+                // A usage error offers the histories that have this revision.
+                Err(error) => assert_ne!(
+                    error.kind(),
+                    Kind::NotFound,
+                    "status claims revision {revision}"
+                ),
+            }
+        }
+    }
+
+    /// No warning excuses a state that the cluster never had.
+    fn restore(&self, target: Target) -> Result<Restored> {
+        let restored = self.view.restore(target)?;
+        assert!(
+            self.truth.had(restored.state, 0, i64::MAX),
+            "{target:?} mixes histories: {restored:?}"
+        );
+        Ok(restored)
+    }
+
+    /// The state is that of a moment at which the clock showed the time. If the files cover several such moments, it is that of each.
+    fn check_exact(&self, state: State, time: i64) {
+        let is_true = |moment: i64| {
+            self.truth
+                .had(state, moment - PRECISION - CLOCK_STEP, moment + CLOCK_STEP)
+        };
+        let moments = self.truth.clock.moments(time);
+        assert!(
+            moments.into_iter().any(is_true),
+            "{state:?} is not the state at {time}"
+        );
+        for file in self
+            .store
+            .files
+            .iter()
+            .filter(|file| self.is_one_chain && time <= file.name.until)
+        {
+            if let Some((end, error)) = file.confirmed
+                && let Some(parent) = self.store.file(file.name.parent)
+                && let Some((start, _)) = parent.confirmed.filter(|_| parent.name.until <= time)
+                && !self
+                    .truth
+                    .clock
+                    .errors
+                    .iter()
+                    .any(|(jump, _)| (start..=end).contains(jump))
+            {
+                assert!(
+                    is_true(time - error),
+                    "{state:?} is not the state at {time} in {}",
+                    file.name
+                );
+            }
+        }
+    }
+
+    /// Without a warning, the state is not older than the newest file that has changes or can be restored.
+    fn check_latest(&self, latest: &Restored) {
+        let confirmed = self
+            .store
+            .files
+            .iter()
+            .filter_map(|file| Some((file.confirmed?.0, file.name)));
+        let confirmed = confirmed.filter(|(_, file)| file.cluster == self.cluster);
+        let Some((moment, file)) = confirmed.max_by_key(|(moment, _)| *moment) else {
+            return;
+        };
+        if latest.warnings.is_empty() && !self.truth.had(latest.state, moment, i64::MAX) {
+            let newer = self.view.restore(Target {
+                file: Some(file.id),
+                ..Target::default()
+            });
+            let has_changes = file.last > file.after && self.truth.clock.errors.len() == 1;
+            assert!(
+                newer.is_err() && !has_changes,
+                "{latest:?} is older than {file}"
+            );
+        }
+    }
+
+    /// A good status means that a restore has a recent state, or finds damage that no name shows.
+    fn check_good_status(&self, latest: &Result<Restored>, now: i64) {
+        let latest = match latest {
+            Ok(latest) => latest,
+            Err(error) => return assert_eq!(error.kind(), Kind::Unhealthy, "{error}"),
+        };
+        let limits = [now - MAX_LAG - 1, now, now + MAX_LAG + 1].into_iter();
+        let oldest = limits
+            .flat_map(|second| self.truth.clock.moments(second * 1000))
+            .min();
+        let is_recent = self
+            .truth
+            .had(latest.state, oldest.unwrap() - PRECISION, i64::MAX);
+        assert!(
+            is_recent || !latest.warnings.is_empty(),
+            "the status is good, and the state is {latest:?}"
+        );
+    }
+
+    pub fn before_prune(&self, plan: &PrunePlan, policy: &RetentionPolicy) -> Restorable {
+        let state = |target| {
+            self.view
+                .restore(target)
+                .ok()
+                .map(|restored| restored.state)
+        };
+        let kept = plan
+            .backups
+            .iter()
+            .filter(|kept| kept.reasons.iter().any(|reason| reason == "last"));
+        let kept = Vec::from_iter(kept.map(|kept| Some(kept.backup.name)));
+        // From the first file that names a snapshot of the policy on, and within the limit for changes.
+        let names = self.store.files.iter().map(|file| file.name);
+        let named = names.clone().filter(|file| kept.contains(&file.snapshot));
+        let named = named.map(|file| file.until);
+        // The files of a second follower can begin some seconds later.
+        let first = if self.is_one_chain {
+            named.min()
+        } else {
+            named.max()
+        };
+        let newest = names.clone().map(|file| file.until).max().unwrap_or(0);
+        let limit = policy
+            .changes
+            .map(|limit| newest - limit.as_millis() as i64);
+        let has_true_times = self.truth.clock.errors.len() == 1;
+        let start = first
+            .filter(|_| has_true_times)
+            .map_or(i64::MAX, |first| first.max(limit.unwrap_or(0)));
+        let seconds = names
+            .map(|file| file.until / 1000)
+            .filter(|second| second * 1000 >= start);
+        let exact = |second| {
+            let restored = self.view.restore(at(second)).ok()?;
+            (restored.has_changes && !restored.is_inexact).then_some(second)
+        };
+        Restorable {
+            latest: state(Target::default()),
+            seconds: seconds.step_by(3).filter_map(exact).collect(),
+        }
+    }
+
+    pub fn after_prune(&self, before: &Restorable) {
+        if let Some(state) = before.latest {
+            let latest = self
+                .restore(Target::default())
+                .expect("the prune has removed the latest state");
+            let mut timeline = self.truth.timeline.iter();
+            let (since, _) = timeline.find(|(_, had)| *had == state).unwrap();
+            assert!(
+                self.truth.had(latest.state, since + 1, i64::MAX),
+                "the prune has lost {state:?}"
+            );
+        }
+        for second in &before.seconds {
+            let restored = self.restore(at(*second));
+            let is_kept = restored.as_ref().is_ok_and(|restored| restored.has_changes);
+            assert!(is_kept, "the prune has lost {second}: {restored:?}");
+        }
+    }
+}

@@ -214,6 +214,44 @@ fn commands_describe_one_program() {
     }
 }
 
+/// The files and folders in the page's table of the rules that can lose data.
+fn documented_rules() -> Vec<PathBuf> {
+    let page = fs::read_to_string(root().join("ARCHITECTURE.md")).unwrap();
+    let rows = page
+        .lines()
+        .skip_while(|line| !line.starts_with("| rule |"));
+    let rows = rows.skip(2).take_while(|line| line.starts_with('|'));
+    let cells = rows.map(|row| row.split('|').nth(2).unwrap());
+    let paths = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2));
+    paths.map(|path| root().join("src").join(path)).collect()
+}
+
+#[test]
+fn rules_that_can_lose_data_need_no_server_and_no_clock() {
+    #[rustfmt::skip]
+    let forbidden = [
+        "Reporter", "Connection", "Connector", "Context", "Storage", "async ", ".await?", "::now()", ".elapsed()", "fs::",
+    ];
+    let rules = documented_rules();
+    assert!(rules.len() >= 7, "{rules:?}");
+    for rule in rules {
+        assert!(!rule.starts_with(root().join("src/commands")), "{rule:?}");
+        let files = if rule.is_dir() {
+            sources(&rule)
+        } else {
+            vec![rule]
+        };
+        for file in files.iter().filter(|file| !file.ends_with("tests.rs")) {
+            let text = fs::read_to_string(file).unwrap();
+            let lines = text.split("\nmod tests {").next().unwrap().lines();
+            for line in lines.filter(|line| !line.trim_start().starts_with("//")) {
+                let found = forbidden.iter().find(|word| line.contains(**word));
+                assert_eq!(found, None, "{}: {line}", file.display());
+            }
+        }
+    }
+}
+
 /// What the `use` statements of a file import: the paths, and whether they are exported again.
 fn imports(code: &str) -> Vec<(bool, Vec<String>)> {
     let code: String = code

@@ -152,13 +152,6 @@ const SPELLED_OUT: &[(&str, &str)] = &[
     ("commands/local/help/topics.rs", "links of the manual"),
 ];
 
-/// Files whose messages do not use `Suggestion` yet.
-const NOT_CONVERTED: &[&str] = &[
-    "backups/catalog/",
-    "backups/changes/",
-    "commands/maintenance/backup/",
-];
-
 /// The lines of code, without comments, unit tests and the constants that hold the help of a command.
 fn lines_outside_help(text: &str) -> Vec<&str> {
     let code = text.split("\nmod tests {").next().unwrap();
@@ -199,7 +192,7 @@ fn messages_suggest_commands_only_through_the_type() {
         lines.retain(|line| signs.iter().any(|sign| line.contains(sign)));
         if SPELLED_OUT.iter().any(|(start, _)| name.starts_with(start)) {
             unused.retain(|(start, _)| lines.is_empty() || !name.starts_with(start));
-        } else if !NOT_CONVERTED.iter().any(|start| name.starts_with(start)) {
+        } else {
             wrong.extend(lines.iter().map(|line| format!("{name}: {}", line.trim())));
         }
     }

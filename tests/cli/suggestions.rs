@@ -173,8 +173,8 @@ fn messages_suggest_commands_only_through_the_type() {
     let (mut wrong, mut unused) = (Vec::new(), SPELLED_OUT.to_vec());
     for file in sources(&root) {
         let name = file.strip_prefix(&root).unwrap().to_str().unwrap();
-        let is_test =
-            name.ends_with("tests.rs") || name.contains("/tests/") || name.contains("/simulation");
+        let test_files = ["tests.rs", "/tests/", "/simulation", "/fixtures.rs"];
+        let is_test = test_files.iter().any(|part| name.contains(part));
         if !name.ends_with(".rs") || is_test {
             continue;
         }

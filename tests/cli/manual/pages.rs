@@ -101,7 +101,7 @@ fn each_cause_in_the_manual_is_in_the_code_and_each_recorded_one_in_the_manual()
         assert!(code.contains(&format!("\"{id}\"")), "{id}");
     }
     let recorded = Regex::new(r#"&\["([a-z-]+) m\d""#).unwrap();
-    let tests = file("src/cluster/causes/tests.rs");
+    let tests = file("src/cluster/causes/tests/mod.rs");
     let recorded = Vec::from_iter(recorded.captures_iter(&tests));
     assert!(recorded.len() > 20);
     for found in recorded {

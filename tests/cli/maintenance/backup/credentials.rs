@@ -184,6 +184,16 @@ fn silent_or_refusing_store_ends_the_command() {
 }
 
 #[test]
+fn status_has_a_metric_if_the_store_refuses() {
+    let refusing = HttpMock::start(|_| Reply::error(403, "SignatureDoesNotMatch"));
+    let status = with_keys(offline_line("backup status s3://backups/etcd -o metrics"));
+    let status = status.env("AWS_ENDPOINT_URL", &refusing.url);
+    let refused = status.run().expect(7);
+    let metrics = refused.stdout_text();
+    assert_eq!(metrics.matches("\netcdtool_backup_status 0\n").count(), 1);
+}
+
+#[test]
 fn bucket_that_demands_encryption_gets_the_headers_or_a_hint() {
     let mock = HttpMock::start(|head| match head.split(' ').next() {
         Some("HEAD") => Reply::With(404, String::new()),

@@ -15,8 +15,9 @@ use crate::backups::changes::Changes;
 use crate::base::error::{Kind, Result};
 use crate::base::{Outcome, time};
 use crate::output::Printer;
+use crate::settings::Format;
 use crate::settings::context::Context;
-use crate::settings::options::positive;
+use crate::settings::options::{OutputChoice, positive};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -48,6 +49,15 @@ pub struct StatusArgs {
 
 pub(super) fn run(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<BackupStatusOutput>()?;
+    report(args, cx, printer).inspect_err(|error| {
+        // An alert on the metric does not fire for an empty file.
+        if !error.is_silent() && printer.format() == Format::Ours(OutputChoice::Metrics) {
+            let _ = printer.print(&BackupStatusOutput::new(args.max_age, Vec::new()));
+        }
+    })
+}
+
+fn report(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let catalog = args.selection.catalog(cx)?;
     let mut backups = catalog.backups().to_vec();
     // The newest first.

@@ -1,6 +1,7 @@
 //! `backup follow`, and the commands that use its changes.
 
 mod proof;
+mod quota;
 mod reading;
 mod recorded;
 mod writing;

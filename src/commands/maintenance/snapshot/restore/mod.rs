@@ -3,6 +3,7 @@
 mod backup;
 mod bump;
 pub mod output;
+mod quota;
 mod write;
 
 use std::collections::BTreeSet;
@@ -221,6 +222,7 @@ pub(in crate::commands) async fn restore(
     let restored = SnapshotRestoreOutput {
         notes: notes(is_file, &backup, bump, &cluster, &restored)
             .iter()
+            .chain(&quota::note(&backup.summary, &snapshot, built_by.is_some()))
             .map(|note| note.render(cx.connection_flags()))
             .collect(),
         revision,

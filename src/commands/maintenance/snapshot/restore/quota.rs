@@ -1,0 +1,42 @@
+//! Whether a restored database can exceed the quota of the new cluster, which no snapshot records.
+
+use etcd_files::Summary;
+
+use crate::base::{Message, Suggestion, counted, message};
+use crate::output::readable_size;
+
+/// Three quarters of etcd's default quota.
+const NEAR_DEFAULT: u64 = 3 << 29;
+/// A quota below twice this size is unlikely.
+const SMALL: u64 = 8 << 20;
+
+/// `has_changes` is true if changes were added to a snapshot.
+pub(super) fn note(summary: &Summary, database: &[u8], has_changes: bool) -> Option<Message> {
+    let size = database.len() as u64;
+    let history = summary.records.saturating_sub(summary.latest.len());
+    can_exceed_quota(size, has_changes && history > 0).then(|| {
+        let (size, history) = (readable_size(size), counted(history, "change", "changes"));
+        message!(
+            "the database has {size}, with a history of {history}: etcd refuses writes unless its --quota-backend-bytes (2 GiB by default) is higher. On the new cluster, `{}` drops the history",
+            Suggestion::on_cluster("space reclaim")
+        )
+    })
+}
+
+/// The old cluster may have compacted an added history, so that it never had this size.
+fn can_exceed_quota(size: u64, has_added_history: bool) -> bool {
+    size > NEAR_DEFAULT || has_added_history && size > SMALL
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_added_history_or_a_large_database_can_exceed_a_quota() {
+        assert!(can_exceed_quota(20 << 20, true));
+        assert!(can_exceed_quota(2 << 30, false));
+        assert!(!can_exceed_quota(1 << 20, true));
+        assert!(!can_exceed_quota(1 << 30, false));
+    }
+}

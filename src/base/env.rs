@@ -101,6 +101,9 @@ const CLICOLOR_FORCE: &str = "CLICOLOR_FORCE";
 /// `dumb` has no colours.
 const TERM: &str = "TERM";
 
+/// The zone of a local time. jiff reads it, and `TZDIR`.
+pub const TIME_ZONE: &str = "TZ";
+
 /// The program that shows long texts.
 const PAGER: &str = "PAGER";
 

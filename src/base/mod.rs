@@ -22,6 +22,7 @@ mod server_error;
 pub mod simulation;
 mod suggestion;
 pub mod time;
+pub mod typed_time;
 pub mod wrap;
 
 pub(crate) use message::message;

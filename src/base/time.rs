@@ -41,11 +41,15 @@ pub fn date_and_time(seconds: i64) -> String {
 
 /// Reads a time such as `2027-01-31 12:00`, `10 minutes ago` or `10m`. Without an offset, it is in UTC.
 pub fn parse(text: &str) -> Result<i64, String> {
+    parse_at(text, now())
+}
+
+pub(super) fn parse_at(text: &str, now: i64) -> Result<i64, String> {
     let text = text.trim();
     let time = if text == "now" {
-        Some(now())
+        Some(now)
     } else if let Some(age) = age(text.strip_suffix("ago").unwrap_or(text).trim()) {
-        Some((now() - age).max(0))
+        Some((now - age).max(0))
     } else if let Some(seconds) = text.strip_prefix('@') {
         let (whole, fraction) = seconds.split_once('.').unwrap_or((seconds, ""));
         let is_number = fraction.bytes().all(|byte| byte.is_ascii_digit());
@@ -53,17 +57,42 @@ pub fn parse(text: &str) -> Result<i64, String> {
     } else if let Some((_, name)) = text.rsplit_once("etcd-") {
         // The name of a backup.
         name.split('-').next().and_then(absolute)
-    } else if let Some(time) = time_of_day(text, now()) {
+    } else if let Some(time) = time_of_day(text, now) {
         Some(time)
     } else {
-        let text = text.replace("today", &date(now()));
-        absolute(&text.replace("yesterday", &date(now() - 86_400)))
+        // With an offset, the day is that of its zone.
+        let offset = text.rfind(['+', '-']).and_then(|start| text.get(start..));
+        let offset = offset.and_then(|it| absolute(&format!("1970-01-01T00:00{it}")));
+        absolute(&with_dates(text, now - offset.unwrap_or(0)))
     };
     time.ok_or_else(|| {
         "expected a time such as '10 minutes ago', 'yesterday 14:00' or '2027-01-31 12:00' in UTC, \
-         or 2027-01-31T13:00:00+01:00"
+         '14:02 local', or 2027-01-31T13:00:00+01:00"
             .to_owned()
     })
+}
+
+fn with_dates(text: &str, now: i64) -> String {
+    let text = text.replace("today", &date(now));
+    text.replace("yesterday", &date(now - 86_400))
+}
+
+/// Whether the text is a date or a time of day whose meaning depends on the zone.
+pub(super) fn lacks_zone(text: &str) -> bool {
+    civil(&with_dates(text, 0)).is_some() || is_time_of_day(text)
+}
+
+/// Whether the text is a time without a date and without a zone.
+pub(super) fn is_time_of_day(text: &str) -> bool {
+    text.contains(':') && civil(&format!("1970-01-01 {text}")).is_some()
+}
+
+fn civil(text: &str) -> Option<DateTime> {
+    let text = text.replace('T', " ");
+    // These also accept numbers without leading zeros.
+    let formats = ["%F %H:%M:%S%.f", "%F %H:%M", "%F"];
+    let mut times = formats.iter().map(|it| DateTime::strptime(it, &text));
+    times.find_map(Result::ok)
 }
 
 /// The last occurrence of a time such as `14:02` or `14:02:30+01:00`.
@@ -97,11 +126,9 @@ fn absolute(text: &str) -> Option<i64> {
     let with_offset = joined.parse::<Timestamp>().ok();
     let with_offset = with_offset.or_else(|| Some(rfc2822::parse(text).ok()?.timestamp()));
     let time = with_offset.or_else(|| {
-        let text = text.trim_end_matches('Z').replace('T', " ");
-        // These also accept numbers without leading zeros.
-        let formats = ["%F %H:%M:%S%.f", "%F %H:%M", "%F"];
-        let mut times = formats.iter().map(|it| DateTime::strptime(it, &text));
-        Offset::UTC.to_timestamp(times.find_map(Result::ok)?).ok()
+        Offset::UTC
+            .to_timestamp(civil(text.trim_end_matches('Z'))?)
+            .ok()
     });
     Some(time?.as_second())
 }

@@ -5,14 +5,11 @@ use std::collections::{BTreeMap, HashMap, VecDeque};
 use serde_json::Value;
 
 use super::{ObjectRange, ObjectReader, StoredObject};
-use crate::backups::catalog::{Catalog, Location};
-use crate::backups::changes::{Changes, Lineage, Receipt};
-use crate::backups::{Address, Storage};
+use crate::backups::Storage;
+use crate::backups::changes::{Lineage, Receipt};
 use crate::base::Unit;
 use crate::base::error::{Error, Result, Stage};
 use crate::client::{DELETE, Event, KeyValue, Pair};
-use crate::keys::past::Access;
-use crate::keys::past::time::{BEFORE_RESTORE, CurrentCluster, warn_of_left_out};
 use crate::keys::{self, KeySource};
 
 /// The key in a [`History`] of a deletion whose revision is compacted.
@@ -184,29 +181,6 @@ async fn each_event(
         events.into_iter().try_for_each(&mut handle_event)?;
     }
     Ok(())
-}
-
-/// The snapshots in a location that can be of the cluster's present history, and the saved changes. Warns of those that
-/// are left out.
-pub async fn backups(location: &Address, access: &Access<'_>) -> Result<(Vec<Address>, Lineage)> {
-    let catalog = Catalog::read(&Location::new(location, &access.storage)?)?;
-    let cluster = CurrentCluster::ask(&access.connector.connection()).await?;
-    let found = catalog.snapshots(cluster.id, &access.storage);
-    let reporter = access.storage.reporter();
-    warn_of_left_out(found.of_other_clusters, "of other clusters", reporter);
-    warn_of_left_out(found.before_restore, BEFORE_RESTORE, reporter);
-    for file in &found.unreadable {
-        reporter.warn(&format!(
-            "leaving out {file}: it cannot be read as a snapshot"
-        ));
-    }
-    if found.addresses.is_empty() {
-        reporter.warn(&format!("{location} has no snapshots"));
-    }
-    let changes = Changes::read(&catalog, cluster.id)?;
-    let connection = access.connector.endless_connection();
-    let lineage = changes.lineage(&connection, reporter).await;
-    Ok((found.addresses, lineage))
 }
 
 /// Adds the versions in saved events.

@@ -19,7 +19,7 @@ pub use self::name::BackupName;
 pub use self::prune::{PrunePlan, PruneStep};
 pub use self::record::BackupRecord;
 pub use self::retention::{Kept, RetentionPolicy};
-pub use self::timeline::{KnownTime, Timeline};
+pub use self::timeline::{ClusterSpan, KnownTime, Timeline, cluster_at};
 pub use self::verification::Verdict;
 use super::snapshot::open::Content;
 use super::{Address, Storage};

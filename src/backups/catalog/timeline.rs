@@ -1,5 +1,6 @@
 //! The good backups of one cluster. etcd has no times, but each backup has a time and a revision.
 
+use super::Catalog;
 use super::backup::Backup;
 use super::location::Location;
 use super::name::BackupName;
@@ -27,6 +28,46 @@ pub struct Choice<'a> {
     pub chosen: &'a KnownTime,
     earlier: &'a [KnownTime],
     pub next: Option<&'a KnownTime>,
+}
+
+/// The Unix seconds of the first and the last backup of a cluster.
+#[derive(Clone, Copy, Debug)]
+pub struct ClusterSpan {
+    pub cluster: u64,
+    pub first: i64,
+    pub last: i64,
+}
+
+impl Catalog {
+    /// The clusters that have a good backup, or one that the store does not return, in the order of their first ones.
+    pub fn spans(&self) -> Vec<ClusterSpan> {
+        let mut spans = Vec::<ClusterSpan>::new();
+        for backup in self.backups().iter().filter(|it| it.may_be_good()) {
+            let (cluster, time) = (backup.name.cluster, backup.name.time.as_second());
+            match spans.iter_mut().find(|it| it.cluster == cluster) {
+                Some(span) => span.last = time,
+                None => spans.push(ClusterSpan {
+                    cluster,
+                    first: time,
+                    last: time,
+                }),
+            }
+        }
+        spans
+    }
+}
+
+/// The cluster whose backups have a time, or the latest state: the connected one, or else the one that had the location to itself
+/// then, as the cluster before a restore has. None if the location is shared.
+pub fn cluster_at(spans: &[ClusterSpan], connected: Option<u64>, at: Option<i64>) -> Option<u64> {
+    let has_begun = |it: &&ClusterSpan| at.is_none_or(|at| it.first <= at);
+    let is_alone = |span: &&ClusterSpan| {
+        let mut others = spans.iter().filter(|it| it.cluster != span.cluster);
+        others.all(|it| it.last < span.first || span.last < it.first)
+    };
+    let own = spans.iter().find(|it| Some(it.cluster) == connected);
+    let then = spans.iter().rfind(has_begun).filter(is_alone);
+    Some(own.filter(has_begun).or(then).or(own)?.cluster)
 }
 
 impl Timeline {
@@ -76,6 +117,35 @@ impl Timeline {
         })
     }
 
+    /// The backups up to a Unix second.
+    #[must_use]
+    pub fn until(&self, second: i64) -> Self {
+        let times = self.0.iter().filter(|it| it.name.is_until(Some(second)));
+        Self(times.cloned().collect())
+    }
+
+    /// The Unix second of the last backup in the history of this one.
+    pub fn end_of(&self, backup: &KnownTime) -> Option<i64> {
+        let last = self.0.iter().rfind(|it| it.history == backup.history)?;
+        Some(last.name.time.as_second())
+    }
+
+    /// The first backup of the history before the present one.
+    pub fn start_of_previous(&self) -> Option<BackupName> {
+        let previous = self.last_before(None)?.last_before_restore()?;
+        let first = self.0.iter().find(|it| it.history == previous.history)?;
+        Some(first.name)
+    }
+
+    /// Of each history the first snapshot that has reached a revision. It has that unless it is compacted.
+    pub fn reaching(&self, revision: i64) -> Vec<&KnownTime> {
+        let times = self.0.iter();
+        let mut found =
+            Vec::from_iter(times.filter(|it| it.revision >= revision && it.snapshot.is_some()));
+        found.dedup_by_key(|it| it.history);
+        found
+    }
+
     /// Leaves out the backups from before the last restore. `is_continued` is called for the others, the newest one first, and
     /// can find more of them.
     pub fn since_last_restore(
@@ -102,5 +172,38 @@ impl<'a> Choice<'a> {
     pub fn last_before_restore(&self) -> Option<&'a KnownTime> {
         let mut earlier = self.earlier.iter();
         earlier.rfind(|it| it.history < self.chosen.history)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn time_selects_a_predecessor_but_no_cluster_that_shares_the_location() {
+        let span = |(cluster, first, last)| ClusterSpan {
+            cluster,
+            first,
+            last,
+        };
+        let restored = [(1, 10, 20), (2, 30, 40)].map(span);
+        let shared = [(1, 10, 35), (2, 30, 40)].map(span);
+        for (spans, connected, at, expected) in [
+            (restored, Some(2), Some(25), Some(1)),
+            (restored, Some(2), Some(30), Some(2)),
+            (restored, Some(2), Some(5), Some(2)),
+            (restored, Some(1), None, Some(1)),
+            (restored, Some(3), None, Some(2)),
+            (restored, None, Some(25), Some(1)),
+            (shared, Some(2), Some(25), Some(2)),
+            (shared, Some(3), Some(25), None),
+            (shared, None, None, None),
+        ] {
+            assert_eq!(
+                cluster_at(&spans, connected, at),
+                expected,
+                "{spans:?} {connected:?} {at:?}"
+            );
+        }
     }
 }

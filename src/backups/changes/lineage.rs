@@ -1,15 +1,16 @@
-//! The saved changes since the last restore of a cluster, with their times.
+//! The saved changes of one history of a cluster, with their times.
 
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
-use super::{ChangeFile, ChangeFolder, Changes, Position, Route};
+use super::name::RECEIVED_LATE;
+use super::{ChangeFile, ChangeFolder, Route};
 use crate::backups::{Address, Storage};
 use crate::base::Reporter;
 use crate::base::error::{Kind, Result};
 use crate::base::time::date_and_time;
 use crate::client::request::KeyRange;
-use crate::client::{Connection, Event, KeyValue, Pair};
+use crate::client::{Event, KeyValue, Pair};
 
 /// When a follower has received a revision, in Unix milliseconds.
 #[derive(Clone, Copy, Debug)]
@@ -25,13 +26,18 @@ impl Receipt {
     }
 }
 
-/// The newest file and those before it, back to the last restore.
+/// A file and those before it, back to a restore.
+#[derive(Clone)]
 pub struct Lineage {
-    folder: ChangeFolder,
+    pub(super) folder: ChangeFolder,
     /// The oldest first.
-    files: Vec<ChangeFile>,
-    /// The oldest snapshot that the files continue.
-    pub first_snapshot: Option<Address>,
+    pub(super) files: Vec<ChangeFile>,
+    /// The snapshots that the files continue, with their revisions.
+    pub(super) snapshots: Vec<(i64, Address)>,
+    /// The last file before `files`, and whether the names show a restore after it.
+    pub(super) left_out: Option<(ChangeFile, bool)>,
+    /// The files up to this revision are not read.
+    pub(super) skipped: i64,
 }
 
 /// The changes of a range of keys.
@@ -41,6 +47,8 @@ pub struct SavedEvents {
     pub events: Vec<Event>,
     /// For the revisions of the events.
     pub receipts: BTreeMap<i64, Receipt>,
+    /// Whether a file could not be read.
+    pub has_damage: bool,
 }
 
 impl SavedEvents {
@@ -52,54 +60,6 @@ impl SavedEvents {
     }
 }
 
-impl Changes {
-    /// Warns of gaps, and of the files that are left out. Empty if the cluster was restored after the newest file.
-    pub async fn lineage(&self, cluster: &Connection, reporter: &Reporter) -> Lineage {
-        let mut newest = self.nodes.last();
-        if let Some(node) = newest {
-            let present = self.backups.iter().rfind(|it| it.has_record);
-            let history = self.history_of(node);
-            // Some versions allow the status only for root.
-            let position = Position::ask(cluster).await;
-            if position.is_ok_and(|it| !it.can_follow(&node.file))
-                || history.is_some() && history < present.map(|it| it.history)
-            {
-                reporter.warn(
-                    "leaving out the saved changes: they are from before a restore of the cluster",
-                );
-                newest = None;
-            }
-        }
-        let nodes = std::iter::successors(newest, |it| match it.parent {
-            Some(parent) => self.node(parent),
-            None => self.before_loss(it),
-        });
-        let mut nodes = Vec::from_iter(nodes);
-        nodes.reverse();
-        let files = Vec::from_iter(nodes.iter().map(|it| it.file));
-        if let Some(first) = nodes.first()
-            && let mut earlier = self.nodes.iter().take_while(|it| it.time < first.time)
-            && earlier.any(|it| it.file.last > it.file.after)
-        {
-            reporter.warn(&format!(
-                "leaving out the changes that were saved before {}: the cluster may have been restored since then",
-                date_and_time(first.file.until / 1000)
-            ));
-        }
-        for (file, next) in files.iter().zip(files.iter().skip(1)) {
-            if file.last < next.after {
-                warn_of_gap(file.last, next.after, "are missing", reporter);
-            }
-        }
-        let snapshot = nodes.iter().find_map(|it| self.snapshot_of(it));
-        Lineage {
-            folder: self.folder.clone(),
-            files,
-            first_snapshot: snapshot.map(|it| self.folder.backups().address_of(&it.file())),
-        }
-    }
-}
-
 fn warn_of_gap(after: i64, last: i64, reason: &str, reporter: &Reporter) {
     reporter.warn_always(&format!(
         "the saved changes have a gap: the revisions {} to {last} {reason}",
@@ -108,6 +68,81 @@ fn warn_of_gap(after: i64, last: i64, reason: &str, reporter: &Reporter) {
 }
 
 impl Lineage {
+    /// Warns of what is missing or uncertain after a revision. `has_start`: the files are known to begin early enough.
+    pub fn warn(&self, after: i64, has_start: bool, reporter: &Reporter) {
+        if let Some((file, is_restored)) = self.left_out.filter(|_| !has_start) {
+            let verb = if is_restored { "was" } else { "may have been" };
+            reporter.warn(&format!(
+                "leaving out saved changes, since the cluster {verb} restored after them: {}",
+                file.choice()
+            ));
+        }
+        let pairs = self.files.iter().zip(self.files.iter().skip(1));
+        for (file, next) in pairs.filter(|(_, next)| next.after > after) {
+            if file.last < next.after {
+                warn_of_gap(file.last, next.after, "are missing", reporter);
+            } else if next.parent == 0 {
+                reporter.warn(&format!(
+                    "the follower could not verify that the cluster had the same history at {}; its revision was still {}",
+                    date_and_time(next.until / 1000),
+                    file.last
+                ));
+            }
+        }
+    }
+
+    /// The same, without reading the files up to a revision.
+    #[must_use]
+    pub fn after(&self, skipped: i64) -> Self {
+        Self {
+            skipped,
+            ..self.clone()
+        }
+    }
+
+    pub fn last_file(&self) -> Option<ChangeFile> {
+        self.files.last().copied()
+    }
+
+    /// The Unix second of the last file before a restore that precedes these files.
+    pub fn restored_after(&self) -> Option<i64> {
+        let (file, _) = self.left_out.filter(|(_, is_restored)| *is_restored)?;
+        // The first snapshot of the new history can be of the same second.
+        Some(file.until / 1000 - 1)
+    }
+
+    /// The last snapshot up to a revision and the files after it, or else the first snapshot and all files.
+    pub fn start_for(&self, revision: i64) -> Option<(&Address, Self)> {
+        match self.snapshots.iter().rfind(|(own, _)| *own <= revision) {
+            Some((revision, address)) => Some((address, self.after(*revision))),
+            None => Some((&self.snapshots.first()?.1, self.clone())),
+        }
+    }
+
+    /// A revision that was received before a Unix second, to which `route` leads. A file can have revisions from after its time,
+    /// but the files before two confirmed times cannot.
+    pub fn revision_before(&self, at: i64, route: &Route) -> i64 {
+        let pairs = self.files.iter().zip(self.files.iter().skip(1));
+        let mut confirmed = pairs.rev().filter(|(before, file)| {
+            file.until > before.until + RECEIVED_LATE
+                && file.until < at.saturating_mul(1000)
+                && file.after <= route.end.last
+        });
+        let file = confirmed
+            .nth(1)
+            .map(|(_, file)| file)
+            .or(self.files.first());
+        file.map_or(0, |it| it.after)
+    }
+
+    /// Whether the files have all revisions after the first one, at least up to the second one.
+    pub fn covers(&self, after: i64, last: i64) -> bool {
+        let mut pairs = self.files.iter().zip(self.files.iter().skip(1));
+        let ends = self.files.first().zip(self.files.last());
+        ends.is_some_and(|(first, end)| first.after <= after && last <= end.last)
+            && pairs.all(|(file, next)| next.after <= after.max(file.last))
+    }
+
     /// Whether the files begin before a Unix second.
     pub fn reaches(&self, at: i64) -> bool {
         let first = self.files.first();
@@ -120,14 +155,19 @@ impl Lineage {
     }
 
     /// Passes each change of the range to `handle`, the oldest first. A damaged file is a gap, with a warning.
+    /// Returns whether there was one.
     pub fn each(
         &self,
         range: &KeyRange,
         storage: &Storage,
         mut handle: impl FnMut(Event, Receipt) -> Result<()>,
-    ) -> Result<()> {
-        let files = Vec::from_iter(self.files.iter().filter(|it| it.last > it.after).copied());
-        let mut done = 0;
+    ) -> Result<bool> {
+        let files = self
+            .files
+            .iter()
+            .filter(|it| it.last > it.after.max(self.skipped));
+        let files = Vec::from_iter(files.copied());
+        let (mut done, mut has_damage) = (0, false);
         loop {
             let rest = files.get(done..).unwrap_or_default();
             let read = self.folder.read_each(rest, storage, |content| {
@@ -151,16 +191,16 @@ impl Lineage {
                 (Err(error), Some(file)) if error.kind() == Kind::Unhealthy => {
                     let reason = format!("cannot be read: {}", error.message());
                     warn_of_gap(file.after, file.last, &reason, storage.reporter());
-                    done += 1;
+                    (done, has_damage) = (done + 1, true);
                 }
-                (read, _) => return read,
+                (read, _) => return read.map(|()| has_damage),
             }
         }
     }
 
     pub fn read(&self, range: &KeyRange, storage: &Storage) -> Result<SavedEvents> {
         let mut saved = SavedEvents::default();
-        self.each(range, storage, |event, receipt| {
+        saved.has_damage = self.each(range, storage, |event, receipt| {
             let revision = event.kv.as_ref().map(|it| it.mod_revision);
             saved.receipts.extend(revision.map(|it| (it, receipt)));
             saved.events.push(event);

@@ -8,6 +8,7 @@ mod build;
 mod content;
 mod folder;
 pub mod follow;
+mod histories;
 mod lineage;
 mod listing;
 mod name;

@@ -116,10 +116,7 @@ impl Changes {
             (*place < jump) != (end < jump) && (span.from..=span.to).contains(&time)
         });
         if let Some(other) = other.and_then(|(place, _)| self.node(place)) {
-            warning += &format!(
-                "; 'backup restore' with --last-file {:016x} gives the other one",
-                other.file.id
-            );
+            warning += &format!("; --last-file {:016x} gives the other one", other.file.id);
         }
         Some(warning)
     }
@@ -364,7 +361,7 @@ impl Route {
         let intact = self.files.iter().rfind(|it| it.last <= revision);
         let time = intact.map_or(self.base.name.time.as_second(), |it| it.until / 1000);
         error.hint(format!(
-            "--at {} selects a state before this file, and --rev {revision} of 'backup restore' the last one",
+            "--at {} selects a state before this file, and --rev {revision} the last one",
             date_and_time(time)
         ))
     }

@@ -1,5 +1,6 @@
 //! Earlier states of keys, and the changes that have led from there to the current one.
 
+pub mod backups;
 pub mod deletion;
 pub mod earlier;
 #[cfg(test)]
@@ -7,7 +8,8 @@ mod fixtures;
 pub mod history;
 pub mod restoration;
 pub mod revert;
-pub mod time;
+mod revision;
+mod time;
 pub mod undelete;
 pub mod wal;
 
@@ -16,12 +18,14 @@ use std::sync::Arc;
 
 use etcd_files::Backend;
 
+use self::backups::Backups;
 use self::wal::{Doubts, KeyRules, LoggedHistory};
 use super::{KeyFile, KeySource, Purpose};
 use crate::backups::changes::Route;
 use crate::backups::snapshot::{Snapshot, Verify};
 use crate::backups::{Address, Storage};
 use crate::base::error::Result;
+use crate::base::typed_time::TypedTime;
 use crate::client::Connector;
 use crate::client::request::KeyRange;
 
@@ -35,10 +39,14 @@ pub enum When {
         address: Address,
         revision: i64,
     },
-    /// `at` is a Unix time.
     Time {
-        at: i64,
-        backups: Address,
+        at: TypedTime,
+        backups: Backups,
+    },
+    /// A revision that the cluster or the backups have.
+    Revision {
+        revision: i64,
+        backups: Backups,
     },
     /// A snapshot with the changes of `backup follow`.
     Changes(Arc<Route>),
@@ -114,8 +122,21 @@ impl When {
                 (access.file(address, purpose), *revision, None)
             }
             Self::Time { at, backups } => {
-                let known = Box::pin(time::resolve(*at, backups, purpose, access)).await?;
+                if let Some(warning) = &at.warning {
+                    access.warn(warning, purpose);
+                }
+                let known = Box::pin(time::resolve(at.seconds, backups, purpose, access)).await?;
                 return Box::pin(known.open(range, purpose, access)).await;
+            }
+            Self::Revision { revision, backups } => {
+                let request = revision::Request {
+                    revision: *revision,
+                    backups,
+                    range,
+                    purpose,
+                    access,
+                };
+                (Box::pin(request.open()).await?, *revision, None)
             }
             Self::Changes(route) => {
                 let snapshot = route.open(u64::MAX, &access.storage)?;
@@ -135,6 +156,14 @@ impl When {
 }
 
 impl Access<'_> {
+    /// Warns that the state may not be the intended one: before a write also with `--quiet`.
+    fn warn(&self, message: &str, purpose: Purpose) {
+        match purpose {
+            Purpose::Restore => self.storage.reporter().warn_always(message),
+            Purpose::Show | Purpose::History => self.storage.reporter().warn(message),
+        }
+    }
+
     /// The keys of a snapshot, which is not read yet.
     pub fn file(&self, address: &Address, purpose: Purpose) -> KeySource {
         KeyFile::new(Snapshot::new(address, &self.storage), purpose).into()

@@ -36,7 +36,9 @@ pub use revision::revision;
 pub use source::{FromOptions, SourceOptions};
 pub use superfluous::superfluous_words;
 pub use ttl::{Ttl, ttl_seconds};
-pub use when::{LogOptions, TimeOptions, WalOptions, WhenOptions, location};
+pub use when::{
+    HistoryOptions, LogOptions, TimeOptions, WalOptions, WhenOptions, cluster_id, file_id, location,
+};
 
 use std::ffi::OsString;
 

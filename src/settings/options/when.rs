@@ -6,18 +6,49 @@ use std::sync::Arc;
 use clap::builder::{PathBufValueParser, Resettable, TypedValueParser};
 use clap::{ArgGroup, Args};
 
-use super::revision;
+use super::{member_id, revision};
 use crate::backups::snapshot::Snapshot;
 use crate::backups::{Address, Storage};
 use crate::base::error::Result;
-use crate::base::time;
+use crate::base::golang::integer::hex_form;
+use crate::base::typed_time::TypedTime;
 use crate::keys::past::When;
+use crate::keys::past::backups::Backups;
 use crate::keys::past::wal::{LogPaths, LoggedHistory, MemberLog};
 use crate::kubernetes::wal::entry_before;
 
 /// Parses a directory or a bucket, which cannot be empty.
 pub fn location() -> impl TypedValueParser<Value = Address> {
     PathBufValueParser::new().map(Address::new)
+}
+
+pub fn cluster_id(text: &str) -> std::result::Result<u64, String> {
+    member_id(text).map_err(|_| format!("expected a cluster ID in hex{}", hex_form(text)))
+}
+
+pub fn file_id(text: &str) -> std::result::Result<u64, String> {
+    u64::from_str_radix(text, 16).map_err(|_| "expected an ID in hex".to_owned())
+}
+
+/// Selects one of the histories in `--backups`, which the command has, too.
+#[derive(Args, Clone, Debug)]
+pub struct HistoryOptions {
+    /// Use the backups of the cluster with this ID, as a hint names it
+    #[arg(long, value_name = "ID", value_parser = cluster_id, requires = "backups")]
+    cluster_id: Option<u64>,
+    /// Use the changes up to the file with this ID, as a hint names it
+    #[arg(long, value_name = "ID", value_parser = file_id, requires = "backups")]
+    last_file: Option<u64>,
+}
+
+impl HistoryOptions {
+    pub fn of(&self, location: Option<&Address>) -> Option<Backups> {
+        Some(Backups {
+            location: location?.clone(),
+            cluster: self.cluster_id,
+            file: self.last_file,
+        })
+    }
 }
 
 #[derive(Args, Clone, Debug)]
@@ -42,7 +73,7 @@ impl WhenOptions {
                 address,
                 revision: revision.unwrap_or(0),
             }),
-            (None, revision) => revision.map(|revision| When::Cluster { revision }),
+            (None, revision) => revision.map(|revision| self.time.revision(revision)),
         })
     }
 
@@ -55,18 +86,34 @@ impl WhenOptions {
 pub struct TimeOptions {
     /// Read the last state before TIME, in UTC by default
     ///
-    /// TIME is like 10m, '2 hours ago', 14:02, 'yesterday 14:00' or '2027-01-31 12:00', or has an offset.
-    #[arg(long, value_name = "TIME", value_parser = time::parse, requires = "backups")]
-    pub at: Option<i64>,
-    /// Directory or bucket with backups, for --at
+    /// TIME is like 10m, '2 hours ago', 14:02, 'yesterday 14:00' or '2027-01-31 12:00'. For another zone than UTC, write
+    /// '14:02 local' or 14:02+01:00.
+    #[arg(long, value_name = "TIME", value_parser = TypedTime::parse, requires = "backups")]
+    pub at: Option<TypedTime>,
+    /// Directory or bucket with backups, for --at and --rev
+    // A flag that conflicts with --at, as --rev does, lifts the requirement.
     #[arg(long, value_name = "DIR", value_parser = location(), value_hint = clap::ValueHint::DirPath, requires = "at")]
-    pub backups: Option<Address>,
+    backups: Option<Address>,
+    #[command(flatten)]
+    history: HistoryOptions,
 }
 
 impl TimeOptions {
     pub fn given(&self) -> Option<When> {
-        let (at, backups) = self.at.zip(self.backups.clone())?;
+        let (at, backups) = self.at.clone().zip(self.backups())?;
         Some(When::Time { at, backups })
+    }
+
+    pub fn backups(&self) -> Option<Backups> {
+        self.history.of(self.backups.as_ref())
+    }
+
+    /// A revision of the cluster, which the backups can have, too.
+    pub fn revision(&self, revision: i64) -> When {
+        match self.backups().filter(|_| revision > 0) {
+            Some(backups) => When::Revision { revision, backups },
+            None => When::Cluster { revision },
+        }
     }
 }
 
@@ -132,8 +179,13 @@ impl WalOptions {
         let Some(log) = self.log.open(others.from.as_ref(), storage)? else {
             return Ok(others.given());
         };
-        let index = match (others.time.at, self.until_index) {
-            (Some(at), _) => entry_before(&log, at, storage.reporter())?,
+        let index = match (&others.time.at, self.until_index) {
+            (Some(at), _) => {
+                if let Some(warning) = &at.warning {
+                    storage.reporter().warn_always(warning);
+                }
+                entry_before(&log, at.seconds, storage.reporter())?
+            }
             (None, None) => log.log().end_with_tail()?,
             (None, until) => log.log().end(until)?,
         };

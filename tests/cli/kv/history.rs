@@ -221,10 +221,10 @@ fn backups_have_earlier_changes_and_times() {
             table.contains(&format!("between {monday} and {tuesday}")),
             "{table}"
         );
-        // Its revisions would be mixed with those of the backups.
+        // Its revisions are not mixed with those of the backups.
         let other = Cluster::deploy(&deployment, &[]);
-        let mixed = tool(&other, words(&line)).run().expect(2);
-        let message = "the backups are of cluster";
+        let mixed = tool(&other, words(&line)).run().expect(0);
+        let message = "only the changes in the backups: the backups are of cluster";
         assert!(mixed.stderr_text().contains(message), "{mixed}");
         for line in [
             "get k --at now",

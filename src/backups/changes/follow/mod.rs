@@ -201,6 +201,8 @@ impl FollowState {
         if self.tip.is_some() {
             let reason = if is_compacted {
                 "the changes since then were compacted"
+            } else if start == Start::Compacted {
+                "that revision was compacted, and cannot be verified"
             } else {
                 "the cluster does not have the same revision, as after a restore"
             };

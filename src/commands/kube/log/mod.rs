@@ -1,6 +1,7 @@
 //! `kube log`: shows what has changed in objects, and who has changed it.
 
 mod overview;
+mod saved;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,12 +10,14 @@ use kube_objects::{ObjectName, author, changes, managers};
 use serde_json::Value;
 
 use self::overview::overview;
+use self::saved::Saved;
 use super::changes::{KubeLogOutput, Logged, LoggedChange, ObjectNames};
 use super::options::{FilterOptions, ReaderOptions};
 use super::problems::Problems;
 use crate::backups::Address;
 use crate::backups::changes::Receipt;
 use crate::base::error::{Error, Kind, Result};
+use crate::base::typed_time::TypedTime;
 use crate::base::{Outcome, counted, time};
 use crate::client::request::KeyRange;
 use crate::keys::past::wal::Entries;
@@ -23,7 +26,7 @@ use crate::kubernetes::history::{self, History};
 use crate::kubernetes::{ObjectReader, Selected, wal};
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, FromOptions, LogOptions, location};
+use crate::settings::options::{Candidates, FromOptions, HistoryOptions, LogOptions, location};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -39,6 +42,7 @@ have earlier ones. Programs that wrote the object before are shown with the fiel
 
 Of several objects, earlier writes are shown only if no later one of the same program has followed.
 With the changes of 'backup follow', --backups shows all of them, and the times of deletions.
+With --backups, the cluster may be down, and --since limits the files that are read.
 Objects that the cluster makes itself are left out, unless their kind is named.";
 
 /// Show what has changed in Kubernetes objects, when, and by which program
@@ -53,11 +57,13 @@ pub struct KubeLogArgs {
     #[command(flatten)]
     filter: FilterOptions,
     /// Show only changes since TIME, such as 1h or '2027-01-31 12:00' in UTC
-    #[arg(long, value_name = "TIME", value_parser = time::parse)]
-    since: Option<i64>,
+    #[arg(long, value_name = "TIME", value_parser = TypedTime::parse)]
+    since: Option<TypedTime>,
     /// Add the versions in the backups of DIR
     #[arg(long, value_name = "DIR", conflicts_with = "from", value_parser = location(), value_hint = clap::ValueHint::DirPath)]
     backups: Option<Address>,
+    #[command(flatten)]
+    history: HistoryOptions,
     /// Include changes of the status
     #[arg(long)]
     status: bool,
@@ -76,6 +82,14 @@ pub(super) async fn run(
 ) -> Result<Outcome> {
     let mut show = printer.list::<KubeLogOutput>()?;
     let selection = args.filter.selection(&args.objects)?;
+    if let Some(warning) = args.since.as_ref().and_then(|it| it.warning.as_ref()) {
+        cx.reporter().warn(warning);
+    }
+    let saved = match args.history.of(args.backups.as_ref()) {
+        Some(backups) => Some(Saved::find(&backups, args.since(), cx).await?),
+        None => None,
+    };
+    let saved = saved.as_ref();
     let (reader, selected, entries) = match args.log.open(args.source.file(), &cx.storage())? {
         Some(log) => {
             let (source, entries) =
@@ -87,7 +101,10 @@ pub(super) async fn run(
             (reader, selected, Some(entries))
         }
         None => {
-            let source = cx.access().file_or_cluster(args.source.file());
+            let source = match saved {
+                Some(saved) => saved.latest(cx)?,
+                None => cx.access().file_or_cluster(args.source.file()),
+            };
             let reader = args.open(source, cx).await?;
             let selected = selection.resolve(&reader).await?;
             (reader, selected, None)
@@ -100,15 +117,17 @@ pub(super) async fn run(
     let has_objects = single.is_none();
     let mut problems = Problems::new(cx.reporter());
     let mut logged = match single {
-        Some(object) => args.versions(&reader, object, cx).await?,
-        None => overview(args, &reader, &selected, &mut problems, cx).await?,
+        Some(object) => args.versions(&reader, object, saved, cx).await?,
+        None => overview(args, &reader, &selected, saved, &mut problems, cx).await?,
     };
-    if let Some(since) = args.since {
+    if let Some(since) = args.since() {
         let start = time::date_and_time(since);
         let had_changes = !logged.is_empty();
-        // Deletions have no time, and must not be missed.
+        // Deletions have no time, and must not be missed, unless the backups show that they are earlier.
+        let after = saved.map_or(0, |it| it.chosen.after);
         logged.retain(|change| match &change.time {
             Some(time) => *time >= start,
+            None if change.revision.is_some_and(|it| it <= after) => false,
             None => change.change != Logged::Set || change.revision.is_some(),
         });
         if had_changes && logged.is_empty() {
@@ -194,6 +213,10 @@ impl KubeLogArgs {
         &self.source
     }
 
+    fn since(&self) -> Option<i64> {
+        self.since.as_ref().map(|it| it.seconds)
+    }
+
     /// The revision of a version if it is the index of an entry in a log. The objects of a backup have the index 1.
     fn entry(&self, revision: i64) -> Option<i64> {
         (self.log.wal && revision > 1).then_some(revision)
@@ -210,24 +233,39 @@ impl KubeLogArgs {
         &self,
         reader: &ObjectReader,
         object: &Selected,
+        saved: Option<&Saved>,
         cx: &Context,
     ) -> Result<Vec<LoggedChange>> {
         let key = &object.range.key;
         let mut versions = History::new();
         let mut receipts = BTreeMap::new();
-        if let Some(directory) = &self.backups {
-            let (files, lineage) = history::backups(directory, &cx.access()).await?;
-            let saved = lineage.read(&reader.key_range(&object.range), &cx.storage())?;
-            history::add_events(&mut versions, &saved.events, reader)?;
-            receipts = saved.receipts;
-            for file in files {
-                let source = cx.access().file(&file, Purpose::History);
-                if let Some(object) = self.open(source, cx).await?.get(key).await? {
-                    history::add(&mut versions, object)?;
+        // Only the files before the start can tell an object that was deleted long ago from a wrong name.
+        for is_whole in [false, true] {
+            let base = saved.and_then(|it| it.chosen.base()).filter(|_| !is_whole);
+            if let Some(saved) = saved {
+                let lineage = saved.chosen.lineage.after(base.map_or(0, |it| it.revision));
+                let events = lineage.read(&reader.key_range(&object.range), &cx.storage())?;
+                history::add_events(&mut versions, &events.events, reader)?;
+                receipts = events.receipts;
+                for file in saved.snapshots(is_whole, events.has_damage) {
+                    let source = cx.access().file(file, Purpose::History);
+                    if let Some(object) = self.open(source, cx).await?.get(key).await? {
+                        history::add(&mut versions, object)?;
+                    }
                 }
             }
+            history::read(reader, key, &mut versions).await?;
+            if !versions.is_empty() || base.is_none() {
+                break;
+            }
         }
-        history::read(reader, key, &mut versions).await?;
+        // After a gap, the last state that can be read is older than the last changes.
+        if let Some(Saved { chosen, .. }) = saved.filter(|it| !it.chosen.is_live)
+            && let Some((last, _)) = versions.range(..history::UNKNOWN_REVISION).next_back()
+            && chosen.own_times().all(|it| it.revision < *last)
+        {
+            versions.remove(&history::UNKNOWN_REVISION);
+        }
         if versions.is_empty() {
             return Err(not_found(object.named.as_deref().unwrap_or("such object")));
         }

@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use kube_objects::{LeftOut, ObjectName, managers};
 use serde_json::Value;
 
+use super::saved::Saved;
 use super::{KubeLogArgs, Times, not_found};
 use crate::backups::changes::{Lineage, Receipt};
 use crate::base::error::{Error, Result};
@@ -67,13 +68,13 @@ impl Log {
 /// The saved changes of `--backups`, and a reader of the objects from before them.
 async fn saved_changes(
     args: &KubeLogArgs,
+    saved: Option<&Saved>,
     cx: &Context,
 ) -> Result<Option<(Lineage, ObjectReader)>> {
-    let Some(location) = &args.backups else {
+    let Some(Saved { chosen, .. }) = saved else {
         return Ok(None);
     };
-    let (_, lineage) = history::backups(location, &cx.access()).await?;
-    let Some(snapshot) = &lineage.first_snapshot else {
+    let Some((snapshot, lineage)) = chosen.lineage.start_for(chosen.after) else {
         let error = Error::usage("--backups needs one object, or the changes of `backup follow`");
         return Err(error.hint("for example: cm/settings -n shop"));
     };
@@ -86,10 +87,11 @@ pub(super) async fn overview(
     args: &KubeLogArgs,
     reader: &ObjectReader,
     parts: &[Selected],
+    saved: Option<&Saved>,
     problems: &mut Problems<'_>,
     cx: &Context,
 ) -> Result<Vec<LoggedChange>> {
-    let (saved, storage) = (saved_changes(args, cx).await?, cx.storage());
+    let (saved, storage) = (saved_changes(args, saved, cx).await?, cx.storage());
     let is_shown = |object: &StoredObject| {
         !args.objects.is_empty() || !object.content.as_ref().is_ok_and(LeftOut::is_derived)
     };
@@ -134,7 +136,7 @@ pub(super) async fn overview(
         let range = &selected.range;
         if let Some((lineage, start)) = &saved {
             let saved = (lineage, &storage);
-            history::each_saved_change([reader, start], range, saved, args.since, add).await?;
+            history::each_saved_change([reader, start], range, saved, args.since(), add).await?;
         } else {
             history::each_change(reader, range, |change| add(change, None)).await?;
         }

@@ -224,11 +224,20 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
     let new_prefix = new_prefix.unwrap_or_else(|| prefix.clone());
     let [old, new] = args.sources();
     let may_be_members = old.is_endpoint() && new.is_endpoint();
+    let open = async |side: Compared, prefix| match side {
+        Compared::Revision(own) if args.time.backups().is_some() => {
+            let revision = if own > 0 { own } else { args.rev };
+            let mut source = stored(&args.time.revision(revision), prefix, cx).await?;
+            source.revision = own;
+            Ok(DiffSide::Stored(source))
+        }
+        side => side.open_side(prefix, &args.files, cx).await,
+    };
     let mut old = match args.time.given() {
         Some(when) => DiffSide::Stored(stored(&when, prefix, cx).await?),
-        None => old.open_side(prefix, &args.files, cx).await?,
+        None => open(old, prefix).await?,
     };
-    let mut new = new.open_side(new_prefix, &args.files, cx).await?;
+    let mut new = open(new, new_prefix).await?;
     if args.rev > 0 {
         for source in [old.stored(), new.stored()].into_iter().flatten() {
             if source.revision > 0 {

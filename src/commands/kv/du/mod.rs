@@ -14,8 +14,9 @@ use super::shared::levels::LevelsOptions;
 use super::shared::reading;
 use super::shared::show::ShowRows;
 use crate::backups::Address;
+use crate::base::Outcome;
 use crate::base::error::{Error, Result};
-use crate::base::{Outcome, time};
+use crate::base::typed_time::TypedTime;
 use crate::client::request::{GetRequest, KeyRange};
 use crate::keys::keyspace::{Directories, Levels, Usage, compare};
 use crate::keys::past::When;
@@ -44,7 +45,7 @@ they were created. They show which keys are written often, not what the database
 /// Sum up the keys, bytes and revisions of each prefix
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES, mut_arg("backups", also_for_since))]
-#[command(group(ArgGroup::new("times").args(["at", "since"]).multiple(true)))]
+#[command(group(ArgGroup::new("times").args(["at", "since", "rev", "since_rev"]).multiple(true)))]
 pub struct DuArgs {
     #[command(flatten)]
     levels: LevelsOptions,
@@ -64,7 +65,7 @@ pub struct DuArgs {
 
 fn also_for_since(backups: Arg) -> Arg {
     let backups = backups.requires(Resettable::Reset).requires("times");
-    backups.help("Directory of `backup create`, for --at and --since")
+    backups.help("Directory or bucket with backups, for a time or a revision")
 }
 
 impl DuArgs {
@@ -88,16 +89,21 @@ impl DuArgs {
         range: &KeyRange,
         cx: &Context,
     ) -> Result<(KeySource, i64)> {
-        match &self.since {
-            Some(since) if self.source().file() != Some(since) => {
-                let state = self
-                    .since(since)?
-                    .open(range, Purpose::Show, &cx.access())
-                    .await?;
-                Ok((state.keys, state.revision))
+        let options = &self.source().when;
+        let when = match (&self.since, self.since_rev) {
+            (Some(since), _) if self.source().file() != Some(since) => self.since(since)?,
+            // With --rev, the current source can be a file that lacks the earlier revision.
+            (None, Some(revision))
+                if options.from.is_none()
+                    && options.time.at.is_none()
+                    && options.time.backups().is_some() =>
+            {
+                options.time.revision(revision)
             }
-            _ => Ok((current.clone(), self.since_rev.unwrap_or(0))),
-        }
+            _ => return Ok((current.clone(), self.since_rev.unwrap_or(0))),
+        };
+        let state = when.open(range, Purpose::Show, &cx.access()).await?;
+        Ok((state.keys, state.revision))
     }
 
     /// The value of `--since` is a time unless there is such a file.
@@ -107,7 +113,7 @@ impl DuArgs {
             return Ok(file);
         }
         let no_file = || Error::usage(format!("--since: there is no file {text}"));
-        match (self.source().when.time.backups.clone(), time::parse(&text)) {
+        match (self.source().when.time.backups(), TypedTime::parse(&text)) {
             (Some(backups), Ok(at)) => Ok(When::Time { at, backups }),
             (Some(_), Err(expected)) => Err(no_file().hint(expected)),
             (None, Ok(_)) => Err(no_file().hint(

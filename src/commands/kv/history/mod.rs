@@ -1,5 +1,6 @@
 //! `history`: shows the changes of keys that the cluster still has.
 
+mod backups;
 pub mod log;
 pub mod output;
 
@@ -10,18 +11,16 @@ use clap::{ArgGroup, Args};
 use self::output::HistoryOutput;
 use super::shared::missing;
 use crate::backups::Address;
-use crate::backups::changes::SavedEvents;
-use crate::backups::snapshot::Snapshot;
 use crate::base::error::Result;
-use crate::base::{Outcome, Unit, time};
+use crate::base::typed_time::TypedTime;
+use crate::base::{Outcome, Unit};
 use crate::client::request::KeyRange;
-use crate::keys::past::time::{
-    BEFORE_RESTORE, CurrentCluster, OwnBackups, route_to, warn_of_left_out,
-};
-use crate::keys::{History, SavedHistory};
-use crate::output::{Printer, ShowList};
+use crate::keys::History;
+use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, LogOptions, bytes_of, location, revision};
+use crate::settings::options::{
+    Candidates, HistoryOptions, LogOptions, bytes_of, location, revision,
+};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -36,7 +35,8 @@ After a compaction, only the last earlier write of each key is left. The member 
 revisions since then, and delays writes meanwhile: in a large database, begin at a later --rev.
 
 The files of `backup create` have earlier changes, and times. Those of `backup follow` have each
-change, with its time of receipt. With --backups, all changes are kept in memory.
+change, with its time of receipt. With --backups, all changes are kept in memory, and the cluster
+may be down. --at and --rev limit the files that are read. --at also selects the history before a restore.
 
 With --wal, the number of each change is the index of its entry in the write-ahead log, not a revision. The
 entries are requests, not results: those that were not applied, or may not have been, are marked. With a
@@ -60,9 +60,11 @@ pub struct HistoryArgs {
     /// Add the changes in the backups of DIR, and the times around each change
     #[arg(long, value_name = "DIR", value_parser = location(), value_hint = clap::ValueHint::DirPath)]
     backups: Option<Address>,
+    #[command(flatten)]
+    history: HistoryOptions,
     /// Show the changes since the last known time before TIME (UTC by default)
-    #[arg(long, value_name = "TIME", value_parser = time::parse, requires = "times", conflicts_with = "rev")]
-    at: Option<i64>,
+    #[arg(long, value_name = "TIME", value_parser = TypedTime::parse, requires = "times", conflicts_with = "rev")]
+    at: Option<TypedTime>,
     /// Show the changed lines instead of the values
     #[arg(long)]
     diff: bool,
@@ -86,12 +88,21 @@ pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Res
     } else {
         KeyRange::single(key)
     };
+    if let Some(warning) = args.at.as_ref().and_then(|it| it.warning.as_ref()) {
+        cx.reporter().warn(warning);
+    }
     if let Some(log) = args.log.open(args.from.as_ref(), &cx.storage())? {
-        return log::show(&log, &range, args.at, cx, printer);
+        return log::show(
+            &log,
+            &range,
+            args.at.as_ref().map(|it| it.seconds),
+            cx,
+            printer,
+        );
     }
     let mut show = printer.list::<HistoryOutput>()?;
-    if let Some(directory) = &args.backups {
-        return with_backups(args, range, directory, cx, show).await;
+    if let Some(backups) = args.history.of(args.backups.as_ref()) {
+        return backups::show(args, range, &backups, cx, show).await;
     }
     let connection = cx.endless_connection();
     let mut history = History::start(connection, range.clone(), args.rev, args.diff).await?;
@@ -139,77 +150,4 @@ fn explain_nothing(range: &KeyRange, first: i64, current: i64, cx: &Context) {
     } else {
         reporter.status(&missing::nothing_in(range));
     }
-}
-
-/// Shows the changes that the backups and the cluster have together.
-async fn with_backups(
-    args: &HistoryArgs,
-    range: KeyRange,
-    directory: &Address,
-    cx: &Context,
-    mut show: ShowList<'_, HistoryOutput>,
-) -> Result<Outcome> {
-    let mut known = OwnBackups::read(directory, None, &cx.access()).await?;
-    known.check_cluster(&CurrentCluster::ask(&cx.connection()).await?)?;
-    known.warn_of_problems(cx.reporter());
-    let (followed, cluster) = (known.changes()?, cx.endless_connection());
-    let route = args
-        .at
-        .map(|at| route_to(at, &followed))
-        .transpose()?
-        .flatten();
-    let lineage = followed.lineage(&cluster, cx.reporter()).await;
-    let mut route = route.filter(|_| args.at.is_some_and(|at| lineage.reaches(at)));
-    let mut events = lineage.read(&range, &cx.storage())?;
-    let mut history = History::start(cluster, range.clone(), 0, false).await?;
-    let mut saved = SavedHistory::of_cluster(&mut history).await?;
-    let all = known.timeline.times().len();
-    known.timeline = known
-        .timeline
-        .since_last_restore(|time| match &time.snapshot {
-            Some(address) => saved.add_snapshot(&Snapshot::new(address, &cx.storage())),
-            None => Ok(time.revision <= saved.oldest_revision()),
-        })?;
-    warn_of_left_out(
-        all - known.timeline.times().len(),
-        BEFORE_RESTORE,
-        cx.reporter(),
-    );
-    if !saved.add_events(std::mem::take(&mut events.events)) {
-        cx.reporter().warn(&format!(
-            "leaving out the saved changes: they are {BEFORE_RESTORE}"
-        ));
-        (events, route) = (SavedEvents::default(), None);
-    }
-    let first = match (args.at, &route) {
-        (Some(at), Some(route)) => {
-            cx.reporter()
-                .status(&format!("changes since {}", time::date_and_time(at)));
-            events.first_since(at, route)
-        }
-        (Some(at), None) => known.before(at, cx.reporter())?.revision + 1,
-        (None, _) => args.rev,
-    };
-    let times = known.timeline.times().iter();
-    let times = times.map(|time| (time.revision, time.name.timestamp()));
-    let mut list = HistoryOutput::new(history.header(), args.diff, times.collect());
-    list.compact_revision = history.compact_revision();
-    list.receipts = events.receipts;
-    if list.compact_revision > first {
-        cx.reporter().warn(&format!(
-            "changes before revision {} were compacted, except for those in the backups",
-            list.compact_revision
-        ));
-    }
-    let mut changes = saved.since(first).peekable();
-    if changes.peek().is_none() {
-        explain_nothing(&range, first, history.header().revision, cx);
-    }
-    list.warnings = cx.reporter().warnings();
-    show.begin(&list)?;
-    for change in changes {
-        show.item(&list, &change)?;
-    }
-    show.end(&list)?;
-    Ok(Outcome::DONE)
 }

@@ -105,6 +105,10 @@ impl HistoryOutput {
         }
     }
 
+    fn has_times(&self) -> bool {
+        !self.times.is_empty() || !self.receipts.is_empty()
+    }
+
     /// The known times between which this revision was made.
     fn times_around(&self, revision: i64) -> (Option<&str>, Option<&str>) {
         let next = self.times.partition_point(|(known, _)| *known < revision);
@@ -160,7 +164,7 @@ impl List for HistoryOutput {
             write!(out, "{} ", change.name())?;
             out.key(kv.key)
         })?;
-        if !self.times.is_empty() {
+        if self.has_times() {
             write!(out, " ({})", self.time(kv.mod_revision))?;
         }
         out.write_all(b"\n")?;
@@ -178,7 +182,7 @@ impl List for HistoryOutput {
     }
 
     fn table<'i>(&self, events: impl IntoIterator<Item = &'i Event>) -> Table {
-        if !self.times.is_empty() {
+        if self.has_times() {
             return table!(events, |event| {
                 "REVISION" => pair(event).mod_revision,
                 "TIME" => self.time(pair(event).mod_revision),

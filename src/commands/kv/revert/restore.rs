@@ -9,7 +9,7 @@ use clap::builder::{OsStringValueParser, TypedValueParser};
 use tokio::sync::watch;
 
 use crate::base::error::{Error, Result};
-use crate::base::{Outcome, Unit, counted};
+use crate::base::{Outcome, Unit, counted, time};
 use crate::client::grant_lease;
 use crate::client::request::KeyRange;
 use crate::commands::kv::import::{RestoredKeys, report_notices, report_restored, start_undo_log};
@@ -156,7 +156,14 @@ pub(crate) async fn restore(
         show(restoration.differences, undecided.as_deref(), cx, printer)?;
         return Ok(Outcome::DONE);
     }
-    if cx.must_ask(options.guard) && differences.len() > 1 {
+    // A time without a zone can mean another day than the user thinks.
+    let doubtful = options
+        .when
+        .time
+        .at
+        .as_ref()
+        .filter(|at| at.warning.is_some());
+    if cx.must_ask(options.guard) && differences.len() > usize::from(doubtful.is_none()) {
         // As in `diff`, from the current state to the earlier one.
         let lines = differences.iter().map(|key| {
             let sign = match (&key.old, &key.new) {
@@ -169,7 +176,9 @@ pub(crate) async fn restore(
         let lines: Vec<_> = lines.collect();
         let shown = lines.iter().map(Vec::as_slice);
         cx.reporter().some_keys(shown, differences.len());
-        cx.agree(&format!("{}?", summary(differences, "Write", "delete")))?;
+        let time = doubtful.map(|at| format!(" as of {}", time::date_and_time(at.seconds)));
+        let summary = summary(differences, "Write", "delete");
+        cx.agree(&format!("{summary}{}?", time.unwrap_or_default()))?;
     }
     cx.endless_connection().confirm("restoring keys").await?;
     renew_leases(&mut restoration, cx).await?;

@@ -17,11 +17,10 @@ use clap::{Args, Subcommand};
 use crate::backups::Address;
 use crate::backups::catalog::{BackupName, Catalog, Location};
 use crate::base::error::Result;
-use crate::base::golang::integer::hex_form;
 use crate::base::{Outcome, Suggestion, counted, message, printable};
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{location, member_id};
+use crate::settings::options::{cluster_id, location};
 
 /// Save, list, check, restore and prune scheduled backups
 #[derive(Clone, Debug, Subcommand)]
@@ -45,10 +44,6 @@ pub struct SelectionArgs {
     /// Use only backups of this cluster (ID in hex)
     #[arg(long = "cluster-id", alias = "cluster", value_name = "ID", value_parser = cluster_id)]
     cluster: Option<u64>,
-}
-
-fn cluster_id(text: &str) -> std::result::Result<u64, String> {
-    member_id(text).map_err(|_| format!("expected a cluster ID in hex{}", hex_form(text)))
 }
 
 impl SelectionArgs {

@@ -6,11 +6,12 @@ use super::SelectionArgs;
 use crate::backups::catalog::Verdict;
 use crate::backups::changes::{Changes, ChosenBackup, Route, Target};
 use crate::base::error::{Error, Kind, Result};
+use crate::base::typed_time::TypedTime;
 use crate::base::{Outcome, Suggestion, message, time};
 use crate::commands::maintenance::snapshot::restore::{RestoreOptions, restore};
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::revision;
+use crate::settings::options::{GuardOptions, file_id, revision};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -36,35 +37,63 @@ pub struct RestoreArgs {
     #[command(flatten)]
     selection: SelectionArgs,
     /// Restore the last saved state before TIME, in UTC by default
-    #[arg(long, value_name = "TIME", value_parser = time::parse)]
-    at: Option<i64>,
+    ///
+    /// For another zone, write '14:02 local' or 14:02+01:00.
+    #[arg(long, value_name = "TIME", value_parser = TypedTime::parse)]
+    at: Option<TypedTime>,
     /// Restore REVISION, with the changes of `backup follow`
     #[arg(long, value_name = "REVISION", value_parser = revision, conflicts_with = "at")]
     rev: Option<i64>,
     /// Use the changes up to the file with this ID, as a hint names it
     #[arg(long, value_name = "ID", value_parser = file_id)]
     last_file: Option<u64>,
+    /// Don't ask whether TIME is meant in UTC
+    #[arg(short, long)]
+    yes: bool,
     #[command(flatten)]
     options: RestoreOptions,
 }
 
+impl RestoreArgs {
+    fn at(&self) -> Option<i64> {
+        self.at.as_ref().map(|it| it.seconds)
+    }
+
+    /// Asks on a terminal if the time can be meant in the machine's zone.
+    fn confirm_time(&self, cx: &Context) -> Result<()> {
+        let Some(TypedTime {
+            seconds,
+            warning: Some(warning),
+        }) = &self.at
+        else {
+            return Ok(());
+        };
+        cx.reporter().warn_always(warning);
+        let (yes, dry_run) = (self.yes, false);
+        if cx.must_ask(GuardOptions { yes, dry_run }) {
+            cx.agree(&format!(
+                "Restore the state of {}?",
+                time::date_and_time(*seconds)
+            ))?;
+        }
+        Ok(())
+    }
+}
+
 /// Half of etcd's default quota. A larger database with appended changes is compacted.
 const MAX_SIZE: u64 = 1 << 30;
-
-fn file_id(text: &str) -> std::result::Result<u64, String> {
-    u64::from_str_radix(text, 16).map_err(|_| "expected an ID in hex".to_owned())
-}
 
 pub(super) async fn run(
     args: &RestoreArgs,
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    let catalog = args.selection.catalog_until(args.at, cx)?;
-    let chosen = ChosenBackup::of(&catalog, args.at)?.ok_or_else(|| nothing_to_restore(args))?;
+    args.confirm_time(cx)?;
+    let catalog = args.selection.catalog_until(args.at(), cx)?;
+    let chosen = ChosenBackup::of(&catalog, args.at())?.ok_or_else(|| nothing_to_restore(args))?;
     let (backup, name, reporter) = (chosen.backup, chosen.backup.name, cx.reporter());
     let target = Target {
-        at: args.at,
+        at: args.at(),
         revision: args.rev.filter(|it| *it > 0),
         file: args.last_file,
     };
@@ -75,7 +104,7 @@ pub(super) async fn run(
     if let Some(route) = plan.route {
         return restore_changes(args, &route, cx, printer).await;
     }
-    let requested = args.at.map(time::date_and_time);
+    let requested = args.at().map(time::date_and_time);
     let requested = requested.map(|it| format!("; the requested time is {it}"));
     reporter.status(&format!(
         "using the backup of {}{}",
@@ -116,7 +145,7 @@ async fn restore_changes(
     let flags = [
         ("--cluster-id", Some(format!("{:x}", route.end.cluster))),
         ("--last-file", Some(format!("{:016x}", route.end.id))),
-        ("--at", args.at.map(time::date_and_time)),
+        ("--at", args.at().map(time::date_and_time)),
         ("--rev", args.rev.map(|it| it.to_string())),
     ];
     command.extend(
@@ -130,7 +159,7 @@ async fn restore_changes(
 
 fn nothing_to_restore(args: &RestoreArgs) -> Error {
     let location = args.selection.location.to_string();
-    let before = args.at.map(time::date_and_time);
+    let before = args.at().map(time::date_and_time);
     let before = before.map(|time| format!(" from before {time}"));
     let message = format!(
         "{location} has no good backup{}",

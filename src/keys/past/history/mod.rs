@@ -8,6 +8,7 @@
 //! member sends past events in batches of 1,000 revisions, so a smaller batch is the last one. If no batch comes,
 //! `silence.rs` finds out whether there is one.
 
+mod chosen;
 mod file;
 mod saved;
 mod silence;
@@ -18,6 +19,7 @@ use etcd_client::proto::PbResponseHeader;
 use etcd_client::{SortOrder, SortTarget};
 use tokio::time::{sleep, timeout};
 
+pub use self::chosen::{ChosenHistory, Start};
 pub use self::file::each_change_in;
 pub use self::saved::SavedHistory;
 use self::silence::Silence;

@@ -22,10 +22,10 @@ pub struct SavedHistory {
     range: KeyRange,
     /// By revision and key.
     changes: BTreeMap<(i64, Bytes), Event>,
-    /// The revisions of which the cluster has all changes.
-    uncompacted: RangeInclusive<i64>,
+    /// The revisions of which the newest source has all changes.
+    uncompacted: Option<RangeInclusive<i64>>,
     /// The source that was added last.
-    oldest: Period,
+    oldest: Option<Period>,
 }
 
 /// The changes that a snapshot has, or the cluster.
@@ -39,6 +39,16 @@ struct Period {
 }
 
 impl SavedHistory {
+    /// Begins without a cluster.
+    pub fn new(range: KeyRange) -> Self {
+        Self {
+            range,
+            changes: BTreeMap::new(),
+            uncompacted: None,
+            oldest: None,
+        }
+    }
+
     /// Begins with the changes that the cluster still has.
     pub async fn of_cluster(history: &mut History) -> Result<Self> {
         let mut changes = Vec::new();
@@ -48,47 +58,62 @@ impl SavedHistory {
         Ok(Self {
             range: history.range.clone(),
             changes: by_revision(changes.iter().cloned()).collect(),
-            uncompacted: history.compact_revision() + 1..=history.header().revision,
-            oldest: Period {
+            uncompacted: Some(history.compact_revision() + 1..=history.header().revision),
+            oldest: Some(Period {
                 changes,
                 revision: history.header().revision,
                 compact_revision: history.compact_revision(),
                 deletion_revision: history.compact_revision(),
-            },
+            }),
         })
     }
 
     /// The revision of the source that was added last.
     pub fn oldest_revision(&self) -> i64 {
-        self.oldest.revision
+        self.oldest.as_ref().map_or(i64::MAX, |it| it.revision)
     }
 
     /// Adds the changes in a snapshot. Add the newest snapshot first. Returns false, and adds nothing, if the later changes do
     /// not continue those of the snapshot: the cluster was restored to an earlier state.
     pub fn add_snapshot(&mut self, snapshot: &Snapshot) -> Result<bool> {
         let snapshot = Period::read(snapshot, &self.range)?;
-        if !self.oldest.continues(&snapshot) {
+        if self
+            .oldest
+            .as_ref()
+            .is_some_and(|it| !it.continues(&snapshot))
+        {
             return Ok(false);
         }
-        let deletions = self.oldest.deletions_since(&snapshot);
+        let deletions = self
+            .oldest
+            .iter()
+            .flat_map(|it| it.deletions_since(&snapshot));
         for (place, change) in by_revision(snapshot.changes.iter().cloned().chain(deletions)) {
             self.changes.entry(place).or_insert(change);
         }
-        self.oldest = snapshot;
+        self.uncompacted
+            .get_or_insert(snapshot.compact_revision + 1..=snapshot.revision);
+        self.oldest = Some(snapshot);
         Ok(true)
     }
 
-    /// Adds the events that `backup follow` has saved. Returns false, and adds nothing, if one contradicts a known change.
-    pub fn add_events(&mut self, events: Vec<Event>) -> bool {
-        let events = Vec::from_iter(by_revision(events.into_iter()));
+    /// Whether none of the events that `backup follow` has saved contradicts a known change.
+    pub fn agrees_with(&self, events: &[Event]) -> bool {
         let written = |event: &Event| event.kv.clone().filter(|_| event.r#type == PUT);
-        let contradicts = |(place, event): &((i64, Bytes), Event)| match self.changes.get(place) {
-            Some(known) => written(known) != written(event),
-            None => self.uncompacted.contains(&place.0),
-        };
-        let is_same_history = !events.iter().any(contradicts);
+        by_revision(events.iter().cloned()).all(|(place, event)| match self.changes.get(&place) {
+            Some(known) => written(known) == written(&event),
+            None => self
+                .uncompacted
+                .as_ref()
+                .is_none_or(|it| !it.contains(&place.0)),
+        })
+    }
+
+    /// Adds such events. Returns false, and adds nothing, if they do not agree with the known changes.
+    pub fn add_events(&mut self, events: Vec<Event>) -> bool {
+        let is_same_history = self.agrees_with(&events);
         self.changes
-            .extend(events.into_iter().filter(|_| is_same_history));
+            .extend(by_revision(events.into_iter()).filter(|_| is_same_history));
         is_same_history
     }
 

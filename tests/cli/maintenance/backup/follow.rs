@@ -1,5 +1,6 @@
 //! `backup follow`, and the commands that use its changes.
 
+mod past;
 mod proof;
 mod quota;
 mod reading;

@@ -58,14 +58,16 @@ impl Session {
                 Some(Received::Reconnected) => return Ok(None),
                 Some(Received::Compacted) => start = Start::Compacted,
                 None if is_empty => return Ok(Some((session, Start::Continued))),
-                Some(Received::Revisions(revisions))
-                    if revisions
-                        .first()
-                        .is_some_and(|first| state.is_continued_by(first)) =>
-                {
-                    return Ok(Some((session, Start::Continued)));
-                }
-                _ => {}
+                Some(Received::Revisions(revisions)) => match revisions.first() {
+                    Some(first) if state.is_continued_by(first) => {
+                        return Ok(Some((session, Start::Continued)));
+                    }
+                    // Each revision has events, unless a compaction has removed its deletions.
+                    Some(first) if first.number > revision => start = Start::Compacted,
+                    _ => {}
+                },
+                None if position.revision == revision => start = Start::Compacted,
+                None => {}
             }
         }
         let wait = (!is_empty).then_some(FIRST_EVENTS);

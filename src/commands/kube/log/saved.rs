@@ -1,0 +1,106 @@
+//! The files that `kube log --backups` reads.
+
+use std::collections::HashSet;
+
+use crate::backups::Address;
+use crate::backups::changes::Target;
+use crate::base::error::{Error, Kind, Result};
+use crate::keys::past::backups::{BEFORE_RESTORE, Backups, warn_of_left_out};
+use crate::keys::past::history::{ChosenHistory, Start};
+use crate::keys::{KeyFile, KeySource, Purpose};
+use crate::settings::context::Context;
+
+pub(super) struct Saved {
+    pub chosen: ChosenHistory,
+    /// The snapshots that can be of this history, also those of other programs.
+    snapshots: Vec<Address>,
+}
+
+impl Saved {
+    /// Warns of the snapshots that are left out.
+    pub(super) async fn find(backups: &Backups, at: Option<i64>, cx: &Context) -> Result<Self> {
+        let start = Start {
+            at,
+            revision: 0,
+            selects: false,
+        };
+        let chosen = Box::pin(ChosenHistory::find(backups, start, &cx.access())).await?;
+        let (own, reporter) = (&chosen.backups, cx.reporter());
+        let mut snapshots = Vec::from_iter(chosen.own_times().filter_map(|it| it.snapshot.clone()));
+        if backups.file.is_some() {
+            return Ok(Self { chosen, snapshots });
+        }
+        let found = own.catalog.snapshots(own.cluster, &cx.storage());
+        let listed = own
+            .timeline
+            .times()
+            .iter()
+            .filter_map(|it| it.snapshot.as_ref());
+        let listed = HashSet::<String>::from_iter(listed.map(Address::to_string));
+        let count = found.addresses.len();
+        let unlisted = found.addresses.into_iter();
+        snapshots.extend(unlisted.filter(|it| !listed.contains(&it.to_string())));
+        if chosen.base().is_none() {
+            let left_out = found.before_restore + count.saturating_sub(snapshots.len());
+            warn_of_left_out(left_out, BEFORE_RESTORE, reporter);
+        }
+        for file in &found.unreadable {
+            reporter.warn(&format!(
+                "leaving out {file}: it cannot be read as a snapshot"
+            ));
+        }
+        if count == 0 {
+            reporter.warn(&format!("{} has no snapshots", backups.location));
+        }
+        Ok(Self { chosen, snapshots })
+    }
+
+    /// The cluster, or else the last saved state.
+    pub(super) fn latest(&self, cx: &Context) -> Result<KeySource> {
+        if self.chosen.is_live {
+            return Ok(cx.endless_connection().into());
+        }
+        let newest = self.chosen.own_times().rfind(|it| it.snapshot.is_some());
+        let file = self.chosen.lineage.last_file();
+        if let Some(file) = file.filter(|it| newest.is_none_or(|known| known.revision < it.last)) {
+            let target = Target {
+                file: Some(file.id),
+                ..Target::default()
+            };
+            let route = self.chosen.backups.changes.route(target);
+            match route.and_then(|it| it.map(|it| it.open(u64::MAX, &cx.storage())).transpose()) {
+                Ok(Some(built)) => return Ok(KeyFile::new(built, Purpose::History).into()),
+                // A gap is named when the changes are read.
+                Err(error) if !matches!(error.kind(), Kind::NotFound | Kind::Unhealthy) => {
+                    return Err(error);
+                }
+                _ => {}
+            }
+        }
+        let newest = newest.and_then(|it| it.snapshot.as_ref());
+        let missing = || {
+            Error::new(
+                Kind::NotFound,
+                "the backups have no snapshot of this history",
+            )
+        };
+        Ok(cx
+            .access()
+            .file(newest.ok_or_else(missing)?, Purpose::History))
+    }
+
+    /// The snapshots with the versions since the start. With complete files of changes, the last one before it is enough.
+    pub(super) fn snapshots(&self, is_whole: bool, has_damage: bool) -> Vec<&Address> {
+        let base = self.chosen.base().filter(|_| !is_whole).map(|it| it.name);
+        let is_complete = base.is_some() && !has_damage && self.chosen.is_complete(0);
+        let times = self.chosen.own_times();
+        let unneeded =
+            times.filter(|it| Some(it.name) < base || is_complete && Some(it.name) > base);
+        let unneeded = unneeded.filter_map(|it| Some(it.snapshot.as_ref()?.to_string()));
+        let unneeded = HashSet::<String>::from_iter(unneeded);
+        let snapshots = self.snapshots.iter();
+        snapshots
+            .filter(|it| !unneeded.contains(&it.to_string()))
+            .collect()
+    }
+}

@@ -1,0 +1,138 @@
+//! `history --backups`: the changes that the backups and the cluster have together.
+
+use etcd_client::proto::PbResponseHeader;
+
+use super::output::HistoryOutput;
+use super::{HistoryArgs, explain_nothing};
+use crate::backups::changes::SavedEvents;
+use crate::backups::snapshot::Snapshot;
+use crate::base::error::Result;
+use crate::base::{Outcome, time};
+use crate::client::request::KeyRange;
+use crate::keys::past::backups::{BEFORE_RESTORE, Backups, warn_of_left_out};
+use crate::keys::past::history::{ChosenHistory, Start};
+use crate::keys::{History, SavedHistory};
+use crate::output::ShowList;
+use crate::settings::context::Context;
+
+pub(super) async fn show(
+    args: &HistoryArgs,
+    range: KeyRange,
+    backups: &Backups,
+    cx: &Context,
+    mut show: ShowList<'_, HistoryOutput>,
+) -> Result<Outcome> {
+    let (at, reporter) = (args.at.as_ref().map(|it| it.seconds), cx.reporter());
+    let start = Start {
+        at,
+        revision: args.rev,
+        selects: true,
+    };
+    let mut chosen = Box::pin(ChosenHistory::find(backups, start, &cx.access())).await?;
+    chosen.backups.warn_of_problems(reporter);
+    let (mut saved, header, compacted) = if chosen.is_live {
+        let mut history = History::start(cx.endless_connection(), range.clone(), 0, false).await?;
+        let saved = SavedHistory::of_cluster(&mut history).await?;
+        (saved, history.header(), history.compact_revision())
+    } else {
+        let header = PbResponseHeader {
+            cluster_id: chosen.backups.cluster,
+            revision: chosen.last_revision(),
+            ..PbResponseHeader::default()
+        };
+        (SavedHistory::new(range.clone()), header, 0)
+    };
+
+    let is_complete = chosen.is_complete(compacted);
+    let skipped = if is_complete && !args.diff {
+        chosen.after
+    } else {
+        chosen.base().map_or(0, |it| it.revision)
+    };
+    let mut events = chosen.lineage.after(skipped).read(&range, &cx.storage())?;
+    let is_complete = is_complete && !events.has_damage && saved.agrees_with(&events.events);
+    add_snapshots(&mut chosen, &mut saved, is_complete, args.diff, cx)?;
+    if !saved.add_events(std::mem::take(&mut events.events)) {
+        let choice = chosen
+            .lineage
+            .last_file()
+            .map(|it| it.choice())
+            .unwrap_or_default();
+        reporter.warn(&format!(
+            "leaving out the saved changes: they are {BEFORE_RESTORE}; {choice}"
+        ));
+        (events, chosen.route) = (SavedEvents::default(), None);
+    }
+
+    let first = match (at, &chosen.route) {
+        (Some(at), Some(route)) => {
+            reporter.status(&format!("changes since {}", time::date_and_time(at)));
+            events.first_since(at, route)
+        }
+        (Some(at), None) => chosen.backups.before(at, reporter)?.revision + 1,
+        (None, _) => args.rev,
+    };
+    let times = chosen.backups.timeline.times().iter();
+    let times = times.map(|time| (time.revision, time.name.timestamp()));
+    let mut list = HistoryOutput::new(header, args.diff, times.collect());
+    list.compact_revision = compacted;
+    list.receipts = events.receipts;
+    if compacted > first {
+        reporter.warn(&format!(
+            "changes before revision {compacted} were compacted, except for those in the backups"
+        ));
+    }
+    let mut changes = saved.since(first).peekable();
+    if changes.peek().is_none() {
+        let current = if chosen.is_live {
+            header.revision
+        } else {
+            i64::MAX
+        };
+        explain_nothing(&range, first, current, cx);
+    }
+    list.warnings = reporter.warnings();
+    show.begin(&list)?;
+    for change in changes {
+        show.item(&list, &change)?;
+    }
+    show.end(&list)?;
+    Ok(Outcome::DONE)
+}
+
+/// Reads the snapshots back to the start, and leaves only those of this history in the timeline. If the files of changes are
+/// complete, only previous values need a snapshot.
+fn add_snapshots(
+    chosen: &mut ChosenHistory,
+    saved: &mut SavedHistory,
+    is_complete: bool,
+    needs_previous: bool,
+    cx: &Context,
+) -> Result<()> {
+    let (base, timeline) = (chosen.base().map(|it| it.name), &chosen.backups.timeline);
+    let (mut has_base, mut left_out) = (false, 0);
+    let kept = timeline.since_last_restore(|time| {
+        if has_base {
+            return Ok(false);
+        }
+        let is_base = Some(time.name) <= base;
+        let is_continued = match &time.snapshot {
+            Some(_) if is_complete && !(is_base && needs_previous) => true,
+            Some(address) => saved.add_snapshot(&Snapshot::new(address, &cx.storage()))?,
+            None => time.revision <= saved.oldest_revision(),
+        };
+        has_base = is_continued && is_base && time.snapshot.is_some();
+        left_out += usize::from(!is_continued);
+        Ok(is_continued)
+    })?;
+    let mut kind = BEFORE_RESTORE.to_owned();
+    if !has_base {
+        left_out = timeline.times().len() - kept.times().len();
+        if let Some(first) = timeline.start_of_previous() {
+            kind += &format!("; --at {} selects that history", first.timestamp());
+        }
+    }
+    warn_of_left_out(left_out, &kind, cx.reporter());
+    chosen.backups.timeline = kept;
+    Ok(())
+}

@@ -1,0 +1,199 @@
+//! The state of keys at a revision: from the cluster while it has that, and else from the backups. A restored cluster reuses
+//! revisions, so a warning names each other history that has the revision.
+
+use etcd_files::Backend;
+
+use super::Access;
+use super::backups::{AllBackups, Backups, CurrentCluster, OwnBackups};
+use super::time::BRIEFLY;
+use crate::backups::catalog::KnownTime;
+use crate::backups::changes::{Position, Target};
+use crate::backups::snapshot::{Snapshot, Verify};
+use crate::base::error::{Error, Kind, Result, ServerError};
+use crate::base::shell_word;
+use crate::client::Connection;
+use crate::client::request::{GetRequest, KeyRange};
+use crate::keys::{KeyFile, KeySource, Purpose, count_keys};
+
+pub(super) struct Request<'a> {
+    pub revision: i64,
+    pub backups: &'a Backups,
+    pub range: &'a KeyRange,
+    pub purpose: Purpose,
+    pub access: &'a Access<'a>,
+}
+
+impl Request<'_> {
+    /// A source that has the revision.
+    pub(super) async fn open(&self) -> Result<KeySource> {
+        let (Backups { cluster, file, .. }, connector) = (self.backups, self.access.connector);
+        let connection = connector.endless_connection().with_command_timeout();
+        let failure = match cluster.or(*file) {
+            None => self.probe(connection, false).await,
+            Some(_) => return self.open_saved(self.ask_briefly().await),
+        };
+        let Some(failure) = failure else {
+            if let Err(error) = self.name_other_histories().await {
+                let message = format!("reading the cluster only: {}", error.message());
+                self.access.storage.reporter().warn(&message);
+            }
+            return Ok(connector.endless_connection().into());
+        };
+        if failure.kind() != Kind::Unreachable {
+            return self.open_saved(self.access.current_cluster().await);
+        }
+        let saved = self.open_saved(self.ask_briefly().await);
+        // A member without a majority still answers --consistency s.
+        if saved.is_err() && self.probe(self.brief_connection(), true).await.is_none() {
+            return Ok(connector.endless_connection().into());
+        }
+        saved
+    }
+
+    fn brief_connection(&self) -> Connection {
+        Connection::silent(self.access.connector.settings()).with_capped_timeout(BRIEFLY)
+    }
+
+    async fn ask_briefly(&self) -> Result<CurrentCluster> {
+        match self.purpose {
+            Purpose::Restore => self.access.current_cluster().await,
+            Purpose::Show | Purpose::History => CurrentCluster::ask(&self.brief_connection()).await,
+        }
+    }
+
+    /// Why the cluster cannot give the revision. The read itself reports other errors.
+    async fn probe(&self, connection: Connection, serializable: bool) -> Option<Error> {
+        let request = GetRequest {
+            revision: self.revision,
+            serializable,
+            ..GetRequest::of(KeyRange::single(self.range.key()))
+        };
+        let timeout = self.access.connector.settings().command_timeout;
+        let error = count_keys(connection, request, timeout).await.err()?;
+        let lacks_it = error.is(ServerError::Compacted) || error.is(ServerError::FutureRevision);
+        (lacks_it || error.kind() == Kind::Unreachable).then_some(error)
+    }
+
+    fn target(&self) -> Target {
+        Target {
+            revision: Some(self.revision),
+            file: self.backups.file,
+            at: None,
+        }
+    }
+
+    /// Whether the names show that a cluster's backups can have the revision.
+    fn may_have(&self, own: &OwnBackups) -> bool {
+        own.changes.has_revision(self.revision) || !own.timeline.reaching(self.revision).is_empty()
+    }
+
+    fn warn_of_other(&self, choices: Option<String>) {
+        if let Some(choices) = choices {
+            let message = format!(
+                "revision {} can also mean a state of another history: {choices}",
+                self.revision
+            );
+            self.access.warn(&message, self.purpose);
+        }
+    }
+
+    /// The flags that read a snapshot, which replace --backups.
+    fn snapshot_choice(known: &KnownTime) -> Option<String> {
+        let file = known.snapshot.as_ref()?.to_string();
+        Some(format!(
+            "--from {} instead of --backups reads that",
+            shell_word(&file)
+        ))
+    }
+
+    /// Warns if the backups have the revision from before a restore, or of another cluster.
+    async fn name_other_histories(&self) -> Result<()> {
+        let all = AllBackups::read(self.backups, None, self.access)?;
+        let connector = self.access.connector;
+        let current = self.access.current_cluster().await?;
+        self.warn_of_other(all.choices(|it| it != current.id && self.may_have(&all.of(it))));
+        let own = all.of(current.id);
+        let position = Position::ask(&connector.endless_connection()).await.ok();
+        let file = own
+            .changes
+            .earlier_file_with(self.revision, position.as_ref());
+        let mut snapshots = own.timeline.reaching(self.revision).into_iter();
+        let snapshot = snapshots.rfind(|it| own.check_history(it, &current).is_err());
+        let file = file.map(|it| it.choice());
+        self.warn_of_other(file.or_else(|| Self::snapshot_choice(snapshot?)));
+        Ok(())
+    }
+
+    fn open_saved(&self, current: Result<CurrentCluster>) -> Result<KeySource> {
+        let all = AllBackups::read(self.backups, None, self.access)?;
+        let id = current.as_ref().ok().map(|it| it.id);
+        let clusters = all.spans.iter().map(|it| all.of(it.cluster));
+        let candidates = Vec::from_iter(clusters.filter(|it| self.may_have(it)));
+        // Each later snapshot can have the revision, but only changes show that by their names.
+        let with_changes = candidates
+            .iter()
+            .filter(|it| it.changes.has_revision(self.revision));
+        let with_changes = Vec::from_iter(with_changes.map(|it| it.cluster));
+        let clusters = Vec::from_iter(candidates.iter().map(|it| it.cluster));
+        let is_shown = self.purpose != Purpose::Restore;
+        let cluster = match (all.obvious_cluster()?, &*with_changes, &*clusters) {
+            (Some(cluster), ..) => Some(cluster),
+            (None, [only], _) | (None, [], [only])
+                if is_shown && !id.is_some_and(|it| clusters.contains(&it)) =>
+            {
+                Some(*only)
+            }
+            (None, ..) => id.filter(|id| all.spans.iter().any(|it| it.cluster == *id)),
+        };
+        let cluster = cluster.ok_or_else(|| all.undecided(current.clone().err()))?;
+        let others =
+            all.choices(|it| all.named.is_none() && it != cluster && clusters.contains(&it));
+        let own = all.of(cluster);
+        let (snapshot, known) = self.build(&own).map_err(|error| match &others {
+            Some(others) if error.kind() == Kind::NotFound => error.hint(others.clone()),
+            _ => error,
+        })?;
+        self.warn_of_other(others);
+        if let (Ok(current), Some(known)) = (current, known)
+            && let Err(other) = own.check_history(known, &current)
+        {
+            self.access.warn(other.message(), self.purpose);
+        }
+        Ok(KeyFile::new(snapshot, self.purpose).into())
+    }
+
+    /// A database with the revision, and the backup that it is made of.
+    fn build<'a>(&self, own: &'a OwnBackups) -> Result<(Snapshot, Option<&'a KnownTime>)> {
+        let (revision, storage) = (self.revision, &self.access.storage);
+        let gap = match own.changes.route(self.target()) {
+            Ok(Some(route)) => {
+                let mut times = own.timeline.times().iter();
+                let base = times.rfind(|it| it.name <= route.base.name);
+                return Ok((route.open(u64::MAX, storage)?, base));
+            }
+            Ok(None) => Error::new(Kind::NotFound, format!("no backup has revision {revision}")),
+            Err(error) if error.kind() == Kind::NotFound && self.backups.file.is_none() => error,
+            Err(error) => return Err(error),
+        };
+        // A snapshot has the revisions since its last compaction.
+        let mut snapshots = own.timeline.reaching(revision);
+        while let Some(known) = snapshots.pop() {
+            let Some(address) = &known.snapshot else {
+                continue;
+            };
+            let snapshot = Snapshot::new(address, storage);
+            let compacted = snapshot.read(Verify::PagesRead, |it: &Backend<'_>| {
+                Ok(it.compact_revision()?)
+            })?;
+            if compacted <= revision {
+                let time = known.name.timestamp();
+                storage
+                    .reporter()
+                    .status(&format!("revision {revision} in the snapshot of {time}"));
+                self.warn_of_other(snapshots.pop().and_then(Self::snapshot_choice));
+                return Ok((snapshot, Some(known)));
+            }
+        }
+        Err(gap)
+    }
+}

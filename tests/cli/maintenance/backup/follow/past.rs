@@ -1,0 +1,188 @@
+//! Earlier states and changes from the backups: without a cluster, across a restore, and in another time zone.
+
+use std::fs;
+
+use etcdtool::internal::base::time;
+use rustix::process::Signal;
+
+use super::Followed;
+use super::reading::Copied;
+use crate::recovery::assert_ends;
+use crate::support::{Finished, Terminal, offline_line};
+
+const KEY: &str = "/registry/configmaps/shop/a";
+
+fn put_object(value: &str) -> String {
+    format!(
+        r#"put {KEY} {{"apiVersion":"v1","kind":"ConfigMap","metadata":{{"name":"a","namespace":"shop"}},"data":{{"v":"{value}"}}}}"#
+    )
+}
+
+fn assert_shows(finished: Finished, text: &str, lacking: &str) -> Finished {
+    let shown = finished.stdout_text();
+    assert!(
+        shown.contains(text) && !shown.contains(lacking),
+        "{finished}"
+    );
+    finished.expect(0)
+}
+
+/// The first flag with this name on stderr, with its value.
+fn named_flag(finished: &Finished, name: &str) -> String {
+    let mut words = finished.stderr_text().split_whitespace();
+    assert!(words.any(|word| word == name), "{finished}");
+    format!("{name} {}", words.next().unwrap())
+}
+
+impl Followed {
+    fn without_cluster(&self, line: &str) -> Finished {
+        let line =
+            format!("{line} --backups b --endpoints unix://gone.sock --command-timeout 300ms");
+        offline_line(&line).in_folder(&self.folder.path("")).run()
+    }
+}
+
+#[test]
+fn changes_and_revisions_are_read_without_the_cluster_and_after_its_restore() {
+    let mut it = Followed::start();
+    let follower = it.follow("");
+    let mut revisions = Vec::new();
+    for value in ["first", "second", "third"] {
+        revisions.push(it.write(&put_object(value)));
+        it.wait_until_saved(*revisions.last().unwrap());
+    }
+    let (second, deleted) = (revisions[1], it.write(&format!("del {KEY}")));
+    it.wait_until_saved(deleted);
+    follower.signal(Signal::KILL);
+
+    let history = it.without_cluster(&format!("history {KEY}"));
+    assert_ends(
+        assert_shows(history, "third", "other"),
+        0,
+        &["only the changes in the backups"],
+    );
+    for objects in ["cm/a", "cm"] {
+        let log = it.without_cluster(&format!("kube log {objects} -n shop"));
+        let log = assert_shows(log, "second -> third", "other");
+        assert!(log.stdout_text().ends_with("deleted\n"), "{log}");
+    }
+    let get = format!("get {KEY} --rev {second}");
+    assert_shows(it.without_cluster(&get), "second", "third");
+    it.without_cluster(&format!("get {KEY} --rev 99")).expect(4);
+
+    it.run(&format!("compaction {deleted} --yes")).expect(0);
+    for line in [
+        get.clone(),
+        format!("undelete {KEY} --rev {second} --dry-run"),
+        format!("kube restore cm/a -n shop --rev {second}"),
+        format!("diff rev={second} rev={} --values", revisions[0]),
+    ] {
+        let read = it.run(&format!("{line} --backups b"));
+        assert!(read.stdout_text().contains("second"), "{read}");
+    }
+    it.run(&format!("du --since-rev {second} --backups b"))
+        .expect(0);
+
+    // The same ID, and the same revisions with other values.
+    it.member.restart_empty();
+    it.write(&put_object("other1"));
+    it.write(&put_object("other2"));
+    let present = assert_shows(it.run(&format!("{get} --backups b")), "other2", "second");
+    let flag = named_flag(&present, "--last-file");
+    assert_shows(
+        it.run(&format!("{get} --backups b {flag}")),
+        "second",
+        "other",
+    );
+    for line in [format!("history {KEY}"), "kube log cm/a -n shop".to_owned()] {
+        let present = assert_shows(it.run(&format!("{line} --backups b")), "other2", "second");
+        let flag = named_flag(&present, "--last-file");
+        assert_shows(
+            it.run(&format!("{line} --backups b {flag}")),
+            "third",
+            "other",
+        );
+    }
+
+    // Neither the snapshot nor earlier files are read.
+    fs::write(it.path_of(revisions[0]), "damage").unwrap();
+    let snapshot = it
+        .folder
+        .path(&format!("b/{}.db", it.newest_snapshot().unwrap()));
+    let mut bytes = fs::read(&snapshot).unwrap();
+    bytes[9000] ^= 1;
+    fs::write(snapshot, bytes).unwrap();
+    let recent = it.without_cluster(&format!("history {KEY} --rev {second}"));
+    let recent = assert_shows(recent, "second", "first");
+    assert!(!recent.stderr_text().contains("gap"), "{recent}");
+}
+
+#[test]
+#[ignore = "slow: waits for whole seconds, and restarts etcd"]
+fn time_selects_the_cluster_before_a_restore() {
+    let mut it = Followed::start();
+    let follower = it.follow("");
+    let before = it.next_second();
+    it.write("put k paid");
+    let after = it.next_second();
+    it.next_second();
+    follower.signal(Signal::KILL);
+    it.member.restart_as_other_cluster();
+    it.write("put k other");
+    it.run("backup create b").expect(0);
+
+    for line in [format!("get k {after}"), format!("history k {before}")] {
+        assert_shows(it.run(&format!("{line} --backups b")), "paid", "other");
+        assert_shows(it.without_cluster(&line), "paid", "other");
+    }
+    let revert = format!("revert k {after} --backups b");
+    let flag = named_flag(&it.run(&revert).expect(4), "--cluster-id");
+    it.run(&format!("{revert} {flag}")).expect(0);
+    assert_shows(it.run("get k"), "paid", "other");
+}
+
+#[test]
+fn time_without_a_zone_is_confirmed_where_the_machine_has_another() {
+    let it = Followed::start();
+    it.write("put k saved");
+    it.run("backup create b").expect(0);
+    it.write("put k current");
+    let day = time::date(time::now() + 2 * 86_400);
+    let in_zone = |line: &str| it.tool(line).env("TZ", "CET-1");
+    let (utc, local) = (format!("{day}T14:02:00Z"), format!("{day}T14:02:00+01:00"));
+    let revert = format!("revert k --backups b --at {day}T14:02");
+    for line in [&revert, &format!("backup restore b --at {day}T14:02")] {
+        let mut terminal = Terminal::start(in_zone(line));
+        let shown = terminal.wait_for("[y/N] ");
+        terminal.type_line("n");
+        let (_, code) = terminal.end();
+        assert!(
+            code != 0 && shown.contains(&utc) && shown.contains(&local),
+            "{shown}"
+        );
+    }
+    assert_shows(it.run("get k"), "current", "saved");
+    assert_ends(
+        in_zone(&format!("{revert} --quiet")).run(),
+        0,
+        &[&utc, &local],
+    );
+    assert_shows(it.run("get k"), "saved", "current");
+    let read = in_zone(&format!("get k --backups b --at {day}T14:02local")).run();
+    let read = assert_ends(read, 0, &[&format!("{day}T13:02:00Z")]);
+    assert!(!read.stderr_text().contains("warning"), "{read}");
+}
+
+#[test]
+fn zone_without_rules_gives_a_warning_and_no_local_time() {
+    let it = Copied::new();
+    let run = |time: &str| {
+        let program = offline_line(&format!("backup restore b --at 2026-12-25T14:02{time}"));
+        program
+            .env("TZ", "Nowhere/Town")
+            .in_folder(&it.0.path(""))
+            .run()
+    };
+    assert_ends(run(""), 4, &["rules are missing"]);
+    assert_ends(run("local"), 2, &["write an offset"]);
+}

@@ -3,16 +3,19 @@
 //! The IDs do not show that: a restore with the same peer URLs and token has the same ones. `files.rs` reads the newest writes
 //! into a `Tail`, this file reads their keys from the cluster, and `verdict.rs` has the rule.
 
+mod comparison;
 mod files;
 #[cfg(test)]
 mod simulation;
+mod suspicion;
 mod tail;
 mod verdict;
 
 use futures_util::future::try_join_all;
 
+use self::comparison::{KeyState, Reading, Readings, earlier_revision};
 use self::tail::{Tail, Write, hash};
-use self::verdict::{KeyState, Position, Reading};
+use self::verdict::Position;
 use super::member_files::{History, MemberFiles, State};
 use crate::base::error::{Error, Result, ServerError};
 use crate::client::request::GetRequest;
@@ -53,34 +56,28 @@ async fn compare_tail(tail: &Tail, cluster_id: &str, connection: &Connection) ->
     if let Some(history) = verdict::of_position(tail, position) {
         return Ok(history);
     }
-    let (mut readings, mut denial) = (Vec::new(), None);
+    let mut readings = Vec::new();
     for writes in tail.writes.chunks(CONCURRENT_READS) {
-        let reads = writes.iter().map(|write| read(write, position, connection));
-        for result in try_join_all(Vec::from_iter(reads)).await? {
-            readings.push(result.map_err(|error| denial = Some(error)).ok());
-        }
+        let reads = writes.iter().map(|write| read(write, connection));
+        readings.extend(try_join_all(Vec::from_iter(reads)).await?);
     }
-    match denial {
-        Some(error) if readings.iter().all(Option::is_none) => Err(error),
-        _ => Ok(verdict::of_readings(tail, position, &readings)),
-    }
+    Ok(verdict::of_readings(tail, position, &readings))
 }
 
-/// Reads the key of a write. The inner error is a missing permission, which affects only this key.
-async fn read(
-    write: &Write,
-    position: Position,
-    connection: &Connection,
-) -> Result<Result<Reading>> {
-    let revision = verdict::revision_to_read(write, position);
-    let reading = match read_at(write, revision, connection).await {
-        Err(error) if error.is(ServerError::Compacted) => read_at(write, 0, connection).await,
-        reading => reading,
+/// Reads the key of a write. Returns `None` without the permission for it.
+async fn read(write: &Write, connection: &Connection) -> Result<Option<Readings>> {
+    let current = match read_at(write, 0, connection).await {
+        Err(error) if error.is(ServerError::PermissionDenied) => return Ok(None),
+        current => current?,
     };
-    match reading {
-        Err(error) if !error.is(ServerError::PermissionDenied) => Err(error),
-        reading => Ok(reading),
-    }
+    let earlier = match earlier_revision(write, current) {
+        Some(revision) => match read_at(write, revision, connection).await {
+            Err(error) if error.is(ServerError::Compacted) => None,
+            earlier => Some(earlier?),
+        },
+        None => None,
+    };
+    Ok(Some(Readings { current, earlier }))
 }
 
 /// Revision 0 is the current one.

@@ -8,7 +8,7 @@ use etcd_files::{Action, Operation, Record, Request};
 use crate::client::request::KeyRange;
 
 /// The number of writes that are taken from the database, and from the write-ahead log. Repeated writes count once.
-const MAX_WRITES: usize = 1000;
+const MAX_WRITES: usize = 2000;
 
 /// The end of the history in the files.
 #[derive(Debug, Default)]
@@ -50,7 +50,7 @@ pub(super) enum Change {
 }
 
 /// Where the files have a write, which decides whether it is known to be applied.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Source {
     /// The database, at this revision.
     Stored(i64),
@@ -58,6 +58,8 @@ pub(super) enum Source {
     Committed,
     /// A committed entry that can have failed: it depends on a condition, a lease, a permission or an alarm.
     Conditional,
+    /// The branch of a committed transaction that runs only if a condition fails.
+    Fallback,
     /// An entry after the saved commit index. etcd saves that index late, so a client can have received a confirmation.
     Uncommitted,
 }
@@ -155,7 +157,7 @@ impl<'a> NewestRecords<'a> {
 
 /// Collects the writes in the entries of a write-ahead log.
 ///
-/// The log has requests without their results. A request can have failed, so it replaces only an equal one.
+/// The log has requests without their results. A request can have failed, so it replaces only an equal one from the same source.
 pub(super) struct LoggedWrites {
     writes: Newest<Write>,
     /// The bounds of the revision after the last entry.
@@ -227,12 +229,20 @@ impl LoggedWrites {
                 ref failure,
                 ..
             } => {
-                let operations = failure.iter().chain(success);
-                return operations.for_each(|operation| self.add_operation(operation, source));
+                let fallback = match source {
+                    Source::Uncommitted => source,
+                    _ => Source::Fallback,
+                };
+                for (branch, source) in [(failure, fallback), (success, source)] {
+                    for operation in branch {
+                        self.add_operation(operation, source);
+                    }
+                }
+                return;
             }
             Operation::ReadRevision => return,
         };
-        let id = hash(&(keys.key(), keys.end(), change));
+        let id = hash(&(keys.key(), keys.end(), change, source));
         let own_revision = i64::from(change != Change::Delete);
         let write = Write {
             keys,

@@ -31,7 +31,8 @@ it --initial-cluster-state existing and all members in --initial-cluster: otherw
 empty cluster.
 
 Exit code 5 if DIR belongs to another member, if etcd runs on it, if the other members have no
-quorum, or if they were not shown to have its writes.";
+quorum, or if they lack its writes or seem to have another history. Writes that only cannot be
+compared, or whose success the files do not show, are a warning.";
 
 /// Move the data of a stopped member aside, if the others have it
 #[derive(Args, Clone, Debug)]

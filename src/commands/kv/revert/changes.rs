@@ -5,7 +5,7 @@ use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, Unit, counted, message};
 use crate::keys::past::restoration::Restoration;
 use crate::keys::past::revert::history_hint;
-use crate::keys::undo::Undo;
+use crate::keys::undo::find_undo;
 use crate::keys::{Revisions, WriteChecksum};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -19,7 +19,7 @@ pub(super) async fn run(
 ) -> Result<Outcome> {
     let (cluster, range) = (cx.endless_connection(), options.range());
     let progress = cx.reporter().progress("searching", None, Unit::Items);
-    let undo = Undo::find(&cluster, &range, revisions, checksum, &progress).await?;
+    let undo = find_undo(&cluster, &range, revisions, checksum, &progress).await?;
     drop(progress);
     if !undo.has_writes {
         let message = "these revisions have written none of the selected keys";

@@ -1,5 +1,6 @@
 //! The rules of `revert`: which change of a key is the last one, and when an earlier state is not written.
 
+pub mod changes;
 #[cfg(test)]
 mod tests;
 

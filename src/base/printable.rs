@@ -100,10 +100,13 @@ pub fn shell_word(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// Like [`shell_word`]. Bytes that are not printable text get the notation of bash and zsh.
+/// Like [`shell_word`]. Bytes that are not printable text get the notation of bash and zsh: a message would escape them within
+/// plain quotes, which makes another word.
 pub fn shell_bytes(bytes: &[u8]) -> String {
+    // The shells of Windows lack that notation.
+    let is_plain = |c: char| is_printable(c) || cfg!(windows) && !c.is_control();
     match str::from_utf8(bytes) {
-        Ok(text) if !text.contains(char::is_control) => shell_word(text).into_owned(),
+        Ok(text) if text.chars().all(is_plain) => shell_word(text).into_owned(),
         _ => format!("$'{}'", bytes.escape_ascii()),
     }
 }

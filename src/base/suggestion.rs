@@ -4,7 +4,7 @@
 //! when it is printed, so that it reaches the same cluster as the command that printed it.
 //!
 //! ```text
-//! Suggestion::on_cluster("user add").arg(name).words("--no-password")   // gets --endpoints, --context, --cacert, ...
+//! Suggestion::on_cluster("user add").operand(name)                      // gets --endpoints, --context, --cacert, ...
 //! Suggestion::on_cluster("user list").as_other_user()                   // the same, without the refused credentials
 //! Suggestion::on_config("config delete").arg(name)                      // gets only --config
 //! Suggestion::local("help restore")                                     // gets no flags
@@ -28,14 +28,20 @@
 
 use std::fmt::Display;
 
-use super::printable::{shell_bytes, shell_word};
+use super::printable::shell_bytes;
 
 /// A command of this program, without the program name and the connection flags.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Suggestion {
-    arguments: Vec<Vec<u8>>,
+    arguments: Vec<Argument>,
     /// The roles of the connection flags that the command gets.
     roles: Vec<FlagRole>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Argument {
+    value: Vec<u8>,
+    is_operand: bool,
 }
 
 /// The purpose of a connection flag, which decides whether a suggestion gets it.
@@ -57,14 +63,14 @@ pub struct ConnectionFlags(Vec<(FlagRole, String)>);
 
 impl ConnectionFlags {
     pub fn push(&mut self, role: FlagRole, name: &str, value: &str) {
-        self.0
-            .push((role, format!("--{name} {}", shell_word(value))));
+        let value = shell_bytes(value.as_bytes());
+        self.0.push((role, format!("--{name} {value}")));
     }
 
     /// Adds a switch, whose value must follow an equals sign.
     pub fn push_switch(&mut self, role: FlagRole, name: &str, value: &str) {
-        self.0
-            .push((role, format!("--{name}={}", shell_word(value))));
+        let value = shell_bytes(value.as_bytes());
+        self.0.push((role, format!("--{name}={value}")));
     }
 }
 
@@ -96,16 +102,27 @@ impl Suggestion {
         words.split_whitespace().fold(self, Self::bytes)
     }
 
-    /// Appends one argument, such as a name, a path or a number. It must not be quoted.
+    /// Appends one argument, such as a number or the value of a flag. It must not be quoted or escaped.
     #[must_use]
     pub fn arg(self, value: impl Display) -> Self {
         self.bytes(value.to_string())
     }
 
-    /// Appends one argument that may not be text, such as a key.
+    /// Like [`Suggestion::arg`], for a value that may not be text.
     #[must_use]
-    pub fn bytes(mut self, value: impl AsRef<[u8]>) -> Self {
-        self.arguments.push(value.as_ref().to_vec());
+    pub fn bytes(self, value: impl AsRef<[u8]>) -> Self {
+        self.with(value.as_ref().to_vec(), false)
+    }
+
+    /// Appends a positional argument that can be any bytes, such as a key or the name of a user. If one looks like a flag, all
+    /// of them move to the end, behind `--`.
+    #[must_use]
+    pub fn operand(self, value: impl AsRef<[u8]>) -> Self {
+        self.with(value.as_ref().to_vec(), true)
+    }
+
+    fn with(mut self, value: Vec<u8>, is_operand: bool) -> Self {
+        self.arguments.push(Argument { value, is_operand });
         self
     }
 
@@ -137,8 +154,18 @@ impl Suggestion {
 
     /// The arguments for a shell, without the program and the flags.
     pub fn quoted_arguments(&self) -> String {
-        let words = self.arguments.iter().map(|argument| shell_bytes(argument));
-        Vec::from_iter(words).join(" ")
+        let mut operands = self.arguments.iter().filter(|it| it.is_operand);
+        let needs_separator = operands.any(|operand| operand.value.starts_with(b"-"));
+        let (mut words, mut last) = (Vec::new(), Vec::new());
+        for Argument { value, is_operand } in &self.arguments {
+            if needs_separator && *is_operand {
+                last.push(shell_bytes(value));
+            } else {
+                words.push(shell_bytes(value));
+            }
+        }
+        words.extend(needs_separator.then(|| "--".to_owned()));
+        [words, last].concat().join(" ")
     }
 }
 
@@ -175,10 +202,28 @@ mod tests {
     #[test]
     fn each_argument_stays_one_word() {
         let del = Suggestion::local("del").arg("a b; c").arg("").arg(7);
-        let del = del.bytes(b"\xff\n").words("--prefix --all");
+        let del = del.operand(b"\xff\n").words("--prefix --all");
         assert_eq!(
             del.render(&flags()),
             r"etcdtool del 'a b; c' '' 7 $'\xff\n' --prefix --all"
         );
+    }
+
+    #[test]
+    fn operand_is_never_read_as_a_flag() {
+        let del = |key| Suggestion::local("del").operand(key).words("--prefix");
+        assert_eq!(del("a").quoted_arguments(), "del a --prefix");
+        assert_eq!(del("--all").quoted_arguments(), "del --prefix -- --all");
+    }
+
+    #[cfg(unix)]
+    #[test]
+    fn message_has_nothing_to_escape_in_a_command() {
+        for name in ["a\u{a0}\"b", "a\u{200b}", "a\u{202e}b", "a\tb", "é"] {
+            let mut flags = ConnectionFlags::default();
+            flags.push(FlagRole::Cluster, "cacert", name);
+            let line = Suggestion::on_cluster("get").operand(name).render(&flags);
+            assert_eq!(crate::base::printable(line.as_bytes()), line);
+        }
     }
 }

@@ -122,9 +122,8 @@ fn resolve_and_run(
     style.color = color(terminals.stderr);
     // etcdctl has no messages beside its output and errors.
     let is_quiet = shown.quiet || cli.mode.is_drop_in() && shown.verbose == 0;
-    let has_login = settings.connection.identity.is_some();
     let reporter = Reporter::new(process.stderr, mode.program(), is_quiet, shown.verbose)
-        .with_connection_flags(cli.options.settings.connection_flags(has_login))
+        .with_connection_flags(settings.connection_flags())
         .on_terminal(terminals.stderr)
         .structured(style.structured);
     warn_of_name(resembled, style, &reporter);

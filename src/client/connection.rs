@@ -17,6 +17,7 @@ use super::login::Login;
 use super::open_session::OpenSession;
 use super::tls::expiry_warnings;
 use super::{Certificate, ConnectionSettings, Identity, MemberId, Protection, refusals};
+use crate::base::ConnectionFlags;
 use crate::base::Reporter;
 use crate::base::error::{Error, Result, ServerError};
 
@@ -193,6 +194,12 @@ impl Connection {
     pub fn endpoint_list(&self) -> String {
         let endpoints = self.shared.endpoints.iter().map(Endpoint::as_str);
         endpoints.collect::<Vec<_>>().join(",")
+    }
+
+    /// The flags that reach this cluster if it is the destination of a command; otherwise none.
+    pub fn destination_flags(&self) -> ConnectionFlags {
+        let flags = self.shared.settings.own_flags.as_deref();
+        flags.cloned().unwrap_or_default()
     }
 
     pub(super) fn first_endpoint(&self) -> Result<&Endpoint> {

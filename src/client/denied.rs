@@ -94,18 +94,18 @@ impl Denied {
             return "use another --dest-user, or allow more at the destination with 'role grant-permission' and 'user grant-role'".into();
         }
         let user = self.user.as_ref();
-        let name = user.map(|user| printable(user.name.as_bytes()));
+        let name = user.map(|user| &user.name);
         let as_root = |words| Suggestion::on_cluster(words).as_other_user();
-        if let (Some(name), true) = (&name, user.is_some_and(DeniedUser::is_missing)) {
+        if let (Some(name), true) = (name, user.is_some_and(DeniedUser::is_missing)) {
             return message!(
                 "as root, `{}` creates the user, and `{}` grants it a role",
-                as_root("user add").arg(name).words("--no-password"),
-                as_root("user grant-role").arg(name)
+                as_root("user add").operand(name).words("--no-password"),
+                as_root("user grant-role").operand(name)
             );
         }
         let get = name
             .iter()
-            .fold(Suggestion::on_cluster("user get"), Suggestion::arg);
+            .fold(Suggestion::on_cluster("user get"), Suggestion::operand);
         message!(
             "`{}` shows what is allowed; root allows more with `{}` and `{}`",
             get.words("--detail"),

@@ -12,6 +12,7 @@ mod merge;
 mod misspelled;
 pub mod options;
 mod origin;
+mod suggested;
 pub mod table;
 mod values;
 

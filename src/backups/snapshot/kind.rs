@@ -70,7 +70,7 @@ impl Remedy {
             Self::Import => {
                 let import = file
                     .iter()
-                    .fold(Suggestion::on_cluster("import"), Suggestion::arg);
+                    .fold(Suggestion::on_cluster("import"), Suggestion::operand);
                 message!(
                     "`{}` compares it with the cluster",
                     import.words("--dry-run")

@@ -97,7 +97,7 @@ fn arguments_of_suggestion(code: &str) -> String {
         }
         command += " ";
         match after[1..].trim_start().split_once('(') {
-            Some((".arg" | ".bytes", next)) => (rest, is_value) = (next, true),
+            Some((".arg" | ".bytes" | ".operand", next)) => (rest, is_value) = (next, true),
             Some((".words", next)) => (rest, is_value) = (next, false),
             _ => return command,
         }
@@ -146,11 +146,13 @@ fn suggestions_repeat_the_flags_of_the_cluster_and_no_secret() {
         ),
         "etcdtool --config c.toml config view"
     );
+    let hidden = "--key-passphrase-file '(hidden: the content of a file instead of its name?)' ";
     #[rustfmt::skip]
     let cases = [
         ("get a", ""),
         ("get a --context 'my prod' --user ann:secret --password pw", "--context 'my prod' "),
         ("get a --auth-jwt-token secret", ""),
+        ("get a --key-passphrase-file secret", hidden),
         ("--endpoints a:1,b:1 get a --command-timeout 1s", "--endpoints a:1,b:1 "),
         ("get a --insecure-skip-tls-verify --endpoint-map a:1=b:1", "--endpoint-map a:1=b:1 --insecure-skip-tls-verify=true "),
     ];

@@ -177,7 +177,7 @@ impl Keys {
 
     fn delete_command(&self) -> Suggestion {
         Suggestion::on_cluster("del")
-            .arg(&self.prefix)
+            .operand(&self.prefix)
             .words("--prefix")
     }
 }

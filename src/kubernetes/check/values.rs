@@ -109,7 +109,7 @@ impl ValueCheck<'_> {
         facts: &Facts,
         findings: &mut Findings,
     ) {
-        let key = shown(&format!("{}{}", self.prefix, item.key));
+        let key = format!("{}{}", self.prefix, item.key);
         let rename = Suggestion::on_cluster("rename --exact").arg(&key);
         let rename = rename.arg(format!("/damaged{key}"));
         // The name in the value can be the damaged part.
@@ -139,7 +139,7 @@ impl ValueCheck<'_> {
     /// running API server writes it again.
     pub(super) fn check_expiry(&self, item: &Item<'_>, findings: &mut Findings) {
         if item.is_server_address() && !item.has_lease {
-            let key = shown(&format!("{}{}", self.prefix, item.key));
+            let key = format!("{}{}", self.prefix, item.key);
             let reason = "the key has no lease and never expires: requests go to this API server even if it is gone";
             let command = Suggestion::on_cluster("del").arg(key);
             findings.add(Problem::NoLease, &arguments(&item.name), reason, command);

@@ -69,22 +69,24 @@ impl GivenSettings {
         names.find(|name| !table::is_local(name)).copied()
     }
 
-    /// The given flags that suggested commands repeat. Variables and the config file apply without being repeated.
+    /// The given flags that suggested commands repeat.
     ///
     /// `has_login` is whether a user or a token is set. The client certificate then only opens the connection, and another
     /// user needs it, too.
     pub fn connection_flags(&self, has_login: bool) -> ConnectionFlags {
         let mut flags = ConnectionFlags::default();
         for &(name, role) in CONNECTION_FLAGS {
-            let Some(value) = self.get(name) else {
+            let (Some(value), Some(setting)) = (self.get(name), table::setting_named(name)) else {
                 continue;
             };
+            // People put a secret where the name of its file belongs.
+            let value = &setting.redacted(value);
             let role = match role {
                 FlagRole::Credentials if has_login => FlagRole::Cluster,
                 role => role,
             };
-            match table::setting_named(name).map(|setting| setting.kind) {
-                Some(Kind::Switch) => flags.push_switch(role, name, value),
+            match setting.kind {
+                Kind::Switch => flags.push_switch(role, name, value),
                 _ => flags.push(role, name, value),
             }
         }

@@ -232,7 +232,7 @@ impl Account {
 
 /// The error for a role with the name of the user that is in use for something else.
 fn taken(role: &str, reason: &str) -> Error {
-    let get = Suggestion::on_cluster("role get").arg(role);
+    let get = Suggestion::on_cluster("role get").operand(role);
     let role = printable(role.as_bytes());
     let message = format!("the role {role} exists, and {reason}");
     let role = shell_word(&role);

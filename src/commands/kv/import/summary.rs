@@ -59,8 +59,7 @@ fn get_command(range: &KeyRange) -> Suggestion {
     let key = range.key();
     Suggestion::on_cluster("get")
         .words(if range.is_single() { "" } else { "--prefix" })
-        .words(if key.starts_with(b"-") { "--" } else { "" })
-        .bytes(if range.is_whole_keyspace() { &[] } else { key })
+        .operand(if range.is_whole_keyspace() { &[] } else { key })
 }
 
 pub(super) fn write(

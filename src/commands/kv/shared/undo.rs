@@ -34,7 +34,6 @@ pub(crate) fn report(
         .words("--checksum")
         .arg(checksum)
         .words(if is_prefix { "--prefix" } else { "" })
-        .words(if key.starts_with(b"-") { "--" } else { "" })
-        .bytes(key);
+        .operand(key);
     reporter.labelled("undo", &revert.render(cx.connection_flags()));
 }

@@ -176,7 +176,7 @@ impl ContinuousMirror {
         if let Some(OtherMirror { key, description }) = reverse.await? {
             self.reporter.warn(&message!(
                 "the source has been the destination of a mirror, {description}: is this the right direction? If that one is still running, both repeat each change without end. If it is not, remove its checkpoint at the source: `{}`",
-                Suggestion::on_cluster("del").bytes(key)
+                Suggestion::on_cluster("del").operand(key)
             ));
         }
         Ok(())
@@ -210,7 +210,7 @@ impl ContinuousMirror {
         );
         Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
             "check that the source is the right cluster; if it replaces the other one, remove the other checkpoint at the destination: `{}`",
-            self.delete_at_destination(&key)
+            self.delete_at_destination(&key, "")
         )))
     }
 
@@ -229,15 +229,17 @@ impl ContinuousMirror {
         let message = "the source has no keys to mirror, and --prune would delete all of them at the destination";
         Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
             "check that the source is the right cluster; if it is, delete the keys: `{}`",
-            self.delete_at_destination(self.options.rewrite.to())
-                .words("--prefix")
+            self.delete_at_destination(self.options.rewrite.to(), "--prefix")
         )))
     }
 
-    /// The connection flags of the running command select the source, so the command names the destination itself.
-    fn delete_at_destination(&self, key: &[u8]) -> Suggestion {
-        let destination = Suggestion::local("--endpoints").arg(self.destination.endpoint_list());
-        destination.words("del").bytes(key)
+    /// The connection flags of the running command select the source, so this one has those of the destination. It always names
+    /// the endpoints: a context can lack them, and a variable would then select the source.
+    fn delete_at_destination(&self, key: &[u8], options: &'static str) -> String {
+        let command = Suggestion::on_cluster("--endpoints").without_endpoints();
+        let command = command.arg(self.destination.endpoint_list());
+        let command = command.words("del").operand(key).words(options);
+        command.render(&self.destination.destination_flags())
     }
 
     /// Reports the key that would be empty at the destination, if it exists.

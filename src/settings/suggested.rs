@@ -1,0 +1,32 @@
+//! The connection flags of suggested commands.
+
+use super::{Origin, Settings};
+use crate::base::ConnectionFlags;
+
+impl Settings {
+    /// The flags with which a suggested command reaches the same cluster.
+    ///
+    /// Variables become flags if another cluster is known to be near. Beside a context they may be set for one command only,
+    /// and `etcdctl` ignores the contexts and the variables that a suggested `etcdtool` would use.
+    pub fn connection_flags(&self) -> ConnectionFlags {
+        let mut given = self.given.settings.clone();
+        let is_drop_in = self.mode.is_drop_in();
+        // As a flag, a context would also send its credentials to these endpoints.
+        let names_cluster = given.get("endpoints").or(given.get("discovery-srv"));
+        if names_cluster.is_none() && (is_drop_in || self.contexts.chosen.is_some()) {
+            for explained in &self.explained {
+                let is_variable = matches!(explained.origin, Origin::Variable(_));
+                let is_repeated = match explained.setting {
+                    // As a flag they could win over the domain.
+                    "endpoints" if self.connection.discovery.is_some() => false,
+                    "endpoints" => is_variable || is_drop_in,
+                    _ => is_variable,
+                };
+                if let Some(value) = explained.value.as_ref().filter(|_| is_repeated) {
+                    given.set(explained.setting, value);
+                }
+            }
+        }
+        given.connection_flags(self.connection.identity.is_some())
+    }
+}

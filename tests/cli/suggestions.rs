@@ -5,8 +5,8 @@ use std::path::Path;
 
 use crate::architecture::sources;
 use crate::support::{
-    Authority, Cluster, NAMES, Servers, TlsMember, certificate, file, folder, newest, offline_line,
-    revision, run, stderr_of, stdout_of, tool, words,
+    Authority, Cluster, NAMES, Servers, TlsMember, certificate, drop_in, file, folder, newest,
+    offline_line, revision, run, stderr_of, stdout_of, tool, words,
 };
 
 /// The cluster in the variables, which no suggested command may reach.
@@ -75,6 +75,59 @@ fn hint_about_a_destination_reaches_the_destination() {
     let copy = tool(source, words(&format!("{copy} @full")));
     let error = stderr_of(copy.env("ETCDTOOL_CONFIG", config), 1);
     assert_eq!(commands(&error), ["--context full space reclaim"]);
+}
+
+#[test]
+fn variable_beside_a_context_is_repeated() {
+    let server = DEFAULT.newest();
+    let at = server.endpoint_list();
+    let text = format!(
+        "current-context = 'other'\n[contexts.other]\nendpoints = ['127.0.0.1:1']\n[contexts.own]\nendpoints = ['{at}']\n"
+    );
+    let config = file("suggested-variables.toml", &text);
+    let config = config.to_str().unwrap();
+    let endpoints = format!("--endpoints {at}");
+    #[rustfmt::skip]
+    let cases = [
+        ("ETCDTOOL_CONTEXT", "own", "", format!("--config {config} --context own")),
+        ("ETCDTOOL_ENDPOINTS", &at, "", format!("--config {config} {endpoints}")),
+        ("ETCDCTL_ENDPOINTS", &at, "", format!("--config {config} {endpoints}")),
+        // With `--context`, the credentials of the context would go to these endpoints.
+        ("ETCDTOOL_CONTEXT", "other", &endpoints, endpoints.clone()),
+    ];
+    for (variable, value, given, flags) in cases {
+        let revoke = offline_line(&format!("lease revoke 123 {given}"));
+        let revoke = revoke.env("ETCDTOOL_CONFIG", config).env(variable, value);
+        let list = format!("{flags} lease list");
+        assert_eq!(commands(&stderr_of(revoke, 4)), [&list]);
+        offline_line(&list).run().expect(0);
+    }
+}
+
+#[test]
+fn command_printed_as_etcdctl_names_the_endpoints() {
+    let server = DEFAULT.newest();
+    run(server, "put drop-in/a 1").expect(0);
+    let deleted = stderr_of(drop_in(server, words("del drop-in/ --prefix --grep 1")), 0);
+    let (_, undo) = deleted.split_once("undo: etcdtool ").unwrap();
+    let undo = offline_line(undo.trim()).env("ETCDTOOL_ENDPOINTS", "127.0.0.1:1");
+    undo.run().expect(0);
+    assert_eq!(stdout_of(server, "get drop-in/a --print-value-only"), "1\n");
+}
+
+#[test]
+fn deletion_at_a_destination_has_its_context_and_its_endpoints() {
+    let (source, destination) = (DEFAULT.newest(), Cluster::start(&newest(), 1, &[]));
+    run(&destination, "put -- -stale/a 1").expect(0);
+    let to = destination.endpoint_list();
+    let text = format!("[contexts.copy]\nendpoints = ['{to}']\n");
+    let config = file("suggested-mirror.toml", &text);
+    let config = format!("--config {}", config.display());
+    let mirror = format!("{config} mirror @copy --prefix=-stale/ --prune --once --yes");
+    let refused = run(source, &mirror).expect(5);
+    let del = format!("{config} --context copy --endpoints {to} del --prefix -- -stale/");
+    assert_eq!(commands(refused.stderr_text()), [&del]);
+    assert_eq!(stdout_of(source, &del), "1\n");
 }
 
 #[test]

@@ -60,6 +60,13 @@ fn several_files_are_imported_together() {
         let some = state(server, "several/").len();
         assert!((80..=120).contains(&some), "{some}");
 
+        // The keys of a missing part would be deleted.
+        let prune = "--prefix several/ --prune --yes";
+        let refused = import_all(server, &[first, third], prune).expect(2);
+        let message = "--prune needs all parts of the export";
+        assert!(refused.stderr_text().contains(message), "{refused}");
+        assert_eq!(state(server, "several/").len(), some);
+
         // Files that don't belong together are refused before anything is sent.
         export("later.jsonl.zst");
         let later = at("later.1-of-3.jsonl.zst");

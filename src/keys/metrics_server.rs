@@ -1,4 +1,4 @@
-//! Serves metrics in Prometheus's text format.
+//! Serves metrics in Prometheus's text format, and a liveness probe.
 
 use std::convert::Infallible;
 use std::net::SocketAddr;
@@ -20,6 +20,8 @@ use tokio::time::{sleep, timeout};
 use crate::base::error::{Error, Result, Stage};
 
 const PATH: &str = "/metrics";
+/// It answers as long as the command's loop runs. An outage of a server is no failure here, since a restart would not help.
+const LIVENESS: &str = "/livez";
 const FORMAT: &str = "text/plain; version=0.0.4; charset=utf-8";
 const MAX_CONNECTIONS: usize = 16;
 /// The maximum size of a request's header, in bytes.
@@ -96,14 +98,13 @@ impl Server {
 
 async fn answer(stream: TcpStream, metrics: impl Fn() -> String) {
     let service = service_fn(async |request: Request<Incoming>| {
-        let is_known = request.method() == Method::GET && request.uri().path() == PATH;
-        let (status, body) = if is_known {
-            (StatusCode::OK, metrics())
-        } else {
-            (
+        let (status, body) = match (request.method(), request.uri().path()) {
+            (&Method::GET, PATH) => (StatusCode::OK, metrics()),
+            (&Method::GET, LIVENESS) => (StatusCode::OK, "ok\n".to_owned()),
+            _ => (
                 StatusCode::NOT_FOUND,
-                format!("only GET {PATH} is served\n"),
-            )
+                format!("only GET {PATH} and {LIVENESS} are served\n"),
+            ),
         };
         Response::builder()
             .status(status)

@@ -295,6 +295,8 @@ fn kine_is_healthy_and_other_commands_name_it() {
             "user list",
             &format!("compaction {revision}"),
             &format!("snapshot save {}", backup.display()),
+            &format!("backup create {}", kine.folder.path().display()),
+            &format!("backup follow {}", kine.folder.path().display()),
         ] {
             let failed = offline(
                 ["--endpoints", &kine.endpoint]

@@ -1,6 +1,6 @@
 //! Appends the events of a watch to a snapshot, with their original revisions.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
 
@@ -23,6 +23,8 @@ pub struct Extension {
     last: Revision,
     /// The current lease of each changed key that has one.
     leases: HashMap<Vec<u8>, i64>,
+    /// The leases that are added also without a key.
+    kept_leases: HashSet<i64>,
     message: Vec<u8>,
 }
 
@@ -36,6 +38,7 @@ impl Extension {
                 sub: i64::MAX,
             },
             leases: HashMap::new(),
+            kept_leases: HashSet::new(),
             message: Vec::new(),
         })
     }
@@ -43,6 +46,15 @@ impl Extension {
     /// The last revision so far.
     pub fn revision(&self) -> i64 {
         self.last.main
+    }
+
+    /// Sets whether a lease is added also if no changed key has it. The leases of the database always stay.
+    pub fn keep_lease(&mut self, id: i64, is_kept: bool) {
+        if is_kept {
+            self.kept_leases.insert(id);
+        } else {
+            self.kept_leases.remove(&id);
+        }
     }
 
     /// Adds the next change. Fails with `InvalidData` if a change before it is missing.
@@ -101,7 +113,7 @@ impl Extension {
         let entries = self.entries.into_inner().map_err(io::Error::from)?;
         let entries = MappedFile::of_temporary(entries)?;
         let mut leases = base.entries_of("lease")?;
-        for id in self.leases.into_values() {
+        for id in self.leases.into_values().chain(self.kept_leases) {
             let (key, ttl) = (id.to_be_bytes().to_vec(), ttls.get(&id).copied());
             if ttl.is_some() || !leases.contains_key(&key) {
                 let lease = Message::default().number(1, id.cast_unsigned());

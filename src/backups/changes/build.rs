@@ -83,6 +83,12 @@ impl Route {
         }
         let (mut ttls, mut next) = (HashMap::new(), None);
         let read = self.folder.read_each(&self.files, storage, |content| {
+            let (new, ended): (Vec<_>, Vec<_>) =
+                content.listed.into_iter().partition(|(_, ttl)| *ttl > 0);
+            for (lease, ttl) in new {
+                ttls.insert(lease, ttl);
+                extension.keep_lease(lease, true);
+            }
             ttls.extend(content.ttls);
             for revision in content.revisions {
                 if revision.revision <= extension.revision() {
@@ -93,6 +99,10 @@ impl Route {
                     return Ok(ControlFlow::Break(()));
                 }
                 append(&revision, &mut extension).map_err(|it| self.failed(it.into()))?;
+            }
+            // Only now, since they can have lived at a target within the file.
+            for (lease, _) in ended {
+                extension.keep_lease(lease, false);
             }
             Ok(ControlFlow::Continue(()))
         });

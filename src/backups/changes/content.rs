@@ -35,6 +35,16 @@ pub struct Content {
     /// The granted time to live of the leases in the events, as far as they still existed.
     #[prost(btree_map = "int64, int64", tag = "7")]
     pub ttls: BTreeMap<i64, i64>,
+    /// The changes in the cluster's list of leases: the time to live of a new one, and 0 for one that has ended.
+    #[prost(btree_map = "int64, int64", tag = "8")]
+    pub listed: BTreeMap<i64, i64>,
+}
+
+/// These fields of a [`Content`].
+#[derive(Default)]
+pub struct SavedLeases {
+    pub ttls: BTreeMap<i64, i64>,
+    pub listed: BTreeMap<i64, i64>,
 }
 
 /// All events of a revision. Times are Unix milliseconds.
@@ -145,11 +155,12 @@ impl Batch {
     pub fn seal(
         self,
         file: &mut ChangeFile,
-        ttls: BTreeMap<i64, i64>,
+        SavedLeases { ttls, listed }: SavedLeases,
         encoding: &Encoding,
     ) -> Result<Vec<u8>> {
         let head = Content {
             ttls,
+            listed,
             ..Content::head(file)
         };
         let head = [FORMAT, VERSION, &head.encode_to_vec()].concat();

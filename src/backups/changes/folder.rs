@@ -6,6 +6,7 @@ use std::ops::ControlFlow;
 use std::thread;
 
 use super::content::{Content, id_of};
+use super::damage::files_with_damage;
 use super::name::ChangeFile;
 use crate::backups::Storage;
 use crate::backups::catalog::Location;
@@ -25,7 +26,7 @@ const MAX_SIZE: u64 = 2 << 30;
 #[derive(Clone)]
 pub struct ChangeFolder {
     backups: Location,
-    changes: Location,
+    pub(super) changes: Location,
 }
 
 impl ChangeFolder {
@@ -73,7 +74,7 @@ impl ChangeFolder {
             return Ok(Vec::new());
         }
         let names = self.changes.files()?.into_keys();
-        Ok(names.filter_map(|name| ChangeFile::parse(&name)).collect())
+        Ok(files_with_damage(names))
     }
 
     /// The name has the checksum, so a repeated write changes nothing.
@@ -84,7 +85,13 @@ impl ChangeFolder {
     /// Removes the oldest file first: a lock of the store ends first for that one, and an interruption leaves no hole.
     pub fn remove(&self, files: &[ChangeFile]) -> Result<()> {
         files.chunks(AT_ONCE).try_for_each(|files| {
-            let removed = at_once(files, |file| self.changes.remove_file(&file.to_string()));
+            let removed = at_once(files, |file| {
+                self.changes.remove_file(&file.to_string())?;
+                if file.is_damaged {
+                    self.record_check(file, false)?;
+                }
+                Ok(())
+            });
             removed.into_iter().collect()
         })
     }
@@ -109,6 +116,30 @@ impl ChangeFolder {
             }
         }
         Ok(())
+    }
+
+    /// Reads each file, and returns the damaged ones with their errors.
+    pub(super) fn damaged(
+        &self,
+        files: &[ChangeFile],
+        storage: &Storage,
+    ) -> Result<Vec<(u64, Error)>> {
+        let total = Some(files.len() as u64);
+        let progress = storage
+            .reporter()
+            .progress("reading changes", total, Unit::Items);
+        let mut damaged = Vec::new();
+        for files in files.chunks(AT_ONCE) {
+            let results = at_once(files, |file| self.read(file, storage).map(drop));
+            for (file, result) in files.iter().zip(results) {
+                match result {
+                    Err(error) if error.kind() == Kind::Unhealthy => damaged.push((file.id, error)),
+                    result => result?,
+                }
+                progress.advance(1);
+            }
+        }
+        Ok(damaged)
     }
 
     /// The kind of the error is `Unhealthy` for damage.

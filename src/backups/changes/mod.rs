@@ -6,6 +6,7 @@
 
 mod build;
 mod content;
+mod damage;
 mod folder;
 pub mod follow;
 mod histories;
@@ -127,12 +128,17 @@ impl Changes {
     }
 
     fn link(&self, file: ChangeFile, parent: Option<usize>) -> Node {
-        let previous =
-            parent.filter(|it| self.node(*it).is_some_and(|it| it.file.last == file.after));
+        let previous = parent.filter(|it| {
+            self.node(*it)
+                .is_some_and(|it| it.file.last == file.readable_after())
+        });
         let is_continued = |backup: &Backup| {
-            let mut starts = self.back_from(previous).map(|(_, it)| it.file.after);
+            let mut starts = self
+                .back_from(previous)
+                .map(|(_, it)| it.file.readable_after());
             backup.revision.is_some_and(|revision| {
-                revision <= file.last && (file.after <= revision || starts.any(|it| it <= revision))
+                revision <= file.last
+                    && (file.readable_after() <= revision || starts.any(|it| it <= revision))
             })
         };
         let snapshot = file.snapshot.and_then(|name| {
@@ -245,6 +251,13 @@ impl Changes {
             "the saved changes up to {} (revision {last}) cannot be restored: a file before them or their snapshot is missing or damaged",
             date_and_time(until / 1000)
         ))
+    }
+
+    /// Whether a stored file has no snapshot and files that lead to it. False if the store does not show that.
+    pub fn is_broken_at(&self, id: u64) -> bool {
+        let is_known = self.backups.iter().all(|backup| backup.failure.is_none());
+        let node = self.nodes.iter().rfind(|node| node.file.id == id);
+        is_known && !self.future.contains(&id) && node.is_none_or(|node| node.base.is_none())
     }
 
     /// The number of the cluster's history when a file was written.

@@ -33,12 +33,23 @@ pub struct ChangeFile {
     pub surplus: i64,
     /// A snapshot of the same history that was complete before `until`.
     pub snapshot: Option<BackupName>,
-    /// Changes with the users and roles of that snapshot; 0 if they are unknown.
+    /// Changes with the users and roles: those of that snapshot, and else the cluster's. 0 if they are unknown.
     pub users: u64,
     pub form: Form,
+    /// Whether a check has found damage. Another file shows that; see `damage.rs`.
+    pub is_damaged: bool,
 }
 
 impl ChangeFile {
+    /// The revision after which a reader can get all revisions up to `last`.
+    pub(super) fn readable_after(&self) -> i64 {
+        if self.is_damaged {
+            self.last
+        } else {
+            self.after
+        }
+    }
+
     /// None for all other names, also for other spellings.
     pub fn parse(name: &str) -> Option<Self> {
         let (fields, suffix) = name.split_once(EXTENSION)?;
@@ -71,6 +82,7 @@ impl ChangeFile {
             snapshot: format!("etcd-{snapshot}-{cluster}").parse().ok(),
             users: users.parse().ok()?,
             form: Form::ALL.into_iter().find(|it| it.suffix() == suffix)?,
+            is_damaged: false,
         };
         let is_possible = file.until > 0 && (1..=file.last).contains(&file.after);
         (is_possible && file.to_string() == name).then_some(file)

@@ -1,44 +1,80 @@
 //! Checks files of changes: each one by itself, and all between two snapshots against the later one.
 
 use std::collections::HashSet;
-use std::ops::ControlFlow;
 
 use etcd_files::Backend;
 
-use super::{Changes, Node, Target};
+use super::{ChangeFile, ChangeListing, Changes, Node, Target};
 use crate::backups::Storage;
-use crate::backups::catalog::Backup;
+use crate::backups::catalog::{Backup, Catalog};
 use crate::backups::snapshot::Verify;
 use crate::base::counted;
 use crate::base::error::{Error, Kind, Result};
 
+/// What a check has found so far. The numbers are IDs of files.
+#[derive(Default)]
+struct Findings {
+    problems: Vec<String>,
+    read: HashSet<u64>,
+    damaged: HashSet<u64>,
+}
+
 impl Changes {
-    /// Checks the changes that lead to these backups, and all later ones. Returns the problems; an error means that there is no
-    /// result.
-    pub fn check(&self, backups: &[Backup], storage: &Storage) -> Result<Vec<String>> {
-        let mut problems = Vec::new();
-        let mut note = |result: Result<()>| match result {
-            Err(error) if error.kind() == Kind::Unhealthy => {
-                problems.push(error.to_string());
-                Ok(())
-            }
-            result => result,
+    /// Checks the changes that lead to these backups of a cluster, and all later ones, and records the damage. Returns the
+    /// problems; an error means that there is no result.
+    pub fn check(
+        catalog: &Catalog,
+        cluster: u64,
+        backups: &[Backup],
+        storage: &Storage,
+    ) -> Result<Vec<String>> {
+        let mut listing = ChangeListing::of(catalog)?;
+        // A file can have been repaired.
+        let files = listing.files.iter_mut();
+        let recorded =
+            files.filter_map(|file| std::mem::take(&mut file.is_damaged).then_some(file.id));
+        let recorded = HashSet::<u64>::from_iter(recorded);
+        let found = Self::new(&listing, catalog.backups(), cluster).examine(backups, storage)?;
+        let mut changed = listing.files.iter().filter(|file| {
+            found.read.contains(&file.id)
+                && found.damaged.contains(&file.id) != recorded.contains(&file.id)
+        });
+        let record = |file: &ChangeFile| {
+            listing
+                .folder
+                .record_check(file, found.damaged.contains(&file.id))
         };
+        if let Err(error) = changed.try_for_each(record) {
+            let message = format!("the result is not recorded, so the status ignores it: {error}");
+            storage.reporter().warn_always(&message);
+        }
+        Ok(found.problems)
+    }
+
+    fn examine(&self, backups: &[Backup], storage: &Storage) -> Result<Findings> {
+        let mut found = Findings::default();
         let is_good = |backup: &Backup| {
             let mut checked = backups.iter();
             checked.any(|it| it.name == backup.name && it.problem.is_none())
         };
-        let mut read = HashSet::new();
         for (place, node) in self.nodes.iter().enumerate() {
             if let Some(next) = self.snapshot_of(node).filter(|it| is_good(it)) {
-                note(self.prove(place, next, &mut read, storage))?;
+                match self.prove(place, next, &mut found, storage) {
+                    Err(error) if error.kind() == Kind::Unhealthy => {
+                        found.problems.push(error.to_string())
+                    }
+                    result => result?,
+                }
             }
         }
         let later = self.nodes_since(backups);
         let files = later.iter().map(|it| it.file);
-        let files = Vec::from_iter(files.filter(|it| !read.contains(&it.id)));
-        let ignore = |_| Ok(ControlFlow::Continue(()));
-        note(self.folder.read_each(&files, storage, ignore))?;
+        let files = Vec::from_iter(files.filter(|it| found.read.insert(it.id)));
+        let problems = &mut found.problems;
+        for (id, error) in self.folder.damaged(&files, storage)? {
+            found.damaged.insert(id);
+            problems.extend(Some(error.to_string()).filter(|problem| !problems.contains(problem)));
+        }
         for node in later.iter().filter(|it| self.before_loss(it).is_some()) {
             problems.push(format!("the file before {} is missing", node.file));
         }
@@ -52,7 +88,7 @@ impl Changes {
                 .status(&format!("{files} of changes: no damage"));
         }
         problems.dedup();
-        Ok(problems)
+        Ok(found)
     }
 
     /// The files from the last named snapshot before these backups on; none if they end before the backups.
@@ -73,7 +109,7 @@ impl Changes {
         &self,
         end: usize,
         next: &Backup,
-        read: &mut HashSet<u64>,
+        found: &mut Findings,
         storage: &Storage,
     ) -> Result<()> {
         let mut earlier = self
@@ -92,7 +128,7 @@ impl Changes {
             return Ok(());
         };
         let (built, ..) = route.build(storage)?;
-        read.extend(route.files_up_to_target());
+        found.read.extend(route.files_up_to_target());
         let built = Backend::parse(&built).map_err(|it| route.failed(it.into()))?;
         let snapshot = next.snapshot(self.folder.backups(), storage);
         let difference = snapshot.read(Verify::PagesRead, |it: &Backend<'_>| {
@@ -100,6 +136,9 @@ impl Changes {
         })?;
         let (base, next) = (route.base.name, next.name);
         if let Some(revision) = difference {
+            let files = route.files.iter();
+            let wrong = files.filter(|file| file.after < revision && revision <= file.last);
+            found.damaged.extend(wrong.map(|file| file.id));
             let message =
                 format!("{base} with its changes differs from {next} in revision {revision}");
             return Err(Error::new(Kind::Unhealthy, message));

@@ -68,6 +68,17 @@ impl<'a> ChosenBackup<'a> {
                 file.last, file.id
             ));
         }
+        if let Some(Route { base, .. }) = &route
+            && base
+                .etcd_version
+                .as_ref()
+                .is_some_and(|version| version.starts_with("3.4."))
+        {
+            warnings.push(format!(
+                "the users and roles are those of {}: etcd 3.4 does not report their changes",
+                base.name.timestamp()
+            ));
+        }
         Ok(RestorePlan { route, warnings })
     }
 }

@@ -10,6 +10,8 @@ use super::{Changes, Period};
 use crate::base::go_duration;
 
 const DEFAULT_LAG: Duration = Duration::from_secs(600);
+/// In seconds. Clocks that differ by less are right.
+const CLOCK_TOLERANCE: u64 = 5;
 
 /// Why the state of a time is not exact.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
@@ -27,8 +29,8 @@ pub struct ChangeStatus {
     pub periods: Vec<Period>,
     /// The times whose states are not exact: the first and the last Unix second, and the cause.
     pub inexact: Vec<(i64, i64, Doubt)>,
-    /// Whether the last period ends more than `max_lag` after now. A stopped follower would not be noticed until then.
-    pub is_ahead: bool,
+    /// The time until the end of the last period, if that is in the future. A stopped follower is not noticed until then.
+    pub ahead: Option<Duration>,
     /// Seconds since the end of the last period.
     pub lag: Option<u64>,
     pub max_lag: Duration,
@@ -49,21 +51,28 @@ impl Changes {
         let end = periods.last().map(|period| period.seconds().1);
         let lag = end.map(|end| u64::try_from(now - end).unwrap_or(0));
         let ahead = end.and_then(|end| u64::try_from(end - now).ok());
-        let ahead = ahead.filter(|ahead| *ahead > max_lag.as_secs() + 1);
-        let problem = self.problem().or(ahead.map(|ahead| {
-            let ahead = go_duration(Duration::from_secs(ahead));
+        let is_far_ahead = ahead > Some(max_lag.as_secs() + 1);
+        let ahead = ahead.filter(|ahead| is_far_ahead || *ahead > CLOCK_TOLERANCE);
+        let (ahead, problem) = (ahead.map(Duration::from_secs), self.problem());
+        let unknown_age = ahead.map(go_duration).map(|ahead| {
             format!("the time of the newest changes is {ahead} in the future, so their age is unknown: check the clocks")
-        }));
+        });
         let stopped = "`backup follow` has stopped, and only snapshots are saved; with --max-lag, that is a failure";
         Some(ChangeStatus {
             periods,
             inexact: self.inexact_seconds(),
-            is_ahead: ahead.is_some(),
+            ahead,
             lag,
             max_lag,
-            is_ok: problem.is_none() && lag.is_some_and(|lag| lag <= max_lag.as_secs()),
+            is_ok: problem.is_none()
+                && !is_far_ahead
+                && lag.is_some_and(|lag| lag <= max_lag.as_secs()),
             is_required,
-            warning: (!is_required).then(|| stopped.to_owned()).or(problem),
+            warning: (!is_required)
+                .then(|| stopped.to_owned())
+                .or(problem)
+                .or(unknown_age)
+                .or_else(|| self.loss()),
         })
     }
 

@@ -31,6 +31,7 @@ const DIALECT: Dialect = Dialect {
     address_hint: "check AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_ENDPOINT",
     page_problem,
     folder_element: "BlobPrefix",
+    prefix_element: "Name",
     object_element: "Blob",
     key_element: "Name",
     advice,

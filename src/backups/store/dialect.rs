@@ -20,6 +20,8 @@ pub(super) struct Dialect {
     pub(super) page_problem: fn(&str) -> Option<&'static str>,
     /// The element of a listing that names a folder.
     pub(super) folder_element: &'static str,
+    /// The element in [`Dialect::folder_element`] that has the prefix.
+    pub(super) prefix_element: &'static str,
     /// The element of a listing that describes an object.
     pub(super) object_element: &'static str,
     /// The element in [`Dialect::object_element`] that has the key.
@@ -29,7 +31,7 @@ pub(super) struct Dialect {
 }
 
 impl Dialect {
-    /// The page without folders and without keys such as `Icon\r`. No backup has such a key, and `object_store` would
+    /// The page without folders and keys such as `Icon\r`. No backup has such a key, and `object_store` would
     /// refuse the whole page.
     pub(super) fn without_foreign_entries(&self, page: &str) -> String {
         let is_foreign = |key: xml::Element<'_>| {
@@ -39,7 +41,9 @@ impl Dialect {
                 || Key::parse(&text).is_err()
                 || Key::parse(text.trim()).is_err()
         };
-        let page = xml::without(page, self.folder_element, |_| true);
+        let page = xml::without(page, self.folder_element, |entry| {
+            xml::element(entry, self.prefix_element).is_none_or(is_foreign)
+        });
         xml::without(&page, self.object_element, |entry| {
             xml::element(entry, self.key_element).is_some_and(is_foreign)
         })

@@ -30,6 +30,7 @@ const DIALECT: Dialect = Dialect {
     address_hint: "check AWS_ENDPOINT_URL and AWS_REGION",
     page_problem,
     folder_element: "CommonPrefixes",
+    prefix_element: "Prefix",
     object_element: "Contents",
     key_element: "Key",
     advice,

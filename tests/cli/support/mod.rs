@@ -18,6 +18,7 @@ mod parallel;
 mod ports;
 mod process;
 mod program;
+pub(crate) mod prometheus;
 mod proxy;
 mod runner;
 mod screen;

@@ -7,6 +7,7 @@ mod leases;
 mod snapshots;
 mod start;
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use self::leases::Leases;
@@ -22,8 +23,6 @@ use crate::base::time::date_and_time;
 
 /// The size of the events from which on a file is stored before its time.
 const MAX_BATCH: usize = 4 << 20;
-/// A quiet cluster gets a file after this number of intervals.
-const QUIET_INTERVALS: u32 = 6;
 /// In milliseconds. The watch is behind if its last confirmation is older than two intervals plus this time.
 const LATE: i64 = 2000;
 /// In milliseconds. After a smaller step back, files keep the last time until the clock has reached it again.
@@ -32,6 +31,8 @@ const MAX_CLOCK_STEP: i64 = 1000;
 pub struct FollowOptions {
     pub interval: Duration,
     pub snapshot_interval: Duration,
+    /// The time between two [`Action::CheckChain`].
+    pub check_interval: Duration,
     pub encoding: Encoding,
 }
 
@@ -52,9 +53,15 @@ pub enum Event {
     /// An interval is over: a position that [`FollowState::is_followed_by`] accepts, and the [`ChangeFile::users`] if those are
     /// known.
     Asked(Position, Option<u64>),
+    /// All leases of the cluster.
+    ListedLeases(BTreeSet<i64>),
     /// Leases with their times to live in seconds; 0 or less for one that has ended.
     LookedUp(Vec<(i64, i64)>),
     Saved(SavedSnapshot),
+    /// The store has lost a file or the snapshot that the files of this period need.
+    Broken {
+        period: u64,
+    },
     /// No confirmation is in sight: the watch has ended or is behind.
     Stalled,
 }
@@ -66,6 +73,11 @@ pub enum Action {
     /// The result is an [`Event::Saved`] with this period.
     SaveSnapshot {
         period: u64,
+    },
+    /// If this file is stored and cannot be restored, the result is an [`Event::Broken`] with this period.
+    CheckChain {
+        period: u64,
+        file: ChangeFile,
     },
     /// A file waits for an [`Event::LookedUp`] with the [`FollowState::unknown_leases`].
     LookUpLeases,
@@ -145,6 +157,11 @@ impl FollowState {
         position.can_follow(&self.next)
     }
 
+    /// Whether a file since the last gap names a snapshot.
+    pub fn has_snapshot(&self) -> bool {
+        self.snapshots.named_period().is_some()
+    }
+
     pub fn unknown_leases(&self) -> impl Iterator<Item = i64> {
         self.leases.unknown()
     }
@@ -176,11 +193,23 @@ impl FollowState {
                 let interval = self.options.snapshot_interval;
                 let period = self.snapshots.request_if_due(users, now.uptime, interval);
                 (self.actions).extend(period.map(|period| Action::SaveSnapshot { period }));
+                let period = self
+                    .snapshots
+                    .check_if_due(now.uptime, self.options.check_interval);
+                let check = period.zip(self.tip);
+                (self.actions)
+                    .extend(check.map(|(period, file)| Action::CheckChain { period, file }));
             }
+            Event::Broken { period } if self.snapshots.named_period() == Some(period) => {
+                self.snapshots.begin_period(self.next.last);
+                let warning = "the saved changes cannot be restored: a file or their snapshot is missing or damaged; a new snapshot follows";
+                self.actions.push(Action::Warn(warning.to_owned()));
+            }
+            Event::ListedLeases(leases) => self.leases.list(leases),
             Event::LookedUp(ttls) => self.leases.found(ttls),
             Event::Saved(snapshot) => self.snapshots.finish(snapshot),
             Event::Stalled if self.batch.size() > 0 => self.seal()?,
-            Event::Stalled => {}
+            Event::Stalled | Event::Broken { .. } => {}
         }
         self.seal_if_due()?;
         Ok(std::mem::take(&mut self.actions))
@@ -269,7 +298,8 @@ impl FollowState {
                 .filter(|awaited| number <= awaited.position.revision);
             let time = awaited.map_or(now.time, |awaited| awaited.answered);
             self.time = self.time.max(time);
-            let is_behind = self.time - self.next.until > self.intervals(2) + LATE;
+            let is_behind =
+                self.time - self.next.until > 2 * self.options.interval.as_millis() as i64 + LATE;
             let is_late = is_behind || self.was_set_back || number <= self.made_before;
             self.has_late |= is_late;
             let head = ReceivedRevision {
@@ -284,11 +314,6 @@ impl FollowState {
         }
         self.unmarked = Some(revision.events);
         Ok(())
-    }
-
-    /// In milliseconds.
-    fn intervals(&self, count: u32) -> i64 {
-        (self.options.interval * count).as_millis() as i64
     }
 
     fn seal_if_due(&mut self) -> Result<()> {
@@ -311,19 +336,14 @@ impl FollowState {
         (self.awaited, self.was_set_back) = (None, false);
         self.next.until = self.next.until.max(position.time);
         self.next.surplus = self.next.surplus.max(position.surplus);
+        self.next.users = self.snapshots.users();
         if let Some(saved) = snapshot
             && let Some(users) = self.snapshots.accept(&saved, position)
         {
             (self.next.snapshot, self.next.users) = (Some(saved.name), users);
         }
-        let is_file_due = self.tip.is_none_or(|tip| {
-            (tip.id, tip.last) != (self.next.parent, self.next.last)
-                || self.next.until - tip.until >= self.intervals(QUIET_INTERVALS)
-        });
-        if is_file_due || self.unmarked.is_some() || self.next.snapshot.is_some() {
-            self.seal()?;
-        }
-        Ok(())
+        // Also without revisions: only a file shows readers that nothing has changed.
+        self.seal()
     }
 
     /// Writes the next file with a time after its parent's. Late revisions get a file of their own.
@@ -335,7 +355,7 @@ impl FollowState {
             self.write(ChangeFile {
                 until: earliest,
                 snapshot: None,
-                users: 0,
+                users: self.snapshots.users(),
                 ..file
             })?;
             if file.until <= earliest && file.snapshot.is_none() {
@@ -361,9 +381,9 @@ impl FollowState {
             self.digest = Some(events.mark(false));
         }
         // Readers skip files without revisions.
-        let ttls = (file.last > file.after).then(|| self.leases.take());
+        let leases = (file.last > file.after).then(|| self.leases.take());
         let batch = std::mem::take(&mut self.batch);
-        let bytes = batch.seal(&mut file, ttls.unwrap_or_default(), encoding)?;
+        let bytes = batch.seal(&mut file, leases.unwrap_or_default(), encoding)?;
         self.actions.push(Action::Store(file, bytes));
         (self.time, self.order) = (self.time.max(file.until), file.until.max(self.order + 1));
         (self.tip, self.next) = (Some(file), successor(&file));
@@ -377,7 +397,12 @@ fn successor(file: &ChangeFile) -> ChangeFile {
         after: file.last,
         parent: file.id,
         snapshot: None,
-        users: 0,
+        users: if file.snapshot.is_some() {
+            0
+        } else {
+            file.users
+        },
+        is_damaged: false,
         ..*file
     }
 }

@@ -26,6 +26,10 @@ pub(super) struct Snapshots {
     /// The uptime of the last request; none if a snapshot is due.
     requested: Option<Duration>,
     is_running: bool,
+    /// Whether a file of this period names a snapshot.
+    is_named: bool,
+    /// The uptime of the last request or check.
+    checked: Duration,
     /// A snapshot that no file names yet.
     complete: Option<SavedSnapshot>,
     /// The `users` of the cluster, and those before the last request.
@@ -36,7 +40,25 @@ pub(super) struct Snapshots {
 impl Snapshots {
     pub(super) fn begin_period(&mut self, revision: i64) {
         self.period += 1;
-        (self.start, self.requested) = (revision, None);
+        (self.start, self.requested, self.is_named) = (revision, None, false);
+    }
+
+    pub(super) fn users(&self) -> u64 {
+        self.users
+    }
+
+    /// The current period, if one of its files names a snapshot.
+    pub(super) fn named_period(&self) -> Option<u64> {
+        self.is_named.then_some(self.period)
+    }
+
+    /// The period, if it is time to find out whether the store still has its files.
+    pub(super) fn check_if_due(&mut self, uptime: Duration, interval: Duration) -> Option<u64> {
+        let is_idle = self.is_named && !self.is_running && self.complete.is_none();
+        (is_idle && uptime.saturating_sub(self.checked) >= interval).then(|| {
+            self.checked = uptime;
+            self.period
+        })
     }
 
     pub(super) fn resume(&mut self, revision: i64) {
@@ -59,6 +81,7 @@ impl Snapshots {
             return None;
         }
         (self.requested, self.is_running) = (Some(uptime), true);
+        self.checked = uptime;
         (self.requested_users, self.resumed_at) = (self.users, None);
         Some(self.period)
     }
@@ -81,6 +104,7 @@ impl Snapshots {
                 .is_none_or(|verified| saved.revision <= verified)
             && (self.start..=position.revision).contains(&saved.revision);
         self.requested = self.requested.filter(|_| has_history);
+        self.is_named |= has_history;
         has_history.then_some(self.requested_users)
     }
 }

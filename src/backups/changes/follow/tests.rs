@@ -48,6 +48,7 @@ impl Follower {
         let state = FollowState::new(FollowOptions {
             interval: Duration::from_secs(10),
             snapshot_interval: Duration::from_secs(3600),
+            check_interval: Duration::from_secs(300),
             encoding: Encoding::default(),
         });
         let mut follower = Self {
@@ -78,6 +79,7 @@ impl Follower {
                 format!("{} {}..{}{named}", file.until, file.after, file.last)
             }
             Action::SaveSnapshot { period } => format!("snapshot {period}"),
+            Action::CheckChain { period, .. } => format!("check {period}"),
             Action::LookUpLeases => "leases".to_owned(),
             Action::Warn(message) => message,
         });
@@ -119,10 +121,39 @@ fn time_is_confirmed_only_when_the_watch_has_reached_the_position() {
 }
 
 #[test]
-fn quiet_cluster_gets_a_file_after_six_intervals() {
+fn quiet_cluster_gets_a_file_in_each_interval() {
+    assert_eq!(Follower::started().ask(111, 2), "111000 2..2");
+}
+
+#[test]
+fn broken_chain_leads_to_one_snapshot() {
     let mut follower = Follower::started();
-    assert_eq!(follower.ask(160, 2), "");
-    assert_eq!(follower.ask(161, 2), "161000 2..2");
+    follower.uptime = Duration::from_secs(300);
+    assert_eq!(follower.ask(400, 2), "check 2; 400000 2..2");
+    let warning = follower.handle(401, Event::Broken { period: 2 });
+    assert!(warning.ends_with("a new snapshot follows"), "{warning}");
+    assert_eq!(follower.ask(410, 2), "snapshot 3; 410000 2..2");
+    follower.save(411, 3, 2);
+    assert_eq!(follower.handle(412, Event::Broken { period: 2 }), "");
+    assert_eq!(follower.ask(420, 2), "420000 2..2");
+}
+
+#[test]
+fn new_and_ended_leases_are_saved_with_the_next_revision() {
+    let mut follower = Follower::started();
+    let mut saved = |lists: &[&[i64]], number| {
+        for list in lists {
+            follower.handle(102, Event::ListedLeases(list.iter().copied().collect()));
+            let ttls = follower.state.unknown_leases().map(|lease| (lease, 30));
+            follower.handle(102, Event::LookedUp(ttls.collect()));
+            follower.ask(102, number - 1);
+        }
+        follower.receive(102, number);
+        follower.ask(102, number);
+        Vec::from_iter(follower.files.pop().unwrap().1.listed)
+    };
+    assert_eq!(saved(&[&[1, 2], &[2, 3]], 3), [(2, 30), (3, 30)]);
+    assert_eq!(saved(&[&[3], &[3, 4]], 4), [(2, 0), (4, 30)]);
 }
 
 #[test]
@@ -153,18 +184,21 @@ fn snapshot_is_due_by_the_uptime_and_after_a_change_of_users() {
     let mut follower = Follower::started();
     assert_eq!(follower.ask(9000, 2), "9000000 2..2");
     follower.uptime = Duration::from_secs(3600);
-    assert_eq!(follower.ask(9001, 2), "snapshot 2");
+    assert_eq!(follower.ask(9001, 2), "snapshot 2; 9001000 2..2");
     let with_users = |second| Event::Asked(position(second, 2), Some(5));
     assert_eq!(
         follower.handle(9002, with_users(9002)),
-        "",
+        "9002000 2..2",
         "one is still running"
     );
     follower.save(9003, 2, 2);
-    assert_eq!(follower.handle(9004, with_users(9004)), "snapshot 2");
+    assert_eq!(
+        follower.handle(9004, with_users(9004)),
+        "snapshot 2; 9004000 2..2"
+    );
     follower.save(9005, 2, 2);
     let users = follower.files.iter().rev().map(|(file, _)| file.users);
-    assert_eq!(Vec::from_iter(users.take(2)), [5, 0]);
+    assert_eq!(Vec::from_iter(users.take(5)), [5, 5, 0, 5, 0]);
 }
 
 #[test]
@@ -199,13 +233,13 @@ fn gap_is_reported_and_needs_a_snapshot_from_after_it() {
         assert_eq!(follower.files[2].0.parent != 0, has_parent);
         assert_eq!(
             follower.save(201, 2, 9),
-            "",
+            "201000 9..9",
             "it was requested before the gap"
         );
-        assert_eq!(follower.ask(202, 9), "snapshot 3");
+        assert_eq!(follower.ask(202, 9), "snapshot 3; 202000 9..9");
         assert_eq!(
             follower.save(203, 3, 8),
-            "",
+            "203000 9..9",
             "a member that is behind has sent it"
         );
         follower.ask(204, 9);
@@ -218,7 +252,7 @@ fn snapshot_from_before_a_new_watch_is_named_only_up_to_the_verified_revision() 
     for (revision, named) in [(2, true), (3, false)] {
         let mut follower = Follower::started();
         follower.uptime = Duration::from_secs(3600);
-        assert_eq!(follower.ask(102, 2), "snapshot 2");
+        assert_eq!(follower.ask(102, 2), "snapshot 2; 102000 2..2");
         follower.handle(103, Event::Started(position(103, 2), Start::Continued));
         follower.receive(104, 3);
         assert_eq!(follower.save(105, 2, revision).ends_with("named"), named);
@@ -239,10 +273,14 @@ fn late_revisions_have_a_file_of_their_own() {
 fn clock_that_is_set_back_shows_in_the_names() {
     let mut follower = Follower::started();
     follower.ask(400, 2);
-    assert_eq!(follower.ask(399, 2), "", "a small step is no jump");
+    assert_eq!(
+        follower.ask(399, 2),
+        "400001 2..2",
+        "a small step is no jump"
+    );
     assert_eq!(
         follower.ask(110, 2),
-        "400001 2..2; 110000 2..2; the clock shows 1970-01-01T00:01:50Z, but changes up to 1970-01-01T00:06:40Z are saved: \
-         --at is uncertain between these times; check the clock; snapshot 3"
+        "400002 2..2; 110000 2..2; the clock shows 1970-01-01T00:01:50Z, but changes up to 1970-01-01T00:06:40Z are saved: \
+         --at is uncertain between these times; check the clock; snapshot 3; 110001 2..2"
     );
 }

@@ -136,7 +136,10 @@ impl Checks<'_> {
 
     /// No warning excuses a state that the cluster never had.
     fn restore(&self, target: Target) -> Result<Restored> {
-        let restored = self.view.restore(target)?;
+        let restored = self.view.restore(target).inspect_err(|error| {
+            let is_surprise = error.kind() == Kind::Unhealthy && !self.store.has_unknown_damage();
+            assert!(!is_surprise, "{target:?} reads a file with known damage");
+        })?;
         assert!(
             self.truth.had(restored.state, 0, i64::MAX),
             "{target:?} mixes histories: {restored:?}"
@@ -204,7 +207,7 @@ impl Checks<'_> {
         }
     }
 
-    /// A good status means that a restore has a recent state, or finds damage that no name shows.
+    /// A good status means that a restore has a recent state, or finds damage that no check has found.
     fn check_good_status(&self, latest: &Result<Restored>, now: i64) {
         let latest = match latest {
             Ok(latest) => latest,

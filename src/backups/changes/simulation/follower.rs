@@ -8,10 +8,10 @@ use fastrand::Rng;
 use super::cluster::Cluster;
 use super::store::{Store, StoredFile};
 use crate::backups::catalog::BackupName;
-use crate::backups::changes::Content;
 use crate::backups::changes::follow::{
     Action, Event, FollowOptions, FollowState, Now, SavedSnapshot, Start,
 };
+use crate::backups::changes::{ChangeFile, Content};
 use crate::base::files::Encoding;
 
 /// In milliseconds.
@@ -26,14 +26,20 @@ pub struct Follower {
     /// For each time of a position, the value of [`StoredFile::confirmed`].
     asked: HashMap<i64, (i64, i64)>,
     requested_snapshot: Option<u64>,
+    requested_check: Option<(u64, ChangeFile)>,
     pub outbox: VecDeque<StoredFile>,
 }
 
 impl Follower {
     pub fn new() -> Self {
+        Self::with_snapshots_every(Duration::from_secs(90))
+    }
+
+    pub fn with_snapshots_every(snapshot_interval: Duration) -> Self {
         let options = FollowOptions {
             interval: Duration::from_millis(INTERVAL as u64),
-            snapshot_interval: Duration::from_secs(90),
+            snapshot_interval,
+            check_interval: Duration::from_secs(30),
             encoding: Encoding::default(),
         };
         Self {
@@ -42,6 +48,7 @@ impl Follower {
             next_tick: 0,
             asked: HashMap::new(),
             requested_snapshot: None,
+            requested_check: None,
             outbox: VecDeque::new(),
         }
     }
@@ -67,6 +74,9 @@ impl Follower {
                     confirmed: self.asked.get(&name.until).copied(),
                 }),
                 Action::SaveSnapshot { period } => self.requested_snapshot = Some(period),
+                Action::CheckChain { file, .. }
+                    if self.outbox.iter().any(|waiting| waiting.name == file) => {}
+                Action::CheckChain { period, file } => self.requested_check = Some((period, file)),
                 Action::LookUpLeases if self.watch.is_some() => {
                     let ttls = self
                         .state
@@ -140,6 +150,12 @@ impl Follower {
             },
             cluster,
         );
+        if let Some((period, file)) = self.requested_check.take()
+            && !store.is_away
+            && (store.view(file.cluster, cluster.clock.read()).changes).is_broken_at(file.id)
+        {
+            self.handle(Event::Broken { period }, cluster);
+        }
         if let Some(period) = self.requested_snapshot.take_if(|_| !store.is_away) {
             let (name, revision) = (store.save(cluster), cluster.state().revision);
             self.handle(

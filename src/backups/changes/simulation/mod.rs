@@ -6,6 +6,7 @@
 mod checks;
 mod cluster;
 mod follower;
+mod service;
 mod store;
 
 use fastrand::Rng;
@@ -149,6 +150,9 @@ impl World {
                     (None, Some(file)) if is_lost => drop(store.files.remove(file)),
                     (None, Some(file)) => store.files[file].content = None,
                     (None, None) => {}
+                }
+                if rng.bool() {
+                    store.check();
                 }
             }
             // A lifecycle rule removes the oldest objects.

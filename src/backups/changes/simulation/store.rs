@@ -146,6 +146,28 @@ impl Store {
         }
     }
 
+    /// What `backup check --all` records.
+    pub fn check(&mut self) {
+        for file in &mut self.files {
+            file.name.is_damaged = file.content.is_none();
+        }
+        for snapshot in self
+            .snapshots
+            .values_mut()
+            .filter(|snapshot| snapshot.state.is_none())
+        {
+            snapshot.backup.problem = Some("damaged".to_owned());
+        }
+    }
+
+    /// Whether there is damage that no check has found.
+    pub fn has_unknown_damage(&self) -> bool {
+        let (mut files, mut snapshots) = (self.files.iter(), self.snapshots.values());
+        files.any(|file| file.content.is_none() && !file.name.is_damaged)
+            || snapshots
+                .any(|snapshot| snapshot.state.is_none() && snapshot.backup.problem.is_none())
+    }
+
     pub fn file(&self, id: u64) -> Option<&StoredFile> {
         self.files.iter().find(|file| file.name.id == id)
     }

@@ -114,7 +114,7 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
         let Some(name) = newest.filter(|it| unchecked.iter().all(|(name, _)| name != it)) else {
             continue;
         };
-        match Changes::read(catalog, cluster).and_then(|it| it.check(&own, &cx.storage())) {
+        match Changes::check(catalog, cluster, &own, &cx.storage()) {
             Ok(problems) => {
                 is_good &= problems.is_empty();
                 problems.iter().for_each(|it| cx.reporter().warn_always(it));

@@ -169,6 +169,10 @@ async fn back_up(
 ) -> Result<(BackupName, BackupRecord)> {
     let (endpoint, status) = choose(cx).await?;
     if status.leader == 0 {
+        let connection = cx.endless_connection().with_command_timeout();
+        if crate::client::status(&connection).await.is_ok() && connection.is_kine().await {
+            return Err(crate::client::missing_in_kine("saving a snapshot", None));
+        }
         return Err(Error::new(Kind::Unreachable, "no healthy member was found")
             .cause(
                 Stage::Quorum,

@@ -5,6 +5,7 @@ mod proof;
 mod quota;
 mod reading;
 mod recorded;
+mod service;
 mod writing;
 
 use std::path::{Path, PathBuf};
@@ -335,12 +336,13 @@ fn check_proves_changes_and_retention_keeps_them() {
     let bytes = std::fs::read(&path).unwrap();
     std::fs::write(&path, &bytes[1..]).unwrap();
     assert_ends(it.run("backup check b"), 6, &["the checksum is wrong"]);
-    it.run(&format!("backup restore b --rev {}", revisions[1]))
-        .expect(6);
+    // The next snapshot has that revision, too.
+    assert_eq!(it.restored("k", &format!("--rev {}", revisions[1])), "1");
     std::fs::remove_file(&path).unwrap();
     assert_ends(it.run("backup check b --all"), 6, &["is missing"]);
     assert_eq!(it.periods().len(), 2);
     std::fs::write(&path, bytes).unwrap();
+    it.run("backup check b --all").expect(0);
 
     let pruned = it
         .run("backup prune b --keep-changes 1ms --yes -o json")
@@ -379,6 +381,8 @@ fn follower_continues_after_a_clock_that_was_ahead() {
         6,
         &["in the future"],
     );
+    let status = assert_ends(it.run("backup status b"), 0, &["their age is unknown"]);
+    assert!(!status.stdout_text().contains("behind"), "{status}");
 
     let mut follower = it.follow("");
     follower.wait_for_stderr("check the clock");
@@ -404,7 +408,7 @@ fn follower_continues_after_a_clock_that_was_ahead() {
 fn changes_in_a_bucket_are_found_after_their_sign_has_expired() {
     let (it, minio) = (Followed::start(), Store::minio());
     let run = |line: &str| minio.serve(it.tool(line)).run();
-    let location = "s3://backups/expired";
+    let location = minio.url("expired");
     let mut follower =
         Running::start(minio.serve(it.tool(&format!("backup follow {location} --interval 100ms"))));
     follower.wait_for_stderr("saved etcd-");
@@ -414,7 +418,8 @@ fn changes_in_a_bucket_are_found_after_their_sign_has_expired() {
         status["clusters"][0]["changes"]["periods"][0]["last_revision"] == revision
     });
     follower.signal(Signal::KILL);
-    minio.remove("backups/expired/changes.json");
+    assert!(minio.names("expired").contains(&"changes.json".to_owned()));
+    minio.remove("expired/changes.json");
     let restored = run(&format!("backup restore {location} -o json")).expect(0);
     assert_eq!(restored.json()["revision"], revision);
 }

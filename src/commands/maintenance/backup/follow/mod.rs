@@ -1,33 +1,39 @@
 //! `backup follow`: saves snapshots and all changes between them.
 //!
 //! Three loops run side by side, so that neither a snapshot nor a slow store delays the watch: `recorder.rs` passes the events to
-//! the rules of `backups/changes/follow/`, `outbox.rs` stores the files, and [`run_jobs`] saves snapshots and applies
+//! the rules of `backups/changes/follow/`, `outbox.rs` stores the files, and `jobs.rs` saves snapshots and applies
 //! the retention.
 
+mod jobs;
+mod metrics;
 mod outbox;
 mod recorder;
 mod session;
 
 use std::cell::Cell;
+use std::sync::Arc;
 use std::time::Duration;
 
 use clap::Args;
-use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
+use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
 use tokio::time::{sleep, timeout};
 
+use self::jobs::{Job, run_jobs};
+use self::metrics::{Metrics, Work};
 use self::outbox::Outbox;
 use self::recorder::Recorder;
-use super::create::{self, CreateArgs};
+use super::create;
 use super::in_thread;
 use super::prune::KeepOptions;
 use crate::backups::Address;
-use crate::backups::catalog::{BackupName, Location};
+use crate::backups::catalog::Location;
 use crate::backups::changes::ChangeFolder;
-use crate::backups::changes::follow::{Event, SavedSnapshot};
-use crate::base::error::{Error, Kind, Result};
+use crate::backups::changes::follow::Event;
+use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::process::Signals;
 use crate::base::{Outcome, counted};
 use crate::commands::maintenance::snapshot::save::EncodingOptions;
+use crate::keys::metrics_server::{self, Server};
 use crate::settings::context::Context;
 use crate::settings::options::{location, positive};
 
@@ -37,6 +43,7 @@ Examples:
   etcdtool backup follow s3://backups/etcd --keep-daily 7 --compress \\
     --encrypt-to \"$(age-keygen -y key.txt)\"
   etcdtool backup follow s3://backups/etcd --keep-weekly 8 --keep-changes 168h
+  etcdtool backup follow /var/backups/etcd --metrics-addr :9379
 
 It runs until a signal, and waits for an unreachable cluster or store without a limit. Then
 'backup restore' and all commands with --at have any second of the periods that 'backup status'
@@ -45,9 +52,7 @@ shows. A start, a gap and a change of users each begin with a snapshot.";
 /// The time to store the last changes after a signal.
 const LAST_WRITES: Duration = Duration::from_secs(10);
 const FIRST_PAUSE: Duration = Duration::from_millis(250);
-/// The longest pause after a failed snapshot, which is work for a member.
-const SNAPSHOT_PAUSE: Duration = Duration::from_secs(300);
-/// The longest pause after other failures.
+/// The longest pause after a failure of the watch or the store.
 const PAUSE: Duration = Duration::from_secs(4);
 
 /// Save snapshots and all changes continuously, to restore any second
@@ -63,6 +68,9 @@ pub struct FollowArgs {
     /// Save a snapshot every DURATION
     #[arg(long, value_name = "DURATION", default_value = "1h", value_parser = positive)]
     snapshot_interval: Duration,
+    /// Serve Prometheus metrics and /livez at this address; without a host, on 127.0.0.1
+    #[arg(long, value_name = "[HOST]:PORT")]
+    metrics_addr: Option<metrics_server::Address>,
     #[command(flatten)]
     encoding: EncodingOptions,
     #[command(flatten)]
@@ -75,14 +83,6 @@ fn interval(text: &str) -> std::result::Result<Duration, String> {
     interval.ok_or_else(|| "expected a duration from 100ms to 1m".to_owned())
 }
 
-/// Work that takes long.
-enum Job {
-    /// With the number of the recorder's period.
-    Snapshot(u64),
-    /// After a stored file has named this snapshot.
-    Retention(BackupName),
-}
-
 /// What the loops share.
 struct Follower<'a> {
     args: &'a FollowArgs,
@@ -90,13 +90,18 @@ struct Follower<'a> {
     jobs: UnboundedSender<Job>,
     /// Whether a snapshot and a file that names it were stored.
     has_worked: Cell<bool>,
+    metrics: Arc<Metrics>,
 }
 
 pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
     let encoding = args.encoding.encoding(cx.environment())?;
     let mut signals = Signals::for_command()?;
     let location = create::open(&args.location, cx)?;
-    let ((jobs, waiting), (saved, snapshots)) = (unbounded_channel(), unbounded_channel());
+    let server = match &args.metrics_addr {
+        Some(address) => Some(Server::bind(address).await?),
+        None => None,
+    };
+    let ((jobs, waiting), (report, results)) = (unbounded_channel(), unbounded_channel());
     let has_worked = Cell::new(false);
     let (follower, outbox) = (
         Follower {
@@ -104,14 +109,16 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
             cx,
             jobs,
             has_worked,
+            metrics: Arc::new(Metrics::new()),
         },
         Outbox::default(),
     );
-    let mut recorder = Recorder::new(&follower, &outbox, encoding, snapshots);
+    let mut recorder = Recorder::new(&follower, &outbox, encoding, results);
     let mut storing = Box::pin(outbox.store_all(&follower, location));
     let signal = tokio::select! {
         error = Box::pin(recorder.run()) => return Err(error),
-        error = Box::pin(run_jobs(&follower, waiting, saved)) => return Err(error),
+        error = Box::pin(run_jobs(&follower, waiting, report)) => return Err(error),
+        never = follower.serve(server) => match never {},
         error = &mut storing => return Err(error),
         signal = signals.next() => signal,
     };
@@ -130,54 +137,16 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
     Err(signal.into())
 }
 
-/// Ends only with an error that a retry cannot help.
-async fn run_jobs(
-    follower: &Follower<'_>,
-    mut jobs: UnboundedReceiver<Job>,
-    saved: UnboundedSender<SavedSnapshot>,
-) -> Error {
-    let (Follower { args, cx, .. }, reporter) = (follower, follower.cx.reporter());
-    let args = CreateArgs::new(&args.location, &args.encoding, &args.keep);
-    while let Some(job) = jobs.recv().await {
-        match job {
-            Job::Snapshot(period) => {
-                let mut failures = Failures::new("saving a snapshot", SNAPSHOT_PAUSE, follower);
-                let (name, revision) = loop {
-                    match Box::pin(create::save_backup(&args, cx)).await {
-                        Ok((_, name, record)) => break (name, record.revision),
-                        Err(error) => {
-                            if let Err(error) = failures.pause_after(error).await {
-                                return error;
-                            }
-                        }
-                    }
-                };
-                reporter.status(&format!("saved {name}: revision {revision}"));
-                // The recorder outlives this loop.
-                let _ = saved.send(SavedSnapshot {
-                    period,
-                    name,
-                    revision,
-                });
-            }
-            Job::Retention(name) => {
-                let removed =
-                    async { create::retain(&args, &follower.location()?, name, cx).await };
-                match removed.await {
-                    Ok(names) => names
-                        .iter()
-                        .for_each(|name| reporter.status(&format!("removed {name}"))),
-                    Err(error) => {
-                        reporter.warn_always(&format!("removing old backups failed: {error}"))
-                    }
-                }
-            }
-        }
-    }
-    std::future::pending().await
-}
-
 impl Follower<'_> {
+    async fn serve(&self, server: Option<Server>) -> std::convert::Infallible {
+        let Some(server) = server else {
+            return std::future::pending().await;
+        };
+        (self.cx.reporter()).status(&format!("metrics are at {}", server.url()));
+        let metrics = Arc::clone(&self.metrics);
+        server.serve(move || metrics.text()).await
+    }
+
     /// A new client, which reads the credentials again.
     fn location(&self) -> Result<Location> {
         Location::new(&self.args.location, &self.cx.storage())
@@ -198,7 +167,7 @@ impl Follower<'_> {
 
 /// The failures of one kind of work since its last success.
 struct Failures<'a> {
-    work: &'static str,
+    work: Work,
     pause: Duration,
     longest_pause: Duration,
     last_reason: Option<String>,
@@ -206,7 +175,7 @@ struct Failures<'a> {
 }
 
 impl<'a> Failures<'a> {
-    fn new(work: &'static str, longest_pause: Duration, follower: &'a Follower<'a>) -> Self {
+    fn new(work: Work, longest_pause: Duration, follower: &'a Follower<'a>) -> Self {
         Self {
             work,
             pause: FIRST_PAUSE,
@@ -219,16 +188,24 @@ impl<'a> Failures<'a> {
     /// Warns and waits. Before the first success, wrong settings and refusals end the command; later, credentials may be
     /// about to be renewed.
     async fn pause_after(&mut self, error: Error) -> Result<()> {
-        if !self.follower.has_worked.get() && matches!(error.kind(), Kind::Usage | Kind::Refused) {
+        let is_lasting =
+            matches!(error.kind(), Kind::Usage | Kind::Refused) || error.is(ServerError::Kine);
+        if is_lasting && !self.follower.has_worked.get() {
             return Err(error);
         }
+        self.add(&error);
+        sleep(self.pause).await;
+        self.pause = (self.pause * 2).min(self.longest_pause);
+        Ok(())
+    }
+
+    /// Warns, unless the last failure had the same reason.
+    fn add(&mut self, error: &Error) {
+        self.follower.metrics.progress().add_failure(self.work);
         if self.last_reason.replace(error.reason()) != Some(error.reason()) {
             let warning = format!("{} failed, and is retried: {error}", self.work);
             self.follower.cx.reporter().warn_always(&warning);
         }
-        sleep(self.pause).await;
-        self.pause = (self.pause * 2).min(self.longest_pause);
-        Ok(())
     }
 
     fn end(&mut self) {

@@ -9,7 +9,9 @@ use std::time::Duration;
 use tokio::sync::Notify;
 use tokio::time::sleep;
 
-use super::{Failures, Follower, Job, PAUSE};
+use super::jobs::Job;
+use super::metrics::Work;
+use super::{Failures, Follower, PAUSE};
 use crate::backups::catalog::Location;
 use crate::backups::changes::ChangeFile;
 use crate::backups::save::check_room;
@@ -17,7 +19,7 @@ use crate::base::error::{Error, Result};
 
 const IN_MEMORY: usize = 8 << 20;
 const IN_FILE: u64 = 1 << 30;
-/// Also limits the names in memory: more than a week of a quiet cluster.
+/// Also limits the names in memory: more than two days with the default interval.
 const MAX_FILES: usize = 20_000;
 const POLL: Duration = Duration::from_millis(20);
 
@@ -70,6 +72,11 @@ impl Outbox {
         self.queue.borrow().files.len()
     }
 
+    pub(super) fn has(&self, file: &ChangeFile) -> bool {
+        let queue = self.queue.borrow();
+        queue.files.iter().any(|(waiting, _)| waiting == file)
+    }
+
     pub(super) async fn emptied(&self) {
         while self.waiting() > 0 {
             sleep(POLL).await;
@@ -78,7 +85,7 @@ impl Outbox {
 
     /// Stores the files in their order, so that each one has its parent. Ends only with an error that a retry cannot help.
     pub(super) async fn store_all(&self, follower: &Follower<'_>, mut location: Location) -> Error {
-        let mut failures = Failures::new("storing changes", PAUSE, follower);
+        let mut failures = Failures::new(Work::Changes, PAUSE, follower);
         let mut is_prepared = false;
         loop {
             let first = self.queue.borrow_mut().first();
@@ -111,6 +118,8 @@ impl Outbox {
             }
             failures.end();
             self.queue.borrow_mut().remove_first();
+            follower.metrics.progress().add_stored(file);
+            follower.metrics.progress().waiting_files = self.waiting();
             if let Some(snapshot) = file.snapshot {
                 follower.has_worked.set(true);
                 follower.request(Job::Retention(snapshot));

@@ -7,26 +7,35 @@ use jiff::Timestamp;
 use tokio::sync::mpsc::UnboundedReceiver;
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep};
 
+use super::jobs::Job;
+use super::metrics::Work;
 use super::outbox::Outbox;
 use super::session::{Received, Session, may_lack_deletions};
-use super::{FIRST_PAUSE, Failures, Follower, Job, PAUSE};
+use super::{FIRST_PAUSE, Failures, Follower, PAUSE};
 use crate::backups::changes::follow::{
-    Action, Event, FollowOptions, FollowState, Now, SavedSnapshot, WatchedRevision,
+    Action, Event, FollowOptions, FollowState, Now, WatchedRevision,
 };
 use crate::backups::changes::{ChangeListing, Changes, Position};
 use crate::base::error::{Error, Result};
 use crate::base::files::Encoding;
-use crate::client::{Connection, auth_status, time_to_live};
+use crate::client::{Connection, auth_status, list_leases, missing_in_kine, time_to_live};
 
 /// A lease is looked up soon, since it may be revoked.
 const LEASE_LOOKUPS: Duration = Duration::from_millis(100);
 const CONCURRENT_LOOKUPS: usize = 64;
+/// A longer list is too much work for a member in each interval. Only the leases of keys are saved then, until the next
+/// snapshot.
+const MAX_LISTED_LEASES: usize = 10_000;
+/// The store is checked after this number of intervals.
+const CHECK_INTERVALS: u32 = 30;
 
 pub(super) struct Recorder<'a> {
     follower: &'a Follower<'a>,
     outbox: &'a Outbox,
-    saved: UnboundedReceiver<SavedSnapshot>,
+    /// The results of jobs.
+    results: UnboundedReceiver<Event>,
     state: FollowState,
+    has_many_leases: bool,
     started: Instant,
 }
 
@@ -35,17 +44,19 @@ impl<'a> Recorder<'a> {
         follower: &'a Follower<'a>,
         outbox: &'a Outbox,
         encoding: Encoding,
-        saved: UnboundedReceiver<SavedSnapshot>,
+        results: UnboundedReceiver<Event>,
     ) -> Self {
         let options = FollowOptions {
             interval: follower.args.interval,
             snapshot_interval: follower.args.snapshot_interval,
+            check_interval: follower.args.interval * CHECK_INTERVALS,
             encoding,
         };
         Self {
             follower,
             outbox,
-            saved,
+            results,
+            has_many_leases: false,
             state: FollowState::new(options),
             started: Instant::now(),
         }
@@ -53,7 +64,7 @@ impl<'a> Recorder<'a> {
 
     /// Ends only with an error that a retry cannot help.
     pub(super) async fn run(&mut self) -> Error {
-        let mut failures = Failures::new("following the cluster", PAUSE, self.follower);
+        let mut failures = Failures::new(Work::Watch, PAUSE, self.follower);
         loop {
             let ended = self.follow(&mut failures).await;
             if let Err(error) = self.handle(Event::Stalled) {
@@ -83,14 +94,24 @@ impl<'a> Recorder<'a> {
             time: Timestamp::now().as_millisecond(),
             uptime: self.started.elapsed(),
         };
-        let mut needs_leases = false;
+        let (mut needs_leases, is_broken) = (false, matches!(event, Event::Broken { .. }));
         for action in self.state.handle(event, now)? {
             match action {
                 Action::Store(file, bytes) => self.outbox.add(file, bytes),
                 Action::SaveSnapshot { period } => self.follower.request(Job::Snapshot(period)),
+                Action::CheckChain { file, .. } if self.outbox.has(&file) => {}
+                Action::CheckChain { period, file } => {
+                    self.follower.request(Job::Check(period, file))
+                }
                 Action::LookUpLeases => needs_leases = true,
                 Action::Warn(message) => self.follower.cx.reporter().warn_always(&message),
             }
+        }
+        let mut progress = self.follower.metrics.progress();
+        progress.received_revision = self.state.revision();
+        progress.waiting_files = self.outbox.waiting();
+        if is_broken && !self.state.has_snapshot() {
+            progress.begin_gap();
         }
         Ok(needs_leases)
     }
@@ -112,6 +133,21 @@ impl<'a> Recorder<'a> {
             .try_collect()
             .await?;
         self.handle(Event::LookedUp(ttls)).map(drop)
+    }
+
+    /// A failure loses nothing: the next list shows the same changes.
+    async fn list_leases(&mut self, cluster: &Connection) -> Result<()> {
+        if !self.has_many_leases
+            && let Ok(list) = list_leases(&cluster.with_command_timeout()).await
+        {
+            self.has_many_leases = list.leases.len() > MAX_LISTED_LEASES;
+            if !self.has_many_leases {
+                let leases = list.leases.iter().map(|lease| lease.id).collect();
+                self.handle_with(Event::ListedLeases(leases), cluster)
+                    .await?;
+            }
+        }
+        Ok(())
     }
 
     /// Runs one session.
@@ -140,8 +176,9 @@ impl<'a> Recorder<'a> {
                     Received::Compacted | Received::Reconnected => break,
                 },
                 _ = lookups.tick(), if has_unknown_leases => self.look_up_leases(&cluster).await?,
-                Some(saved) = self.saved.recv() => {
-                    self.handle(Event::Saved(saved))?;
+                Some(result) = self.results.recv() => {
+                    self.has_many_leases = false;
+                    self.handle(result)?;
                     ticks.reset_immediately();
                 }
                 // The first file needs the mark from the first message.
@@ -149,6 +186,7 @@ impl<'a> Recorder<'a> {
                     self.handle(Event::Stalled)?;
                 } else {
                     let position = Position::ask(&cluster).await?;
+                    self.list_leases(&cluster).await?;
                     let users = users_of(&cluster).await;
                     if session.has_reconnected() || !self.state.is_followed_by(&position) {
                         break;
@@ -164,6 +202,9 @@ impl<'a> Recorder<'a> {
     async fn begin(&mut self, cluster: &Connection) -> Result<Option<Session>> {
         let reporter = self.follower.cx.reporter();
         let mut position = Position::ask(cluster).await?;
+        if cluster.is_kine().await {
+            return Err(missing_in_kine("saving a snapshot", None));
+        }
         if self.state.needs_listing(position.cluster) {
             let location = self.follower.location()?;
             let listing =

@@ -22,7 +22,7 @@ pub struct SavedChanges {
     /// The times for which `--at` can give the state of another time, with a warning.
     inexact: Vec<InexactTime>,
     #[serde(skip)]
-    is_ahead: bool,
+    ahead: Option<Duration>,
     /// The ends of the last period, for the metrics.
     #[serde(skip)]
     pub(super) last_seconds: Option<(i64, i64)>,
@@ -75,7 +75,7 @@ impl From<ChangeStatus> for SavedChanges {
             });
         Self {
             inexact: inexact.collect(),
-            is_ahead: status.is_ahead,
+            ahead: status.ahead,
             ok: status.is_ok,
             lag_seconds: status.lag,
             periods: periods.collect(),
@@ -124,16 +124,17 @@ impl SavedChanges {
         else {
             return vec![("no changes can be restored".to_owned(), false)];
         };
-        let mut line = format!(
-            "{}, {} behind",
-            describe(last),
-            go_duration(Duration::from_secs(lag))
-        );
+        let mut line = match self.ahead {
+            Some(ahead) => format!("{}, {} in the future", describe(last), go_duration(ahead)),
+            None => format!(
+                "{}, {} behind",
+                describe(last),
+                go_duration(Duration::from_secs(lag))
+            ),
+        };
         if lag > self.max_lag.as_secs() {
             line += &format!(": more than {}", go_duration(self.max_lag));
-        } else if self.is_ahead {
-            line += ": its end is in the future";
-        } else if !self.ok {
+        } else if !self.ok && self.ahead.is_none() {
             line += ": newer changes cannot be restored";
         }
         let earlier = earlier

@@ -113,6 +113,18 @@ fn retention_keeps_the_snapshot_of_changed_users() {
     std::fs::remove_file(it.folder.path(&format!("b/{changed}.db"))).unwrap();
     let restored = it.run(&format!("backup restore b {at} --data-dir stale"));
     assert_ends(restored, 0, &["have changed since"]);
+
+    // As if no snapshot could be saved after the change.
+    let files = it.files();
+    let named = files.iter().position(|file| {
+        file.snapshot
+            .is_some_and(|name| name.to_string() == changed)
+    });
+    let before = files[named.unwrap() - 1].id;
+    let restored = it.run(&format!(
+        "backup restore b --last-file {before:x} --data-dir early"
+    ));
+    assert_ends(restored, 0, &["have changed since"]);
 }
 
 #[test]
@@ -157,6 +169,32 @@ fn lease_that_is_granted_again_has_its_new_time_to_live() {
         Vec::from_iter(backend.leases().map(|it| it.unwrap().ttl)),
         [9000]
     );
+}
+
+#[test]
+fn restore_has_the_leases_that_were_alive_also_without_keys() {
+    let it = Followed::start();
+    let _follower = it.follow("");
+    let listed = |line: &str| {
+        it.run(line).expect(0);
+        // The file that is due now can have an earlier list.
+        for _ in 0..3 {
+            it.wait_until_saved(it.write("put other v"));
+        }
+    };
+    it.run("lease grant 700 --id 7").expect(0);
+    listed("lease grant 800 --id 8");
+    let both = it.write("put lock mine --lease 7");
+    it.write("del lock");
+    listed("lease revoke 8");
+    let ttls = |flags: &str| {
+        it.restored("k", flags);
+        let file = MappedFile::open(it.folder.path("r/member/snap/db")).unwrap();
+        let backend = Backend::parse(&file).unwrap();
+        Vec::from_iter(backend.leases().map(|lease| lease.unwrap().ttl))
+    };
+    assert_eq!(ttls(""), [700]);
+    assert_eq!(ttls(&format!("--rev {both}")), [700, 800]);
 }
 
 #[test]

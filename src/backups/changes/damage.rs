@@ -1,0 +1,39 @@
+//! Records the damage that a check has found in a file of changes, so that readers of the names know of it.
+//!
+//! The record is an empty file beside the damaged one, whose revisions then count as a gap.
+
+use std::collections::HashSet;
+
+use super::{ChangeFile, ChangeFolder};
+use crate::base::error::Result;
+
+const SUFFIX: &str = ".damaged";
+
+pub(super) fn record_of(file: &ChangeFile) -> String {
+    format!("{file}{SUFFIX}")
+}
+
+/// The files of changes among the names of their folder.
+pub(super) fn files_with_damage(names: impl Iterator<Item = String>) -> Vec<ChangeFile> {
+    let (mut files, mut damaged) = (Vec::new(), HashSet::new());
+    for name in names {
+        match name.strip_suffix(SUFFIX) {
+            Some(name) => damaged.extend(ChangeFile::parse(name).map(|file| file.id)),
+            None => files.extend(ChangeFile::parse(&name)),
+        }
+    }
+    for file in &mut files {
+        file.is_damaged = damaged.contains(&file.id);
+    }
+    files
+}
+
+impl ChangeFolder {
+    pub(super) fn record_check(&self, file: &ChangeFile, is_damaged: bool) -> Result<()> {
+        if is_damaged {
+            self.changes.write(&record_of(file), Vec::new())
+        } else {
+            self.changes.remove_file(&record_of(file))
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! The work of a follower that takes long: snapshots, the retention, and checks of the store.
+
+use std::time::Duration;
+
+use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender};
+
+use super::metrics::Work;
+use super::{Failures, Follower};
+use crate::backups::catalog::{BackupName, Catalog, Location};
+use crate::backups::changes::follow::{Event, SavedSnapshot};
+use crate::backups::changes::{ChangeFile, Changes};
+use crate::base::error::{Error, Result};
+use crate::commands::maintenance::backup::create::{self, CreateArgs};
+use crate::commands::maintenance::backup::in_thread;
+
+/// The longest pause after a failed snapshot, which is work for a member.
+const SNAPSHOT_PAUSE: Duration = Duration::from_secs(300);
+
+/// The numbers are the recorder's periods.
+pub(super) enum Job {
+    Snapshot(u64),
+    /// After a stored file has named this snapshot.
+    Retention(BackupName),
+    /// Whether this stored file can be restored.
+    Check(u64, ChangeFile),
+}
+
+/// Ends only with an error that a retry cannot help.
+pub(super) async fn run_jobs(
+    follower: &Follower<'_>,
+    mut jobs: UnboundedReceiver<Job>,
+    results: UnboundedSender<Event>,
+) -> Error {
+    let (Follower { args, cx, .. }, reporter) = (follower, follower.cx.reporter());
+    let args = CreateArgs::new(&args.location, &args.encoding, &args.keep);
+    let mut checks = Failures::new(Work::Check, Duration::ZERO, follower);
+    // The recorder outlives this loop.
+    let report = |event| drop(results.send(event));
+    while let Some(job) = jobs.recv().await {
+        match job {
+            Job::Snapshot(period) => match save_snapshot(&args, period, follower).await {
+                Ok(saved) => report(Event::Saved(saved)),
+                Err(error) => return error,
+            },
+            Job::Retention(name) => {
+                let removed =
+                    async { create::retain(&args, &follower.location()?, name, cx).await };
+                match removed.await {
+                    Ok(names) => names
+                        .iter()
+                        .for_each(|name| reporter.status(&format!("removed {name}"))),
+                    Err(error) => {
+                        follower.metrics.progress().add_failure(Work::Retention);
+                        reporter.warn_always(&format!("{} failed: {error}", Work::Retention))
+                    }
+                }
+            }
+            Job::Check(period, file) => match is_broken(file, follower).await {
+                Ok(is_broken) => {
+                    checks.end();
+                    if is_broken {
+                        report(Event::Broken { period });
+                    }
+                }
+                Err(error) => checks.add(&error),
+            },
+        }
+    }
+    std::future::pending().await
+}
+
+async fn save_snapshot(
+    args: &CreateArgs,
+    period: u64,
+    follower: &Follower<'_>,
+) -> Result<SavedSnapshot> {
+    let mut failures = Failures::new(Work::Snapshot, SNAPSHOT_PAUSE, follower);
+    let (name, revision) = loop {
+        match Box::pin(create::save_backup(args, follower.cx)).await {
+            Ok((_, name, record)) => break (name, record.revision),
+            Err(error) => failures.pause_after(error).await?,
+        }
+    };
+    follower.metrics.progress().snapshots += 1;
+    let reporter = follower.cx.reporter();
+    reporter.status(&format!("saved {name}: revision {revision}"));
+    Ok(SavedSnapshot {
+        period,
+        name,
+        revision,
+    })
+}
+
+async fn is_broken(file: ChangeFile, follower: &Follower<'_>) -> Result<bool> {
+    let read = move |location: &Location| {
+        let changes = Changes::read(&Catalog::read(location)?, file.cluster)?;
+        Ok(changes.is_broken_at(file.id))
+    };
+    in_thread(&follower.location()?, read).await
+}

@@ -1,0 +1,127 @@
+//! The progress of a follower, for Prometheus.
+
+use std::fmt::{self, Write};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Instant;
+
+use jiff::Timestamp;
+
+use crate::backups::changes::ChangeFile;
+
+/// The work that is retried after a failure.
+#[derive(Clone, Copy)]
+pub(super) enum Work {
+    Watch,
+    Changes,
+    Snapshot,
+    Retention,
+    Check,
+}
+
+/// In the order of [`Work`].
+const WORK_LABELS: [&str; 5] = ["watch", "changes", "snapshot", "retention", "check"];
+
+impl fmt::Display for Work {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Watch => "following the cluster",
+            Self::Changes => "storing changes",
+            Self::Snapshot => "saving a snapshot",
+            Self::Retention => "removing old backups",
+            Self::Check => "checking the saved changes",
+        })
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Progress {
+    pub(super) received_revision: i64,
+    pub(super) waiting_files: usize,
+    pub(super) snapshots: u64,
+    failures: [u64; WORK_LABELS.len()],
+    gaps: u64,
+    /// The last file that a snapshot and the files before it lead to.
+    restorable: Option<ChangeFile>,
+    /// Whether the files after that one cannot be restored.
+    is_in_gap: bool,
+}
+
+pub(super) struct Metrics {
+    started: Instant,
+    progress: Mutex<Progress>,
+}
+
+impl Progress {
+    pub(super) fn add_failure(&mut self, work: Work) {
+        if let Some(count) = self.failures.get_mut(work as usize) {
+            *count += 1;
+        }
+    }
+
+    pub(super) fn begin_gap(&mut self) {
+        self.gaps += u64::from(!std::mem::replace(&mut self.is_in_gap, true));
+    }
+
+    pub(super) fn add_stored(&mut self, file: ChangeFile) {
+        if let Some(last) = self.restorable
+            && (last.id, last.last) != (file.parent, file.after)
+        {
+            self.begin_gap();
+        }
+        if file.snapshot.is_some() || self.restorable.is_some() && !self.is_in_gap {
+            (self.restorable, self.is_in_gap) = (Some(file), false);
+        }
+    }
+}
+
+impl Metrics {
+    pub(super) fn new() -> Self {
+        Self {
+            started: Instant::now(),
+            progress: Mutex::default(),
+        }
+    }
+
+    pub(super) fn progress(&self) -> MutexGuard<'_, Progress> {
+        self.progress.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// In Prometheus's text format.
+    pub(super) fn text(&self) -> String {
+        let progress = self.progress();
+        let lag = match progress.restorable {
+            Some(file) => (Timestamp::now().as_millisecond() - file.until).max(0) as f64 / 1000.0,
+            None => self.started.elapsed().as_secs_f64(),
+        };
+        let is_restorable = progress.restorable.is_some() && !progress.is_in_gap;
+        let value = |value: &dyn ToString| vec![(String::new(), value.to_string())];
+        let failures = WORK_LABELS.iter().zip(progress.failures);
+        let failures =
+            failures.map(|(work, count)| (format!("{{work=\"{work}\"}}"), count.to_string()));
+        #[rustfmt::skip]
+        let families = [
+            ("lag_seconds", "Age of the newest state that can be restored; before the first one, of the process.", value(&lag)),
+            ("restorable", "Whether a snapshot and changes lead to the last stored file.", value(&u8::from(is_restorable))),
+            ("saved_revision", "Last revision that can be restored; 0 before the first snapshot.", value(&progress.restorable.map_or(0, |file| file.last))),
+            ("received_revision", "Last revision that the cluster has sent.", value(&progress.received_revision)),
+            ("waiting_files", "Number of files of changes that wait for the store.", value(&progress.waiting_files)),
+            ("snapshots_total", "Number of saved snapshots.", value(&progress.snapshots)),
+            ("gaps_total", "Number of gaps since the first snapshot.", value(&progress.gaps)),
+            ("failures_total", "Number of failed attempts.", failures.collect()),
+        ];
+        let mut text = String::new();
+        for (name, help, samples) in families {
+            let kind = if name.ends_with("_total") {
+                "counter"
+            } else {
+                "gauge"
+            };
+            let name = format!("etcdtool_follow_{name}");
+            let _ = writeln!(text, "# HELP {name} {help}\n# TYPE {name} {kind}");
+            for (labels, value) in samples {
+                let _ = writeln!(text, "{name}{labels} {value}");
+            }
+        }
+        text
+    }
+}

@@ -1,0 +1,47 @@
+//! A follower as a service: its metrics, and what it does by itself.
+
+use super::Followed;
+use crate::support::prometheus::{http_request, parse_samples};
+use crate::support::wait_for;
+
+#[test]
+#[ignore = "slow: waits for a check of the store"]
+fn follower_mends_a_broken_chain_and_shows_that_in_its_metrics() {
+    let followed = Followed::start();
+    let mut follower = followed.follow("--metrics-addr :0");
+    follower.wait_for_stderr("metrics are at http://");
+    let address = follower.stderr_line();
+    let address = address.trim_end().strip_suffix("/metrics").unwrap();
+    let metric = |name: &str| {
+        let (_, body) = http_request(address, "GET /metrics");
+        parse_samples(&body)[&format!("etcdtool_follow_{name}")]
+    };
+    assert!(http_request(address, "GET /livez").0.contains("200 OK"));
+    let revision = followed.write("put k 1");
+    wait_for("the revision", || {
+        metric("saved_revision") == revision as f64
+    });
+    assert_eq!(
+        ["restorable", "snapshots_total", "gaps_total"].map(metric),
+        [1.0, 1.0, 0.0]
+    );
+
+    std::fs::remove_file(followed.path_of(revision)).unwrap();
+    follower.wait_for_stderr("a new snapshot follows");
+    wait_for("a snapshot", || {
+        metric("gaps_total") == 1.0 && metric("restorable") == 1.0
+    });
+    assert_eq!(metric("snapshots_total"), 2.0);
+    assert_eq!(followed.restored("k", ""), "1");
+
+    // A restart would lose the files that wait for the store.
+    let (location, away) = (followed.folder.path("b"), followed.folder.path("away"));
+    std::fs::rename(&location, &away).unwrap();
+    wait_for("the lag", || {
+        metric("lag_seconds") > 1.0 && metric("waiting_files") > 1.0
+    });
+    wait_for("a failure", || {
+        metric("failures_total{work=\"changes\"}") > 0.0
+    });
+    assert!(http_request(address, "GET /livez").0.contains("200 OK"));
+}

@@ -122,10 +122,12 @@ impl<C: LineChange> LineWriter<C> {
             |change| change.key(),
             each,
         );
-        match unless_stopped(&mut self.stop, read).await {
-            Some(read) => read.map(|()| selected),
-            None => Ok(Vec::new()),
-        }
+        let Some(read) = unless_stopped(&mut self.stop, read).await else {
+            return Ok(Vec::new());
+        };
+        // The reads end in any order, and `undelete` takes a descending one for the mark of `del` with a filter.
+        selected.sort_by(|(one, _), (other, _)| one.key().cmp(other.key()));
+        read.map(|()| selected)
     }
 
     /// False only if the cluster is known to have no lease.

@@ -143,3 +143,17 @@ fn prefix_that_selects_no_key_is_reported() {
         "{nothing}"
     );
 }
+
+/// `undelete` takes another order for the mark of `del` with a filter.
+#[test]
+fn prune_deletes_in_ascending_order() {
+    let server = SERVERS.newest();
+    let stale = (1..=6).map(|number| format!("ordered/{number}"));
+    write_keys(server, stale.clone().map(String::into_bytes), b"old");
+    let keys = file("prune-ordered.yaml", "ordered:\n  new: a\n");
+    import(server, &keys, "--prefix ordered/ --prune").expect(0);
+    let history = stdout_of(server, "history ordered/ --prefix");
+    let lines = history.lines();
+    let deleted = lines.filter_map(|line| Some(line.split_once(" delete ")?.1));
+    assert_eq!(Vec::from_iter(deleted), Vec::from_iter(stale));
+}

@@ -1,8 +1,10 @@
-# The container image of `make packages`, which prepares the files: a static program for each architecture, and CA certificates.
+# The container image of `make packages`, which prepares the files: a static program for each architecture, CA certificates, and
+# root/tmp, where a backup is downloaded and unpacked. Without a shell, only a copy can create a directory that all users may write.
 FROM scratch
 ARG TARGETARCH
 COPY $TARGETARCH/etcdtool /usr/bin/
 COPY ca-certificates.crt /etc/ssl/certs/
+COPY root/ /
 ENV PATH=/usr/bin
 USER 65532:65532
 ENTRYPOINT ["etcdtool"]

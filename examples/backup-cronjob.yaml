@@ -1,5 +1,6 @@
 # Uploads an encrypted backup of a kubeadm cluster every hour.
 # Replace VERSION and PUBLIC_KEY, and put the AWS_* variables into the Secret etcd-backup.
+# Replace MEMBER1 to MEMBER3 by the addresses of all control plane nodes, so that backups continue while a member is down.
 # For a directory instead of a bucket, mount a volume that all control plane nodes reach, or a hostPath of one
 # node that is selected by kubernetes.io/hostname.
 apiVersion: batch/v1
@@ -38,7 +39,7 @@ spec:
                     name: etcd-backup
               env:
                 - name: ETCDTOOL_ENDPOINTS
-                  value: https://127.0.0.1:2379
+                  value: https://MEMBER1:2379,https://MEMBER2:2379,https://MEMBER3:2379
                 - name: ETCDTOOL_CACERT
                   value: /etc/kubernetes/pki/etcd/ca.crt
                 - name: ETCDTOOL_CERT
@@ -48,6 +49,8 @@ spec:
               securityContext:
                 runAsUser: 0
               volumeMounts:
+                - name: tmp
+                  mountPath: /tmp
                 # Not the whole directory, which has the key of the authority.
                 - name: pki
                   mountPath: /etc/kubernetes/pki/etcd/ca.crt
@@ -62,6 +65,8 @@ spec:
                   subPath: healthcheck-client.key
                   readOnly: true
           volumes:
+            - name: tmp
+              emptyDir: {}
             - name: pki
               hostPath:
                 path: /etc/kubernetes/pki/etcd

@@ -1,5 +1,6 @@
 # Backs up a kubeadm cluster continuously.
 # Replace VERSION and PUBLIC_KEY, and put the AWS_* variables into the Secret etcd-backup.
+# Replace MEMBER1 to MEMBER3 by the addresses of all control plane nodes, so that backups continue while a member is down.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -32,7 +33,7 @@ spec:
           envFrom:
             - secretRef: {name: etcd-backup}
           env:
-            - {name: ETCDTOOL_ENDPOINTS, value: "https://127.0.0.1:2379"}
+            - {name: ETCDTOOL_ENDPOINTS, value: "https://MEMBER1:2379,https://MEMBER2:2379,https://MEMBER3:2379"}
             - {name: ETCDTOOL_CACERT, value: /pki/ca.crt}
             - {name: ETCDTOOL_CERT, value: /pki/client.crt}
             - {name: ETCDTOOL_KEY, value: /pki/client.key}

@@ -63,6 +63,27 @@ fn documented_unit_creates_a_backup() {
     assert_eq!(backups.count(), 2);
 }
 
+/// A job with one endpoint has no backup while that member is down.
+#[test]
+fn examples_name_all_members() {
+    for name in [
+        "etcd-backup.service",
+        "etcd-follow.service",
+        "backup-cronjob.yaml",
+        "follow-deployment.yaml",
+    ] {
+        let example = file(&format!("examples/{name}"));
+        assert_eq!(example.matches(":2379").count(), 3, "{name}");
+    }
+}
+
+/// `scripts/test-packages` checks and restores a compressed backup in the real image.
+#[test]
+fn image_has_a_directory_for_temporary_files() {
+    assert!(file("Dockerfile").contains("\nCOPY root/ /\n"));
+    assert!(file("scripts/packages").contains(r#"install -d -m 1777 "$folder/root/tmp""#));
+}
+
 #[test]
 #[ignore = "slow: MinIO"]
 fn documented_cron_job_uploads_an_encrypted_backup() {
@@ -81,7 +102,7 @@ fn documented_cron_job_uploads_an_encrypted_backup() {
         it.replace("PUBLIC_KEY", &key.public)
             .replace("/etcd", "/job")
     });
-    // The image has neither programs nor a directory for temporary files.
+    // The image has no programs, and its directory for temporary files can be read-only.
     let job = minio.serve(tool(SERVERS.newest(), arguments));
     let job = job
         .env("PATH", "/nonexistent")

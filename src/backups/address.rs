@@ -4,7 +4,9 @@ use std::ffi::OsString;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
+use super::catalog::BackupName;
 use super::store;
+use crate::base::files::Form;
 
 /// The meaning of an argument. It depends on the text alone.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,7 +56,22 @@ impl Address {
         matches!(self, Self::Object(_))
     }
 
-    /// The database, if this is the data directory of a member.
+    /// How to write the address, if it is a local path that begins like the URL of an object, such as `s3:/bucket`.
+    pub fn intended_url(&self) -> Option<&'static str> {
+        let path = self.file()?.to_string_lossy().to_lowercase();
+        match path.split_once(':').or(path.split_once("//"))?.0 {
+            "s3" => Some("s3://BUCKET/PATH"),
+            "az" | "azure" => Some("az://CONTAINER/PATH"),
+            _ => None,
+        }
+    }
+
+    /// The backup, if the address ends with its name as `backup list` prints it.
+    pub fn backup_name(&self) -> Option<BackupName> {
+        self.split()?.1.parse().ok()
+    }
+
+    /// The database, if this is the data directory of a member or the name of a backup in a directory.
     #[must_use]
     pub fn database(&self) -> Self {
         match self {
@@ -94,13 +111,19 @@ impl fmt::Display for Address {
     }
 }
 
-/// The database in a member's data directory, or the file itself.
+/// The database in a member's data directory, the snapshot of the backup with this name, or the file itself.
 pub fn database_path(path: &Path) -> PathBuf {
     if path.is_dir() {
-        path.join("member/snap/db")
-    } else {
-        path.to_owned()
+        return path.join("member/snap/db");
     }
+    let snapshot = || {
+        let name = Address::local(path)
+            .backup_name()
+            .filter(|_| !path.exists())?;
+        let files = Form::ALL.map(|form| path.with_file_name(name.snapshot(form)));
+        files.into_iter().find(|file| file.exists())
+    };
+    snapshot().unwrap_or_else(|| path.to_owned())
 }
 
 #[cfg(test)]
@@ -117,5 +140,15 @@ mod tests {
         assert_eq!(object("s3://b/a").split(), Some((object("s3://b"), "a")));
         assert_eq!(object("s3://b").split(), None);
         assert_eq!(object("s3://b/a/").split(), None);
+    }
+
+    #[test]
+    fn mistyped_urls_are_recognized() {
+        for path in ["s3:b", "s3:/b", "s3//b", "S3://b", "az:b/a", "azure:b:/"] {
+            assert!(Address::new(path).intended_url().is_some(), "{path}");
+        }
+        for path in ["s3://b", "./s3:b", "s3", "s3/b", "a/s3:b", "C:/b"] {
+            assert_eq!(Address::new(path).intended_url(), None, "{path}");
+        }
     }
 }

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
 use super::Address;
-use super::store::{Bucket, StoreSettings};
+use super::store::{Bucket, StoreSettings, settings_warning};
 use crate::base::Reporter;
 use crate::base::error::{Error, Result};
 use crate::base::files::Identities;
@@ -17,6 +17,9 @@ pub struct StorageSettings {
     identity_file: Option<PathBuf>,
     /// The file is read once, since it may be a pipe.
     identities: OnceLock<Result<Identities>>,
+    /// Set after the first warning of each kind: a command opens many addresses below the one of its argument.
+    checked_settings: OnceLock<()>,
+    mistyped_address: OnceLock<()>,
 }
 
 impl StorageSettings {
@@ -24,7 +27,7 @@ impl StorageSettings {
         Self {
             stores: Some(stores),
             identity_file,
-            identities: OnceLock::new(),
+            ..Self::default()
         }
     }
 }
@@ -59,10 +62,30 @@ impl Storage {
     /// The place in an object store; none for other addresses. Nothing is sent yet.
     pub fn bucket(&self, address: &Address) -> Result<Option<Bucket>> {
         let Address::Object(url) = address else {
+            self.warn_if_mistyped(address);
             return Ok(None);
         };
         let missing = || Error::usage(format!("{url}: this command uses no object stores"));
-        Bucket::new(url, self.settings.stores.as_ref().ok_or_else(missing)?).map(Some)
+        let stores = self.settings.stores.as_ref().ok_or_else(missing)?;
+        if self.settings.checked_settings.set(()).is_ok()
+            && let Some(warning) = settings_warning(url, stores)
+        {
+            self.reporter.warn(&warning);
+        }
+        Bucket::new(url, stores).map(Some)
+    }
+
+    /// A job with such a path keeps its backups on the machine whose loss they should outlast. The warning does not repeat the
+    /// path, which can have credentials.
+    pub fn warn_if_mistyped(&self, address: &Address) {
+        if let Some(url) = address.intended_url()
+            && self.settings.stores.is_some()
+            && self.settings.mistyped_address.set(()).is_ok()
+        {
+            self.reporter.warn_always(&format!(
+                "the path is a local one: write {url} for an object store, or begin a local path with ./"
+            ));
+        }
     }
 
     pub fn identity_file(&self) -> Option<&Path> {

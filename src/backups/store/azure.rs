@@ -6,17 +6,18 @@ use async_trait::async_trait;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use http::header::{CONTENT_LENGTH, IF_NONE_MATCH};
-use http::{Method, Request, request};
+use http::{Method, Request, StatusCode, request};
 use object_store::azure::{
     AzureAuthorizer, MicrosoftAzure, MicrosoftAzureBuilder as Builder, authority_hosts, split_sas,
 };
 use object_store::client::HttpService;
+use object_store::multipart::PartId;
 use object_store::path::Path as Key;
-use url::Url;
+use url::{Url, form_urlencoded};
 
-use super::client::{Client, Completion, MARK, Store};
+use super::client::{CONTENT_MD5, Client, Completion, MARK, Store, content_md5};
 use super::dialect::{Advice, Dialect};
-use super::error::{Refusal, wrap};
+use super::error::{Refusal, unusable, wrap};
 use super::http::{Http, no_retries};
 use super::settings::{StoreSettings, address, incomplete, require_tls, trimmed};
 use super::token_file::TokenFile;
@@ -82,12 +83,22 @@ impl Azure {
         Request::builder().method(method).uri(url.as_str())
     }
 
-    async fn send(&self, request: request::Builder, body: String) -> object_store::Result<()> {
-        let request = request.header(CONTENT_LENGTH, body.len());
+    async fn send(&self, request: request::Builder, body: Vec<u8>) -> object_store::Result<()> {
+        let is_write = request.method_ref() == Some(&Method::PUT);
+        let mut request = request.header(CONTENT_LENGTH, body.len());
+        if is_write {
+            request = request.header(CONTENT_MD5, content_md5(&body));
+        }
         let mut request = request.body(body.into()).map_err(wrap)?;
         let credential = self.store.credentials().get_credential().await?;
         AzureAuthorizer::new(&credential, &self.account).try_authorize(&mut request)?;
-        self.http.call(request).await.map(drop).map_err(wrap)
+        let response = self.http.call(request).await.map_err(wrap)?;
+        // Another status of success is that of a proxy, such as its page for a log-in.
+        if is_write && response.status() != StatusCode::CREATED {
+            let error = unusable("it does not confirm the write");
+            return Err(wrap(error.hint(DIALECT.address_hint)));
+        }
+        Ok(())
     }
 }
 
@@ -101,9 +112,35 @@ impl Client for Azure {
         &self.http
     }
 
-    /// Blocks need no upload to belong to.
-    async fn start_upload(&self, _: &Key, _: &str) -> object_store::Result<String> {
-        Ok(String::new())
+    async fn put(&self, key: &Key, bytes: Vec<u8>) -> object_store::Result<()> {
+        let request = self.request(Method::PUT, key, None);
+        self.send(request.header("x-ms-blob-type", "BlockBlob"), bytes)
+            .await
+    }
+
+    async fn put_part(
+        &self,
+        key: &Key,
+        id: &str,
+        number: usize,
+        bytes: Vec<u8>,
+    ) -> object_store::Result<PartId> {
+        // All blocks of a blob need IDs of one length, also those that an earlier release has left: 32.
+        let content_id = format!("{id}{number:08x}");
+        let query = form_urlencoded::Serializer::new(String::new())
+            .extend_pairs([
+                ("comp", "block"),
+                ("blockid", &BASE64_STANDARD.encode(&content_id)),
+            ])
+            .finish();
+        self.send(self.request(Method::PUT, key, Some(&query)), bytes)
+            .await?;
+        Ok(PartId { content_id })
+    }
+
+    /// Blocks need no upload to belong to. The ID only keeps those of two jobs apart.
+    async fn start_upload(&self, _: &Key, mark: &str) -> object_store::Result<String> {
+        Ok(mark.chars().rev().take(24).collect())
     }
 
     /// The call of `object_store` has no condition, and the signature must include it.
@@ -118,13 +155,14 @@ impl Client for Azure {
             let id = BASE64_STANDARD.encode(part.content_id);
             list.extend(["<Latest>", &id, "</Latest>"]);
         }
-        self.send(request, list + "</BlockList>").await
+        self.send(request, (list + "</BlockList>").into_bytes())
+            .await
     }
 
     /// `object_store` sends a batch, whose response hides the reason of a failure.
     async fn remove(&self, key: &Key) -> object_store::Result<()> {
         let request = self.request(Method::DELETE, key, None);
-        self.send(request, String::new()).await
+        self.send(request, Vec::new()).await
     }
 }
 

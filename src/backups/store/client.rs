@@ -1,6 +1,9 @@
 //! The calls that each kind of store implements.
 
 use async_trait::async_trait;
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use md5::{Digest, Md5};
 use object_store::ObjectStore;
 use object_store::list::PaginatedListStore;
 use object_store::multipart::{MultipartStore, PartId};
@@ -10,6 +13,16 @@ use super::http::Http;
 
 /// The metadata of an object that has the random mark of its upload. Azure allows no '-', and proxies drop names with '_'.
 pub(super) const MARK: &str = "etcdtoolupload";
+/// Separates the label in a mark from its random part.
+pub(super) const LABEL_END: char = '.';
+
+/// The header of each write of data. All stores compare it with the bytes that arrive, whereas Azure has no other checksum by
+/// default, and rclone ignores the SHA-256 in the signature.
+pub(super) const CONTENT_MD5: &str = "content-md5";
+
+pub(super) fn content_md5(bytes: &[u8]) -> String {
+    BASE64_STANDARD.encode(Md5::digest(bytes))
+}
 
 pub(super) trait Store: ObjectStore + MultipartStore + PaginatedListStore {}
 
@@ -29,6 +42,18 @@ pub(super) trait Client: Send + Sync {
     fn store(&self) -> &dyn Store;
 
     fn http(&self) -> &Http;
+
+    /// Writes a whole object, with [`CONTENT_MD5`].
+    async fn put(&self, key: &Key, bytes: Vec<u8>) -> object_store::Result<()>;
+
+    /// Sends a part of the upload with this ID, with [`CONTENT_MD5`]. Numbers count from 0.
+    async fn put_part(
+        &self,
+        key: &Key,
+        id: &str,
+        number: usize,
+        bytes: Vec<u8>,
+    ) -> object_store::Result<PartId>;
 
     /// Returns the ID of a new upload. This call or [`Client::complete_upload`] stores the mark as [`MARK`].
     async fn start_upload(&self, key: &Key, mark: &str) -> object_store::Result<String>;

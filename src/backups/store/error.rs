@@ -29,6 +29,13 @@ pub(super) fn explain(action: &str, url: &str, error: &object_store::Error) -> E
     }
 }
 
+/// Whether the store has refused a read because the object is in an archive class. It can still be removed.
+pub fn is_archived(error: &Error) -> bool {
+    let codes = ["InvalidObjectState", "BlobArchived", "BlobBeingRehydrated"];
+    let mut reasons = error.causes().iter().map(|cause| &cause.message);
+    reasons.any(|reason| codes.iter().any(|code| reason.starts_with(code)))
+}
+
 /// The error for a response that has no error itself.
 pub(super) fn unusable(reason: &str) -> Error {
     let error = Error::failed("the response of the object store is unusable");
@@ -75,7 +82,12 @@ impl Refusal {
     }
 
     pub(super) fn is_transient(&self) -> bool {
-        let codes = ["RequestTimeout", "InternalError", "SlowDown"];
+        #[rustfmt::skip]
+        let codes = [
+            "RequestTimeout", "InternalError", "SlowDown",
+            // The data was damaged on its way.
+            "BadDigest", "Md5Mismatch", "XAmzContentSHA256Mismatch",
+        ];
         match self.status.as_u16() {
             // Not implemented, and full.
             501 | 507 => false,

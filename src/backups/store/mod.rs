@@ -1,5 +1,6 @@
 //! Object stores. `object_store` signs requests and parses responses; the connections and the retries are ours.
 
+mod aws;
 mod azure;
 mod background;
 mod client;
@@ -24,13 +25,14 @@ use std::ops::Range;
 use std::path::Path;
 use std::sync::Arc;
 
-use object_store::ObjectStoreExt;
 use object_store::path::Path as Key;
+use object_store::{Attribute, GetOptions, ObjectStoreExt};
 
 use self::background::wait;
-use self::client::Client;
+use self::client::{Client, LABEL_END, MARK};
 pub use self::download::Download;
 use self::error::explain;
+pub use self::error::is_archived;
 use self::provider::Provider;
 pub use self::settings::StoreSettings;
 pub use self::upload::Upload;
@@ -39,6 +41,14 @@ use crate::base::error::{Error, Kind, Result, Stage};
 /// Whether the path names a place in an object store.
 pub fn is_url(path: &Path) -> bool {
     Provider::of(&path.to_string_lossy()).is_some()
+}
+
+/// A warning about the settings of the store at a URL.
+pub fn settings_warning(url: &str, settings: &StoreSettings) -> Option<String> {
+    match Provider::of(url)?.0 {
+        Provider::S3 => s3::ignored_profile(settings),
+        Provider::Azure => None,
+    }
 }
 
 /// Whether a URL has the query of a signed URL. A user is refused as part of the bucket's name.
@@ -124,6 +134,20 @@ impl Bucket {
         }
     }
 
+    /// The text of [`Upload::start_with_label`]; none for an object of another program or an earlier release.
+    pub fn label(&self) -> Result<Option<String>> {
+        let object = self.call("read", |client, key| async move {
+            let options = GetOptions {
+                head: true,
+                ..GetOptions::default()
+            };
+            Ok(client.store().get_opts(&key, options).await?.attributes)
+        })?;
+        let mark = object.get(&Attribute::Metadata(MARK.into()));
+        let label = mark.and_then(|mark| mark.as_ref().rsplit_once(LABEL_END));
+        Ok(label.map(|(label, _)| label.to_owned()))
+    }
+
     pub fn read_range(&self, range: Range<u64>) -> Result<Vec<u8>> {
         Download::start(self, Some(range))?.into_bytes()
     }
@@ -135,10 +159,9 @@ impl Bucket {
 
     /// Writes a small object, or replaces it.
     pub fn write(&self, bytes: Vec<u8>) -> Result<()> {
-        let written = self.call("write", |client, key| async move {
-            client.store().put(&key, bytes.into()).await
-        });
-        written.map(drop)
+        self.call("write", |client, key| async move {
+            client.put(&key, bytes).await
+        })
     }
 
     /// A missing object is no error.

@@ -10,12 +10,18 @@ use jiff::Timestamp;
 use object_store::CredentialProvider;
 use object_store::aws::AwsCredential;
 use object_store::client::{HttpRequestBody, HttpService};
+use secrecy::{ExposeSecret, SecretString};
 use serde_json::Value;
 use tokio::sync::Mutex;
 
 use super::error::{unusable, wrap};
 use super::http::{Http, Purpose};
+use super::settings::{StoreSettings, incomplete};
 use super::token_file::TokenFile;
+use crate::base::error::Result;
+
+pub(super) const TOKEN_FILE: &str = "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE";
+const TOKEN: &str = "AWS_CONTAINER_AUTHORIZATION_TOKEN";
 
 /// Keys are renewed this many seconds before they expire.
 const MARGIN: i64 = 300;
@@ -23,15 +29,41 @@ const MARGIN: i64 = 300;
 /// Keys with their expiry.
 type Keys = (Arc<AwsCredential>, Timestamp);
 
+/// The token that the agent demands.
+pub(super) enum Token {
+    File(TokenFile),
+    Text(SecretString),
+}
+
+impl Token {
+    /// The file takes precedence, as in Amazon's tools. `source` is the variable that needs a token.
+    pub(super) fn new(settings: &StoreSettings, source: &str) -> Result<Self> {
+        if settings.get(TOKEN_FILE).is_some() {
+            return TokenFile::new(settings, TOKEN_FILE).map(Self::File);
+        }
+        let missing = || incomplete(source, TOKEN_FILE).hint(format!("set it, or {TOKEN}"));
+        Ok(Self::Text(
+            settings.text(TOKEN)?.ok_or_else(missing)?.into(),
+        ))
+    }
+
+    fn read(&self) -> Result<String> {
+        match self {
+            Self::File(file) => file.read(),
+            Self::Text(text) => Ok(text.expose_secret().to_owned()),
+        }
+    }
+}
+
 pub(super) struct PodIdentity {
     http: Http,
     url: String,
-    token: TokenFile,
+    token: Token,
     keys: Mutex<Option<Keys>>,
 }
 
 impl PodIdentity {
-    pub(super) fn new(http: Http, url: String, token: TokenFile) -> Self {
+    pub(super) fn new(http: Http, url: String, token: Token) -> Self {
         Self {
             http,
             url,

@@ -32,6 +32,25 @@ struct Profile {
     has_keys_in_credentials: bool,
 }
 
+impl Profile {
+    /// The settings other than keys, each with its variable, its name and its value.
+    fn other_settings(&self) -> [(&'static str, &'static str, &str); 5] {
+        let get = |key: &str| value(&self.merged, key);
+        let is_path_style = match get("s3.addressing_style") {
+            "path" => "true",
+            "virtual" => "false",
+            _ => "",
+        };
+        [
+            ("AWS_DEFAULT_REGION", "region", get("region")),
+            ("AWS_ENDPOINT_URL", "endpoint_url", get("s3.endpoint_url")),
+            ("AWS_ENDPOINT_URL", "endpoint_url", get("endpoint_url")),
+            ("AWS_CA_BUNDLE", "ca_bundle", get("ca_bundle")),
+            ("AWS_S3_FORCE_PATH_STYLE", "addressing_style", is_path_style),
+        ]
+    }
+}
+
 fn value<'a>(section: &'a Section, key: &str) -> &'a str {
     section.get(key).map_or("", String::as_str)
 }
@@ -83,24 +102,35 @@ pub(super) fn apply(settings: &mut StoreSettings) -> Result<()> {
         }
         settings.set(&key.to_uppercase(), value, &source(key));
     }
-    let is_path_style = match get("s3.addressing_style") {
-        "path" => "true",
-        "virtual" => "false",
-        _ => "",
-    };
     // Variables take precedence. Each of these is the last choice for its setting.
-    for (variable, key, value) in [
-        ("AWS_DEFAULT_REGION", "region", get("region")),
-        ("AWS_ENDPOINT_URL", "endpoint_url", get("s3.endpoint_url")),
-        ("AWS_ENDPOINT_URL", "endpoint_url", get("endpoint_url")),
-        ("AWS_CA_BUNDLE", "ca_bundle", get("ca_bundle")),
-        ("AWS_S3_FORCE_PATH_STYLE", "addressing_style", is_path_style),
-    ] {
+    for (variable, key, value) in profile.other_settings() {
         if settings.get(variable).is_none() {
             settings.set(variable, value, &source(key));
         }
     }
     Ok(())
+}
+
+/// A warning if [`apply`] would take a setting from the profile that a variable names, other than its keys.
+pub(super) fn ignored(settings: &StoreSettings) -> Option<String> {
+    let name = chosen(settings).ok()??;
+    let profile = read(settings, &name).ok()??;
+    let is_set = |variable: &str| {
+        let preferred = match variable {
+            "AWS_DEFAULT_REGION" => "AWS_REGION",
+            "AWS_ENDPOINT_URL" => "AWS_ENDPOINT_URL_S3",
+            other => other,
+        };
+        settings.get(variable).or(settings.get(preferred)).is_some()
+    };
+    let others = profile.other_settings().into_iter();
+    let missing = others.filter(|&(variable, _, value)| !value.is_empty() && !is_set(variable));
+    let mut variables = Vec::from_iter(missing.map(|(variable, ..)| variable));
+    variables.dedup();
+    (!variables.is_empty()).then(|| {
+        let variables = variables.join(" and ");
+        format!("the AWS profile {name} is ignored, because variables have credentials: set {variables}, too")
+    })
 }
 
 fn read(settings: &StoreSettings, name: &str) -> Result<Option<Profile>> {

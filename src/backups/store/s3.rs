@@ -5,19 +5,19 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use object_store::aws::{AmazonS3, AmazonS3Builder as Builder, AmazonS3ConfigKey as Setting};
-use object_store::multipart::MultipartStore;
+use http::{HeaderMap, HeaderValue};
+use object_store::aws::{AmazonS3, AmazonS3Builder as Builder};
+use object_store::multipart::{MultipartStore, PartId};
 use object_store::path::Path as Key;
-use object_store::{Attribute, Attributes, ObjectStoreExt};
+use object_store::{Attribute, Attributes, ClientOptions, ObjectStoreExt};
 use url::Url;
 
-use super::client::{Client, Completion, MARK, Store};
+use super::aws::{CHECKSUM, ENDPOINT, amazon_url, has_credentials, with_credentials};
+use super::client::{CONTENT_MD5, Client, Completion, MARK, Store, content_md5};
 use super::dialect::{Advice, Dialect};
 use super::error::{Refusal, wrap};
 use super::http::{Http, no_retries};
-use super::pod_identity::PodIdentity;
 use super::settings::{StoreSettings, address, incomplete, require_tls, trimmed};
-use super::token_file::TokenFile;
 use super::{profile, xml};
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::{Suggestion, message};
@@ -38,40 +38,33 @@ const DIALECT: Dialect = Dialect {
 
 const DEFAULT_REGION: &str = "us-east-1";
 
-const ENDPOINT: &str = "AWS_ENDPOINT_URL";
 const ENCRYPTION: &str = "AWS_SERVER_SIDE_ENCRYPTION";
 const KMS_KEY: &str = "AWS_SSE_KMS_KEY_ID";
 const CUSTOMER_KEY: &str = "AWS_SSE_CUSTOMER_KEY_BASE64";
 const BUCKET_KEY: &str = "AWS_SSE_BUCKET_KEY_ENABLED";
-const CHECKSUM: &str = "AWS_CHECKSUM_ALGORITHM";
-const POD_TOKEN_FILE: &str = "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE";
-
-/// The sources of credentials, each with the variables that it needs. The first one whose first variable is set applies.
-#[rustfmt::skip]
-const CREDENTIALS: &[&[(&str, Setting)]] = &[
-    &[("AWS_ACCESS_KEY_ID", Setting::AccessKeyId), ("AWS_SECRET_ACCESS_KEY", Setting::SecretAccessKey)],
-    &[("AWS_WEB_IDENTITY_TOKEN_FILE", Setting::WebIdentityTokenFile), ("AWS_ROLE_ARN", Setting::RoleArn)],
-    &[("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI", Setting::ContainerCredentialsRelativeUri)],
-    &[
-        ("AWS_CONTAINER_CREDENTIALS_FULL_URI", Setting::ContainerCredentialsFullUri),
-        (POD_TOKEN_FILE, Setting::ContainerAuthorizationTokenFile),
-    ],
-];
-
-/// Variables that are passed on if they are set.
-const OPTIONAL: &[(&str, Setting)] = &[
-    ("AWS_SESSION_TOKEN", Setting::Token),
-    ("AWS_ROLE_SESSION_NAME", Setting::RoleSessionName),
-    (CHECKSUM, Setting::Checksum),
-];
 
 struct S3 {
     store: AmazonS3,
     /// The same with [`Http::adds_condition`].
     conditional: AmazonS3,
+    /// Makes further ones with the same credentials and connections.
+    builder: Builder,
     http: Http,
     /// Why no upload can work with these variables. Reading still does.
     upload_conflict: Option<Error>,
+}
+
+impl S3 {
+    /// The store for one write of these bytes. `object_store` has no other way to add a signed header.
+    fn for_writing(&self, bytes: &[u8]) -> object_store::Result<AmazonS3> {
+        let mut headers = HeaderMap::new();
+        headers.insert(
+            CONTENT_MD5,
+            HeaderValue::try_from(content_md5(bytes)).map_err(wrap)?,
+        );
+        let options = ClientOptions::new().with_default_headers(headers);
+        self.builder.clone().with_client_options(options).build()
+    }
 }
 
 #[async_trait]
@@ -82,6 +75,24 @@ impl Client for S3 {
 
     fn http(&self) -> &Http {
         &self.http
+    }
+
+    async fn put(&self, key: &Key, bytes: Vec<u8>) -> object_store::Result<()> {
+        let store = self.for_writing(&bytes)?;
+        store.put(key, bytes.into()).await.map(drop)
+    }
+
+    async fn put_part(
+        &self,
+        key: &Key,
+        id: &str,
+        number: usize,
+        bytes: Vec<u8>,
+    ) -> object_store::Result<PartId> {
+        let store = self.for_writing(&bytes)?;
+        store
+            .put_part(key, &id.to_owned(), number, bytes.into())
+            .await
     }
 
     async fn start_upload(&self, key: &Key, mark: &str) -> object_store::Result<String> {
@@ -136,10 +147,18 @@ pub(super) fn client(settings: &StoreSettings, bucket: &str) -> Result<Arc<dyn C
     };
     Ok(Arc::new(S3 {
         store,
-        conditional: build(builder, conditional).map_err(invalid)?,
+        conditional: build(builder.clone(), conditional).map_err(invalid)?,
+        builder: builder.with_http_connector(http.clone()),
         http,
         upload_conflict: upload_conflict(&settings)?,
     }))
+}
+
+/// A warning if credentials in variables keep the profile that a variable names from applying.
+pub(super) fn ignored_profile(settings: &StoreSettings) -> Option<String> {
+    has_credentials(settings)
+        .ok()?
+        .then(|| profile::ignored(settings))?
 }
 
 fn upload_conflict(settings: &StoreSettings) -> Result<Option<Error>> {
@@ -183,93 +202,6 @@ fn bucket_address(settings: &StoreSettings, bucket: &str, region: &str) -> Resul
     } else {
         server.replacen("://", &format!("://{bucket}."), 1)
     })
-}
-
-fn amazon_url(service: &str, region: &str) -> String {
-    let country = if region.starts_with("cn-") { ".cn" } else { "" };
-    format!("https://{service}.{region}.amazonaws.com{country}")
-}
-
-fn is_metadata_service_on(settings: &StoreSettings) -> Result<bool> {
-    Ok(settings.switch("AWS_EC2_METADATA_DISABLED")? == Some(false))
-}
-
-/// Whether the variables name a source of credentials, even an incomplete one.
-fn has_credentials(settings: &StoreSettings) -> Result<bool> {
-    let mut variables = CREDENTIALS.iter().copied().flatten();
-    Ok(
-        variables.any(|(name, _)| settings.get(name).is_some())
-            || is_metadata_service_on(settings)?,
-    )
-}
-
-/// Without a complete source of credentials, the builder would ask the metadata service.
-fn with_credentials(settings: &StoreSettings, region: &str, http: &Http) -> Result<Builder> {
-    let mut builder = Builder::new();
-    for (name, setting) in OPTIONAL {
-        if let Some(value) = settings.text(name)? {
-            builder = builder.with_config(*setting, value);
-        }
-    }
-    for source in CREDENTIALS {
-        let first = source.first().filter(|it| settings.get(it.0).is_some());
-        let Some((first, first_setting)) = first else {
-            continue;
-        };
-        for (name, setting) in *source {
-            let value = settings.text(name)?;
-            builder = builder.with_config(*setting, value.ok_or_else(|| incomplete(first, name))?);
-        }
-        return Ok(match first_setting {
-            Setting::WebIdentityTokenFile => {
-                let service = token_service(settings, region)?;
-                TokenFile::new(settings, first)?;
-                builder.with_config(Setting::StsEndpoint, service)
-            }
-            Setting::ContainerCredentialsFullUri => {
-                let url = settings
-                    .url(&[first])?
-                    .map(String::from)
-                    .unwrap_or_default();
-                let token = TokenFile::new(settings, POD_TOKEN_FILE)?;
-                builder.with_credentials(Arc::new(PodIdentity::new(http.clone(), url, token)))
-            }
-            Setting::ContainerCredentialsRelativeUri => {
-                let path = |text: &str| {
-                    text.parse::<http::Uri>()
-                        .ok()
-                        .filter(|_| text.starts_with('/'))
-                };
-                settings.parsed(&[first], "a path", path).map(|_| builder)?
-            }
-            _ => builder,
-        });
-    }
-    if !is_metadata_service_on(settings)? {
-        return Err(Error::usage("there are no credentials for the object store").hint(
-            message!(
-                "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE, or AWS_EC2_METADATA_DISABLED=false for the role of this machine; `{}` has the other ways",
-                Suggestion::local("help object-stores")
-            ),
-        ));
-    }
-    Ok(
-        match settings.url(&["AWS_EC2_METADATA_SERVICE_ENDPOINT"])? {
-            Some(url) => builder.with_metadata_endpoint(trimmed(&url)),
-            None => builder,
-        },
-    )
-}
-
-/// The server that exchanges the token of a web identity for keys.
-fn token_service(settings: &StoreSettings, region: &str) -> Result<String> {
-    let variable = "AWS_ENDPOINT_URL_STS";
-    let url = match settings.url(&[variable, ENDPOINT])? {
-        Some(url) => url,
-        None => address(&amazon_url("sts", region))?,
-    };
-    require_tls(&url, "the token of the web identity", variable)?;
-    Ok(url.into())
 }
 
 /// Server-side encryption. A key implies its method, so that no key is ignored.

@@ -11,7 +11,7 @@ use tokio::task::JoinHandle;
 
 use super::Bucket;
 use super::background::{spawn, wait};
-use super::client::{Client, Completion, MARK};
+use super::client::{Client, Completion, LABEL_END, MARK};
 use super::error::explain;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::to_hex;
@@ -36,7 +36,7 @@ enum Occupant {
 pub struct Upload {
     bucket: Bucket,
     id: String,
-    /// A random text in the metadata, by which the upload recognizes its object.
+    /// The label and a random text in the metadata, by which the upload recognizes its object.
     mark: String,
     may_replace: bool,
     size: u64,
@@ -49,10 +49,15 @@ pub struct Upload {
 impl Upload {
     /// Unless it `may_replace` an object, [`Upload::finish`] fails with `Kind::ConditionNotMet` if there is one by then.
     pub async fn start(bucket: &Bucket, may_replace: bool) -> Result<Self> {
+        Self::start_with_label(bucket, may_replace, "").await
+    }
+
+    /// The same for an object whose metadata has a text for [`Bucket::label`].
+    pub async fn start_with_label(bucket: &Bucket, may_replace: bool, label: &str) -> Result<Self> {
         bucket.check_is_object()?;
         let mut random = [0; 16];
         getrandom::fill(&mut random).map_err(anyhow::Error::from)?;
-        let mark = to_hex(&random);
+        let mark = format!("{label}{LABEL_END}{}", to_hex(&random));
         let (client, key, sent) = (Arc::clone(&bucket.client), bucket.key.clone(), mark.clone());
         let request = spawn(async move { client.start_upload(&key, &sent).await })?;
         Ok(Self {
@@ -148,12 +153,7 @@ impl Upload {
         self.wait_for_parts(SENDING - 1).await?;
         let ((client, key, id), part) = (self.address(), std::mem::take(&mut self.part));
         let number = self.sent.len() + self.sending.len();
-        let request = spawn(async move {
-            client
-                .store()
-                .put_part(&key, &id, number, part.into())
-                .await
-        })?;
+        let request = spawn(async move { client.put_part(&key, &id, number, part).await })?;
         self.sending.push_back(request);
         Ok(())
     }

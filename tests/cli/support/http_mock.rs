@@ -16,6 +16,8 @@ pub(crate) enum Reply {
     Cut(u64),
     /// That response, with a changed text as its body.
     Edit(fn(&str) -> String),
+    /// The response of the store to the request with one changed bit in its body.
+    Damage,
 }
 
 impl Reply {
@@ -120,6 +122,11 @@ fn serve(
         .find_map(|it| it.strip_prefix("content-length: "));
     let mut body = vec![0; length.map_or(0, |it| it.parse().unwrap())];
     input.read_exact(&mut body)?;
+    let reply = reply(head);
+    if matches!(reply, Reply::Damage) {
+        let middle = body.len() / 2;
+        body[middle] ^= 1;
+    }
     let forward = || -> io::Result<TcpStream> {
         let mut server = TcpStream::connect(store.expect("a store behind the mock"))?;
         // With this version, the response has no chunks, and ends with the connection.
@@ -128,14 +135,14 @@ fn serve(
         server.write_all(&body)?;
         Ok(server)
     };
-    let (status, text) = match reply(head) {
+    let (status, text) = match reply {
         Reply::With(status, text) => (status, text),
         Reply::Edit(edit) => {
             let response = io::read_to_string(forward()?)?;
             let status = response.split(' ').nth(1).unwrap().parse().unwrap();
             (status, edit(response.split_once("\r\n\r\n").unwrap().1))
         }
-        Reply::Forward => return io::copy(&mut forward()?, &mut client).map(drop),
+        Reply::Forward | Reply::Damage => return io::copy(&mut forward()?, &mut client).map(drop),
         Reply::Cut(limit) => {
             let server = forward()?;
             server.peek(&mut [0])?;

@@ -71,14 +71,21 @@ fn keys_come_from_variables_a_web_identity_or_a_container() {
     assert!(mock.has_seen(&SIGNED) && mock.has_seen(&["WebIdentityToken=of-the-pod"]));
 
     let mock = cloud();
-    let program = list(&mock)
-        .env(
-            "AWS_CONTAINER_CREDENTIALS_FULL_URI",
-            format!("{}/container", mock.url),
-        )
-        .env("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE", &token);
-    stderr_of(program, 0);
+    let program = || {
+        list(&mock)
+            .env(
+                "AWS_CONTAINER_CREDENTIALS_FULL_URI",
+                format!("{}/container", mock.url),
+            )
+            .env("AWS_CONTAINER_AUTHORIZATION_TOKEN", "in-a-variable")
+    };
+    stderr_of(
+        program().env("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE", &token),
+        0,
+    );
     assert!(mock.has_seen(&SIGNED) && mock.has_seen(&["authorization: of-the-pod"]));
+    stderr_of(program(), 0);
+    assert!(mock.has_seen(&["authorization: in-a-variable"]));
 }
 
 #[test]

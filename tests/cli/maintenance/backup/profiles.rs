@@ -101,7 +101,7 @@ fn missing_file_and_conflicting_profiles_are_refused() {
 }
 
 #[test]
-fn files_are_not_read_if_variables_have_credentials() {
+fn files_do_not_apply_if_variables_have_credentials() {
     let (mock, home) = (cloud(), home("no line of a config file"));
     let list = || list_at(&home, &mock);
     assert!(stderr_of(list(), 2).contains("line 1 of"));
@@ -129,4 +129,13 @@ fn profile_without_usable_keys_is_refused() {
         assert!(refused.contains(expected), "{refused}");
     }
     assert!(!mock.has_seen(&[]));
+}
+
+#[test]
+fn ignored_settings_of_a_named_profile_cause_a_warning() {
+    let (mock, home) = (cloud(), home("[profile work]\nregion = eu-3\n"));
+    let list = || with_keys(list_at(&home, &mock)).env("AWS_PROFILE", "work");
+    let warning = stderr_of(list(), 0);
+    assert!(warning.contains("profile work is ignored"), "{warning}");
+    assert_eq!(stderr_of(list().env("AWS_REGION", "eu-3"), 0), "");
 }

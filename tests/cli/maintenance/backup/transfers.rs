@@ -298,3 +298,22 @@ fn parts_are_joined_in_their_order() {
         assert!(store.read("parts/a") == bytes, "{}", store.name);
     }
 }
+
+#[test]
+#[ignore = "slow: MinIO, rclone and Azurite"]
+fn data_that_is_damaged_on_its_way_is_sent_again_or_fails() {
+    for store in Store::SERVERS.map(|it| it()) {
+        for call in [StoreCall::Part, StoreCall::Put] {
+            let place = format!("damaged/{call:?}");
+            let create = format!("backup create STORE/{place} --keep-last 1");
+            let once = counting(store, call, |number| (number == 0).then_some(Reply::Damage));
+            stderr_of(through(store, &once, &create), 0);
+            let good = store.names(&place);
+            let always = counting(store, call, |_| Some(Reply::Damage));
+            stderr_of(through(store, &always, &create), 1);
+            assert!(store.names(&place).starts_with(&good), "{}", store.name);
+            let check = format!("backup check STORE/{place}/{}", good[0]);
+            stderr_of(program(store, SERVERS.newest(), &check), 0);
+        }
+    }
+}

@@ -10,13 +10,28 @@ use super::location::{Files, Found, Location};
 use super::name::BackupName;
 use super::record::BackupRecord;
 use crate::backups::Storage;
+use crate::backups::save::Stored;
 use crate::backups::snapshot::Snapshot;
+use crate::backups::store::is_archived;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::files::Form;
 use crate::base::time;
 
-/// An unfinished file that has not changed for this long was left by a process that was killed.
-const ABANDONED: Duration = Duration::from_secs(24 * 3600);
+/// An unfinished file or backup that is this old was left by a job that has ended.
+pub(super) const ABANDONED: Duration = Duration::from_secs(24 * 3600);
+pub(super) const NO_RECORD: &str = "the JSON file is missing";
+
+/// A backup that is not good, but is provably ours and has a known history, so that retention can remove it. The more useful
+/// kinds come first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Remnant {
+    /// The store has moved its snapshot to an archive class.
+    Archived,
+    /// An upload of `backup create` without a JSON file, as after an interrupted job.
+    Snapshot,
+    /// A JSON file without its snapshot, as after an interrupted removal or a lifecycle rule.
+    Record,
+}
 
 #[derive(Clone, Debug, Default)]
 pub struct Backup {
@@ -38,6 +53,8 @@ pub struct Backup {
     pub is_compared: bool,
     /// Why the backup does not count as a good one: the JSON file is the proof that it was complete and checked.
     pub problem: Option<String>,
+    /// Set if retention can remove it in spite of its problem.
+    pub remnant: Option<Remnant>,
     /// The damage that its JSON file records.
     pub damage: Option<String>,
     /// The error of the store, if that is the problem. The backup itself may be good then.
@@ -72,6 +89,29 @@ impl Backup {
         self.problem.is_none() || self.failure.is_some()
     }
 
+    pub fn is_archived(&self) -> bool {
+        self.remnant == Some(Remnant::Archived)
+    }
+
+    /// Whether the revision in its JSON file is that of a snapshot that exists, as far as is known.
+    pub(super) fn is_whole(&self) -> bool {
+        self.problem.is_none() || self.is_archived()
+    }
+
+    /// Whether it is half of a backup, as an interrupted job or a lifecycle rule leaves it, and a good one among `all` follows.
+    /// A lifecycle rule removes the oldest snapshots, so one that is missing among others is a loss.
+    pub fn is_leftover(&self, all: &[Self]) -> bool {
+        let own = all
+            .iter()
+            .filter(|it| it.name.cluster == self.name.cluster && !it.is_piped);
+        let is_record = |it: &Self| it.remnant == Some(Remnant::Record);
+        let is_expired = own.clone().all(|it| it.name > self.name || is_record(it));
+        let is_replaced = own
+            .clone()
+            .any(|it| it.name > self.name && it.problem.is_none());
+        is_replaced && (is_expired || self.problem.as_deref() == Some(NO_RECORD))
+    }
+
     /// Why it cannot be restored from here.
     pub(super) fn obstacle(&self) -> Option<&str> {
         let piped = self.is_piped.then_some("it was piped to a command");
@@ -97,11 +137,41 @@ impl Backup {
     }
 
     fn try_read(location: &Location, name: BackupName, files: &Files) -> Result<Self> {
-        let record = match location.read_record(name)? {
-            Ok(record) => record,
-            Err(problem) => return Self::without_record(location, name, files, problem),
+        let problem = match location.read_record(name)? {
+            Ok(record) => {
+                let end = location.read_end(&name.snapshot(record.form()), files);
+                return Ok(Self::with_record(name, files, record, end));
+            }
+            Err(problem) => problem,
         };
-        let end = location.read_end(&name.snapshot(record.form()), files);
+        let file = name.snapshot(form_in(files, name));
+        let history = location.uploaded_history(&file);
+        let mut backup = Self::without_record(name, files, problem, history);
+        if let Location::Directory(directory) = location {
+            let path = directory.join(&file);
+            (backup.revision, backup.etcd_version) = read_snapshot(&path).unwrap_or_default();
+            backup.size = path.metadata().ok().map(|it| it.len());
+        }
+        Ok(backup)
+    }
+
+    /// `end` is the result of reading the end of its snapshot.
+    pub(super) fn with_record(
+        name: BackupName,
+        files: &Files,
+        record: BackupRecord,
+        end: Result<Found<Stored>>,
+    ) -> Self {
+        // It would hide for a long time that there is no newer one.
+        let is_in_future = name.is_in_future();
+        let listed_size = files.get(&name.snapshot(record.form())).copied().flatten();
+        let is_unchanged = record.damage.is_none() && listed_size == Some(record.file_size());
+        let remnant = match &end {
+            _ if record.piped || is_in_future => None,
+            Ok(Found::Missing) => Some(Remnant::Record),
+            Err(error) if is_archived(error) && is_unchanged => Some(Remnant::Archived),
+            _ => None,
+        };
         let failure = end.as_ref().err().cloned();
         let problem = match end.unwrap_or(Found::Missing) {
             _ if failure.is_some() => failure.as_ref().map(problem_of),
@@ -111,10 +181,9 @@ impl Backup {
             Found::Content(file) if record.describes(&file) => record.damage.clone(),
             Found::Content(_) => Some("the snapshot differs from its JSON file".to_owned()),
         };
-        // It would hide for a long time that there is no newer one.
-        let is_in_future = name.is_in_future();
-        Ok(Self {
+        Self {
             name,
+            remnant,
             is_piped: record.piped,
             form: record.form(),
             has_record: true,
@@ -129,35 +198,28 @@ impl Backup {
             recorded_history: record.history,
             is_compared: record.compared,
             problem: problem.or(is_in_future.then(|| "its time is in the future".to_owned())),
-        })
+        }
     }
 
-    fn without_record(
-        location: &Location,
+    /// `uploaded_history` is from the metadata of its snapshot.
+    pub(super) fn without_record(
         name: BackupName,
         files: &Files,
         problem: String,
-    ) -> Result<Self> {
+        uploaded_history: Option<u32>,
+    ) -> Self {
         let form = form_in(files, name);
-        let file = name.snapshot(form);
-        let content = match location {
-            Location::Directory(directory) => read_snapshot(&directory.join(&file)),
-            Location::Bucket(_) => None,
-        };
-        let (revision, etcd_version) = content.unwrap_or_default();
-        let size = match location.read_end(&file, files)? {
-            Found::Content(file) => Some(file.size),
-            Found::Missing | Found::Unreadable(_) => None,
-        };
-        Ok(Self {
+        // A JSON file that cannot be used may be that of a later release.
+        let history = uploaded_history.filter(|_| problem == NO_RECORD);
+        Self {
             name,
             form,
-            revision,
-            size,
-            etcd_version,
+            size: files.get(&name.snapshot(form)).copied().flatten(),
+            history: history.unwrap_or_default(),
+            remnant: history.map(|_| Remnant::Snapshot),
             problem: Some(problem),
             ..Self::default()
-        })
+        }
     }
 }
 
@@ -218,13 +280,10 @@ impl Location {
         self.write_record(backup.name, &record)
     }
 
-    /// Removes the files of a backup.
+    /// Removes the files of a backup. After an interruption, the JSON file is the proof that the rest can be removed.
     pub fn remove(&self, backup: &Backup) -> Result<()> {
         self.remove_file(&backup.file())?;
-        let removed = self.remove_file(&backup.name.record());
-        removed.map_err(|error| {
-            error.hint("its snapshot is removed, so delete the JSON file, too: retention keeps it")
-        })
+        self.remove_file(&backup.name.record())
     }
 
     /// Removes the unfinished files of backups whose process was killed long ago, and returns their names.
@@ -250,7 +309,7 @@ impl Location {
     /// The JSON file, or its problem.
     fn read_record(&self, name: BackupName) -> Result<std::result::Result<BackupRecord, String>> {
         let record = match self.read(&name.record())? {
-            Found::Missing => return Ok(Err("the JSON file is missing".to_owned())),
+            Found::Missing => return Ok(Err(NO_RECORD.to_owned())),
             Found::Unreadable(reason) => Err(reason),
             Found::Content(bytes) => BackupRecord::parse(&bytes),
         };

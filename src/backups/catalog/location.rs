@@ -8,6 +8,7 @@ use std::path::PathBuf;
 
 use ring::digest::{self, SHA256};
 
+use super::name::BackupName;
 use crate::backups::Address;
 use crate::backups::Storage;
 use crate::backups::save::{Destination, Stored};
@@ -16,6 +17,10 @@ use crate::backups::store::{Bucket, Upload};
 use crate::base::error::{Error, Kind, Result, Stage, system_reason};
 use crate::base::files::{Draft, SMALL, Target, read_at_most};
 use crate::base::to_hex;
+
+/// With the number of the history, it marks the snapshots of `backup create`. A name is no proof: `snapshot save` and the command
+/// of `--pipe` can use the same one.
+const LABEL: &str = "backup-";
 
 /// The names of files, with their sizes if the listing has them.
 pub type Files = BTreeMap<String, Option<u64>>;
@@ -76,10 +81,32 @@ impl Location {
         let entries = fs::read_dir(directory).and_then(Iterator::collect::<io::Result<Vec<_>>>);
         let entries = entries.map_err(|error| {
             let message = format!("cannot read the directory {}", directory.display());
-            Error::usage(message).cause(Stage::Local, None, system_reason(&error))
+            let error = Error::usage(message).cause(Stage::Local, None, system_reason(&error));
+            match Address::local(directory).backup_name() {
+                Some(name) => error.hint(format!(
+                    "this is the name of one backup: name its directory; --at {} selects it there",
+                    name.timestamp()
+                )),
+                None => error,
+            }
         })?;
         let names = entries.into_iter().map(|it| it.file_name().into_string());
         Ok(names.flatten().map(|name| (name, None)).collect())
+    }
+
+    /// Whether `backup create` has written here. A failure counts as no.
+    pub fn has_backups(&self) -> bool {
+        let files = self.files().unwrap_or_default();
+        files.keys().any(|file| BackupName::of_file(file).is_some())
+    }
+
+    /// The history of a snapshot that [`Location::create`] has uploaded; none for any other file.
+    pub(super) fn uploaded_history(&self, file: &str) -> Option<u32> {
+        let Self::Bucket(bucket) = self else {
+            return None;
+        };
+        let label = bucket.join(file).label().ok()??;
+        label.strip_prefix(LABEL)?.parse().ok()
     }
 
     /// The content of a small file.
@@ -165,14 +192,16 @@ impl Location {
         }
     }
 
-    /// Starts a large file. An object does not replace another one.
-    pub async fn create(&self, file: &str) -> Result<Destination> {
+    /// Starts the snapshot of a backup. An object does not replace another one.
+    pub async fn create(&self, file: &str, history: u32) -> Result<Destination> {
         Ok(match self {
             Self::Directory(directory) => {
                 Destination::Local(Target::File(Draft::beside(&directory.join(file))?))
             }
             Self::Bucket(bucket) => {
-                Destination::Object(Box::new(Upload::start(&bucket.join(file), false).await?))
+                let (object, label) = (bucket.join(file), format!("{LABEL}{history}"));
+                let upload = Upload::start_with_label(&object, false, &label).await?;
+                Destination::Object(Box::new(upload))
             }
         })
     }

@@ -14,6 +14,7 @@ use std::sync::{Mutex, PoisonError};
 use std::thread;
 
 pub use self::backup::Backup;
+use self::backup::NO_RECORD;
 pub use self::location::{Files, Location};
 pub use self::name::BackupName;
 pub use self::prune::{PrunePlan, PruneStep};
@@ -108,9 +109,9 @@ impl Catalog {
         self.backups.iter().rfind(|it| it.problem.is_none())
     }
 
-    /// The backup of this snapshot, if it has a JSON file. Others are not read.
+    /// The backup with this snapshot or this name, if it has a JSON file. Others are not read.
     pub fn backup_of(location: &Location, snapshot: &str) -> Result<Option<Backup>> {
-        let Some(name) = BackupName::of_file(snapshot) else {
+        let Some(name) = BackupName::of_argument(snapshot) else {
             return Ok(None);
         };
         let files = location.files()?;
@@ -118,7 +119,10 @@ impl Catalog {
             return Ok(None);
         }
         let backup = Backup::read(location, name, &files);
-        Ok((!backup.is_piped && backup.file() == snapshot).then_some(backup))
+        let is_named = [backup.file(), name.to_string()]
+            .iter()
+            .any(|it| it == snapshot);
+        Ok((!backup.is_piped && is_named).then_some(backup))
     }
 
     pub fn location(&self) -> &Location {
@@ -224,12 +228,17 @@ impl Catalog {
         }
     }
 
-    /// A warning of the backups that do not count as good ones, if there are any. A snapshot of the last hour without a JSON
-    /// file is left out: another job may be about to write that.
+    /// A warning of the backups that do not count as good ones, if there are any.
     pub fn problems(&self) -> Option<String> {
+        self.problems_of(self.backups.iter())
+    }
+
+    /// Archived backups are left out, and so is a snapshot of the last hour without a JSON file: another job may be about to
+    /// write that.
+    fn problems_of<'a>(&self, backups: impl Iterator<Item = &'a Backup>) -> Option<String> {
         let is_unfinished =
             |it: &Backup| !self.has_file(&it.name.record()) && it.name.age().as_secs() < 3600;
-        let backups = self.backups.iter().filter(|it| !is_unfinished(it));
+        let backups = backups.filter(|it| !is_unfinished(it) && !it.is_archived());
         let problems =
             Vec::from_iter(backups.filter_map(|it| Some((it.name, it.problem.as_ref()?))));
         Some(match problems.as_slice() {
@@ -252,7 +261,7 @@ impl Catalog {
         let listed =
             listed.filter_map(|it| Some((it.name, it.obstacle().or(reason(it.name.cluster))?)));
         let unlisted = self.unlisted().into_iter().filter_map(BackupName::of_file);
-        let all = listed.chain(unlisted.map(|name| (name, "the JSON file is missing")));
+        let all = listed.chain(unlisted.map(|name| (name, NO_RECORD)));
         let newer = all.filter(|(name, _)| *name > chosen && name.is_until(until));
         Vec::from_iter(newer.map(|(name, reason)| format!("skipping the newer {name}: {reason}")))
     }
@@ -350,7 +359,7 @@ fn number_histories(backups: &mut [Backup]) {
         let (number, last) = (clusters.entry(backup.name.cluster)).or_insert((0, None::<Backup>));
         // A backup with a problem still shows the restore that its JSON file records.
         *number = backup.recorded_history.max(*number);
-        if let Some(last) = last.as_ref().filter(|_| backup.problem.is_none()) {
+        if let Some(last) = last.as_ref().filter(|_| backup.is_whole()) {
             let distance = backup.name.time.as_second() - last.name.time.as_second();
             let ran_together = backup.is_compared && distance <= OVERLAP;
             let is_new = backup.recorded_history > last.recorded_history
@@ -358,7 +367,7 @@ fn number_histories(backups: &mut [Backup]) {
             *number = last.history.saturating_add(is_new.into()).max(*number);
         }
         backup.history = *number;
-        if backup.problem.is_none() {
+        if backup.is_whole() {
             *last = Some(backup.clone());
         }
     }
@@ -375,5 +384,7 @@ fn names(location: &Location, files: &Files) -> Vec<BackupName> {
     names.into_iter().collect()
 }
 
+#[cfg(test)]
+mod simulation;
 #[cfg(test)]
 mod tests;

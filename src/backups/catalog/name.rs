@@ -68,6 +68,11 @@ impl BackupName {
         (is_snapshot || name.record() == file).then_some(name)
     }
 
+    /// The backup that a user names: by one of its files, or as `backup list` prints it.
+    pub fn of_argument(text: &str) -> Option<Self> {
+        text.parse().ok().or_else(|| Self::of_file(text))
+    }
+
     /// The time in the format of RFC 3339.
     pub fn timestamp(self) -> String {
         self.time.to_string()

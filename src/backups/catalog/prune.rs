@@ -74,7 +74,15 @@ impl RetentionPolicy {
     }
 
     fn with_changes(&self, mut backups: Vec<Kept>, listing: &ChangeListing) -> PrunePlan {
-        let changes = Changes::retain(listing, &mut backups, self.changes);
+        // An archived snapshot can be brought back, so the changes after it are kept like those after a good one.
+        let mut judged = backups.clone();
+        for Kept { backup, .. } in judged.iter_mut().filter(|it| it.backup.is_archived()) {
+            (backup.problem, backup.failure) = (None, None);
+        }
+        let changes = Changes::retain(listing, &mut judged, self.changes);
+        for (kept, judged) in backups.iter_mut().zip(judged) {
+            kept.reasons = judged.reasons;
+        }
         PrunePlan { backups, changes }
     }
 }
@@ -82,9 +90,9 @@ impl RetentionPolicy {
 /// For each snapshot that the plan removes, the next good one of its cluster that it keeps.
 fn successors(plan: &[Kept]) -> impl Iterator<Item = BackupName> {
     let mut next = HashMap::new();
-    let good = plan.iter().rev();
-    let good = good.filter(|kept| kept.backup.problem.is_none() && !kept.backup.is_piped);
-    good.filter_map(move |Kept { backup, reasons }| {
+    let stored = plan.iter().rev().filter(|kept| !kept.backup.is_piped);
+    let judged = stored.filter(|kept| kept.backup.problem.is_none() || kept.reasons.is_empty());
+    judged.filter_map(move |Kept { backup, reasons }| {
         if reasons.is_empty() {
             return next.get(&backup.name.cluster).copied();
         }
@@ -100,13 +108,31 @@ impl PrunePlan {
         removed.map(|kept| &kept.backup)
     }
 
+    fn kept(&self) -> impl Iterator<Item = &Backup> {
+        let kept = self.backups.iter().filter(|kept| !kept.reasons.is_empty());
+        kept.map(|kept| &kept.backup)
+    }
+
+    /// A warning of the lost backups among the kept ones. The loss of one that the policy removes is none.
+    pub fn problems(&self, catalog: &Catalog) -> Option<String> {
+        catalog.problems_of(self.kept())
+    }
+
+    /// Fails if the store does not return a backup: the policy cannot remove that one, and perhaps no older one.
+    pub fn check_judged(&self) -> Result<()> {
+        let unread = self.kept().filter(|backup| !backup.is_archived());
+        match unread.filter_map(|backup| backup.failure.clone()).last() {
+            Some(error) => Err(error.about("the policy was not applied to all backups")),
+            None => Ok(()),
+        }
+    }
+
     /// The kept backups whose JSON files must first record their history: the removed ones may be the only ones that show a
     /// restore of the cluster.
     pub fn unrecorded(&self) -> impl Iterator<Item = &Backup> {
         let removes_backups = self.removed().next().is_some();
-        let kept = self.backups.iter().filter(|kept| !kept.reasons.is_empty());
-        kept.map(|kept| &kept.backup).filter(move |backup| {
-            removes_backups && backup.problem.is_none() && backup.history != backup.recorded_history
+        self.kept().filter(move |backup| {
+            removes_backups && backup.is_whole() && backup.history != backup.recorded_history
         })
     }
 

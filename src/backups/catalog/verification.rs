@@ -88,7 +88,7 @@ impl Backup {
                 self.checked = Some(time::now());
             }
             Verdict::Unchanged => {}
-            Verdict::Damaged(damage) => self.problem = Some(damage.clone()),
+            Verdict::Damaged(damage) => (self.problem, self.remnant) = (Some(damage.clone()), None),
         }
     }
 

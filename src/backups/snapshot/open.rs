@@ -11,10 +11,11 @@ use super::error::{cannot_read, damaged};
 use super::kind::{can_be_database, container_of, is_database, kind_of};
 use crate::backups::Address;
 use crate::backups::Storage;
+use crate::backups::store::{Bucket, Download};
 use crate::base::Unit;
 use crate::base::error::{Error, Kind, Result, Stage, system_reason};
 use crate::base::files::{
-    Compression, Identities, Undecryptable, is_encrypted, is_unsupported, peek,
+    Compression, Form, Identities, Undecryptable, is_encrypted, is_unsupported, peek,
 };
 
 /// The number of bytes by which other kinds of files are detected.
@@ -118,7 +119,8 @@ fn open_start(
     }
     if let Some(object) = storage.bucket(address)? {
         // As for a file. Exit code 4 would mean that the snapshot lacks a key.
-        let mut download = object.download().map_err(|error| match error.kind() {
+        let download = download(&object, address, storage);
+        let mut download = download.map_err(|error| match error.kind() {
             Kind::NotFound => Error::usage(error.message()).because(&error),
             _ => error,
         })?;
@@ -141,6 +143,22 @@ fn open_start(
     }
     check_kind(path, &start)?;
     Ok((MappedFile::of(file).map_err(unreadable)?, None))
+}
+
+/// The object, or else the snapshot of the backup with its name.
+fn download(object: &Bucket, address: &Address, storage: &Storage) -> Result<Download> {
+    let is_missing =
+        |it: &Result<Download>| it.as_ref().is_err_and(|it| it.kind() == Kind::NotFound);
+    let exact = object.download();
+    if is_missing(&exact)
+        && let (Some(name), Some((prefix, _))) = (address.backup_name(), address.split())
+        && let Some(prefix) = storage.bucket(&prefix)?
+    {
+        let forms = Form::ALL.into_iter();
+        let mut snapshots = forms.map(|form| prefix.join(&name.snapshot(form)).download());
+        return snapshots.find(|it| !is_missing(it)).unwrap_or(exact);
+    }
+    exact
 }
 
 /// Fails if the store sends something else than the object that it has listed.

@@ -5,6 +5,7 @@ use std::path::Path;
 use clap::Args;
 
 use crate::backups::Address;
+use crate::backups::catalog::Location;
 use crate::backups::database_path;
 use crate::backups::store::{Bucket, Upload};
 use crate::base::error::{Error, Kind, Result};
@@ -43,6 +44,7 @@ impl OverwriteOptions {
                 return Err(exists(file));
             }
             check_replaceable(file, source)?;
+            cx.storage().warn_if_mistyped(&Address::new(file));
             let content = describe_file(file);
             replaced.extend(content.map(|content| format!("{}: {content}", file.display())));
         }
@@ -56,6 +58,16 @@ impl OverwriteOptions {
             Err(error) if error.kind() == Kind::Refused && !self.no_overwrite => None,
             size => size?,
         };
+        if Location::Bucket(Box::new(object.clone())).has_backups() {
+            cx.reporter().warn_always(&message!(
+                "{} is a location of backups, and some stores hide them behind an object with that name; `{}` adds a backup",
+                object.url(),
+                Suggestion::on_cluster("backup create").arg(object.url())
+            ));
+            if cx.must_ask(self.guard()) {
+                cx.agree("Write the object all the same?")?;
+            }
+        }
         match size {
             None => Ok(()),
             Some(_) if self.no_overwrite => Err(exists(Path::new(&object.url()))),
@@ -66,15 +78,18 @@ impl OverwriteOptions {
         }
     }
 
-    fn confirm_replacing(self, replaced: &[String], cx: &Context) -> Result<()> {
-        let guard = GuardOptions {
+    fn guard(self) -> GuardOptions {
+        GuardOptions {
             yes: self.yes,
             dry_run: false,
-        };
+        }
+    }
+
+    fn confirm_replacing(self, replaced: &[String], cx: &Context) -> Result<()> {
         let reporter = cx.reporter();
         match replaced {
             [] => Ok(()),
-            files if cx.must_ask(guard) => {
+            files if cx.must_ask(self.guard()) => {
                 files
                     .iter()
                     .for_each(|file| reporter.verbatim(&format!("  {file}")));

@@ -417,6 +417,19 @@ fn wrong_names_and_commands_lead_to_the_right_ones() {
             "the snapshot is not encrypted",
         ),
         ("export s3://backups/keys.jsonl", 2, "writes only files"),
+        ("snapshot save s3:b --quiet", 0, "s3://BUCKET/PATH"),
+        ("export az:keys.jsonl", 0, "az://CONTAINER/PATH"),
+        ("backup create s3:/c", 2, "s3://BUCKET/PATH"),
+        (
+            "backup list etcd-20260801T100000Z-1",
+            2,
+            "--at 2026-08-01T10:00:00Z",
+        ),
+        (
+            "snapshot restore plain.db.age --members a=http://a:1",
+            0,
+            "not restored yet",
+        ),
         ("snapshot status https://a/b?sig=c2ln", 2, "sig=(hidden)"),
         (
             "snapshot salvage plain.db.age az://backups/keys.jsonl",

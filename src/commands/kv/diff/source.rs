@@ -3,8 +3,8 @@
 use std::ffi::OsString;
 use std::path::Path;
 
-use crate::backups::Address;
 use crate::backups::snapshot::open::is_snapshot;
+use crate::backups::{Address, database_path};
 use crate::base::error::{Error, Result};
 use crate::base::files;
 use crate::client::ConnectionSettings;
@@ -117,7 +117,7 @@ impl Compared {
             &Self::Revision(revision) => {
                 return stored(&When::Cluster { revision }, prefix, cx).await;
             }
-            Self::File(Address::File(path)) if !path.exists() => {
+            Self::File(Address::File(path)) if !path.exists() && !database_path(path).exists() => {
                 let message = format!("there is no file {}", path.display());
                 let hint = "a context is written @NAME, and an endpoint HOST:PORT";
                 return Err(Error::usage(message).hint(hint));

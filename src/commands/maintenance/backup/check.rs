@@ -27,8 +27,9 @@ Examples:
 
 Checks each snapshot as 'snapshot check' does. With --boot, etcd runs on a restored copy in a
 temporary directory until all keys have been read from it. Exit code 6 if there is a problem, or
-no snapshot. LOCATION can also be one snapshot. Of an encrypted one, only the checksum can be
-verified without --identity FILE: the exit code is then not 0.
+no snapshot. LOCATION can also be one snapshot, or end with a name that 'backup list' prints. Of an
+encrypted one, only the checksum can be verified without --identity FILE: the exit code is then
+not 0.
 
 After 'backup follow', the snapshot before it and the changes between them must give each checked
 snapshot. Later changes are read completely.";
@@ -98,7 +99,20 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
             create
         )));
     }
-    let mut is_good = backups.iter().all(Backup::may_be_good);
+    let mut is_good = true;
+    for backup in backups.iter().filter(|it| !it.may_be_good()) {
+        match backup
+            .problem
+            .as_ref()
+            .filter(|_| backup.is_leftover(&backups))
+        {
+            Some(problem) => cx.reporter().warn_always(&format!(
+                "{} is incomplete, and a newer backup replaces it: {problem}",
+                backup.name
+            )),
+            None => is_good = false,
+        }
+    }
     for (cluster, catalog) in whole
         .iter()
         .flat_map(|it| it.clusters().into_iter().zip(repeat(it)))
@@ -138,10 +152,15 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
 fn split_snapshot<'a>(address: &'a Address, cx: &Context) -> Option<(Address, &'a str)> {
     let (directory, name) = address.split()?;
     let has_form = |form: &Form| name.ends_with(&format!(".db{}", form.suffix()));
+    let is_named = address.backup_name().is_some();
     let is_one = match cx.storage().bucket(address).ok()? {
-        None => address.as_written().is_file(),
-        // Some programs mark a folder with an empty object.
-        Some(object) => Form::ALL.iter().any(has_form) || matches!(object.size(), Ok(Some(1..))),
+        None => address.as_written().is_file() || is_named && !address.as_written().exists(),
+        Some(_) if Form::ALL.iter().any(has_form) => true,
+        // Some programs mark a folder with an empty object. An object can also have the name of a prefix with backups.
+        Some(object) => {
+            (is_named || matches!(object.size(), Ok(Some(1..))))
+                && !Location::Bucket(Box::new(object)).has_backups()
+        }
     };
     is_one.then_some((directory, name))
 }

@@ -90,6 +90,10 @@ impl CreateArgs {
 async fn create(args: &CreateArgs, cx: &Context) -> Result<BackupCreateOutput> {
     let (location, name, record) = save_backup(args, cx).await?;
     let removed = match &location {
+        Some(location) if args.keep.policy().is_empty() => {
+            warn_if_unlisted(location, name, cx).await;
+            Ok(Vec::new())
+        }
         Some(location) => retain(args, location, name, cx).await,
         None => Ok(Vec::new()),
     };
@@ -100,6 +104,16 @@ async fn create(args: &CreateArgs, cx: &Context) -> Result<BackupCreateOutput> {
         record,
         &removed,
     ))
+}
+
+/// MinIO lists nothing below the name of an object. With a policy, retention fails instead.
+async fn warn_if_unlisted(location: &Location, name: BackupName, cx: &Context) {
+    let last = in_thread(location, move |it| it.last_name(name.cluster)).await;
+    if last.is_ok_and(|last| last < Some(name)) {
+        cx.reporter().warn_always(&format!(
+            "the store does not list {name}, so a restore cannot find it: check whether {location} is also the name of an object"
+        ));
+    }
 }
 
 pub(super) async fn save_backup(
@@ -142,7 +156,7 @@ pub(super) fn open(address: &Address, cx: &Context) -> Result<Location> {
     let path = address.as_written();
     let location = Location::new(address, &cx.storage())?;
     let abandoned = location.remove_abandoned().map_err(|error| {
-        if path.exists() {
+        if path.exists() || address.intended_url().is_some() {
             return error;
         }
         let directory = path.to_string_lossy();
@@ -205,7 +219,7 @@ async fn back_up(
         .filter(|_| args.keep.policy().is_empty())
         .and_then(Catalog::problems)
     {
-        cx.reporter().warn(&problems);
+        cx.reporter().warn_always(&problems);
     }
     let previous = recent.as_ref().and_then(Catalog::newest);
     let history = match previous {
@@ -214,7 +228,7 @@ async fn back_up(
     };
     let mut record = match (&args.pipe, location) {
         (Some(command), _) => pipe(command, name, &source, cx).await?,
-        (None, Some(location)) => store(location, name, &source, encoding, cx).await?,
+        (None, Some(location)) => store(location, (name, history), &source, encoding, cx).await?,
         (None, None) => return Err(Error::usage("the directory is missing")),
     };
     record.history = history;
@@ -235,13 +249,13 @@ async fn back_up(
 
 async fn store(
     location: &Location,
-    name: BackupName,
+    (name, history): (BackupName, u32),
     source: &Sender,
     encoding: &Encoding,
     cx: &Context,
 ) -> Result<BackupRecord> {
     let form = encoding.form();
-    let mut destination = location.create(&name.snapshot(form)).await?;
+    let mut destination = location.create(&name.snapshot(form), history).await?;
     let record = match (&mut destination, form) {
         (Destination::Local(Target::File(draft)), Form::PLAIN) => {
             save(draft, name, source, cx).await?
@@ -263,12 +277,16 @@ fn remove_old(
     reporter: &Reporter,
 ) -> Result<Vec<BackupName>> {
     let catalog = Catalog::read(location)?.of_cluster(Some(new.cluster));
-    if let Some(problems) = catalog.problems() {
-        reporter.warn(&problems);
+    let listing = ChangeListing::of(&catalog);
+    let plan = listing.and_then(|listing| keep.policy().prune_after(new, &catalog, &listing));
+    let problems = match &plan {
+        Ok(plan) => plan.problems(&catalog),
+        Err(_) => catalog.problems(),
+    };
+    if let Some(problems) = problems {
+        reporter.warn_always(&problems);
     }
-    let plan = keep
-        .policy()
-        .prune_after(new, &catalog, &ChangeListing::of(&catalog)?)?;
+    let plan = plan?;
     if let Some(warning) = plan.warning(location) {
         reporter.warn_always(&warning);
     }

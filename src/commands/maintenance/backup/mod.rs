@@ -16,6 +16,7 @@ use clap::{Args, Subcommand};
 
 use crate::backups::Address;
 use crate::backups::catalog::{BackupName, Catalog, Location};
+use crate::backups::snapshot::Snapshot;
 use crate::base::error::Result;
 use crate::base::{Outcome, Suggestion, counted, message, printable};
 use crate::output::Printer;
@@ -52,7 +53,17 @@ impl SelectionArgs {
         self.catalog_until(None, cx)
     }
 
-    /// The same, if only the backups up to a time are needed.
+    /// The snapshot, if the location ends with the name of one backup of the selected cluster.
+    fn named_snapshot(&self, cx: &Context) -> Option<Snapshot> {
+        let name = BackupName::of_argument(self.location.split()?.1)?;
+        let is_one = self.cluster.is_none_or(|id| id == name.cluster)
+            && !Location::new(&self.location, &cx.storage())
+                .ok()?
+                .has_backups();
+        is_one.then(|| Snapshot::new(&self.location, &cx.storage()))
+    }
+
+    /// Like [`SelectionArgs::catalog`], if only the backups up to a time are needed.
     fn catalog_until(&self, time: Option<i64>, cx: &Context) -> Result<Catalog> {
         let is_needed = |name: BackupName| {
             name.is_until(time) && self.cluster.is_none_or(|id| id == name.cluster)

@@ -23,8 +23,9 @@ Examples:
 
 A backup is kept if one of the options applies to it, as in restic. Periods are in UTC, and those
 without a backup do not count. Each cluster has its own backups. The newest good backup is always
-kept, and so are backups with a problem, which 'backup list' shows. A backup is removed only after
-a newer one has been verified, which reads all of that one.";
+kept, and so are damaged ones, which 'backup list' shows. A backup is removed only after a newer
+one has been verified, which reads all of that one. The options also apply to archived backups, and
+to the leftovers of interrupted jobs. The command fails if the store does not return a backup.";
 
 /// The number of failed removals after which no more are tried, since each failure takes all its retries.
 const MAX_FAILED_REMOVALS: usize = 5;
@@ -104,8 +105,8 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
     if let Some(warning) = plan.warning(catalog.location()) {
         reporter.warn_always(&warning);
     }
-    if let Some(problems) = catalog.problems() {
-        reporter.warn(&problems);
+    if let Some(problems) = plan.problems(&catalog) {
+        reporter.warn_always(&problems);
     }
     let (old, changes) = (plan.removed().count(), plan.changes.len());
     let files = counted(changes, "file", "files");
@@ -129,11 +130,13 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
         };
         reporter.status(&format!("{action} {files} of changes"));
     }
-    printer.print(&BackupPruneOutput::new(
+    let judged = plan.check_judged();
+    let shown = printer.print(&BackupPruneOutput::new(
         args.guard.dry_run,
         plan.backups,
         changes,
-    ))?;
+    ));
+    judged.and(shown)?;
     Ok(Outcome::DONE)
 }
 

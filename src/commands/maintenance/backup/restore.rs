@@ -88,6 +88,11 @@ pub(super) async fn run(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
+    if (args.at(), args.rev, args.last_file) == (None, None, None)
+        && let Some(snapshot) = args.selection.named_snapshot(cx)
+    {
+        return restore(&snapshot, None, &args.options, cx, printer).await;
+    }
     args.confirm_time(cx)?;
     let catalog = args.selection.catalog_until(args.at(), cx)?;
     let chosen = ChosenBackup::of(&catalog, args.at())?.ok_or_else(|| nothing_to_restore(args))?;

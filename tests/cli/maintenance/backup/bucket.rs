@@ -201,3 +201,20 @@ fn server_side_encryption_is_requested_by_variables() {
     let refused = stderr_of(run(&format!("snapshot status {snapshot}")), 1);
     assert!(refused.contains(method), "{refused}");
 }
+
+#[test]
+#[ignore = "slow: MinIO and Azurite"]
+fn object_with_the_name_of_a_location_does_not_hide_backups_silently() {
+    for store in [Store::minio(), Store::azurite()] {
+        let run = |line: &str| stderr_of(program(store, SERVERS.newest(), line), 0);
+        run("backup create STORE/hidden");
+        let saved = run("snapshot save STORE/hidden --quiet");
+        assert!(saved.contains("is a location of backups"), "{saved}");
+        if store.names("hidden").is_empty() {
+            let created = run("backup create STORE/hidden --quiet");
+            assert!(created.contains("does not list"), "{created}");
+        } else {
+            assert!(run("backup check STORE/hidden --all").contains("etcd-20"));
+        }
+    }
+}

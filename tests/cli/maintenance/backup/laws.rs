@@ -5,12 +5,15 @@ use std::cell::Cell;
 use std::fs::File;
 use std::os::unix::fs::FileExt;
 
+use etcdtool::internal::backups::Upload;
 use serde_json::Value;
 
 use super::bucket::copy;
 use super::encrypted::Key;
 use crate::recovery::Logged;
-use crate::support::{Finished, Program, Reply, Store, StoreCall, newest, put, write_keys};
+use crate::support::{
+    Finished, Program, Reply, Store, StoreCall, block_on, newest, put, write_keys,
+};
 
 /// A member with a backup in a store.
 struct Scene {
@@ -137,12 +140,12 @@ fn trouble_with_old_files_is_reported_and_prevents_nothing(scene: &Scene) {
     scene.assert_restores(scene.store.serve(scene.restore(&place)), &newest);
     let created = scene.run("create", &place, "--keep-last 1").expect(0);
     assert!(
-        created.stderr_text().contains("3 backups have a problem"),
+        created.stderr_text().contains("2 backups have a problem"),
         "{created}"
     );
     assert_eq!(scene.assert_laws(&place, &created).len(), 1);
-    // Retention keeps the files of backups with a problem.
-    assert_eq!(scene.store.names(&place).len(), 8);
+    // Retention keeps the files of damaged backups, and removes a JSON file without a snapshot.
+    assert_eq!(scene.store.names(&place).len(), 7);
 }
 
 fn changed_header_is_damage_with_and_without_a_key(scene: &Scene) {
@@ -344,6 +347,105 @@ fn restore_of_the_cluster_is_not_forgotten(scene: &Scene) {
     }
 }
 
+fn halves_of_replaced_backups_do_not_fail_a_check(scene: &Scene) {
+    let (place, [expired, interrupted, _, lost, _]) = scene.place();
+    scene.store.remove(&expired);
+    scene.store.remove(&record_of(&interrupted));
+    // In a directory, an encrypted file without a JSON file is a foreign one.
+    let is_bucket = scene.store.name != Store::directory().name;
+    let checked = scene.run("check", &place, "--all").expect(0);
+    let warnings = checked.stderr_text().matches("is incomplete").count();
+    assert_eq!(warnings, 1 + usize::from(is_bucket), "{checked}");
+    scene.store.remove(&lost);
+    scene.run("check", &place, "--all").expect(6);
+    // Nothing proves that a job has uploaded this snapshot, so it stays.
+    let created = scene
+        .run("create", &place, "--keep-last 1 --quiet")
+        .expect(0);
+    let has_warning = created.stderr_text().contains("the JSON file is missing");
+    assert_eq!(has_warning, is_bucket, "{created}");
+    assert_eq!(scene.store.names(&place).len(), 3);
+    scene.run("check", &place, "--all").expect(0);
+}
+
+fn listed_name_selects_its_backup(scene: &Scene) {
+    let (place, [older, _]) = scene.place();
+    let name = older.strip_suffix(".db.age").unwrap();
+    assert_eq!(
+        scene.good("check", name, ""),
+        scene.good("list", &place, "")[..1]
+    );
+    let restored = Scene::restored(scene.store.serve(scene.restore(name)));
+    assert!(restored.is_ok_and(|file| file.contains(name)));
+    let (url, key) = (scene.store.url(name), scene.key.identity());
+    for command in [
+        "get lost --from",
+        "snapshot status",
+        "diff",
+        "import --dry-run",
+    ] {
+        let program = scene.member.tool(&format!("{command} {url} {key}"));
+        scene.store.serve(program).run().expect(0);
+    }
+}
+
+fn archived_backup_is_removed_and_a_refused_one_is_reported(scene: &Scene) {
+    let (place, [older, _]) = scene.place();
+    let through = |code: &'static str, program| {
+        let name = older.rsplit('/').next().unwrap().to_owned();
+        let relay = scene.store.relay(move |head| {
+            (head.starts_with("GET") && head.contains(&name)).then(|| Reply::error(403, code))
+        });
+        scene.store.serve_through(&relay, program).run()
+    };
+    let prune = || scene.program("prune", &place, "--keep-last 1");
+    through("AccessDenied", prune()).expect(7);
+    let create = scene.program("create", &place, "--keep-last 1 --quiet");
+    let created = through("AccessDenied", create).expect(0);
+    assert!(created.stderr_text().contains("AccessDenied"), "{created}");
+    assert_eq!(scene.store.names(&place).len(), 4);
+    let is_azure = scene.store.url("").starts_with("az:");
+    through(
+        if is_azure {
+            "BlobArchived"
+        } else {
+            "InvalidObjectState"
+        },
+        prune(),
+    )
+    .expect(0);
+    assert_eq!(scene.store.names(&place).len(), 2);
+}
+
+fn upload_of_an_interrupted_job_is_removed_after_a_day(scene: &Scene) {
+    let (place, []) = scene.place();
+    let is_record = |head: &str| StoreCall::of(head) == StoreCall::Put;
+    let relay = scene
+        .store
+        .relay(move |head| is_record(head).then_some(Reply::Disconnect));
+    scene
+        .store
+        .serve_through(&relay, scene.program("create", &place, ""))
+        .run()
+        .expect(3);
+    scene.run("create", &place, "--keep-last 1").expect(0);
+    let names = scene.store.names(&place);
+    assert_eq!(names.len(), 3);
+    // The same upload, years earlier.
+    let label = scene.store.object(&format!("{place}/{}", names[0])).label();
+    let (label, name) = (label.unwrap().unwrap(), names[0].split_once('Z').unwrap().1);
+    let old = scene
+        .store
+        .object(&format!("{place}/etcd-20200101T000000Z{name}"));
+    block_on(async {
+        let mut upload = Upload::start_with_label(&old, false, &label).await.unwrap();
+        upload.write(b"snapshot").await.unwrap();
+        upload.finish().await.unwrap();
+    });
+    scene.run("prune", &place, "--keep-last 1").expect(0);
+    assert_eq!(scene.store.names(&place), names);
+}
+
 fn assert_all_laws(store: &'static Store) {
     let scene = Scene::new(store);
     trouble_with_old_files_is_reported_and_prevents_nothing(&scene);
@@ -352,8 +454,12 @@ fn assert_all_laws(store: &'static Store) {
     snapshots_of_other_programs_are_named_and_checked(&scene);
     unchecked_backup_displaces_none(&scene);
     restore_of_the_cluster_is_not_forgotten(&scene);
+    halves_of_replaced_backups_do_not_fail_a_check(&scene);
+    listed_name_selects_its_backup(&scene);
     // Only a server has requests.
     if store.name != Store::directory().name {
+        archived_backup_is_removed_and_a_refused_one_is_reported(&scene);
+        upload_of_an_interrupted_job_is_removed_after_a_day(&scene);
         each_request_can_fail(&scene);
         wrong_response_is_no_damage_and_no_reason_to_go_back(&scene);
         unreadable_backup_is_skipped_only_if_it_is_older(&scene);

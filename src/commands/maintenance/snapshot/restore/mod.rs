@@ -18,8 +18,7 @@ use self::bump::{Bump, BumpKind};
 use self::output::{RestoredMember, SnapshotRestoreOutput};
 use self::write::{Job, check_empty, unwritten};
 use super::file::FileArg;
-use crate::backups::Address;
-use crate::backups::catalog::{BackupName, Location};
+use crate::backups::catalog::Location;
 use crate::backups::snapshot::Snapshot;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::files::shown_name;
@@ -123,7 +122,8 @@ pub(super) async fn run(
     )
     .await;
     restored.map_err(|error| {
-        if error.kind() != Kind::Usage || !has_backups(address, cx) {
+        let location = || Location::new(address, &cx.storage());
+        if error.kind() != Kind::Usage || !location().is_ok_and(|it| it.has_backups()) {
             return error;
         }
         error.hint(message!(
@@ -131,12 +131,6 @@ pub(super) async fn run(
             Suggestion::local("backup restore").arg(address)
         ))
     })
-}
-
-/// Whether `backup create` has written to this directory or prefix.
-fn has_backups(address: &Address, cx: &Context) -> bool {
-    let files = Location::new(address, &cx.storage()).and_then(|it| it.files());
-    files.is_ok_and(|files| files.keys().any(|file| BackupName::of_file(file).is_some()))
 }
 
 /// `built_by` has the arguments of the command that has built `source` from checked files, and builds it again on other machines.
@@ -214,8 +208,10 @@ pub(in crate::commands) async fn restore(
         });
     }
     // Only plain text on a terminal says this itself.
-    if is_plan && reporter.is_for_people() && (!printer.is_terminal() || printer.shows_fields()) {
+    if is_plan && printer.shows_fields() {
         reporter.status("note: not restored yet; `-o plain` prints the commands for each machine");
+    } else if is_plan && !printer.is_for_people() {
+        reporter.status("note: not restored yet; the output has the commands for each machine");
     }
     restored.sort_by(|a, b| a.member.name.cmp(&b.member.name));
     let is_file = built_by.is_none() && !source.address().is_object();

@@ -30,6 +30,11 @@ spec:
             - --encrypt-to=PUBLIC_KEY
             - --keep-hourly=24
             - --keep-daily=7
+            - --metrics-addr=127.0.0.1:9379
+          livenessProbe:
+            httpGet: {host: 127.0.0.1, port: 9379, path: /livez}
+            timeoutSeconds: 15
+            failureThreshold: 8
           envFrom:
             - secretRef: {name: etcd-backup}
           env:

@@ -1,8 +1,8 @@
 //! A follower as a service: its metrics, and what it does by itself.
 
-use super::Followed;
+use super::{Followed, Key};
 use crate::support::prometheus::{http_request, parse_samples};
-use crate::support::wait_for;
+use crate::support::{Running, Store, wait_for};
 
 #[test]
 #[ignore = "slow: waits for a check of the store"]
@@ -44,4 +44,28 @@ fn follower_mends_a_broken_chain_and_shows_that_in_its_metrics() {
         metric("failures_total{work=\"changes\"}") > 0.0
     });
     assert!(http_request(address, "GET /livez").0.contains("200 OK"));
+}
+
+#[test]
+#[ignore = "slow: MinIO"]
+fn documented_unit_and_deployment_follow() {
+    let page = ["etcd-follow.service", "follow-deployment.yaml"];
+    let page = page
+        .map(|name| crate::manual::file(&format!("examples/{name}")))
+        .concat();
+    let (it, key, minio) = (Followed::start(), Key::new(), Store::minio());
+    let unit = page
+        .lines()
+        .find_map(|it| it.strip_prefix("ExecStart=/usr/bin/etcdtool "));
+    let arguments = page.split_once("args:\n").unwrap().1.lines();
+    let arguments =
+        Vec::from_iter(arguments.map_while(|it| it.trim().strip_prefix("- "))).join(" ");
+    for line in [unit.unwrap(), &arguments] {
+        let line = line
+            .replace("/var/backups/etcd", "b")
+            .replace("PUBLIC_KEY", &key.public)
+            .replace(":9379", ":0");
+        let line = line.replace("backups/etcd", "backups/deployment");
+        Running::start(minio.serve(it.tool(&line))).wait_for_stderr("saved etcd-");
+    }
 }

@@ -195,7 +195,7 @@ fn time_that_has_occurred_twice_is_named_with_the_other_state() {
         location.route(Some(115)).warnings,
         [
             "the follower's clock was set back from 1970-01-01T00:06:40Z to 1970-01-01T00:01:50Z, so this time can mean two states: \
-          this is the second one; 'backup restore' with --last-file 0000000000000002 gives the other one"
+          this is the second one; --last-file 0000000000000002 gives the other one"
         ]
     );
 }
@@ -287,4 +287,35 @@ fn new_backup_must_be_readable_and_is_never_removed() {
     );
     assert_eq!(removed(&after(300).unwrap()), [100, 200]);
     assert_eq!(removed(&after(200).unwrap()), [100]);
+}
+
+#[test]
+fn lineage_has_one_history_and_skips_the_files_before_a_period() {
+    // The follower has begun anew at its last revision, and then after a restore.
+    let files = [
+        "1<0 10 5..5 +",
+        "2<1 20 5..7",
+        "3<2 30 7..9",
+        "4<3 40 9..11",
+        "5<4 50 11..13",
+        "6<0 60 13..13 +",
+        "7<6 70 13..15",
+        "8<0 80 8..8 +",
+        "9<8 90 8..20",
+    ];
+    let stored = stored(&files);
+    let (changes, route) = (stored.changes(), stored.route(Some(45)));
+    let present = changes.present_lineage(None);
+    assert!(present.has(9) && !present.has(7) && present.restored_after().is_some());
+    assert_eq!(changes.earlier_file_with(12, None).unwrap().id, 5);
+    assert!(
+        changes
+            .last_before_restore(&stored.route(Some(85)), None)
+            .is_none()
+    );
+    let last = changes.last_before_restore(&route, None);
+    assert_eq!(last.unwrap().id, 7);
+    let earlier = changes.lineage(last);
+    assert_eq!(earlier.revision_before(45, &route), 7);
+    assert!(earlier.covers(7, 15) && !earlier.covers(7, 16) && !earlier.covers(4, 15));
 }

@@ -4,7 +4,7 @@
 use etcd_files::Backend;
 
 use super::Access;
-use super::backups::{AllBackups, Backups, CurrentCluster, OwnBackups};
+use super::backups::{AllBackups, BEFORE_RESTORE, Backups, CurrentCluster, OwnBackups};
 use super::time::BRIEFLY;
 use crate::backups::catalog::KnownTime;
 use crate::backups::changes::{Position, Target};
@@ -154,10 +154,17 @@ impl Request<'_> {
             _ => error,
         })?;
         self.warn_of_other(others);
-        if let (Ok(current), Some(known)) = (current, known)
-            && let Err(other) = own.check_history(known, &current)
-        {
-            self.access.warn(other.message(), self.purpose);
+        if let Ok(current) = current {
+            let other = known.and_then(|it| own.check_history(it, &current).err());
+            // The snapshot can be from before the point to which the cluster was restored.
+            let is_earlier = current.revision.is_some_and(|it| it < self.revision)
+                || own.changes.earlier_file_with(self.revision, None).is_some();
+            if let Some(other) = other {
+                self.access.warn(other.message(), self.purpose);
+            } else if is_earlier && self.backups.file.is_none() {
+                let message = format!("revision {} is {BEFORE_RESTORE}", self.revision);
+                self.access.warn(&message, self.purpose);
+            }
         }
         Ok(KeyFile::new(snapshot, self.purpose).into())
     }

@@ -122,6 +122,7 @@ impl Checks<'_> {
                 revision: Some(revision),
                 ..Target::default()
             };
+            self.check_revision(revision);
             match self.restore(target) {
                 Ok(restored) => assert_eq!(restored.state.revision, revision),
                 // A usage error offers the histories that have this revision.
@@ -130,6 +131,22 @@ impl Checks<'_> {
                     Kind::NotFound,
                     "status claims revision {revision}"
                 ),
+            }
+        }
+    }
+
+    /// `--rev` with `--backups` finds a saved revision, and the file that a warning names for it leads there.
+    fn check_revision(&self, revision: i64) {
+        assert!(self.view.changes.has_revision(revision));
+        if let Some(file) = self.view.changes.earlier_file_with(revision, None) {
+            let (revision, file) = (Some(revision), Some(file.id));
+            match self.restore(Target {
+                revision,
+                file,
+                at: None,
+            }) {
+                Ok(restored) => assert_eq!(Some(restored.state.revision), revision),
+                Err(error) => assert_eq!(error.kind(), Kind::Unhealthy, "{error}"),
             }
         }
     }

@@ -125,7 +125,7 @@ impl ChosenHistory {
                 "the cluster was restored or replaced after {}; a later --at, or none, selects the next history",
                 date_and_time(end)
             )),
-            (None, Some(failure), _) => Some(failure.reason()),
+            (None, Some(failure), _) => Some(format!("cluster unreachable ({})", failure.reason())),
             (None, None, other) => other.map(|it| it.message().to_owned()),
         };
         if let Some(reason) = alone {

@@ -94,6 +94,12 @@ fn changes_and_revisions_are_read_without_the_cluster_and_after_its_restore() {
         "second",
         "other",
     );
+    let lost = it.run(&format!("get {KEY} --rev {} --backups b", revisions[2]));
+    assert_ends(
+        assert_shows(lost, "third", "other"),
+        0,
+        &["before a restore"],
+    );
     for line in [format!("history {KEY}"), "kube log cm/a -n shop".to_owned()] {
         let present = assert_shows(it.run(&format!("{line} --backups b")), "other2", "second");
         let flag = named_flag(&present, "--last-file");

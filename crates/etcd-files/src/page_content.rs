@@ -16,7 +16,8 @@ impl PageContent {
         entries: impl Iterator<Item = (&'a [u8], &'a [u8])> + Clone,
     ) -> Option<Self> {
         let count = u16::try_from(entries.clone().count()).ok()?;
-        let mut bytes = Vec::new();
+        let size = |(key, value): (&[u8], &[u8])| ELEMENT + key.len() + value.len();
+        let mut bytes = Vec::with_capacity(entries.clone().map(size).sum());
         let mut position = usize::from(count) * ELEMENT;
         for (key, value) in entries.clone() {
             for number in [kind as usize, position, key.len(), value.len()] {

@@ -119,12 +119,21 @@ fn age(text: &str) -> Option<i64> {
     number.parse::<i64>().ok()?.checked_mul(length)
 }
 
+/// `rfc2822` reads each name that it does not know as UTC, such as CEST and `local`.
+fn of_mail(text: &str) -> Option<Timestamp> {
+    const NAMES: &str = "UT UTC GMT Z EST EDT CST CDT MST MDT PST PDT";
+    let zone = text.split('(').next()?.split_whitespace().next_back()?;
+    let is_known = zone.starts_with(['+', '-'])
+        || NAMES.split(' ').any(|name| name.eq_ignore_ascii_case(zone));
+    Some(rfc2822::parse(text).ok().filter(|_| is_known)?.timestamp())
+}
+
 fn absolute(text: &str) -> Option<i64> {
     let text = text.trim_end_matches(" UTC");
     // Logs and git have a space before the offset.
     let joined = text.replace(" +", "+").replace(" -", "-");
     let with_offset = joined.parse::<Timestamp>().ok();
-    let with_offset = with_offset.or_else(|| Some(rfc2822::parse(text).ok()?.timestamp()));
+    let with_offset = with_offset.or_else(|| of_mail(text));
     let time = with_offset.or_else(|| {
         Offset::UTC
             .to_timestamp(civil(text.trim_end_matches('Z'))?)
@@ -142,6 +151,15 @@ mod tests {
         assert_eq!(date_and_time(0), "1970-01-01T00:00:00Z");
         assert_eq!(date_and_time(1_801_396_799), "2027-01-31T11:59:59Z");
         assert_eq!(date(i64::MAX), "an invalid date");
+    }
+
+    #[test]
+    fn unknown_name_of_a_zone_is_not_utc() {
+        assert_eq!(absolute("Fri, 02 Jan 1970 00:00:00 GMT"), Some(86_400));
+        assert_eq!(absolute("2 Jan 1970 01:00 +0100"), Some(86_400));
+        for zone in ["CEST", "JST", "local", "A"] {
+            assert_eq!(absolute(&format!("2 Jan 1970 00:00 {zone}")), None);
+        }
     }
 
     #[test]

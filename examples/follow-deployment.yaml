@@ -8,6 +8,8 @@ metadata:
   namespace: kube-system
 spec:
   replicas: 1
+  # Two pods on one node cannot both listen on the port.
+  strategy: {type: Recreate}
   selector:
     matchLabels: {app: etcd-follow}
   template:

@@ -89,6 +89,11 @@ impl Backup {
         self.problem.is_none() || self.failure.is_some()
     }
 
+    /// Whether it is a remnant that still has its data.
+    pub fn has_snapshot_remnant(&self) -> bool {
+        matches!(self.remnant, Some(Remnant::Archived | Remnant::Snapshot))
+    }
+
     pub fn is_archived(&self) -> bool {
         self.remnant == Some(Remnant::Archived)
     }
@@ -201,12 +206,12 @@ impl Backup {
         }
     }
 
-    /// `uploaded_history` is from the metadata of its snapshot.
+    /// `uploaded_history` is from the metadata of its snapshot: the number, and a lower bound of the revision.
     pub(super) fn without_record(
         name: BackupName,
         files: &Files,
         problem: String,
-        uploaded_history: Option<u32>,
+        uploaded_history: Option<(u32, i64)>,
     ) -> Self {
         let form = form_in(files, name);
         // A JSON file that cannot be used may be that of a later release.
@@ -215,7 +220,8 @@ impl Backup {
             name,
             form,
             size: files.get(&name.snapshot(form)).copied().flatten(),
-            history: history.unwrap_or_default(),
+            history: history.map_or(0, |(history, _)| history),
+            revision: history.map(|(_, revision)| revision),
             remnant: history.map(|_| Remnant::Snapshot),
             problem: Some(problem),
             ..Self::default()

@@ -18,7 +18,7 @@ use crate::base::error::{Error, Kind, Result, Stage, system_reason};
 use crate::base::files::{Draft, SMALL, Target, read_at_most};
 use crate::base::to_hex;
 
-/// With the number of the history, it marks the snapshots of `backup create`. A name is no proof: `snapshot save` and the command
+/// With the history and the revision, it marks the snapshots of `backup create`. A name is no proof: `snapshot save` and the command
 /// of `--pipe` can use the same one.
 const LABEL: &str = "backup-";
 
@@ -83,10 +83,7 @@ impl Location {
             let message = format!("cannot read the directory {}", directory.display());
             let error = Error::usage(message).cause(Stage::Local, None, system_reason(&error));
             match Address::local(directory).backup_name() {
-                Some(name) => error.hint(format!(
-                    "this is the name of one backup: name its directory; --at {} selects it there",
-                    name.timestamp()
-                )),
+                Some(_) => error.hint("this is the name of one backup: name its directory, or read it with --from instead of --backups"),
                 None => error,
             }
         })?;
@@ -100,13 +97,14 @@ impl Location {
         files.keys().any(|file| BackupName::of_file(file).is_some())
     }
 
-    /// The history of a snapshot that [`Location::create`] has uploaded; none for any other file.
-    pub(super) fn uploaded_history(&self, file: &str) -> Option<u32> {
+    /// The history and the revision of a snapshot that [`Location::create`] has uploaded; none for any other file.
+    pub(super) fn uploaded_history(&self, file: &str) -> Option<(u32, i64)> {
         let Self::Bucket(bucket) = self else {
             return None;
         };
         let label = bucket.join(file).label().ok()??;
-        label.strip_prefix(LABEL)?.parse().ok()
+        let (history, revision) = label.strip_prefix(LABEL)?.split_once('-')?;
+        Some((history.parse().ok()?, revision.parse().ok()?))
     }
 
     /// The content of a small file.
@@ -193,13 +191,13 @@ impl Location {
     }
 
     /// Starts the snapshot of a backup. An object does not replace another one.
-    pub async fn create(&self, file: &str, history: u32) -> Result<Destination> {
+    pub async fn create(&self, file: &str, history: u32, revision: i64) -> Result<Destination> {
         Ok(match self {
             Self::Directory(directory) => {
                 Destination::Local(Target::File(Draft::beside(&directory.join(file))?))
             }
             Self::Bucket(bucket) => {
-                let (object, label) = (bucket.join(file), format!("{LABEL}{history}"));
+                let (object, label) = (bucket.join(file), format!("{LABEL}{history}-{revision}"));
                 let upload = Upload::start_with_label(&object, false, &label).await?;
                 Destination::Object(Box::new(upload))
             }

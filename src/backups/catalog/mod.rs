@@ -313,8 +313,9 @@ impl Catalog {
         let listed = Vec::from_iter(self.backups.iter().map(|it| (it, it.file())));
         for (backup, file) in listed.iter().filter(|(_, file)| self.has_file(file)) {
             if backup.has_record && backup.name.cluster != cluster {
-                found.of_other_clusters += 1;
-            } else if backup.has_record && history.is_some_and(|it| backup.history < it) {
+                continue;
+            }
+            if backup.has_record && history.is_some_and(|it| backup.history < it) {
                 found.before_restore += 1;
             } else if backup.damage.is_some() || backup.failure.is_some() {
                 found.unreadable.push(self.location.address_of(file));
@@ -345,8 +346,7 @@ pub struct Snapshots {
     pub addresses: Vec<Address>,
     /// Files that may be snapshots, and cannot be read as such.
     pub unreadable: Vec<Address>,
-    /// The numbers of the backups that were left out.
-    pub of_other_clusters: usize,
+    /// The number of the backups that were left out for this reason.
     pub before_restore: usize,
 }
 

@@ -3,8 +3,9 @@
 use std::collections::{BTreeSet, HashMap};
 
 use super::retention::{Kept, RetentionPolicy, UNCHECKED};
-use super::{Backup, BackupName, Catalog, Location};
+use super::{Backup, BackupName, Catalog, Location, OVERLAP};
 use crate::backups::changes::{ChangeFile, ChangeListing, Changes};
+use crate::backups::store::is_archived;
 use crate::base::error::{Error, Result};
 use crate::base::{Message, Suggestion, counted, message};
 
@@ -23,8 +24,8 @@ pub struct PrunePlan {
 }
 
 impl RetentionPolicy {
-    /// The next step of `backup prune`. The caller repeats it with the result of each verification in `backups`, until each
-    /// backup that is removed has a newer one that is intact.
+    /// The next step of `backup prune`. The caller repeats it with the result of each verification in `backups`, until all
+    /// that is removed has a newer backup that is intact.
     pub fn prune(
         &self,
         backups: &[Backup],
@@ -38,13 +39,24 @@ impl RetentionPolicy {
         };
         let if_checked = self.apply(backups.iter().map(as_checked).collect());
         let kept = self.apply(backups.to_vec());
-        let needed = successors(&if_checked).chain(successors(&kept));
-        match Vec::from_iter(needed)
-            .into_iter()
-            .find(|name| !verified.contains(name))
-        {
+        let mut needed = Vec::from_iter(successors(&if_checked).chain(successors(&kept)));
+        let plan = self.with_changes(kept, listing);
+        // Without its changes, a revision is only in the next snapshot.
+        let files = plan.changes.iter().filter(|file| file.last > file.after);
+        needed.extend(files.filter_map(|file| {
+            let mut good = plan
+                .kept()
+                .filter(|it| it.problem.is_none() && !it.is_piped);
+            let next = good.find(|it| {
+                // An earlier history has the same revisions.
+                let is_later = it.name.time.as_second() + OVERLAP >= file.until / 1000;
+                it.name.cluster == file.cluster && is_later && it.revision >= Some(file.last)
+            });
+            Some(next?.name)
+        }));
+        match needed.into_iter().find(|name| !verified.contains(name)) {
             Some(name) => PruneStep::Verify(name),
-            None => PruneStep::Remove(self.with_changes(kept, listing)),
+            None => PruneStep::Remove(plan),
         }
     }
 
@@ -58,7 +70,7 @@ impl RetentionPolicy {
         // A store can lose or replace the new backup. The policy of another job with a newer one can have removed it, too.
         if catalog.newest().is_none_or(|newest| newest.name < new) {
             let message = "no old backup was removed, because the new one cannot be read back";
-            let list = Suggestion::local("backup list").arg(catalog.location());
+            let list = Suggestion::local("backup list").operand(catalog.location().to_string());
             return Err(Error::failed(message).hint(message!("`{}` shows the problem", list)));
         }
         let mut plan = self.with_changes(self.apply(catalog.backups().to_vec()), listing);
@@ -120,8 +132,9 @@ impl PrunePlan {
 
     /// Fails if the store does not return a backup: the policy cannot remove that one, and perhaps no older one.
     pub fn check_judged(&self) -> Result<()> {
-        let unread = self.kept().filter(|backup| !backup.is_archived());
-        match unread.filter_map(|backup| backup.failure.clone()).last() {
+        // Azure's lifecycle rules cannot leave out the JSON files.
+        let failures = self.kept().filter_map(|backup| backup.failure.clone());
+        match failures.filter(|error| !is_archived(error)).last() {
             Some(error) => Err(error.about("the policy was not applied to all backups")),
             None => Ok(()),
         }

@@ -38,6 +38,7 @@ enum Content {
 #[derive(Clone, Debug)]
 struct Objects {
     history: u32,
+    revision: i64,
     snapshot: Option<Content>,
     /// The time of its last write, too.
     record: Option<(BackupRecord, i64)>,
@@ -106,7 +107,7 @@ impl World<'_> {
                 return Backup::unread(name, &files, refusal("AccessDenied"));
             }
             let Some((record, _)) = objects.record.clone() else {
-                let history = (!objects.is_foreign).then_some(objects.history);
+                let history = (!objects.is_foreign).then_some((objects.history, objects.revision));
                 return Backup::without_record(name, &files, NO_RECORD.to_owned(), history);
             };
             let end = match files.get(&name.snapshot(Form::PLAIN)) {
@@ -135,6 +136,7 @@ impl World<'_> {
         };
         let objects = Objects {
             history: self.history,
+            revision: self.revision,
             snapshot,
             record: None,
             is_foreign,

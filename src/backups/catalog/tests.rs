@@ -100,7 +100,7 @@ fn only_a_json_file_excludes_a_snapshot() {
             "own.db"
         ]
     );
-    assert_eq!((found.of_other_clusters, found.before_restore), (1, 1));
+    assert_eq!(found.before_restore, 1);
 }
 
 #[test]

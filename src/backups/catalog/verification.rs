@@ -100,6 +100,17 @@ impl Backup {
             Verdict::Damaged(damage) => location.record_check(self.name, Some(damage)),
         };
         if let Err(error) = recorded {
+            // Some stores remove the old object when a write fails.
+            let record = self.name.record();
+            if self.has_record
+                && location
+                    .files()
+                    .is_ok_and(|files| !files.contains_key(&record))
+            {
+                let warning =
+                    format!("the store has lost {record} in a failed write: save a new backup");
+                reporter.warn_always(&warning);
+            }
             let message = format!("the result is not recorded, so retention ignores it: {error}");
             reporter.status(&message);
         }

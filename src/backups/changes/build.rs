@@ -9,6 +9,7 @@ use etcd_files::{Backend, Extension, MappedFile, Record, Revision};
 use super::content::ReceivedRevision;
 use super::route::Route;
 use crate::backups::Storage;
+use crate::backups::catalog::Verdict;
 use crate::backups::snapshot::error::damaged;
 use crate::backups::snapshot::{Snapshot, Verify, check_complete};
 use crate::base::error::{Error, Kind, Result, Stage, system_reason};
@@ -19,17 +20,24 @@ const UNKNOWN_TTL: i64 = 60;
 
 type Built = (MappedFile, i64, Option<ReceivedRevision>);
 
+/// What happens to the JSON file of a damaged snapshot. Commands that only show keys write nothing.
+#[derive(Clone, Copy)]
+pub enum Damage {
+    Record,
+    Report,
+}
+
 impl Route {
     /// Builds the database in a temporary file, and reports which state it has. Above `max_size` bytes it is compacted.
-    pub fn open(&self, max_size: u64, storage: &Storage) -> Result<Snapshot> {
+    pub fn open(&self, max_size: u64, damage: Damage, storage: &Storage) -> Result<Snapshot> {
         let reporter = storage.reporter();
-        let base = match (self.read_base(storage), &self.detour) {
+        let base = match (self.read_base(damage, storage), &self.detour) {
             (Err(error), Some(detour)) if error.kind() == Kind::Unhealthy => {
                 reporter.warn_always(&format!(
                     "{}; the keys are built from the snapshot before it, whose users and roles can be older",
                     error.message()
                 ));
-                return detour.open(max_size, storage);
+                return detour.open(max_size, damage, storage);
             }
             (base, _) => base?,
         };
@@ -37,7 +45,7 @@ impl Route {
         if let Some(outage) = next.and_then(|next| self.outage(&next)) {
             reporter.warn_always(&outage.warning);
             if let Some(nearer) = outage.nearer {
-                return nearer.open(max_size, storage);
+                return nearer.open(max_size, damage, storage);
             }
         }
         reporter.status(&self.describe(revision));
@@ -56,16 +64,22 @@ impl Route {
 
     /// The database, its revision, and the next revision if the files have that.
     pub(super) fn build(&self, storage: &Storage) -> Result<Built> {
-        self.extend(&self.read_base(storage)?, storage)
+        self.extend(&self.read_base(Damage::Record, storage)?, storage)
     }
 
-    fn read_base(&self, storage: &Storage) -> Result<(Snapshot, Arc<MappedFile>)> {
+    fn read_base(&self, damage: Damage, storage: &Storage) -> Result<(Snapshot, Arc<MappedFile>)> {
         let location = self.folder.backups();
         let snapshot = self.base.snapshot(location, storage);
         let checked = snapshot.inspect(Verify::Checksum, |_: &Backend<'_>| Ok(()));
         let checked = checked.and_then(|it| it.sound());
-        let (file, ()) = checked.map_err(|error| self.base.explain(error, location))?;
-        Ok((snapshot, file))
+        let checked = checked.map_err(|error| self.base.explain(error, location));
+        if let (Err(error), Damage::Record) = (&checked, damage)
+            && error.kind() == Kind::Unhealthy
+        {
+            let verdict = Verdict::Damaged(error.reason());
+            self.base.record(&verdict, location, storage.reporter());
+        }
+        Ok((snapshot, checked?.0))
     }
 
     fn extend(
@@ -83,14 +97,14 @@ impl Route {
         }
         let (mut ttls, mut next) = (HashMap::new(), None);
         let read = self.folder.read_each(&self.files, storage, |content| {
-            let (new, ended): (Vec<_>, Vec<_>) =
-                content.listed.into_iter().partition(|(_, ttl)| *ttl > 0);
+            let listed = content.listed.iter().map(|(lease, ttl)| (*lease, *ttl));
+            let (new, ended): (Vec<_>, Vec<_>) = listed.partition(|(_, ttl)| *ttl > 0);
             for (lease, ttl) in new {
                 ttls.insert(lease, ttl);
                 extension.keep_lease(lease, true);
             }
-            ttls.extend(content.ttls);
-            for revision in content.revisions {
+            ttls.extend(&content.ttls);
+            for revision in content.revisions() {
                 if revision.revision <= extension.revision() {
                     continue;
                 }

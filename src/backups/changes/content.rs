@@ -30,8 +30,9 @@ pub struct Content {
     /// Unix seconds; 0 for none.
     #[prost(int64, tag = "5")]
     snapshot: i64,
-    #[prost(message, repeated, tag = "6")]
-    pub revisions: Vec<ReceivedRevision>,
+    /// Each is a [`ReceivedRevision`]. Decoded ones need ten times the memory, so only one is decoded at a time.
+    #[prost(bytes = "bytes", repeated, tag = "6")]
+    revisions: Vec<Bytes>,
     /// The granted time to live of the leases in the events, as far as they still existed.
     #[prost(btree_map = "int64, int64", tag = "7")]
     pub ttls: BTreeMap<i64, i64>,
@@ -90,6 +91,12 @@ impl Content {
         })
     }
 
+    pub fn revisions(&self) -> impl Iterator<Item = ReceivedRevision> {
+        // `fits` has shown that all can be decoded.
+        let encoded = self.revisions.iter().cloned();
+        encoded.map_while(|bytes| ReceivedRevision::decode(bytes).ok())
+    }
+
     fn fits(&self, file: &ChangeFile) -> bool {
         let head = |it: &Self| (it.cluster, it.parent, it.after, it.until, it.snapshot);
         let is_whole = |it: &ReceivedRevision| {
@@ -101,10 +108,10 @@ impl Content {
             };
             !it.events.is_empty() && it.events.iter().all(has_revision)
         };
-        let revisions = self.revisions.iter().map(|it| it.revision);
+        let whole = self.revisions().take_while(is_whole).map(|it| it.revision);
         head(self) == head(&Self::head(file))
-            && revisions.eq((file.after..=file.last).skip(1))
-            && self.revisions.iter().all(is_whole)
+            && i64::try_from(self.revisions.len()).ok() == file.last.checked_sub(file.after)
+            && whole.eq((file.after..=file.last).skip(1))
     }
 }
 

@@ -4,8 +4,7 @@
 
 use std::collections::HashSet;
 
-use super::{ChangeFile, ChangeFolder};
-use crate::base::error::Result;
+use super::name::ChangeFile;
 
 const SUFFIX: &str = ".damaged";
 
@@ -26,14 +25,4 @@ pub(super) fn files_with_damage(names: impl Iterator<Item = String>) -> Vec<Chan
         file.is_damaged = damaged.contains(&file.id);
     }
     files
-}
-
-impl ChangeFolder {
-    pub(super) fn record_check(&self, file: &ChangeFile, is_damaged: bool) -> Result<()> {
-        if is_damaged {
-            self.changes.write(&record_of(file), Vec::new())
-        } else {
-            self.changes.remove_file(&record_of(file))
-        }
-    }
 }

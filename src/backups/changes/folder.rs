@@ -6,7 +6,7 @@ use std::ops::ControlFlow;
 use std::thread;
 
 use super::content::{Content, id_of};
-use super::damage::files_with_damage;
+use super::damage::{files_with_damage, record_of};
 use super::name::ChangeFile;
 use crate::backups::Storage;
 use crate::backups::catalog::Location;
@@ -26,7 +26,7 @@ const MAX_SIZE: u64 = 2 << 30;
 #[derive(Clone)]
 pub struct ChangeFolder {
     backups: Location,
-    pub(super) changes: Location,
+    changes: Location,
 }
 
 impl ChangeFolder {
@@ -80,6 +80,14 @@ impl ChangeFolder {
     /// The name has the checksum, so a repeated write changes nothing.
     pub fn write(&self, file: &ChangeFile, bytes: Vec<u8>) -> Result<()> {
         self.changes.write(&file.to_string(), bytes)
+    }
+
+    pub(super) fn record_check(&self, file: &ChangeFile, is_damaged: bool) -> Result<()> {
+        if is_damaged {
+            self.changes.write(&record_of(file), Vec::new())
+        } else {
+            self.changes.remove_file(&record_of(file))
+        }
     }
 
     /// Removes the oldest file first: a lock of the store ends first for that one, and an interruption leaves no hole.

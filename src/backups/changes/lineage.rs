@@ -171,7 +171,7 @@ impl Lineage {
         loop {
             let rest = files.get(done..).unwrap_or_default();
             let read = self.folder.read_each(rest, storage, |content| {
-                for revision in content.revisions {
+                for revision in content.revisions() {
                     let receipt = Receipt {
                         time: revision.time,
                         is_late: revision.late_since != 0,

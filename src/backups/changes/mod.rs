@@ -24,6 +24,7 @@ mod status;
 
 use std::collections::{HashMap, HashSet};
 
+pub use self::build::Damage;
 pub use self::content::Content;
 pub use self::folder::ChangeFolder;
 pub use self::lineage::{Lineage, Receipt, SavedEvents};
@@ -255,9 +256,15 @@ impl Changes {
 
     /// Whether a stored file has no snapshot and files that lead to it. False if the store does not show that.
     pub fn is_broken_at(&self, id: u64) -> bool {
-        let is_known = self.backups.iter().all(|backup| backup.failure.is_none());
-        let node = self.nodes.iter().rfind(|node| node.file.id == id);
-        is_known && !self.future.contains(&id) && node.is_none_or(|node| node.base.is_none())
+        let Some(place) = self.nodes.iter().rposition(|node| node.file.id == id) else {
+            return !self.future.contains(&id);
+        };
+        let named = self
+            .back_from(Some(place))
+            .find_map(|(_, node)| node.file.snapshot);
+        let is_unread = |backup: &Backup| Some(backup.name) == named && backup.failure.is_some();
+        self.node(place).is_some_and(|node| node.base.is_none())
+            && !self.backups.iter().any(is_unread)
     }
 
     /// The number of the cluster's history when a file was written.

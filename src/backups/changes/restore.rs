@@ -48,6 +48,21 @@ impl<'a> ChosenBackup<'a> {
         let mut warnings = self.catalog.skipped(name, target.at);
         warnings.extend(self.catalog.archived_cluster(name.cluster));
         warnings.extend(changes.loss().filter(|_| is_latest));
+        let mut earlier = self.catalog.backups().iter();
+        let earlier = earlier.rfind(|it| {
+            it.name.cluster == name.cluster
+                && it.history < self.backup.history
+                && it.has_snapshot_remnant()
+        });
+        if let Some(earlier) =
+            earlier.filter(|it| is_by_time && Some(it.name) > self.before_restore)
+        {
+            warnings.push(format!(
+                "the cluster was restored or has started empty after {}: {}",
+                earlier.name,
+                earlier.problem.as_deref().unwrap_or_default()
+            ));
+        }
         if let Some(before) = self.before_restore.filter(|_| is_by_time) {
             let flag = match changes.last_file_after(before) {
                 Some(file) => format!("--last-file {:016x}", file.id),
@@ -55,6 +70,16 @@ impl<'a> ChosenBackup<'a> {
             };
             warnings.push(format!(
                 "the cluster was restored or has started empty before this backup; {flag} selects the last one before that"
+            ));
+        }
+        if let Some(route) = route
+            .as_ref()
+            .filter(|_| !is_by_time && target.file.is_none())
+            && let Some(last) = changes.last_before_restore(route, None)
+        {
+            warnings.push(format!(
+                "this revision is from before a restore of the cluster, which has reused it since; {}",
+                last.choice()
             ));
         }
         // The names do not show whether the snapshot is older than the last changes, or of a restored cluster.

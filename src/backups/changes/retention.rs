@@ -135,6 +135,13 @@ impl Changes {
                     .or_insert(time.unwrap_or(backup.name.time.as_millisecond()));
             }
         }
+        // In a history without a good snapshot, the changes are the only copy of its last writes.
+        for Kept { backup, reasons } in plan.iter().map(|it| &**it) {
+            if !reasons.is_empty() && !backup.is_piped {
+                let time = backup.name.time.as_millisecond();
+                starts.entry(backup.history).or_insert(time);
+            }
+        }
         starts
     }
 }

@@ -233,6 +233,11 @@ impl Changes {
         if time < oldest.file.until || snapshot.is_some_and(is_outside) {
             return Ok(None);
         }
+        // A backup that the store does not return is no proof of a gap.
+        let last = self.backups.iter().rfind(|it| it.name.is_until(Some(at)));
+        if let Some(error) = last.and_then(|it| it.failure.clone()) {
+            return Err(error);
+        }
         let periods = self.periods();
         let periods = periods
             .iter()
@@ -292,7 +297,7 @@ impl Changes {
 
     fn gap(&self, message: String, nearest: impl Iterator<Item = String>) -> Error {
         let error = Error::new(Kind::NotFound, message);
-        let status = Suggestion::local("backup status").arg(self.folder.backups());
+        let status = Suggestion::local("backup status").operand(self.folder.backups().to_string());
         match Vec::from_iter(nearest).as_slice() {
             [] => error.hint(message!(
                 "`{}` shows the periods that can be restored",

@@ -319,3 +319,40 @@ fn lineage_has_one_history_and_skips_the_files_before_a_period() {
     assert_eq!(earlier.revision_before(45, &route), 7);
     assert!(earlier.covers(7, 15) && !earlier.covers(7, 16) && !earlier.covers(4, 15));
 }
+
+#[test]
+fn changes_are_removed_only_after_the_next_snapshot_was_verified() {
+    let location = stored(&[
+        "1<0 100 5..5 +",
+        "2<1 110 5..9",
+        "3<2 2000 9..9 +",
+        "4<3 4000 9..9",
+        "5<4 4010 9..9",
+    ]);
+    let policy = RetentionPolicy {
+        last: u32::MAX,
+        changes: Some(Duration::from_secs(1)),
+        ..RetentionPolicy::default()
+    };
+    let step = policy.prune(
+        location.catalog.backups(),
+        &BTreeSet::new(),
+        &location.listing,
+    );
+    assert!(matches!(step, PruneStep::Verify(next) if next == name(2000)));
+}
+
+#[test]
+fn changes_stay_with_the_damaged_snapshot_of_an_earlier_history() {
+    let mut location = stored(&[
+        "1<0 100 5..5 +",
+        "2<1 110 5..9",
+        "3<2 120 9..12",
+        "4<0 5000 1..1 +",
+    ]);
+    let mut backups = location.catalog.backups().to_vec();
+    backups[0].problem = Some("damaged".to_owned());
+    backups[1].recorded_history = 1;
+    location.catalog = Catalog::new(location.catalog.location(), backups, Files::new());
+    assert_eq!(location.pruned(1, None), (vec![], vec![]));
+}

@@ -65,7 +65,7 @@ impl AllBackups {
     }
 
     fn lacks(&self, object: &str) -> Error {
-        let list = Suggestion::local("backup list").arg(&self.location);
+        let list = Suggestion::local("backup list").operand(self.location.to_string());
         Error::new(Kind::NotFound, format!("{} has no {object}", self.location))
             .hint(message!("`{}` shows what it has", list))
     }

@@ -21,7 +21,7 @@ use etcd_files::Backend;
 use self::backups::Backups;
 use self::wal::{Doubts, KeyRules, LoggedHistory};
 use super::{KeyFile, KeySource, Purpose};
-use crate::backups::changes::Route;
+use crate::backups::changes::{Damage, Route};
 use crate::backups::snapshot::{Snapshot, Verify};
 use crate::backups::{Address, Storage};
 use crate::base::error::Result;
@@ -139,7 +139,7 @@ impl When {
                 (Box::pin(request.open()).await?, *revision, None)
             }
             Self::Changes(route) => {
-                let snapshot = route.open(u64::MAX, &access.storage)?;
+                let snapshot = route.open(u64::MAX, Damage::Report, &access.storage)?;
                 (KeyFile::new(snapshot, purpose).into(), 0, None)
             }
             Self::Wal { log, index, rules } => {

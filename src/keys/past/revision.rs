@@ -7,7 +7,7 @@ use super::Access;
 use super::backups::{AllBackups, BEFORE_RESTORE, Backups, CurrentCluster, OwnBackups};
 use super::time::BRIEFLY;
 use crate::backups::catalog::KnownTime;
-use crate::backups::changes::{Position, Target};
+use crate::backups::changes::{Damage, Position, Target};
 use crate::backups::snapshot::{Snapshot, Verify};
 use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::shell_word;
@@ -30,19 +30,19 @@ impl Request<'_> {
         let connection = connector.endless_connection().with_command_timeout();
         let failure = match cluster.or(*file) {
             None => self.probe(connection, false).await,
-            Some(_) => return self.open_saved(self.ask_briefly().await),
+            Some(_) => return self.open_saved(self.ask_briefly().await).await,
         };
         let Some(failure) = failure else {
             if let Err(error) = self.name_other_histories().await {
                 let message = format!("reading the cluster only: {}", error.message());
-                self.access.storage.reporter().warn(&message);
+                self.access.warn(&message, self.purpose);
             }
             return Ok(connector.endless_connection().into());
         };
         if failure.kind() != Kind::Unreachable {
-            return self.open_saved(self.access.current_cluster().await);
+            return self.open_saved(self.access.current_cluster().await).await;
         }
-        let saved = self.open_saved(self.ask_briefly().await);
+        let saved = self.open_saved(self.ask_briefly().await).await;
         // A member without a majority still answers --consistency s.
         if saved.is_err() && self.probe(self.brief_connection(), true).await.is_none() {
             return Ok(connector.endless_connection().into());
@@ -124,8 +124,13 @@ impl Request<'_> {
         Ok(())
     }
 
-    fn open_saved(&self, current: Result<CurrentCluster>) -> Result<KeySource> {
+    async fn open_saved(&self, current: Result<CurrentCluster>) -> Result<KeySource> {
         let all = AllBackups::read(self.backups, None, self.access)?;
+        // After the listing, so that no file is newer than the position.
+        let position = match current {
+            Ok(_) => Position::ask(&self.brief_connection()).await.ok(),
+            Err(_) => None,
+        };
         let id = current.as_ref().ok().map(|it| it.id);
         let clusters = all.spans.iter().map(|it| all.of(it.cluster));
         let candidates = Vec::from_iter(clusters.filter(|it| self.may_have(it)));
@@ -149,16 +154,17 @@ impl Request<'_> {
         let others =
             all.choices(|it| all.named.is_none() && it != cluster && clusters.contains(&it));
         let own = all.of(cluster);
-        let (snapshot, known) = self.build(&own).map_err(|error| match &others {
-            Some(others) if error.kind() == Kind::NotFound => error.hint(others.clone()),
-            _ => error,
-        })?;
+        let position = position.filter(|it| it.cluster == cluster);
+        let (snapshot, known) =
+            self.build(&own, position.as_ref())
+                .map_err(|error| match &others {
+                    Some(others) if error.kind() == Kind::NotFound => error.hint(others.clone()),
+                    _ => error,
+                })?;
         self.warn_of_other(others);
         if let Ok(current) = current {
             let other = known.and_then(|it| own.check_history(it, &current).err());
-            // The snapshot can be from before the point to which the cluster was restored.
-            let is_earlier = current.revision.is_some_and(|it| it < self.revision)
-                || own.changes.earlier_file_with(self.revision, None).is_some();
+            let is_earlier = current.revision.is_some_and(|it| it < self.revision);
             if let Some(other) = other {
                 self.access.warn(other.message(), self.purpose);
             } else if is_earlier && self.backups.file.is_none() {
@@ -170,20 +176,43 @@ impl Request<'_> {
     }
 
     /// A database with the revision, and the backup that it is made of.
-    fn build<'a>(&self, own: &'a OwnBackups) -> Result<(Snapshot, Option<&'a KnownTime>)> {
+    fn build<'a>(
+        &self,
+        own: &'a OwnBackups,
+        position: Option<&Position>,
+    ) -> Result<(Snapshot, Option<&'a KnownTime>)> {
         let (revision, storage) = (self.revision, &self.access.storage);
-        let gap = match own.changes.route(self.target()) {
+        let route = own.changes.route(self.target());
+        // The changes can end before a restore that only a later snapshot shows.
+        let ended = match &route {
+            Ok(Some(route)) if self.backups.file.is_none() => {
+                own.changes.last_before_restore(route, position)
+            }
+            _ => None,
+        };
+        let gap = match route {
+            Ok(Some(_)) if ended.is_some() => {
+                let message = format!("revision {revision} is {BEFORE_RESTORE}");
+                Error::new(Kind::NotFound, message)
+                    .hint(ended.map(|it| it.choice()).unwrap_or_default())
+            }
             Ok(Some(route)) => {
                 let mut times = own.timeline.times().iter();
                 let base = times.rfind(|it| it.name <= route.base.name);
-                return Ok((route.open(u64::MAX, storage)?, base));
+                return Ok((route.open(u64::MAX, Damage::Report, storage)?, base));
             }
             Ok(None) => Error::new(Kind::NotFound, format!("no backup has revision {revision}")),
             Err(error) if error.kind() == Kind::NotFound && self.backups.file.is_none() => error,
             Err(error) => return Err(error),
         };
-        // A snapshot has the revisions since its last compaction.
-        let mut snapshots = own.timeline.reaching(revision);
+        // A snapshot has the revisions since its last compaction. The newest one comes first: an older one can be from before
+        // a restore that no revision shows.
+        let after = ended.map(|it| it.until / 1000);
+        let snapshots = own.timeline.times().iter();
+        let mut snapshots = Vec::from_iter(
+            snapshots
+                .filter(|it| it.revision >= revision && Some(it.name.time.as_second()) > after),
+        );
         while let Some(known) = snapshots.pop() {
             let Some(address) = &known.snapshot else {
                 continue;
@@ -197,7 +226,10 @@ impl Request<'_> {
                 storage
                     .reporter()
                     .status(&format!("revision {revision} in the snapshot of {time}"));
-                self.warn_of_other(snapshots.pop().and_then(Self::snapshot_choice));
+                let mut others = own.timeline.reaching(revision).into_iter();
+                let other = others.rfind(|it| own.timeline.end_of(it) < own.timeline.end_of(known));
+                let file = ended.map(|it| it.choice());
+                self.warn_of_other(file.or_else(|| Self::snapshot_choice(other?)));
                 return Ok((snapshot, Some(known)));
             }
         }

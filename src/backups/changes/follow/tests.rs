@@ -265,7 +265,7 @@ fn late_revisions_have_a_file_of_their_own() {
     follower.handle(105, Event::Started(position(105, 3), Start::Continued));
     follower.ask(105, 3);
     assert_eq!(follower.receive(109, 3), "101002 2..3; 105000 3..3");
-    let late = &follower.files[2].1.revisions[0];
+    let late = follower.files[2].1.revisions().next().unwrap();
     assert_eq!((late.late_since, late.time), (101_000, 105_000));
 }
 

@@ -179,12 +179,12 @@ impl Store {
         };
         for file in &route.files {
             let content = self.file(file.id).unwrap().content.as_ref();
-            for revision in &content.ok_or_else(damaged)?.revisions {
+            for revision in content.ok_or_else(damaged)?.revisions() {
                 if revision.revision <= state.revision {
                     continue;
                 }
-                if route.is_beyond(revision) {
-                    return match route.outage(revision).map(|outage| outage.nearer) {
+                if route.is_beyond(&revision) {
+                    return match route.outage(&revision).map(|outage| outage.nearer) {
                         Some(Some(nearer)) => Ok((self.open(&nearer)?.0, true)),
                         outage => Ok((state, outage.is_some() || !route.warnings.is_empty())),
                     };

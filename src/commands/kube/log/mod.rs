@@ -106,7 +106,13 @@ pub(super) async fn run(
                 None => cx.access().file_or_cluster(args.source.file()),
             };
             let reader = args.open(source, cx).await?;
-            let selected = selection.resolve(&reader).await?;
+            let selected = selection.resolve(&reader).await;
+            let selected = selected.map_err(|error| match saved {
+                Some(_) if error.kind() == Kind::NotFound => {
+                    error.hint("leave out the kind to see objects whose definition was deleted")
+                }
+                _ => error,
+            })?;
             (reader, selected, None)
         }
     };

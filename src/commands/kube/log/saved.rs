@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use crate::backups::Address;
-use crate::backups::changes::Target;
+use crate::backups::changes::{Damage, Target};
 use crate::base::error::{Error, Kind, Result};
 use crate::keys::past::backups::{BEFORE_RESTORE, Backups, warn_of_left_out};
 use crate::keys::past::history::{ChosenHistory, Start};
@@ -68,7 +68,10 @@ impl Saved {
                 ..Target::default()
             };
             let route = self.chosen.backups.changes.route(target);
-            match route.and_then(|it| it.map(|it| it.open(u64::MAX, &cx.storage())).transpose()) {
+            match route.and_then(|it| {
+                it.map(|it| it.open(u64::MAX, Damage::Report, &cx.storage()))
+                    .transpose()
+            }) {
                 Ok(Some(built)) => return Ok(KeyFile::new(built, Purpose::History).into()),
                 // A gap is named when the changes are read.
                 Err(error) if !matches!(error.kind(), Kind::NotFound | Kind::Unhealthy) => {

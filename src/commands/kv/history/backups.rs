@@ -6,7 +6,7 @@ use super::output::HistoryOutput;
 use super::{HistoryArgs, explain_nothing};
 use crate::backups::changes::SavedEvents;
 use crate::backups::snapshot::Snapshot;
-use crate::base::error::Result;
+use crate::base::error::{Kind, Result};
 use crate::base::{Outcome, time};
 use crate::client::request::KeyRange;
 use crate::keys::past::backups::{BEFORE_RESTORE, Backups, warn_of_left_out};
@@ -110,7 +110,8 @@ fn add_snapshots(
     cx: &Context,
 ) -> Result<()> {
     let (base, timeline) = (chosen.base().map(|it| it.name), &chosen.backups.timeline);
-    let (mut has_base, mut left_out) = (false, 0);
+    let (mut has_base, mut left_out, mut damaged) = (false, 0, 0);
+    let has_changes = chosen.lineage.last_file().is_some();
     let kept = timeline.since_last_restore(|time| {
         if has_base {
             return Ok(false);
@@ -118,7 +119,16 @@ fn add_snapshots(
         let is_base = Some(time.name) <= base;
         let is_continued = match &time.snapshot {
             Some(_) if is_complete && !(is_base && needs_previous) => true,
-            Some(address) => saved.add_snapshot(&Snapshot::new(address, &cx.storage()))?,
+            Some(address) => match saved.add_snapshot(&Snapshot::new(address, &cx.storage())) {
+                // The files of changes can have all that is needed.
+                Err(error) if error.kind() == Kind::Unhealthy && has_changes => {
+                    cx.reporter()
+                        .warn_always(&format!("leaving out a snapshot: {}", error.reason()));
+                    damaged += 1;
+                    return Ok(false);
+                }
+                added => added?,
+            },
             None => time.revision <= saved.oldest_revision(),
         };
         has_base = is_continued && is_base && time.snapshot.is_some();
@@ -127,7 +137,7 @@ fn add_snapshots(
     })?;
     let mut kind = BEFORE_RESTORE.to_owned();
     if !has_base {
-        left_out = timeline.times().len() - kept.times().len();
+        left_out = timeline.times().len() - kept.times().len() - damaged;
         if let Some(first) = timeline.start_of_previous() {
             kind += &format!("; --at {} selects that history", first.timestamp());
         }

@@ -46,7 +46,7 @@ pub struct RevertArgs {
     #[command(flatten)]
     options: RestoreOptions,
     /// Take back only the writes of REVISIONS, such as 12-14,17
-    #[arg(long, value_name = "REVISIONS", conflicts_with_all = ["rev", "at", "from", "ended_leases"])]
+    #[arg(long, value_name = "REVISIONS", conflicts_with_all = ["rev", "at", "from", "ended_leases", "cluster_id", "last_file"])]
     changes: Option<Revisions>,
     /// Write nothing unless the writes of --changes have the checksum HEX
     #[arg(long, value_name = "HEX", requires = "changes", conflicts_with_all = ["rev", "at", "from"])]

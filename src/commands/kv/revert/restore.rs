@@ -163,7 +163,10 @@ pub(crate) async fn restore(
         .at
         .as_ref()
         .filter(|at| at.warning.is_some());
-    if cx.must_ask(options.guard) && differences.len() > usize::from(doubtful.is_none()) {
+    // Backups can be of another cluster or history, which only a warning shows.
+    let is_plain = doubtful.is_none()
+        && (options.when.time.backups().is_none() || cx.reporter().warnings().is_empty());
+    if cx.must_ask(options.guard) && differences.len() > usize::from(is_plain) {
         // As in `diff`, from the current state to the earlier one.
         let lines = differences.iter().map(|key| {
             let sign = match (&key.old, &key.new) {

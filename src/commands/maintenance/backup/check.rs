@@ -93,7 +93,7 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
     if backups.is_empty() {
         let directory = address.to_string();
         let message = format!("{directory} has no snapshot");
-        let create = Suggestion::on_cluster("backup create").arg(directory);
+        let create = Suggestion::on_cluster("backup create").operand(directory);
         return Err(Error::new(Kind::Unhealthy, message).hint(message!(
             "`{}` saves one; with --pipe, snapshots are stored elsewhere",
             create

@@ -222,7 +222,10 @@ async fn back_up(
         cx.reporter().warn_always(&problems);
     }
     let previous = recent.as_ref().and_then(Catalog::newest);
-    let history = match previous {
+    // An archived snapshot or one without a JSON file can be the last one before a restore.
+    let mut known = recent.iter().flat_map(Catalog::backups);
+    let last = known.rfind(|it| it.problem.is_none() || it.has_snapshot_remnant());
+    let history = match last {
         Some(previous) => source.history_after(previous, cx).await?,
         None => 0,
     };
@@ -255,7 +258,9 @@ async fn store(
     cx: &Context,
 ) -> Result<BackupRecord> {
     let form = encoding.form();
-    let mut destination = location.create(&name.snapshot(form), history).await?;
+    let revision = source.status.header.unwrap_or_default().revision;
+    let file = name.snapshot(form);
+    let mut destination = location.create(&file, history, revision).await?;
     let record = match (&mut destination, form) {
         (Destination::Local(Target::File(draft)), Form::PLAIN) => {
             save(draft, name, source, cx).await?

@@ -60,7 +60,16 @@ impl SelectionArgs {
             && !Location::new(&self.location, &cx.storage())
                 .ok()?
                 .has_backups();
-        is_one.then(|| Snapshot::new(&self.location, &cx.storage()))
+        let (directory, file) = self.location.split().filter(|_| is_one)?;
+        let location = Location::new(&directory, &cx.storage()).ok()?;
+        let Ok(Some(backup)) = Catalog::backup_of(&location, file) else {
+            return Some(Snapshot::new(&self.location, &cx.storage()));
+        };
+        if let Some(problem) = &backup.problem {
+            cx.reporter()
+                .warn_always(&format!("{name} has a problem: {problem}"));
+        }
+        Some(backup.snapshot(&location, &cx.storage()))
     }
 
     /// Like [`SelectionArgs::catalog`], if only the backups up to a time are needed.

@@ -4,7 +4,7 @@ use clap::Args;
 
 use super::SelectionArgs;
 use crate::backups::catalog::Verdict;
-use crate::backups::changes::{Changes, ChosenBackup, Route, Target};
+use crate::backups::changes::{Changes, ChosenBackup, Damage, Route, Target};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::typed_time::TypedTime;
 use crate::base::{Outcome, Suggestion, message, time};
@@ -143,7 +143,7 @@ async fn restore_changes(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     args.options.check_early(printer)?;
-    let snapshot = route.open(MAX_SIZE, &cx.storage())?;
+    let snapshot = route.open(MAX_SIZE, Damage::Record, &cx.storage())?;
     // All machines must get the same state, although the follower continues.
     let mut command = ["backup", "restore"].map(str::to_owned).to_vec();
     command.push(args.selection.location.to_string());
@@ -170,7 +170,7 @@ fn nothing_to_restore(args: &RestoreArgs) -> Error {
         "{location} has no good backup{}",
         before.unwrap_or_default()
     );
-    let list = Suggestion::local("backup list").arg(location);
+    let list = Suggestion::local("backup list").operand(location);
     Error::new(Kind::NotFound, message).hint(message!(
         "`{}` shows what it has; 'snapshot restore' takes any single snapshot",
         list

@@ -68,7 +68,7 @@ pub struct FollowArgs {
     /// Save a snapshot every DURATION
     #[arg(long, value_name = "DURATION", default_value = "1h", value_parser = positive)]
     snapshot_interval: Duration,
-    /// Serve Prometheus metrics and /livez at this address; without a host, on 127.0.0.1
+    /// Serve Prometheus metrics and /livez here; without a host, on 127.0.0.1
     #[arg(long, value_name = "[HOST]:PORT")]
     metrics_addr: Option<metrics_server::Address>,
     #[command(flatten)]

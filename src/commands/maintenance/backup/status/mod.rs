@@ -11,7 +11,7 @@ use clap::Args;
 use self::output::{BackupStatusOutput, NewestBackup};
 use self::periods::SavedChanges;
 use super::SelectionArgs;
-use crate::backups::changes::Changes;
+use crate::backups::changes::{ChangeListing, Changes};
 use crate::base::error::{Kind, Result};
 use crate::base::{Outcome, time};
 use crate::output::Printer;
@@ -64,21 +64,22 @@ fn report(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outc
     backups.reverse();
     let clusters = backups.iter().map(|backup| backup.name.cluster);
     let clusters = BTreeSet::from_iter(clusters.chain(args.selection.cluster));
+    let listing = ChangeListing::of(&catalog)?;
     let newest = |cluster| {
         let backups = backups.iter().filter(|it| it.name.cluster == cluster);
-        let changes = Changes::read(&catalog, cluster)?;
+        let changes = Changes::new(&listing, catalog.backups(), cluster);
         let status = changes.status(time::now(), args.max_lag);
         if let Some(warning) = status.as_ref().and_then(|status| status.warning.as_ref()) {
             cx.reporter().warn(warning);
         }
-        Ok(NewestBackup::new(
+        NewestBackup::new(
             cluster,
             &Vec::from_iter(backups),
             args.max_age,
             status.map(SavedChanges::from),
-        ))
+        )
     };
-    let clusters = clusters.into_iter().map(newest).collect::<Result<_>>()?;
+    let clusters = clusters.into_iter().map(newest).collect();
     let status = BackupStatusOutput::new(args.max_age, clusters);
     let failure = (!status.ok).then_some(Kind::Unhealthy);
     let shown = printer.print(&status);

@@ -155,7 +155,7 @@ impl BackupStatusOutput {
                 time::date_and_time(*checked)
             ),
             None => {
-                let check = Suggestion::local("backup check").arg(location);
+                let check = Suggestion::local("backup check").operand(location.to_string());
                 message!(
                     "the pages of {name} were never checked: `{}` does that",
                     check

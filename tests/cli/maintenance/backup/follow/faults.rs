@@ -242,3 +242,26 @@ fn changes_in_a_bucket_are_found_after_their_sign_has_expired() {
     let restored = run(&format!("backup restore {location} -o json")).expect(0);
     assert_eq!(restored.json()["revision"], revision);
 }
+
+#[test]
+#[ignore = "slow: MinIO, and restarts etcd"]
+fn upload_without_its_json_file_shows_that_the_cluster_has_started_empty() {
+    let (mut it, minio) = (Followed::start(), Store::minio());
+    let location = minio.url("emptied");
+    let create = format!("backup create {location} -o json");
+    it.write("put k precious");
+    let created = minio.serve(it.tool(&create)).run().expect(0).json();
+    minio.remove(&format!(
+        "emptied/{}.json",
+        created["name"].as_str().unwrap()
+    ));
+    it.member.restart_empty();
+    let created = minio.serve(it.tool(&create)).run();
+    // Retention keeps the last backup of each history.
+    assert_eq!(
+        assert_ends(created, 0, &["started empty"]).json()["backup"]["history"],
+        1
+    );
+    let restored = minio.serve(it.tool(&format!("backup restore {location}")));
+    assert_ends(restored.run(), 0, &["started empty"]);
+}

@@ -8,7 +8,7 @@ use rustix::process::Signal;
 use super::Followed;
 use super::reading::Copied;
 use crate::recovery::assert_ends;
-use crate::support::{Finished, Terminal, offline_line};
+use crate::support::{Finished, Terminal, offline_line, wait_for};
 
 const KEY: &str = "/registry/configmaps/shop/a";
 
@@ -94,12 +94,12 @@ fn changes_and_revisions_are_read_without_the_cluster_and_after_its_restore() {
         "second",
         "other",
     );
-    let lost = it.run(&format!("get {KEY} --rev {} --backups b", revisions[2]));
-    assert_ends(
-        assert_shows(lost, "third", "other"),
-        0,
-        &["before a restore"],
+    let lost = format!("get {KEY} --rev {} --backups b", revisions[2]);
+    let flag = named_flag(
+        &assert_ends(it.run(&lost), 4, &["before a restore"]),
+        "--last-file",
     );
+    assert_shows(it.run(&format!("{lost} {flag}")), "third", "other");
     for line in [format!("history {KEY}"), "kube log cm/a -n shop".to_owned()] {
         let present = assert_shows(it.run(&format!("{line} --backups b")), "other2", "second");
         let flag = named_flag(&present, "--last-file");
@@ -145,6 +145,27 @@ fn time_selects_the_cluster_before_a_restore() {
     let flag = named_flag(&it.run(&revert).expect(4), "--cluster-id");
     it.run(&format!("{revert} {flag}")).expect(0);
     assert_shows(it.run("get k"), "paid", "other");
+}
+
+#[test]
+#[ignore = "slow: waits for whole seconds, and restarts etcd"]
+fn compacted_revision_is_that_of_the_present_history() {
+    let mut it = Followed::start();
+    let follower = it.follow("");
+    let revision = it.write("put k abandoned");
+    it.wait_until_saved(revision);
+    it.next_second();
+    follower.signal(Signal::KILL);
+    it.member.restart_empty();
+    assert_eq!(it.write("put k present"), revision);
+    let second = time::now() + 1;
+    wait_for("the next second", || time::now() >= second);
+    it.run("backup create b").expect(0);
+    let last = it.write("put k mistake");
+    it.run(&format!("compaction {last} --yes")).expect(0);
+    let reverted = it.run(&format!("revert k --rev {revision} --backups b"));
+    assert_ends(reverted, 0, &["another history", "--last-file"]);
+    assert_shows(it.run("get k"), "present", "abandoned");
 }
 
 #[test]

@@ -186,7 +186,10 @@ fn lost_and_damaged_files_are_named_and_bypassed() {
     let mut bytes = fs::read(&snapshot).unwrap();
     bytes[9000] ^= 1;
     fs::write(&snapshot, bytes).unwrap();
+    let history = it.run("history k --backups b --diff");
+    assert!(history.expect(0).stdout_text().contains("12"));
     assert_eq!(it.restored("k", ""), "12");
+    assert_ends(it.run("backup status b"), 0, &["has a problem"]);
 }
 
 #[test]

@@ -83,7 +83,7 @@ impl Location {
             let message = format!("cannot read the directory {}", directory.display());
             let error = Error::usage(message).cause(Stage::Local, None, system_reason(&error));
             match Address::local(directory).backup_name() {
-                Some(_) => error.hint("this is the name of one backup: name its directory, or read it with --from instead of --backups"),
+                Some(_) => error.hint("this is the name of one backup: name its directory; 'backup check', 'backup restore' and --from take DIRECTORY/NAME"),
                 None => error,
             }
         })?;

@@ -423,7 +423,7 @@ fn wrong_names_and_commands_lead_to_the_right_ones() {
         (
             "backup list etcd-20260801T100000Z-1",
             2,
-            "--at 2026-08-01T10:00:00Z",
+            "take DIRECTORY/NAME",
         ),
         (
             "snapshot restore plain.db.age --members a=http://a:1",

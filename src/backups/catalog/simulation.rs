@@ -1,5 +1,5 @@
 //! Jobs with retention on a bucket in memory, with random faults. The rules see only what the bucket returns, and the checks
-//! compare their plans with what has really happened.
+//! compare their plans with the recorded events.
 
 use std::collections::{BTreeMap, BTreeSet};
 

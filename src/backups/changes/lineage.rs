@@ -68,7 +68,7 @@ fn warn_of_gap(after: i64, last: i64, reason: &str, reporter: &Reporter) {
 }
 
 impl Lineage {
-    /// Warns of what is missing or uncertain after a revision. `has_start`: the files are known to begin early enough.
+    /// Warns of the gaps and unverified links after a revision. Without `has_start`, it also names the files before this history.
     pub fn warn(&self, after: i64, has_start: bool, reporter: &Reporter) {
         if let Some((file, is_restored)) = self.left_out.filter(|_| !has_start) {
             let verb = if is_restored { "was" } else { "may have been" };

@@ -78,7 +78,7 @@ impl<'a> ChosenBackup<'a> {
             && let Some(last) = changes.last_before_restore(route, None)
         {
             warnings.push(format!(
-                "this revision is from before a restore of the cluster, which has reused it since; {}",
+                "this revision is from before a restore of the cluster; {}",
                 last.choice()
             ));
         }

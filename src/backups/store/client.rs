@@ -16,7 +16,7 @@ pub(super) const MARK: &str = "etcdtoolupload";
 /// Separates the label in a mark from its random part.
 pub(super) const LABEL_END: char = '.';
 
-/// The header of each write of data. All stores compare it with the bytes that arrive, whereas Azure has no other checksum by
+/// The header of each write of data. The store compares it with the bytes that arrive. Azure has no other checksum by
 /// default, and rclone ignores the SHA-256 in the signature.
 pub(super) const CONTENT_MD5: &str = "content-md5";
 

@@ -31,7 +31,7 @@ pub(super) struct Dialect {
 }
 
 impl Dialect {
-    /// The page without folders and keys such as `Icon\r`. No backup has such a key, and `object_store` would
+    /// The page without entries whose names are like `Icon\r`. No backup has such a name, and `object_store` would
     /// refuse the whole page.
     pub(super) fn without_foreign_entries(&self, page: &str) -> String {
         let is_foreign = |key: xml::Element<'_>| {

@@ -89,9 +89,9 @@ impl Backup {
         self.problem.is_none() || self.failure.is_some()
     }
 
-    /// Whether it is a remnant that still has its data.
-    pub fn has_snapshot_remnant(&self) -> bool {
-        matches!(self.remnant, Some(Remnant::Archived | Remnant::Snapshot))
+    /// Whether it has a problem, but its revision is known: it can be the last backup before a restore.
+    pub fn has_revision_with_problem(&self) -> bool {
+        self.damage.is_some() || matches!(self.remnant, Some(Remnant::Archived | Remnant::Snapshot))
     }
 
     pub fn is_archived(&self) -> bool {

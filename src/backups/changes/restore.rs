@@ -52,7 +52,7 @@ impl<'a> ChosenBackup<'a> {
         let earlier = earlier.rfind(|it| {
             it.name.cluster == name.cluster
                 && it.history < self.backup.history
-                && it.has_snapshot_remnant()
+                && it.has_revision_with_problem()
         });
         if let Some(earlier) =
             earlier.filter(|it| is_by_time && Some(it.name) > self.before_restore)

@@ -222,9 +222,8 @@ async fn back_up(
         cx.reporter().warn_always(&problems);
     }
     let previous = recent.as_ref().and_then(Catalog::newest);
-    // An archived snapshot or one without a JSON file can be the last one before a restore.
     let mut known = recent.iter().flat_map(Catalog::backups);
-    let last = known.rfind(|it| it.problem.is_none() || it.has_snapshot_remnant());
+    let last = known.rfind(|it| it.problem.is_none() || it.has_revision_with_problem());
     let history = match last {
         Some(previous) => source.history_after(previous, cx).await?,
         None => 0,

@@ -265,3 +265,36 @@ fn upload_without_its_json_file_shows_that_the_cluster_has_started_empty() {
     let restored = minio.serve(it.tool(&format!("backup restore {location}")));
     assert_ends(restored.run(), 0, &["started empty"]);
 }
+
+#[test]
+#[ignore = "slow: waits for whole seconds, and restarts etcd"]
+fn changes_after_a_damaged_snapshot_stay_when_the_cluster_starts_empty() {
+    let mut it = Followed::start();
+    it.write("put k saved");
+    let follower = it.follow("");
+    let revision = it.write("put k precious");
+    it.wait_until_saved(revision);
+    it.next_second();
+    follower.signal(Signal::KILL);
+    let snapshot = it
+        .folder
+        .path(&format!("b/{}.db", it.newest_snapshot().unwrap()));
+    let mut bytes = std::fs::read(&snapshot).unwrap();
+    bytes[9000] ^= 1;
+    std::fs::write(&snapshot, bytes).unwrap();
+    it.run("backup check b").expect(6);
+    it.member.restart_empty();
+    let second = time::now() + 1;
+    wait_for("the next second", || time::now() >= second);
+    assert_ends(
+        it.run("backup create b --keep-last 5"),
+        0,
+        &["started empty"],
+    );
+    assert!(
+        it.files()
+            .iter()
+            .any(|file| file.after < revision && revision <= file.last)
+    );
+    assert_ends(it.run("backup restore b"), 0, &["started empty"]);
+}

@@ -18,7 +18,6 @@ pub mod prompt;
 mod reporter;
 pub mod runtime;
 mod server_error;
-#[cfg(test)]
 pub mod simulation;
 mod suggestion;
 pub mod time;

@@ -1,4 +1,4 @@
-//! Runs the seeded simulations of the rules that can lose data.
+//! Runs the seeded simulations of the rules that can lose data. Only tests use it, but those of all crates.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -7,13 +7,26 @@ use fastrand::Rng;
 /// Calls `simulate` with `count` seeds, and names the seed of a failure. `SIMULATION_RUNS` replaces the count, and
 /// `SIMULATION_SEED` is tried before all others.
 pub fn for_each_seed(count: u64, mut simulate: impl FnMut(&mut Rng)) {
-    let number = |name| std::env::var(name).ok().map(|text| text.parse().unwrap());
-    let count = number("SIMULATION_RUNS").unwrap_or(count);
-    for seed in number("SIMULATION_SEED").into_iter().chain(0..count) {
-        let run = AssertUnwindSafe(|| simulate(&mut Rng::with_seed(seed)));
-        assert!(
-            catch_unwind(run).is_ok(),
-            "the simulation fails with SIMULATION_SEED={seed}"
-        );
+    for seed in seeds(count) {
+        run(seed, &mut simulate);
     }
+}
+
+fn seeds(count: u64) -> impl Iterator<Item = u64> {
+    let count = number_in("SIMULATION_RUNS").unwrap_or(count);
+    number_in("SIMULATION_SEED").into_iter().chain(0..count)
+}
+
+fn number_in(variable: &str) -> Option<u64> {
+    let number = std::env::var(variable).ok()?.parse().ok();
+    assert!(number.is_some(), "{variable} is not a number");
+    number
+}
+
+fn run(seed: u64, simulate: impl FnOnce(&mut Rng)) {
+    let run = AssertUnwindSafe(|| simulate(&mut Rng::with_seed(seed)));
+    assert!(
+        catch_unwind(run).is_ok(),
+        "the simulation fails with SIMULATION_SEED={seed}"
+    );
 }

@@ -3,9 +3,9 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::upgrade::Minor;
 use super::{MemberStatus, Survey, naming};
 use crate::base::{Message, Suggestion, message};
+use crate::client::Minor;
 
 /// The first version whose members can convert their data.
 const FIRST: Minor = Minor::new(3, 6);

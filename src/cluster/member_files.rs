@@ -9,8 +9,8 @@ use etcd_files::{
 };
 use prost::Message;
 
-use super::upgrade::Minor;
 use crate::base::error::{Error, Result, system_reason};
+use crate::client::Minor;
 
 /// The files of one member.
 #[derive(Debug)]

@@ -7,19 +7,36 @@ use std::time::Duration;
 use etcd_client::proto::PbResponseHeader;
 
 use super::*;
-use crate::base::env::Environment;
-use crate::base::mode::Mode;
 use crate::client::request::KeyRange;
-use crate::client::{Deadline, Event, KeyValue};
-use crate::settings::Settings;
+use crate::client::{ConnectionSettings, Deadline, Event, KeyValue, Tls, TlsSettings};
 
 /// A watcher with an unconfirmed watch from each of these revisions.
 fn watcher(policy: RetryPolicy, revisions: &[i64]) -> Watcher {
-    let nothing = Environment::new(Mode::Native, []);
-    let settings = Settings::resolve(&Default::default(), &nothing, Mode::Native);
-    let mut settings = settings.unwrap().connection;
-    settings.command_timeout = Duration::from_millis(50);
-    let settings = Arc::new(settings);
+    let settings = Arc::new(ConnectionSettings {
+        endpoints: Vec::new(),
+        has_default_endpoints: false,
+        discovery: None,
+        proxy: None,
+        tunnel: None,
+        dial_timeout: Duration::from_secs(2),
+        command_timeout: Duration::from_millis(50),
+        long_timeout: None,
+        wait_for_server: Duration::ZERO,
+        retries: None,
+        keepalive_time: Duration::from_secs(2),
+        keepalive_timeout: Duration::from_secs(6),
+        max_request_bytes: None,
+        max_recv_bytes: usize::MAX,
+        tls: Tls::new(TlsSettings::default()),
+        identity: None,
+        token_cache: None,
+        endpoint_map: Default::default(),
+        protected: None,
+        is_native: true,
+        is_destination: false,
+        own_flags: None,
+        redials: false,
+    });
     let reporter = Reporter::new(Box::new(io::sink()), "etcdtool", false, 0);
     let connection = Connection::new(Vec::new(), settings, Deadline::never(), reporter.clone());
     let mut watcher = Watcher::new(connection, reporter, policy);

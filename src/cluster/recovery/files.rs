@@ -13,9 +13,9 @@ use super::survivor::{CHECKSUM_DIGITS, LoggedRequest, Survivor, TermStart};
 use crate::backups::snapshot::{Snapshot, Verify, summarize};
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::{Reporter, Suggestion, message, printable, to_hex};
+use crate::client::Minor;
 use crate::cluster::in_place::{InPlace, member_below, running};
 use crate::cluster::member_files::{read_ids, read_members};
-use crate::cluster::upgrade::Minor;
 
 const MAX_LISTED: usize = 1000;
 const MAX_CHECKSUMS: u64 = 1000;

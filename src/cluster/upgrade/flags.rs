@@ -1,7 +1,7 @@
 //! Settings of etcd that a later version no longer accepts.
 
-use super::Minor;
 use super::settings::{EtcdSettings, Form, Setting};
+use crate::client::Minor;
 use crate::cluster::health::{Finding, Level};
 
 const FLAGS: &str = "flags";

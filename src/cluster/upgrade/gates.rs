@@ -1,8 +1,8 @@
 //! The conditions of an upgrade.
 
-use super::{Minor, Release};
 use crate::base::{Suggestion, message};
 use crate::client::version_numbers;
+use crate::client::{Minor, Release};
 use crate::cluster::health::{
     BACKUPS, Finding, Level, MEMBERS, Member, Observation, Status, VERSIONS, judge,
 };

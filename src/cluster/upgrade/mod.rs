@@ -2,7 +2,6 @@
 
 mod flags;
 mod gates;
-mod minor;
 mod processes;
 mod settings;
 mod steps;
@@ -10,7 +9,6 @@ mod v2_data;
 
 pub use flags::removed_flags;
 pub use gates::{Upgrade, gates};
-pub use minor::{Minor, Release};
 pub use processes::{LocalMember, local_members};
 pub use settings::EtcdSettings;
 pub use steps::{Step, steps};

@@ -2,8 +2,9 @@
 
 use etcd_files::V2Data;
 
+use super::LocalMember;
 use super::gates::{Upgrade, members};
-use super::{LocalMember, Minor};
+use crate::client::Minor;
 use crate::cluster::health::{Finding, Level, Member, Observation};
 
 const V2_DATA: &str = "v2_data";

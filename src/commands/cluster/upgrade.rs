@@ -14,12 +14,12 @@ use crate::base::error::{Kind, Result};
 use crate::base::files::SavedFile;
 use crate::base::{ConnectionFlags, Outcome};
 use crate::client;
+use crate::client::{Minor, Release};
 use crate::cluster::health::{
     Finding, Level, Member, Observation, Scope, collect, describe_checks,
 };
 use crate::cluster::upgrade::{
-    EtcdSettings, LocalMember, Minor, Release, Step, Upgrade, gates, local_members, removed_flags,
-    steps, v2_data,
+    EtcdSettings, LocalMember, Step, Upgrade, gates, local_members, removed_flags, steps, v2_data,
 };
 use crate::commands::maintenance::health::output::{CheckResult, finding_rows};
 use crate::commands::shared;

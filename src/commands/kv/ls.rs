@@ -174,24 +174,22 @@ enum Kind {
     Directory,
 }
 
-impl Listed {
-    fn name(&self) -> &Vec<u8> {
-        match self {
-            Self::Key(entry) => &entry.key,
-            Self::Directory(name) => name,
-        }
+fn name_of(row: &Listed) -> &Vec<u8> {
+    match row {
+        Listed::Key(entry) => &entry.key,
+        Listed::Directory(name) => name,
     }
+}
 
-    /// Revision, version, lease and size, as far as they are known.
-    fn details(&self) -> [Option<String>; 4] {
-        let view = self.view();
-        [
-            view.mod_revision.map(|revision| revision.to_string()),
-            view.version.map(|version| version.to_string()),
-            view.lease,
-            view.size.map(|size| size.to_string()),
-        ]
-    }
+/// Revision, version, lease and size, as far as they are known.
+fn details_of(row: &Listed) -> [Option<String>; 4] {
+    let view = row.view();
+    [
+        view.mod_revision.map(|revision| revision.to_string()),
+        view.version.map(|version| version.to_string()),
+        view.lease,
+        view.size.map(|size| size.to_string()),
+    ]
 }
 
 impl Row for Listed {
@@ -205,7 +203,7 @@ impl Row for Listed {
         let lease = entry.map(|entry| entry.lease).filter(|lease| *lease != 0);
         LsDocument {
             kind,
-            key: self.name().into(),
+            key: name_of(self).into(),
             mod_revision: entry.map(|entry| entry.mod_revision),
             version: entry.map(|entry| entry.version),
             lease: lease.map(lease::hex_id),
@@ -215,13 +213,13 @@ impl Row for Listed {
 
     fn plain(&self, style: ListStyle, out: &mut Text<'_>) -> io::Result<()> {
         if style.long {
-            let details = self.details();
+            let details = details_of(self);
             let [revision, version, lease, size] =
                 details.each_ref().map(|it| it.as_deref().unwrap_or("-"));
             write!(out, "{revision:>10} {version:>7} {lease:>16} {size:>10} ")?;
         }
-        out.key(self.name())?;
-        write_name(out, self.name(), style.names)?;
+        out.key(name_of(self))?;
+        write_name(out, name_of(self), style.names)?;
         out.write_all(if style.null { b"\0" } else { b"\n" })
     }
 
@@ -237,8 +235,8 @@ impl Row for Listed {
 
     fn table<'r>(rows: impl IntoIterator<Item = &'r Self>) -> Table {
         let rows = rows.into_iter().map(|row| {
-            let details = row.details().map(Option::unwrap_or_default);
-            (printable(row.name()), details)
+            let details = details_of(row).map(Option::unwrap_or_default);
+            (printable(name_of(row)), details)
         });
         table!(rows, |(key, [revision, version, lease, size])| {
             "KEY" => key,
@@ -253,11 +251,11 @@ impl Row for Listed {
         let headings = ["KEY", "MODIFIED", "VERSION", "LEASE", "SIZE"];
         let mut table = table_of_keys(&headings, style.names);
         for row in rows {
-            let [revision, version, lease, _] = row.details();
+            let [revision, version, lease, _] = details_of(row);
             let details = [revision, version, lease, row.view().size.map(readable_size)];
             let details = details.map(|detail| Cell::from(detail.as_deref().unwrap_or("-")));
-            let cells = [printable(row.name()).into()].into_iter().chain(details);
-            table.row(cells.chain(name_cell(row.name(), style.names)));
+            let cells = [printable(name_of(row)).into()].into_iter().chain(details);
+            table.row(cells.chain(name_cell(name_of(row), style.names)));
         }
         table
     }

@@ -85,28 +85,26 @@ enum Kind {
     Directory,
 }
 
-impl Node {
-    /// The lines that connect the node to its parents, and the part of its name that its parent does not show.
-    fn label(&self) -> String {
-        let own = printable(self.name.get(self.known..).unwrap_or_default());
-        let Some((has_next, parents)) = self.followed.split_last() else {
-            return if own.is_empty() {
-                ".".to_owned()
-            } else {
-                own.into_owned()
-            };
-        };
-        let parents = parents
-            .iter()
-            .map(|has_next| if *has_next { "│   " } else { "    " });
-        let branch = if *has_next {
-            "├── "
+/// The lines that connect the node to its parents, and the part of its name that its parent does not show.
+fn label(node: &Node) -> String {
+    let own = printable(node.name.get(node.known..).unwrap_or_default());
+    let Some((has_next, parents)) = node.followed.split_last() else {
+        return if own.is_empty() {
+            ".".to_owned()
         } else {
-            "└── "
+            own.into_owned()
         };
-        let own = if own.is_empty() { "\"\"" } else { &own };
-        parents.chain([branch, own]).collect()
-    }
+    };
+    let parents = parents
+        .iter()
+        .map(|has_next| if *has_next { "│   " } else { "    " });
+    let branch = if *has_next {
+        "├── "
+    } else {
+        "└── "
+    };
+    let own = if own.is_empty() { "\"\"" } else { &own };
+    parents.chain([branch, own]).collect()
 }
 
 impl Row for Node {
@@ -127,9 +125,9 @@ impl Row for Node {
 
     fn plain(&self, names: Option<KeyNames>, out: &mut Text<'_>) -> io::Result<()> {
         if !self.is_directory {
-            return writeln!(out, "{}", self.label());
+            return writeln!(out, "{}", label(self));
         }
-        write!(out, "{} ({})", self.label(), self.keys)?;
+        write!(out, "{} ({})", label(self), self.keys)?;
         if let Some(kind) = names.and_then(|names| names.kind(&self.name)) {
             write!(out, " {}", printable(kind.as_bytes()))?;
         }
@@ -137,6 +135,6 @@ impl Row for Node {
     }
 
     fn table<'r>(rows: impl IntoIterator<Item = &'r Self>) -> Table {
-        table!(rows, |node| { "TREE" => node.label(), "KEYS" => node.keys })
+        table!(rows, |node| { "TREE" => label(node), "KEYS" => node.keys })
     }
 }

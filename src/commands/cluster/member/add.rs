@@ -10,13 +10,12 @@ use serde::Serialize;
 
 use super::change::ChangeOptions;
 use super::output::Member;
-use super::plan::name_conflict;
 use super::waiting::{Waiting, is_unsettled};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::golang::quote::quote;
 use crate::base::{Outcome, Suggestion, message, printable, unix_word};
 use crate::client::{Connection, list_members};
-use crate::cluster::plan::Plan;
+use crate::cluster::plan::{Plan, name_conflict};
 use crate::cluster::{Survey, naming, peer_urls};
 use crate::commands::shared::lost_response;
 use crate::output::etcdctl::{self, json};

@@ -7,7 +7,7 @@ use super::MemberLog;
 use crate::backups::snapshot::{Snapshot, Verify};
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::shell_word;
-use crate::cluster::upgrade::Minor;
+use crate::client::Minor;
 
 /// The place of a database in the history of its cluster.
 #[derive(Clone)]

@@ -25,7 +25,7 @@ use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::files::{Target, is_stdout};
 use crate::base::process::Signals;
-use crate::cluster::upgrade::Minor;
+use crate::client::Minor;
 use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::keys::past::wal::continuation::Position;
 use crate::keys::past::wal::{LogPaths, MemberLog};

@@ -1,6 +1,9 @@
 //! The planned change of a member: its effect on the quorum, and whether it is refused.
 
+mod wording;
+
 use etcd_client::proto::PbMember;
+pub use wording::name_conflict;
 
 use super::quorum::{self, Assessment, PlannedChange, Refusal, Warning};
 use super::{MemberStatus, Presence, Survey, peer_urls};

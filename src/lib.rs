@@ -1,23 +1,23 @@
 //! etcdtool as a library. Only [`run`] and [`Process`] are stable.
 //!
-//! ARCHITECTURE.md describes the folders and which of them may use which.
+//! ARCHITECTURE.md describes the crates, their folders, and which of them may use which.
 
-mod auth;
-mod backups;
-mod base;
+// The proof that a task is `Send` goes through the nested futures of the lower crates.
+#![recursion_limit = "256"]
+
 mod cli;
-mod client;
-mod cluster;
 mod commands;
 mod etcdctl;
 mod etcdutl;
 #[doc(hidden)]
 pub mod internal;
-mod keys;
-mod kubernetes;
 mod output;
-mod playground;
 mod settings;
 
 pub use cli::process::Process;
 pub use cli::run::run;
+// Each crate names a folder of another crate like one of its own: `crate::client::Connection`.
+use etcdtool_backups::backups;
+use etcdtool_client::{base, client};
+use etcdtool_cluster::{cluster, playground};
+use etcdtool_keys::{auth, keys, kubernetes};

@@ -4,15 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::support::{Program, offline, words};
-
-fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-}
+use crate::support::{
+    Program, SourceFile, entries, files_below, offline, repository, source_file, source_files,
+    source_roots, words,
+};
 
 /// The folders in the page's table, in its order.
 fn documented_folders() -> Vec<String> {
-    let page = fs::read_to_string(root().join("ARCHITECTURE.md")).unwrap();
+    let page = fs::read_to_string(repository().join("ARCHITECTURE.md")).unwrap();
     let rows = page
         .lines()
         .skip_while(|line| !line.starts_with("| folder |"))
@@ -22,63 +21,35 @@ fn documented_folders() -> Vec<String> {
         .collect()
 }
 
-fn entries(folder: &Path) -> impl Iterator<Item = PathBuf> {
-    let entries = fs::read_dir(folder).unwrap();
-    entries.map(|entry| entry.unwrap().path())
-}
-
-pub(crate) fn sources(folder: &Path) -> Vec<PathBuf> {
-    let of = |path: PathBuf| {
-        if path.is_dir() {
-            sources(&path)
-        } else {
-            vec![path]
-        }
-    };
-    entries(folder).flat_map(of).collect()
-}
-
 /// The folders that a file names as `crate::FOLDER`, outside comments and tests.
-fn used_folders(file: &Path) -> Vec<String> {
-    if file.ends_with("tests.rs") || file.extension().is_none_or(|suffix| suffix != "rs") {
+fn used_folders(file: &SourceFile) -> Vec<&str> {
+    if file.name.ends_with("tests.rs") || !file.name.ends_with(".rs") {
         return Vec::new();
     }
-    let text = fs::read_to_string(file).unwrap();
-    let code = text.split("\nmod tests {").next().unwrap();
-    let lines = code
-        .lines()
-        .filter(|line| !line.trim_start().starts_with("//"));
-    let paths = lines.flat_map(|line| line.split("crate::").skip(1));
-    let name = |path: &str| {
-        path.split(|c: char| !c.is_ascii_lowercase())
-            .next()
-            .map(str::to_owned)
-    };
-    paths.filter_map(name).collect()
+    let paths = file
+        .code_lines()
+        .flat_map(|line| line.split("crate::").skip(1));
+    let names = paths.filter_map(|path| path.split(|c: char| !c.is_ascii_lowercase()).next());
+    names.collect()
 }
 
+/// The compiler checks this only between crates.
 #[test]
 fn source_folders_use_only_those_below_them() {
     let documented = documented_folders();
-    let mut found: Vec<_> = entries(&root().join("src"))
-        .filter(|path| path.is_dir())
-        .map(|path| path.file_name().unwrap().to_str().unwrap().to_owned())
-        .collect();
-    found.sort();
-    let mut sorted = documented.clone();
-    sorted.sort();
-    assert_eq!(sorted, found, "the folders in ARCHITECTURE.md");
-
-    let mut wrong = Vec::new();
-    for (place, folder) in documented.iter().enumerate() {
-        for file in sources(&root().join("src").join(folder)) {
-            for used in used_folders(&file) {
-                if documented[..place].contains(&used) {
-                    wrong.push(format!("{} uses {used}/", file.display()));
-                }
-            }
-        }
+    let (mut found, mut wrong) = (BTreeSet::new(), Vec::new());
+    for file in source_files() {
+        let Some((folder, _)) = file.name.split_once('/') else {
+            continue;
+        };
+        found.insert(folder.to_owned());
+        let above = documented.iter().take_while(|above| *above != folder);
+        let used = used_folders(&file);
+        let above = above.filter(|above| used.contains(&above.as_str()));
+        wrong.extend(above.map(|above| format!("{} uses {above}/", file.name)));
     }
+    let documented = BTreeSet::from_iter(documented);
+    assert_eq!(documented, found, "the folders in ARCHITECTURE.md");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
@@ -97,7 +68,7 @@ const GROUPS: &[(&str, &str)] = &[
 #[test]
 fn commands_are_in_the_folder_of_their_group() {
     let names_in = |folder: &str| {
-        let folder = root().join("src/commands").join(folder);
+        let folder = repository().join("src/commands").join(folder);
         let names = entries(&folder);
         let names = names.map(|path| path.file_stem().unwrap().to_str().unwrap().to_owned());
         BTreeSet::from_iter(names.filter(|name| name != "mod" && name != "shared"))
@@ -124,17 +95,14 @@ fn commands_are_in_the_folder_of_their_group() {
 
 #[test]
 fn only_one_file_decides_by_the_words_of_the_server() {
-    let table = root().join("src/client/refusals.rs");
-    let rows = fs::read_to_string(&table).unwrap();
+    let rows = source_file("client/refusals.rs").text;
     let texts = rows
         .lines()
         .filter_map(|row| row.trim().strip_prefix("(\""));
     let texts = Vec::from_iter(texts.filter_map(|row| row.split('"').next()));
     assert!(texts.len() > 30);
-    for file in sources(&root().join("src")) {
-        let text = fs::read_to_string(&file).unwrap();
-        let code = text.split("\nmod tests {").next().unwrap();
-        let searches = code.split(".contains(\"").skip(1);
+    for file in source_files() {
+        let searches = file.code().split(".contains(\"").skip(1);
         for searched in searches.filter_map(|rest| rest.split('"').next()) {
             let is_known = searched.contains(' ')
                 && searched.len() > 5
@@ -142,9 +110,9 @@ fn only_one_file_decides_by_the_words_of_the_server() {
                     .iter()
                     .any(|it| it.contains(searched) || searched.contains(it));
             assert!(
-                !is_known || file.ends_with("tests.rs"),
+                !is_known || file.name.ends_with("tests.rs"),
                 "{}: use ServerError for {searched:?}",
-                file.display()
+                file.name
             );
         }
     }
@@ -181,17 +149,13 @@ const NAME_IS_NEEDED: &[(&str, &str)] = &[
 
 #[test]
 fn commands_describe_one_program() {
-    let folder = root().join("src");
     let mut found = Vec::new();
-    for file in sources(&folder) {
-        let name = file.strip_prefix(&folder).unwrap().to_str().unwrap();
-        let name = name.replace('\\', "/");
+    for file in source_files() {
+        let (name, code) = (&file.name, file.code());
         let folders = ["cli/", "etcdctl/", "etcdutl/"];
         if folders.iter().any(|it| name.starts_with(it)) || name.ends_with("tests.rs") {
             continue;
         }
-        let text = fs::read_to_string(&file).unwrap();
-        let code = text.split("\nmod tests {").next().unwrap();
         let questions = [
             "is_drop_in()",
             "is_native()",
@@ -199,7 +163,7 @@ fn commands_describe_one_program() {
             "Mode::Native",
         ];
         if questions.iter().any(|question| code.contains(question)) {
-            found.push(name);
+            found.push(name.clone());
         }
     }
     let is_known = |name: &&String| !NAME_IS_NEEDED.iter().any(|(it, _)| name.starts_with(it));
@@ -215,15 +179,15 @@ fn commands_describe_one_program() {
 }
 
 /// The files and folders in the page's table of the rules that can lose data.
-fn documented_rules() -> Vec<PathBuf> {
-    let page = fs::read_to_string(root().join("ARCHITECTURE.md")).unwrap();
+fn documented_rules() -> Vec<String> {
+    let page = fs::read_to_string(repository().join("ARCHITECTURE.md")).unwrap();
     let rows = page
         .lines()
         .skip_while(|line| !line.starts_with("| rule |"));
     let rows = rows.skip(2).take_while(|line| line.starts_with('|'));
     let cells = rows.map(|row| row.split('|').nth(2).unwrap());
     let paths = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2));
-    paths.map(|path| root().join("src").join(path)).collect()
+    paths.map(str::to_owned).collect()
 }
 
 #[test]
@@ -234,31 +198,23 @@ fn rules_that_can_lose_data_need_no_server_and_no_clock() {
     ];
     let rules = documented_rules();
     assert!(rules.len() >= 7, "{rules:?}");
+    let files = source_files();
     for rule in rules {
-        assert!(!rule.starts_with(root().join("src/commands")), "{rule:?}");
-        let files = if rule.is_dir() {
-            sources(&rule)
-        } else {
-            vec![rule]
-        };
-        for file in files.iter().filter(|file| !file.ends_with("tests.rs")) {
-            let text = fs::read_to_string(file).unwrap();
-            let lines = text.split("\nmod tests {").next().unwrap().lines();
-            for line in lines.filter(|line| !line.trim_start().starts_with("//")) {
+        assert!(!rule.starts_with("commands/"), "{rule}");
+        let files = Vec::from_iter(files.iter().filter(|file| file.name.starts_with(&rule)));
+        assert!(!files.is_empty(), "{rule} does not exist");
+        for file in files.iter().filter(|file| !file.name.ends_with("tests.rs")) {
+            for line in file.code_lines() {
                 let found = forbidden.iter().find(|word| line.contains(**word));
-                assert_eq!(found, None, "{}: {line}", file.display());
+                assert_eq!(found, None, "{}: {line}", file.name);
             }
         }
     }
 }
 
 /// What the `use` statements of a file import: the paths, and whether they are exported again.
-fn imports(code: &str) -> Vec<(bool, Vec<String>)> {
-    let code: String = code
-        .lines()
-        .filter(|line| !line.trim_start().starts_with("//"))
-        .collect::<Vec<_>>()
-        .join(" ");
+fn imports(file: &SourceFile) -> Vec<(bool, Vec<String>)> {
+    let code = Vec::from_iter(file.code_lines()).join(" ");
     let mut found = Vec::new();
     for statement in code.split(';') {
         let Some((before, tree)) = statement.rsplit_once("use ") else {
@@ -303,21 +259,16 @@ fn expand(tree: &str) -> Vec<String> {
 /// The modules of a crate by their paths, with what they import as paths from the root.
 type Modules = BTreeMap<Vec<String>, Vec<(bool, Vec<String>)>>;
 
-fn modules(folder: &str) -> Modules {
-    let folder = root().join(folder);
-    let files = sources(&folder).into_iter();
-    let files = files.filter(|file| file.extension().is_some_and(|it| it == "rs"));
-    let files = files.filter(|file| !file.ends_with("tests.rs") && !file.ends_with("main.rs"));
+fn modules(root: &Path) -> Modules {
     let mut modules = Modules::new();
-    for file in files {
-        let name = file.strip_prefix(&folder).unwrap().with_extension("");
-        let mut module = Vec::from_iter(name.iter().map(|it| it.to_str().unwrap().to_owned()));
-        if ["mod", "lib"].contains(&&**module.last().unwrap()) {
-            module.pop();
-        }
-        let text = fs::read_to_string(&file).unwrap();
-        let code = text.split("\nmod tests {").next().unwrap();
-        modules.insert(module, imports(code));
+    for file in files_below(root) {
+        let name = file.name.strip_suffix(".rs");
+        let Some(name) = name.filter(|name| !name.ends_with("tests") && *name != "main") else {
+            continue;
+        };
+        let mut module = Vec::from_iter(name.split('/').map(str::to_owned));
+        module.pop_if(|last| last == "mod" || last == "lib");
+        modules.insert(module, imports(&file));
     }
     let known = Vec::from_iter(modules.keys().cloned());
     for (module, imports) in &mut modules {
@@ -352,8 +303,10 @@ fn defining<'a>(modules: &'a Modules, path: &[String]) -> Option<&'a Vec<String>
 /// A file and the `mod.rs` of its folder count as one: the folder's files share what `mod.rs` defines.
 #[test]
 fn files_do_not_import_each_other_in_a_loop() {
-    for folder in ["src", "crates/etcd-files/src", "crates/kube-objects/src"] {
-        assert_no_loops(&modules(folder));
+    let libraries = ["crates/etcd-files/src", "crates/kube-objects/src"];
+    let libraries = libraries.map(|folder| repository().join(folder));
+    for root in source_roots().iter().chain(&libraries) {
+        assert_no_loops(&modules(root));
     }
 }
 
@@ -412,10 +365,10 @@ fn only_one_package_has_programs() {
         let text = std::fs::read_to_string(manifest).unwrap();
         source.join("main.rs").exists() || source.join("bin").exists() || text.contains("[[bin]]")
     };
-    let mut found = packages(root());
+    let mut found = packages(repository());
     assert!(found.len() > 1);
     found.retain(has_program);
-    assert_eq!(found, [root().join("Cargo.toml")]);
+    assert_eq!(found, [repository().join("Cargo.toml")]);
 }
 
 /// Otherwise the tests run another program than users, and it is compiled twice.
@@ -424,7 +377,7 @@ fn tests_add_no_features_to_the_program() {
     let crates = |edges: &str| {
         let line = "tree --locked --prefix none --no-dedupe --format {p}:{f} --edges";
         let tree = Program::new(env!("CARGO"), words(line).chain([edges]));
-        let tree = tree.in_folder(root()).run().expect(0);
+        let tree = tree.in_folder(repository()).run().expect(0);
         BTreeSet::from_iter(tree.stdout_text().lines().map(str::to_owned))
     };
     let (of_program, of_tests) = (crates("normal,build"), crates("normal,build,dev"));
@@ -457,12 +410,9 @@ fn one_type_reads_the_text_that_people_save() {
         "read_to_end(",
         "read_at_most(",
     ];
-    let folder = root().join("src");
     let mut unused = BTreeSet::from_iter(READS_NO_SAVED_TEXT.iter().map(|it| it.0));
-    for file in sources(&folder) {
-        let name = file.strip_prefix(&folder).unwrap().to_str().unwrap();
-        let text = fs::read_to_string(&file).unwrap();
-        let code = text.split("\nmod tests {").next().unwrap();
+    for file in source_files() {
+        let (name, code) = (&file.name, file.code());
         let is_exempt = name.starts_with("base/files/") || name.contains("tests");
         if is_exempt || !readers.iter().any(|reader| code.contains(reader)) {
             continue;

@@ -1,12 +1,10 @@
 //! A suggested command reaches the cluster of the command that printed it.
 
 use std::fs;
-use std::path::Path;
 
-use crate::architecture::sources;
 use crate::support::{
     Authority, Cluster, NAMES, Servers, TlsMember, certificate, drop_in, file, folder, newest,
-    offline_line, revision, run, stderr_of, stdout_of, tool, words,
+    offline_line, revision, run, source_files, stderr_of, stdout_of, tool, words,
 };
 
 /// The cluster in the variables, which no suggested command may reach.
@@ -222,16 +220,14 @@ fn lines_outside_help(text: &str) -> Vec<&str> {
 
 #[test]
 fn messages_suggest_commands_only_through_the_type() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     let (mut wrong, mut unused) = (Vec::new(), SPELLED_OUT.to_vec());
-    for file in sources(&root) {
-        let name = file.strip_prefix(&root).unwrap().to_str().unwrap();
+    for file in source_files() {
+        let name = &file.name;
         let test_files = ["tests.rs", "/tests/", "/simulation", "/fixtures.rs"];
         let is_test = test_files.iter().any(|part| name.contains(part));
         if !name.ends_with(".rs") || is_test {
             continue;
         }
-        let text = fs::read_to_string(&file).unwrap();
         // The two methods return a text without its connection flags.
         let signs = [
             "`etcdtool ",
@@ -241,7 +237,7 @@ fn messages_suggest_commands_only_through_the_type() {
             ".hint_text()",
             ".without_flags()",
         ];
-        let mut lines = lines_outside_help(&text);
+        let mut lines = lines_outside_help(&file.text);
         lines.retain(|line| signs.iter().any(|sign| line.contains(sign)));
         if SPELLED_OUT.iter().any(|(start, _)| name.starts_with(start)) {
             unused.retain(|(start, _)| lines.is_empty() || !name.starts_with(start));

@@ -33,7 +33,11 @@ fn texts(folder: &Path, found: &mut Vec<String>) {
 /// The code of all files, without comments and unit tests.
 fn code() -> Vec<String> {
     let mut all = Vec::new();
-    texts(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), &mut all);
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    texts(&root.join("src"), &mut all);
+    for folder in fs::read_dir(root.join("crates")).unwrap() {
+        texts(&folder.unwrap().path().join("src"), &mut all);
+    }
     let without_comments = |text: &String| {
         let lines = text.split("\nmod tests {").next().unwrap().lines();
         let lines = lines.map(str::trim_start);

@@ -7,6 +7,7 @@ use regex::Regex;
 
 use super::{file, page};
 use crate::local::flags::is_accepted;
+use crate::support::{source_file, source_files};
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -93,15 +94,12 @@ fn each_cause_in_the_manual_is_in_the_code_and_each_recorded_one_in_the_manual()
     let cells = causes.lines().filter_map(|row| row.strip_prefix("| `"));
     let cells = cells.filter_map(|row| row.split("` |").next());
     let listed = Vec::from_iter(cells.flat_map(|cell| cell.split("`, `")));
-    let mut code = String::new();
-    for path in crate::architecture::sources(&root().join("src")) {
-        code += &fs::read_to_string(path).unwrap();
-    }
+    let code = String::from_iter(source_files().into_iter().map(|file| file.text));
     for id in &listed {
         assert!(code.contains(&format!("\"{id}\"")), "{id}");
     }
     let recorded = Regex::new(r#"&\["([a-z-]+) m\d""#).unwrap();
-    let tests = file("src/cluster/causes/tests/mod.rs");
+    let tests = source_file("cluster/causes/tests/mod.rs").text;
     let recorded = Vec::from_iter(recorded.captures_iter(&tests));
     assert!(recorded.len() > 20);
     for found in recorded {

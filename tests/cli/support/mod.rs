@@ -27,6 +27,7 @@ mod shorthand;
 mod site;
 mod slow_disk;
 mod slow_proxy;
+mod source_files;
 mod spawn;
 mod store;
 mod terminal;
@@ -67,6 +68,9 @@ pub(crate) use shorthand::{
 pub(crate) use site::{Layout, Site};
 pub(crate) use slow_disk::SlowDisk;
 pub(crate) use slow_proxy::SlowProxy;
+pub(crate) use source_files::{
+    SourceFile, entries, files_below, repository, source_file, source_files, source_roots,
+};
 pub(crate) use spawn::spawn;
 pub(crate) use store::Store;
 pub(crate) use terminal::Terminal;

@@ -1,0 +1,5 @@
+//! Snapshots, backups and their stores. A part of etcdtool: nothing in this crate is stable.
+
+pub mod backups;
+
+use etcdtool_client::{base, client};

@@ -1,0 +1,4 @@
+//! Errors, files, processes and the connection to etcd. A part of etcdtool: nothing in this crate is stable.
+
+pub mod base;
+pub mod client;

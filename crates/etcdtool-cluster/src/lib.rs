@@ -1,0 +1,7 @@
+//! Members, health, diagnosis and local clusters. A part of etcdtool: nothing in this crate is stable.
+
+pub mod cluster;
+pub mod playground;
+
+use etcdtool_backups::backups;
+use etcdtool_client::{base, client};

@@ -104,6 +104,26 @@ fn objects_follow_those_that_they_need_and_precede_their_owners() {
 }
 
 #[test]
+fn owners_are_followed_to_the_missing_controller() {
+    const POD: &str = "/pods/shop/web";
+    let pod = stored(POD, "v1 Pod", owned_by("apps/v1", "ReplicaSet"));
+    let (mut plan, objects) = (plan_of([(pod, false)]), BTreeMap::new());
+    let mut owners = Owners::of(&plan);
+    let unread = plan.follow_owners(&objects, &owners).unwrap_err();
+    assert_eq!(unread.plural, "replicasets");
+    let reason = LeftOut::of(&replica_set().content.unwrap()).unwrap();
+    owners
+        .left_out
+        .insert("/replicasets/shop/web".to_owned(), reason);
+    let unread = plan.follow_owners(&objects, &owners).unwrap_err();
+    assert_eq!(unread.plural, "deployments");
+    owners.read_kinds.insert("deployments");
+    assert!(plan.follow_owners(&objects, &owners).is_ok());
+    let expected = [(DEPLOYMENT.to_owned(), vec![POD.to_owned()])];
+    assert_eq!(plan.controllers, expected.into());
+}
+
+#[test]
 fn controller_that_the_cluster_lacks_is_named() {
     for has_controller in [false, true] {
         let mut plan = plan_of([(replica_set(), false)]);

@@ -1,23 +1,19 @@
 //! How much of the database the keys use, and which prefixes were written most.
 
+mod estimate;
+
 use std::time::Duration;
 
 use etcd_client::GetOptions;
 use etcd_files::{Backend, Damage, Summary};
 
+use self::estimate::{Estimate, Misfit};
 use super::prefixes::{KeySizes, Prefix, Prefixes};
 use super::{History, SortedKeys};
 use crate::base::error::{Error, Result, ServerError};
-use crate::base::{Reporter, Suggestion, Unit, message};
+use crate::base::{Message, Reporter, Suggestion, Unit, message};
 use crate::client::request::{GetRequest, KeyRange};
 use crate::client::{self, Connection, Pair};
-
-/// Generous limits of what etcd needs beside keys and values: for an empty database, and for each key and revision.
-const FIXED_OVERHEAD: u64 = 1 << 20;
-const RECORD_OVERHEAD: u64 = 200;
-/// The limits of a history that is read. For each 1,000 revisions, the member loads all later ones, and delays writes.
-const MAX_HISTORY_BYTES: u64 = 256 << 20;
-const MAX_HISTORY_REVISIONS: u64 = 20_000;
 
 #[derive(Clone, Debug)]
 pub struct KeySpace {
@@ -35,8 +31,7 @@ pub struct KeySpace {
 impl KeySpace {
     /// Reads all keys with their values, and all keys without values as of the oldest revision.
     ///
-    /// That estimates the written bytes from the present values, and misses keys that were deleted or have shrunk. If it
-    /// does not fit the size of the database, a short history is read instead. A long one gets a warning if the difference is large.
+    /// If the [`Estimate`] from those keys does not fit the size of the database, the history is read instead.
     pub async fn of_cluster(
         connection: &Connection,
         timeout: Duration,
@@ -65,8 +60,7 @@ impl KeySpace {
         };
         let (mut old, mut new) = tokio::try_join!(read(since, true), read(revision, false))?;
         let (mut prefixes, mut present) = (Prefixes::default(), Prefixes::default());
-        // A lower bound of the space in use, if the estimate is right.
-        let mut stored = 0_u64;
+        let mut estimate = Estimate::default();
         loop {
             old.peek().await?;
             new.peek().await?;
@@ -78,12 +72,7 @@ impl KeySpace {
             let before = before.filter(|before| before.create_revision == now.create_revision);
             let writes = now.version - before.map_or(0, |before| before.version);
             let bytes = (now.key.len() + now.value.len()) as u64;
-            let sizes = KeySizes {
-                keys: 1,
-                bytes,
-                written: bytes.saturating_mul(u64::try_from(writes).unwrap_or(0)),
-            };
-            stored = stored.saturating_add(sizes.written.max(bytes));
+            let sizes = estimate.add(bytes, u64::try_from(writes).unwrap_or(0));
             prefixes.add(&now.key, sizes);
             present.add(
                 &now.key,
@@ -97,35 +86,15 @@ impl KeySpace {
         drop(progress);
         let status = client::status(&connection.with_command_timeout()).await;
         let in_use = status.map_or(0, |it| it.db_size_in_use.unsigned_abs());
-        let (total, revisions) = (prefixes.total(), revision.abs_diff(since));
-        let explained = total.bytes.saturating_add(total.written);
-        let overhead = FIXED_OVERHEAD + RECORD_OVERHEAD * (total.keys + revisions);
-        let unexplained = in_use.saturating_sub(explained.saturating_add(overhead));
-        // Each earlier write of a key that has grown counts with the present size.
-        let is_too_high = in_use > 0 && stored > in_use.saturating_add(FIXED_OVERHEAD);
-        // Writes that the estimate misses could outweigh all that it has.
-        if revisions > 0 && (is_too_high || unexplained > total.written) {
-            let is_short = in_use <= MAX_HISTORY_BYTES && revisions <= MAX_HISTORY_REVISIONS;
-            if is_short
-                && Box::pin(add_history(connection, since, &mut present))
-                    .await
-                    .is_ok()
-            {
-                prefixes = present;
-            } else if is_too_high {
-                reporter.warn(&message!(
-                    "the written bytes are overestimated for keys that have grown; `{}` and `{}` count them exactly",
-                    Suggestion::on_cluster("snapshot save"),
-                    Suggestion::local("space --from")
-                ));
-            } else if unexplained > explained {
-                // Pages that are half empty cannot account for this much.
-                reporter.warn(&message!(
-                    "most of the space is not attributed to a prefix: old revisions of deleted or shrunk keys are not counted; `{}` and `{}` count them",
-                    Suggestion::on_cluster("snapshot save"),
-                    Suggestion::local("space --from")
-                ));
-            }
+        let fit = estimate.fit(in_use, revision.abs_diff(since));
+        if fit.reads_history
+            && Box::pin(add_history(connection, since, &mut present))
+                .await
+                .is_ok()
+        {
+            prefixes = present;
+        } else if let Some(misfit) = fit.misfit {
+            reporter.warn(&warning(misfit));
         }
         Ok(Self::new(revision, since, None, prefixes))
     }
@@ -166,6 +135,23 @@ impl KeySpace {
             old_bytes,
             prefixes: prefixes.largest(),
         }
+    }
+}
+
+fn warning(misfit: Misfit) -> Message {
+    let save = Suggestion::on_cluster("snapshot save");
+    let space = Suggestion::local("space --from");
+    match misfit {
+        Misfit::TooHigh => message!(
+            "the written bytes are overestimated for keys that have grown; `{}` and `{}` count them exactly",
+            save,
+            space
+        ),
+        Misfit::TooLow => message!(
+            "most of the space is not attributed to a prefix: old revisions of deleted or shrunk keys are not counted; `{}` and `{}` count them",
+            save,
+            space
+        ),
     }
 }
 

@@ -94,7 +94,7 @@ impl Catalog {
         Ok(Self::new(location, backups, files))
     }
 
-    pub(super) fn new(location: &Location, mut backups: Vec<Backup>, files: Files) -> Self {
+    pub fn new(location: &Location, mut backups: Vec<Backup>, files: Files) -> Self {
         backups.sort_by_key(|backup| backup.name);
         number_histories(&mut backups);
         Self {

@@ -43,12 +43,17 @@ pub struct OwnBackups {
 impl AllBackups {
     /// `at` is the time that will be asked for.
     pub fn read(backups: &Backups, at: Option<i64>, access: &Access<'_>) -> Result<Self> {
-        let location = backups.location.clone();
-        let catalog = Catalog::read_first(&Location::new(&location, &access.storage)?, |name| {
-            name.is_until(at)
-        })?;
+        let location = Location::new(&backups.location, &access.storage)?;
+        Self::new(
+            backups,
+            Catalog::read_first(&location, |name| name.is_until(at))?,
+        )
+    }
+
+    /// Lists the changes beside the backups of the catalog.
+    pub(super) fn new(backups: &Backups, catalog: Catalog) -> Result<Self> {
         let all = Self {
-            location,
+            location: backups.location.clone(),
             listing: ChangeListing::of(&catalog)?,
             spans: catalog.spans(),
             named: backups.cluster,

@@ -1,0 +1,54 @@
+//! Collects the facts for the choice of a history, and prints its warnings.
+
+use super::{ChosenHistory, Connected, Start, choose_cluster};
+use crate::backups::changes::Position;
+use crate::base::error::{Kind, Result};
+use crate::keys::past::Access;
+use crate::keys::past::backups::{AllBackups, Backups};
+
+impl ChosenHistory {
+    pub async fn find(backups: &Backups, start: Start, access: &Access<'_>) -> Result<Self> {
+        let reporter = access.storage.reporter();
+        let all = AllBackups::read(backups, start.at, access)?;
+        let connected = match backups.file {
+            Some(_) => Connected::default(),
+            None => match ask(access).await {
+                Err(error) if error.kind() == Kind::Unreachable && !all.spans.is_empty() => {
+                    Connected {
+                        failure: Some(error),
+                        ..Connected::default()
+                    }
+                }
+                connected => connected?,
+            },
+        };
+        let (own, names_others) = choose_cluster(&all, start, &connected)?;
+        if names_others {
+            all.warn_of_others(own.cluster, reporter);
+        }
+        let chosen = Self::choose(own, backups.file, start, connected)?;
+        if let Some(reason) = &chosen.why_alone {
+            reporter.warn_always(&format!(
+                "showing only the changes in the backups: {reason}"
+            ));
+        }
+        chosen
+            .lineage
+            .warn(chosen.after, chosen.route.is_some(), reporter);
+        Ok(chosen)
+    }
+}
+
+/// The cluster is unreachable without a majority, too.
+async fn ask(access: &Access<'_>) -> Result<Connected> {
+    let current = Some(access.current_cluster().await?);
+    match Position::ask(&access.connector.endless_connection()).await {
+        Err(error) if error.kind() == Kind::Unreachable => Err(error),
+        // Some versions allow the status only for root.
+        position => Ok(Connected {
+            current,
+            position: position.ok(),
+            failure: None,
+        }),
+    }
+}

@@ -44,7 +44,7 @@ pub mod client {
 pub mod cluster {
     pub use crate::cluster::causes::{Diagnosis, Sources, Step};
     pub use crate::cluster::comparison::{Hashes, Verdict};
-    pub use crate::cluster::logs::MemberLog;
+    pub use crate::cluster::logs::LogOutput;
     pub use crate::cluster::metrics::Sample;
     pub use crate::cluster::naming::Names;
     pub use crate::cluster::peer_urls;

@@ -1,13 +1,13 @@
 //! The log of a member, as `diagnose --log` reads it.
 
 use etcdtool::internal::base::ConnectionFlags;
-use etcdtool::internal::cluster::{Diagnosis, MemberLog, Sources, Step};
+use etcdtool::internal::cluster::{Diagnosis, LogOutput, Sources, Step};
 use etcdtool::internal::commands::DiagnoseOutput;
 
 use super::support::show;
 
 pub(super) fn run(bytes: &[u8]) {
-    let logs = [MemberLog::read("log", bytes)];
+    let logs = [LogOutput::read("log", bytes)];
     let mut diagnosis = Diagnosis::default();
     diagnosis.add(Sources {
         seen: None,

@@ -14,7 +14,7 @@ use crate::base::golang::integer::hex_form;
 use crate::base::typed_time::TypedTime;
 use crate::keys::past::When;
 use crate::keys::past::backups::Backups;
-use crate::keys::past::wal::{LogPaths, LoggedHistory, MemberLog};
+use crate::keys::past::wal::{LogPaths, LoggedHistory, WriteAheadLog};
 use crate::kubernetes::wal::entry_before;
 
 /// Parses a directory or a bucket, which cannot be empty.
@@ -144,7 +144,7 @@ impl LogOptions {
             return Ok(None);
         };
         let (path, wal_dir) = (data_dir.as_written(), self.wal_dir.as_deref());
-        let log = MemberLog::open(LogPaths { path, wal_dir }, None, storage.reporter())?;
+        let log = WriteAheadLog::open(LogPaths { path, wal_dir }, None, storage.reporter())?;
         let base = self.base.as_ref().map(|base| Snapshot::new(base, storage));
         LoggedHistory::open(log, base.as_ref()).map(Some)
     }

@@ -12,7 +12,7 @@ use crate::keys::past::When;
 use crate::keys::past::deletion::Deletion;
 use crate::keys::past::undelete::accept;
 use crate::keys::past::undelete::log::{LOG, LogState, check_is_last, plan, refusal_warning};
-use crate::keys::past::wal::{Doubts, LoggedHistory, MemberLog};
+use crate::keys::past::wal::{Doubts, LoggedHistory, WriteAheadLog};
 use crate::output::Printer;
 use crate::output::undecided::UndecidedKey;
 use crate::settings::context::Context;
@@ -77,7 +77,7 @@ async fn find_deletion(
 }
 
 /// Whether the cluster is that of the log, and has later entries.
-async fn has_later_entries(log: &MemberLog, cx: &Context) -> Result<bool> {
+async fn has_later_entries(log: &WriteAheadLog, cx: &Context) -> Result<bool> {
     let connection = cx.endless_connection().with_command_timeout();
     // Some versions allow the status only for root.
     let status = client::status(&connection).await;

@@ -11,7 +11,7 @@ use crate::base::{Unit, time};
 use crate::cluster::causes::Sources;
 use crate::cluster::health::{Observation, has_quorum};
 use crate::cluster::history;
-use crate::cluster::logs::MemberLog;
+use crate::cluster::logs::LogOutput;
 use crate::cluster::member_files::MemberFiles;
 use crate::settings::Origin;
 use crate::settings::context::Context;
@@ -33,7 +33,7 @@ pub(super) struct FileOptions {
 }
 
 pub(super) struct Files {
-    logs: Vec<MemberLog>,
+    logs: Vec<LogOutput>,
     member: Option<MemberFiles>,
 }
 
@@ -73,7 +73,7 @@ impl FileOptions {
             .transpose()?;
         let logs = logs.iter().map(|path| read_log(path, cx));
         let mut logs = logs.collect::<Result<Vec<_>>>()?;
-        MemberLog::connect(&mut logs);
+        LogOutput::connect(&mut logs);
         Ok(Files { logs, member })
     }
 }
@@ -112,7 +112,7 @@ fn is_stdin(path: &Path) -> bool {
     path == Path::new("-")
 }
 
-fn read_log(path: &Path, cx: &Context) -> Result<MemberLog> {
+fn read_log(path: &Path, cx: &Context) -> Result<LogOutput> {
     let name = if is_stdin(path) {
         // Scripts see this name in the results.
         "the log".to_owned()
@@ -128,7 +128,7 @@ fn read_log(path: &Path, cx: &Context) -> Result<MemberLog> {
         Box::new(File::open(path).map_err(|error| unreadable(&error))?)
     };
     let progress = cx.reporter().progress("reading", None, Unit::Bytes);
-    let log = MemberLog::read(&name, progress.reading(input));
+    let log = LogOutput::read(&name, progress.reading(input));
     match &log.read_error {
         Some(error) if !log.has_entries => Err(unreadable(error)),
         _ => Ok(log),

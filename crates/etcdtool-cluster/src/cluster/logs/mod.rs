@@ -45,7 +45,7 @@ const MAX_EXCERPT: u64 = 60;
 
 /// The log of one member, from its last start on.
 #[derive(Debug, Default)]
-pub struct MemberLog {
+pub struct LogOutput {
     /// The name of the file, for messages.
     pub source: String,
     /// Whether any line is one of etcd.
@@ -114,7 +114,7 @@ pub struct Peer {
 
 pub type Signs = BTreeMap<Sign, Tally>;
 
-impl MemberLog {
+impl LogOutput {
     /// Reads a log, which may be compressed. After an error it has what was read until then.
     pub fn read(source: &str, input: impl Read + Send) -> Self {
         let (mut log, mut parts) = (Self::default(), Parts::default());

@@ -4,7 +4,7 @@
 //! so a difference between the two readings is reported.
 
 use super::entry::Entry;
-use super::{MemberLog, Precision, Sign};
+use super::{LogOutput, Precision, Sign};
 
 /// Lines of different threads can be out of order by this number of seconds.
 const SLACK: i64 = 1;
@@ -76,7 +76,7 @@ impl Parts {
     }
 }
 
-impl MemberLog {
+impl LogOutput {
     /// Chooses between this reading, which is by position, and that by time.
     pub(super) fn or_by_time(self, mut by_time: Self) -> Self {
         let has_ended = |log: &Self| log.has_failed() || log.has(Sign::Killed);

@@ -1,14 +1,14 @@
 //! The starts that have replaced the data or the members of a cluster. They matter after later starts, too.
 
-use super::{MemberLog, Sign, Tally};
+use super::{LogOutput, Sign, Tally};
 
 /// What the starts before the last one show.
 #[derive(Clone, Debug, Default)]
 pub struct Resets {
     has_had_data: bool,
-    /// See [`MemberLog::empty_start`].
+    /// See [`LogOutput::empty_start`].
     pub empty: Option<Tally>,
-    /// See [`MemberLog::forced_start`].
+    /// See [`LogOutput::forced_start`].
     pub forced: Option<Tally>,
     /// The last start without data. An earlier log can show that it was a loss.
     new: Option<NewStart>,
@@ -23,7 +23,7 @@ struct NewStart {
 
 impl Resets {
     /// Those of the start that follows `log`.
-    pub(super) fn after(log: &MemberLog) -> Self {
+    pub(super) fn after(log: &LogOutput) -> Self {
         if log.is_of_copy() {
             return log.resets.clone();
         }
@@ -47,7 +47,7 @@ impl Resets {
     }
 }
 
-impl MemberLog {
+impl LogOutput {
     /// Passes the earlier starts on to the next log of the same member, as after `kubectl logs --previous`.
     pub fn connect(logs: &mut [Self]) {
         let mut logs = Vec::from_iter(logs);

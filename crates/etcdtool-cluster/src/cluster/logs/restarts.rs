@@ -1,6 +1,6 @@
 //! The earlier starts that were ended from outside.
 
-use super::{MemberLog, RETRY, Sign, Tally};
+use super::{LogOutput, RETRY, Sign, Tally};
 
 /// The latest series of short runs without an error of their own.
 #[derive(Debug, Default)]
@@ -15,7 +15,7 @@ pub struct Restarts {
 
 impl Restarts {
     /// Adds the run that `log` has read, before the next one begins.
-    pub(super) fn add(&mut self, log: &MemberLog) {
+    pub(super) fn add(&mut self, log: &LogOutput) {
         let has_run = log.id.is_some() || log.has(Sign::Ready) || log.has(Sign::Stop);
         let no_memory = log.get(Sign::NoMemory);
         if log.has_failed() && no_memory.is_none() {

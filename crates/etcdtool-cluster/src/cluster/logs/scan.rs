@@ -1,11 +1,11 @@
-//! Adds the lines of a log to a [`MemberLog`].
+//! Adds the lines of a log to a [`LogOutput`].
 
 use memchr::{memchr, memchr_iter, memrchr};
 
 use super::crash::Crash;
 use super::entry::{Entry, Level, Origin, has_any};
 use super::order::Parts;
-use super::{CURRENT, MAX_EXCERPT, MemberLog, RETRY, Resets, Side, Sign, Signs, Tally, signs};
+use super::{CURRENT, LogOutput, MAX_EXCERPT, RETRY, Resets, Side, Sign, Signs, Tally, signs};
 use crate::base::golang::duration;
 
 /// The number of lines at the end of each block that are searched for the time.
@@ -22,7 +22,7 @@ const TIMEOUTS: [&str; 3] = [
 /// The programs in which etcd runs.
 const HOSTS: [&str; 3] = ["etcd", "k3s", "rke2"];
 
-impl MemberLog {
+impl LogOutput {
     /// Reads whole lines, and adds those that count to `parts`.
     pub(super) fn scan(&mut self, lines: &[u8], parts: &mut Parts) {
         self.lines += memchr_iter(b'\n', lines).count() as u64;

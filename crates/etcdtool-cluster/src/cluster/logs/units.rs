@@ -1,7 +1,7 @@
 //! Whether a report of systemd is about the service that runs etcd.
 
 use super::entry::{Entry, unit_of};
-use super::{MemberLog, Sign};
+use super::{LogOutput, Sign};
 
 /// The last words in the names of the jobs and sidecars beside etcd, such as `etcd-backup.service`.
 #[rustfmt::skip]
@@ -10,7 +10,7 @@ const HELPERS: &[&str] = &[
     "metrics", "exporter", "proxy", "gateway", "agent",
 ];
 
-impl MemberLog {
+impl LogOutput {
     /// Whether a report is about this member. Notes the end of a service whose name does not decide that.
     pub(super) fn is_about_own_unit(&mut self, report: &Entry<'_>, sign: Option<Sign>) -> bool {
         let Some(unit) = unit_of(&report.message) else {

@@ -10,7 +10,7 @@ use tokio::time::{Instant, sleep};
 use crate::base::error::{Error, Result, Stage};
 use crate::base::{Reporter, Unit};
 use crate::commands::local::playground;
-use crate::keys::past::wal::MemberLog;
+use crate::keys::past::wal::WriteAheadLog;
 use crate::playground::{Cluster, Spec};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
@@ -23,7 +23,7 @@ pub struct Etcd<'a> {
 
 pub(super) struct Replayer<'a> {
     pub(super) etcd: Etcd<'a>,
-    pub(super) log: &'a MemberLog,
+    pub(super) log: &'a WriteAheadLog,
 }
 
 /// A database in a temporary directory.

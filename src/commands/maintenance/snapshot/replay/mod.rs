@@ -28,7 +28,7 @@ use crate::base::process::Signals;
 use crate::client::Minor;
 use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::keys::past::wal::continuation::Position;
-use crate::keys::past::wal::{LogPaths, MemberLog};
+use crate::keys::past::wal::{LogPaths, WriteAheadLog};
 use crate::output::{FilePath, Printer};
 use crate::playground::Spec;
 use crate::settings::context::Context;
@@ -104,7 +104,7 @@ pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) 
         ));
     }
     let (path, wal_dir) = (&args.wal, args.wal_dir.as_deref());
-    let log = MemberLog::open(LogPaths { path, wal_dir }, Some(position.index), reporter)?;
+    let log = WriteAheadLog::open(LogPaths { path, wal_dir }, Some(position.index), reporter)?;
     log.check_continues(&position)?;
     let replayer = Replayer {
         etcd: Etcd { spec, reporter },

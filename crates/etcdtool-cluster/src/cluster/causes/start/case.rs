@@ -2,7 +2,7 @@
 
 use crate::cluster::causes::{Cause, safety};
 use crate::cluster::health::{Member, Observation};
-use crate::cluster::logs::{MemberLog, Order, Sign, Tally};
+use crate::cluster::logs::{LogOutput, Order, Sign, Tally};
 use crate::cluster::member_files::{MemberFiles, State};
 
 const MAX_QUOTE: usize = 300;
@@ -12,7 +12,7 @@ const MAX_QUOTE: usize = 300;
 pub struct Sources<'a> {
     /// `None` if no cluster was given.
     pub seen: Option<&'a Observation>,
-    pub logs: &'a [MemberLog],
+    pub logs: &'a [LogOutput],
     pub files: Option<&'a MemberFiles>,
     /// Unix time of the diagnosis. `seen` can be from an earlier report.
     pub now: i64,
@@ -20,7 +20,7 @@ pub struct Sources<'a> {
 
 pub(super) struct Case<'a> {
     pub sources: Sources<'a>,
-    pub log: Option<&'a MemberLog>,
+    pub log: Option<&'a LogOutput>,
     pub files: Option<&'a MemberFiles>,
     /// In hex.
     pub id: Option<String>,
@@ -38,7 +38,7 @@ pub(super) struct Case<'a> {
 impl<'a> Sources<'a> {
     /// A case for each member with a log or files.
     pub(super) fn cases(self) -> Vec<Case<'a>> {
-        let is_replaced = |(place, log): &(usize, &MemberLog)| {
+        let is_replaced = |(place, log): &(usize, &LogOutput)| {
             let mut others = self.logs.iter().enumerate();
             others.any(|(at, other)| {
                 is_same_member(log, other) && (other.end, at) > (log.end, *place)
@@ -86,7 +86,7 @@ impl<'a> Sources<'a> {
     }
 }
 
-fn is_same_member(log: &MemberLog, other: &MemberLog) -> bool {
+fn is_same_member(log: &LogOutput, other: &LogOutput) -> bool {
     match (&log.id, &other.id) {
         (Some(id), Some(other)) => id == other,
         _ => log.flags.name.is_some() && log.flags.name == other.flags.name,
@@ -94,7 +94,7 @@ fn is_same_member(log: &MemberLog, other: &MemberLog) -> bool {
 }
 
 /// Whether the files are those of the log's member. The path does not show it: all members can have the same one.
-fn has_written(log: &MemberLog, files: &MemberFiles) -> bool {
+fn has_written(log: &LogOutput, files: &MemberFiles) -> bool {
     // A process that has ended holds no files.
     if log.has_failed() && files.state == State::InUse {
         return false;
@@ -117,7 +117,7 @@ fn has_written(log: &MemberLog, files: &MemberFiles) -> bool {
 impl<'a> Case<'a> {
     fn new(
         sources: Sources<'a>,
-        log: Option<&'a MemberLog>,
+        log: Option<&'a LogOutput>,
         files: Option<&'a MemberFiles>,
     ) -> Self {
         let stored = files.and_then(|it| it.ids);
@@ -143,7 +143,7 @@ impl<'a> Case<'a> {
             is_inferred: false,
         };
         case.listed = by_id.or_else(|| case.find_listed());
-        let has_failed = log.map_or(case.state() != Some(&State::InUse), MemberLog::has_failed);
+        let has_failed = log.map_or(case.state() != Some(&State::InUse), LogOutput::has_failed);
         if case.name.is_none() && has_failed {
             let stored = files.map(|it| it.members.as_slice()).unwrap_or_default();
             let is_stored = |it: &&Member| {
@@ -293,7 +293,7 @@ fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
 }
 
 /// The last message of a series, with its file.
-pub(super) fn quote(log: &MemberLog, tally: &Tally) -> String {
+pub(super) fn quote(log: &LogOutput, tally: &Tally) -> String {
     let mut characters = tally.text.chars();
     let start = String::from_iter(characters.by_ref().take(MAX_QUOTE));
     let more = if characters.next().is_some() {

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use crate::base::Suggestion;
 use crate::cluster::causes::Step;
-use crate::cluster::logs::MemberLog;
+use crate::cluster::logs::LogOutput;
 
 const MANIFESTS: &str = "/etc/kubernetes/manifests";
 
@@ -43,7 +43,7 @@ pub(super) fn real_data_dir(logged: &str) -> &Path {
 
 impl Deployment {
     /// Without evidence of another one it is `Plain`, whose steps are general.
-    pub(super) fn of(log: Option<&MemberLog>, given: Option<&Path>) -> Self {
+    pub(super) fn of(log: Option<&LogOutput>, given: Option<&Path>) -> Self {
         match log.and_then(|it| it.service.as_deref()) {
             Some("k3s") => return K3S,
             Some("rke2") => return RKE2,

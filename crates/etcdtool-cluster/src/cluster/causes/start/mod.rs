@@ -19,7 +19,7 @@ mod slowness;
 use self::case::Case;
 pub use self::case::Sources;
 use super::{Cause, Diagnosis, MEMBER_DOWN, NO_QUORUM, live};
-use crate::cluster::logs::{MemberLog, Sign};
+use crate::cluster::logs::{LogOutput, Sign};
 
 type Rule = fn(&Case<'_>) -> Option<Cause>;
 
@@ -107,7 +107,7 @@ impl Diagnosis {
         }
         // The removed members are a symptom of the flag, but a failed start is not.
         for case in &cases {
-            let has_failed = case.log.is_some_and(MemberLog::has_failed);
+            let has_failed = case.log.is_some_and(LogOutput::has_failed);
             let place = if has_failed { self.causes.len() } else { 0 };
             self.causes.splice(place..place, resets::forced_start(case));
             self.gaps.extend(resets::earlier(case));

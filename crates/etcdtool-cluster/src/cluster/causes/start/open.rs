@@ -6,13 +6,13 @@ use super::case::{Case, Sources, quote};
 use crate::base::{counted, time};
 use crate::cluster::causes::{Cause, Gap, Step};
 use crate::cluster::health::ProblemKind;
-use crate::cluster::logs::{MemberLog, Order, Precision, Side, Sign};
+use crate::cluster::logs::{LogOutput, Order, Precision, Side, Sign};
 
 const MIN_WARNINGS: u64 = 3;
 const MAX_MESSAGES: usize = 5;
 const HOUR: i64 = 3600;
 
-pub(super) fn of_log(log: &MemberLog) -> impl Iterator<Item = Gap> {
+pub(super) fn of_log(log: &LogOutput) -> impl Iterator<Item = Gap> {
     let earlier = log.is_of_earlier_start.then(|| Gap {
         subject: format!(
             "the last start in {}: it has no result yet, and the cause is that of the start before",
@@ -84,7 +84,7 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
 }
 
 /// The errors first, then the most frequent warnings.
-fn messages(log: &MemberLog) -> impl Iterator<Item = Gap> {
+fn messages(log: &LogOutput) -> impl Iterator<Item = Gap> {
     let all = log.unexplained.iter();
     let mut all =
         Vec::from_iter(all.filter(|(it, is_error)| *is_error || it.count >= MIN_WARNINGS));
@@ -110,7 +110,7 @@ fn messages(log: &MemberLog) -> impl Iterator<Item = Gap> {
     })
 }
 
-fn age(log: &MemberLog) -> Option<Gap> {
+fn age(log: &LogOutput) -> Option<Gap> {
     let seconds = time::now() - log.end?;
     if seconds < HOUR + log.uncertainty() {
         return None;

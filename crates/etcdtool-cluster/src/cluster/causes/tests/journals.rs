@@ -1,6 +1,6 @@
 //! Logs as people collect them: joined in any order, and from the journal of any unit.
 
-use super::{Diagnosis, MemberLog, Sources, observation, time};
+use super::{Diagnosis, LogOutput, Sources, observation, time};
 
 const RUNNING: [(&str, &str); 3] = [
     ("info", "Running: "),
@@ -21,7 +21,7 @@ fn lines(minute: u32, messages: &[(&str, &str)]) -> String {
 }
 
 fn diagnose(log: &str) -> Diagnosis {
-    let mut log = MemberLog::read("log", log.as_bytes());
+    let mut log = LogOutput::read("log", log.as_bytes());
     log.use_failed_start();
     let mut diagnosis = Diagnosis::default();
     diagnosis.add(Sources {

@@ -12,7 +12,7 @@ use etcd_files::Mismatch;
 use super::{Cause, Diagnosis, Sources, Step};
 use crate::base::time;
 use crate::cluster::health::{self, Observation};
-use crate::cluster::logs::MemberLog;
+use crate::cluster::logs::LogOutput;
 use crate::cluster::member_files::{Disk, History, MemberFiles, State};
 
 /// A running cluster: its recording, all its causes as `ID MEMBER`, and the start of the first step of the remedy.
@@ -96,7 +96,7 @@ fn as_of_now(incident: &str) -> Observation {
 
 fn of_start(incident: &str, seen: Option<&Observation>, files: Option<&MemberFiles>) -> Diagnosis {
     let log = File::open(path(&format!("{incident}.log"))).unwrap();
-    let logs = &[MemberLog::read("m3.log", log)];
+    let logs = &[LogOutput::read("m3.log", log)];
     let mut diagnosis = seen.map(Diagnosis::of).unwrap_or_default();
     diagnosis.add(Sources {
         seen,

@@ -3,7 +3,7 @@
 use super::{as_of_now, gives_up_data, names, path};
 use crate::base::{ConnectionFlags, FlagRole, time};
 use crate::cluster::causes::{Diagnosis, Sources, Step, safety};
-use crate::cluster::logs::MemberLog;
+use crate::cluster::logs::LogOutput;
 use crate::cluster::member_files::{History, Ids, MemberFiles, State};
 
 const INCIDENT: &str = "wal-corrupt";
@@ -35,7 +35,7 @@ fn diagnose(log: &str, files: Option<&MemberFiles>) -> Diagnosis {
     let mut diagnosis = Diagnosis::of(&seen);
     diagnosis.add(Sources {
         seen: Some(&seen),
-        logs: &[MemberLog::read("m3.log", log.as_bytes())],
+        logs: &[LogOutput::read("m3.log", log.as_bytes())],
         files,
         now: time::now(),
     });

@@ -3,7 +3,7 @@
 use etcd_files::{Action, Backend, Damage, LogEntry, Request};
 use memchr::memmem;
 
-use super::MemberLog;
+use super::WriteAheadLog;
 use crate::backups::snapshot::{Snapshot, Verify};
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::shell_word;
@@ -68,7 +68,7 @@ struct Evidence {
     later_revisions: u64,
 }
 
-impl MemberLog {
+impl WriteAheadLog {
     /// Fails unless the log has the entries that follow the backup.
     pub fn check_continues(&self, backup: &Position) -> Result<()> {
         let index = backup.index;

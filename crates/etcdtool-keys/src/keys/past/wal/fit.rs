@@ -6,7 +6,7 @@ use std::sync::Arc;
 use etcd_files::model::{Base, Change, Model, Origin, Report, Truth, expected_revision};
 use etcd_files::{Action, Backend, MappedFile, Operation, Request};
 
-use super::MemberLog;
+use super::WriteAheadLog;
 use super::continuation::Position;
 use crate::backups::snapshot::{Snapshot, Verify};
 use crate::base::error::{Error, Result};
@@ -25,7 +25,7 @@ pub(super) enum Fit {
     Whole,
 }
 
-impl MemberLog {
+impl WriteAheadLog {
     /// Whether the log begins with a cluster that was never restored.
     pub(super) fn is_of_new_cluster(&self) -> bool {
         self.content.start_index == 0 && self.content.restore_index().is_none()

@@ -7,7 +7,7 @@ use etcd_files::{Alarm, Backend, MappedFile, Request};
 
 use super::continuation::Position;
 use super::fit::Fit;
-use super::{LoggedWrite, MemberLog};
+use super::{LoggedWrite, WriteAheadLog};
 use crate::backups::snapshot::error::{cannot_read, damaged, in_use};
 use crate::backups::snapshot::{Snapshot, Verify, damage_of};
 use crate::base::Unit;
@@ -16,7 +16,7 @@ use crate::client::request::KeyRange;
 
 /// The requests of a log, and their results as far as they can be decided.
 pub struct LoggedHistory {
-    log: MemberLog,
+    log: WriteAheadLog,
     /// The state before the first entry.
     first: Model,
     backup: Option<Backup>,
@@ -52,7 +52,7 @@ struct Survey {
 
 impl LoggedHistory {
     /// Fails if the backup has another history than the log.
-    pub fn open(log: MemberLog, backup: Option<&Snapshot>) -> Result<Self> {
+    pub fn open(log: WriteAheadLog, backup: Option<&Snapshot>) -> Result<Self> {
         let (checkpoint, settings) = log.member_state();
         // After a restore, clients still expect revisions of the lost history.
         let mut trusts_clients = log.content.restore_index().is_none();
@@ -124,7 +124,7 @@ impl LoggedHistory {
         })
     }
 
-    pub fn log(&self) -> &MemberLog {
+    pub fn log(&self) -> &WriteAheadLog {
         &self.log
     }
 
@@ -253,7 +253,7 @@ impl LoggedHistory {
     }
 }
 
-impl MemberLog {
+impl WriteAheadLog {
     /// The revision needs an entry that the log has. The settings rarely change, so that the nearest entry serves.
     fn member_state(&self) -> (Option<Checkpoint>, Option<Settings>) {
         let first = self.content.start_index;

@@ -52,7 +52,7 @@ impl LogPaths<'_> {
 }
 
 /// A log that is only read, so that its member may be running.
-pub struct MemberLog {
+pub struct WriteAheadLog {
     /// As the user has named it.
     path: PathBuf,
     /// The directory with the files of the log.
@@ -69,7 +69,7 @@ pub struct MemberLog {
     reporter: Reporter,
 }
 
-impl MemberLog {
+impl WriteAheadLog {
     /// Verifies the log in a data directory, or in a directory of its own. `needed` is the first index that matters.
     pub fn open(paths: LogPaths<'_>, needed: Option<u64>, reporter: &Reporter) -> Result<Self> {
         let read = || Self::read(paths, needed, reporter);

@@ -6,7 +6,7 @@ use clap::{Args, Subcommand};
 use etcd_files::V2Data;
 
 use crate::base::Outcome;
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 use crate::output::Printer;
 
 #[derive(Debug, Subcommand)]
@@ -31,7 +31,7 @@ impl CheckCommand {
         let Self::V2store(args) = self;
         let found = V2Data::find(&args.data_dir, args.wal_dir.as_deref()).map_err(|error| {
             let message = format!("cannot read {}", error.path.display());
-            Error::failed(message).cause(Stage::Local, None, error.error.to_string())
+            Error::failed(message).local_cause(error.error.to_string())
         })?;
         let problem = match (found.in_snapshot, found.in_log) {
             (false, false) => {

@@ -10,7 +10,7 @@ use tokio::sync::mpsc;
 
 use crate::backups::Storage;
 use crate::base::env::Environment;
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::files;
 use crate::base::process::{Pipeline, is_foreground_job};
 use crate::base::prompt;
@@ -406,5 +406,5 @@ fn is_anonymous(identity: &Identity) -> bool {
 }
 
 fn unreadable(error: std::io::Error) -> Error {
-    Error::failed("reading standard input failed").cause(Stage::Local, None, error.to_string())
+    Error::failed("reading standard input failed").local_cause(error.to_string())
 }

@@ -7,7 +7,7 @@ use clap::Args;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 use crate::base::{Outcome, counted};
 use crate::client::token_cache::{TokenCache, Unusable};
 use crate::output::{Lines, Output, Printer, Table, Text, table};
@@ -36,7 +36,7 @@ pub(super) fn run(cx: &Context, printer: &mut Printer) -> Result<Outcome> {
 fn forget(folder: PathBuf) -> Result<ForgottenIn> {
     let failed = |unusable: Unusable| {
         Error::failed("the tokens were not removed")
-            .cause(Stage::Local, None, unusable.reason())
+            .local_cause(unusable.reason())
             .hint(unusable.remedy())
     };
     let tokens = TokenCache::new(folder.clone()).forget().map_err(failed)?;

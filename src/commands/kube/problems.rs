@@ -3,7 +3,7 @@
 use kube_objects::Error as DecodeError;
 
 use crate::base::counted;
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 use crate::base::{Reporter, printable};
 use crate::kubernetes::StoredObject;
 
@@ -74,9 +74,7 @@ impl<'a> Problems<'a> {
         let objects = counted(self.unreadable, "object", "objects");
         let error = Error::failed(format!("{objects} could not be decoded"));
         let reasons = self.reasons.into_iter();
-        let error = reasons.fold(error, |error, reason| {
-            error.cause(Stage::Local, None, reason)
-        });
+        let error = reasons.fold(error, |error, reason| error.local_cause(reason));
         Err(if self.encrypted > 0 {
             error.hint("--encryption-config names the file with the API server's keys")
         } else {

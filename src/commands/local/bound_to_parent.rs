@@ -6,7 +6,7 @@ use std::io;
 use clap::Args;
 
 use crate::base::Outcome;
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 
 /// Run a program that ends with the process that started it
 #[derive(Args, Clone, Debug)]
@@ -32,7 +32,7 @@ pub fn run(args: &BoundToParentArgs) -> Result<Outcome> {
     };
     let error = replace_process(args, program, arguments);
     let failed = Error::failed(format!("cannot run {}", program.display()));
-    Err(failed.cause(Stage::Local, None, error.to_string()))
+    Err(failed.local_cause(error.to_string()))
 }
 
 #[cfg(unix)]

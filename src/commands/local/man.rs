@@ -9,7 +9,7 @@ use clap_mangen::Man;
 use clap_mangen::roff::{Roff, bold, roman};
 
 use crate::base::Outcome;
-use crate::base::error::{Error, Result, Stage, system_reason};
+use crate::base::error::{Error, Result, system_reason};
 use crate::output::Printer;
 
 const EXAMPLES: &str = "\
@@ -39,7 +39,7 @@ pub fn run(
     let written = fs::create_dir_all(dir).and_then(|()| write_pages(&grammar, &examples, dir));
     written.map_err(|error| {
         let message = format!("cannot write man pages to {}", dir.display());
-        Error::failed(message).cause(Stage::Local, None, system_reason(&error))
+        Error::failed(message).local_cause(system_reason(&error))
     })?;
     Ok(Outcome::DONE)
 }

@@ -17,7 +17,7 @@ use ratatui::crossterm::terminal::{
 use ratatui::layout::{Position, Rect, Size};
 use ratatui::{Frame, Terminal};
 
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 use crate::base::process::{JobControl, Signal, Signals};
 use crate::base::{Outcome, printable};
 use crate::settings::context::Context;
@@ -222,5 +222,5 @@ fn end(signal: Signal) -> Input {
 }
 
 fn failed(error: io::Error) -> Error {
-    Error::failed("the terminal cannot be used").cause(Stage::Local, None, error.to_string())
+    Error::failed("the terminal cannot be used").local_cause(error.to_string())
 }

@@ -8,7 +8,7 @@ use tokio::io::AsyncWriteExt;
 use tokio::process::{Child, Command};
 
 use super::output::{WatchOutput, event_type};
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 use crate::base::golang::quote::quote;
 use crate::base::{Outcome, Reporter, process};
 use crate::client::Event;
@@ -68,7 +68,7 @@ pub(super) async fn run(
             let ended = run_once(child, watched, event, input, reporter).await;
             let status = ended.map_err(|error| {
                 let message = format!("cannot run {}", program.to_string_lossy());
-                Error::failed(message).cause(Stage::Local, None, error.to_string())
+                Error::failed(message).local_cause(error.to_string())
             })?;
             if !status.success() {
                 let command = command.to_vec();

@@ -9,7 +9,7 @@ use terminal_size::Width;
 
 use super::{Auto, Lines, Output, Sink, Table, Text, json, yaml};
 use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::exit;
 use crate::settings::Format;
 use crate::settings::options::{OutputChoice, WriteOut};
@@ -317,7 +317,7 @@ fn write_error(error: io::Error, message: &str) -> Error {
         io::ErrorKind::BrokenPipe => Error::already_reported(Kind::ClosedPipe),
         // etcdctl ignores write errors.
         _ => Error::failed(message)
-            .cause(Stage::Local, None, error.to_string())
+            .local_cause(error.to_string())
             .etcdctl_code(exit::OK),
     }
 }

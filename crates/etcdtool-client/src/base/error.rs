@@ -214,6 +214,12 @@ impl Error {
         self
     }
 
+    /// Adds a reason that has arisen on this machine.
+    #[must_use]
+    pub fn local_cause(self, message: impl Into<String>) -> Self {
+        self.cause(Stage::Local, None, message)
+    }
+
     #[must_use]
     pub fn because(mut self, other: &Self) -> Self {
         self.0.causes.extend_from_slice(&other.0.causes);
@@ -447,7 +453,7 @@ impl From<anyhow::Error> for Error {
         let mut chain = error.chain();
         let message = chain.next().map_or_else(String::new, ToString::to_string);
         chain.fold(Self::failed(message), |error, cause| {
-            error.cause(Stage::Local, None, cause.to_string())
+            error.local_cause(cause.to_string())
         })
     }
 }

@@ -43,11 +43,7 @@ pub fn line_from_terminal(ask: impl FnOnce()) -> Result<String> {
     const TERMINAL: &str = "CONIN$";
     let terminal = File::options().read(true).open(TERMINAL);
     let terminal = terminal.map_err(|error| {
-        Error::usage("there is no terminal for the prompt").cause(
-            Stage::Local,
-            None,
-            error.to_string(),
-        )
+        Error::usage("there is no terminal for the prompt").local_cause(error.to_string())
     })?;
     ask();
     let mut line = String::new();
@@ -171,15 +167,11 @@ fn text(bytes: Vec<u8>) -> Result<SecretString> {
     Ok(text.into())
 }
 fn no_terminal(error: &io::Error) -> Error {
-    Error::usage("there is no terminal for the password prompt").cause(
-        Stage::Local,
-        None,
-        error.to_string(),
-    )
+    Error::usage("there is no terminal for the password prompt").local_cause(error.to_string())
 }
 
 fn unreadable(error: io::Error) -> Error {
-    Error::failed("reading the password failed").cause(Stage::Local, None, error.to_string())
+    Error::failed("reading the password failed").local_cause(error.to_string())
 }
 
 /// Turns off the terminal's echo until it is dropped.

@@ -1,6 +1,6 @@
 //! The runtime of asynchronous work.
 
-use super::error::{Error, Stage};
+use super::error::Error;
 use super::process::survive_full_files;
 
 /// Runs the work to its end on this thread.
@@ -10,9 +10,7 @@ pub fn block_on<T, E: From<Error>>(
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()
-        .map_err(|error| {
-            Error::failed("cannot start").cause(Stage::Local, None, error.to_string())
-        })?;
+        .map_err(|error| Error::failed("cannot start").local_cause(error.to_string()))?;
     let outcome = runtime.block_on(async {
         survive_full_files();
         work.await

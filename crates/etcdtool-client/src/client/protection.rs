@@ -94,9 +94,9 @@ impl Protection {
         let prompted = tokio::task::spawn_blocking(move || {
             prompt::line_from_terminal(|| reporter.prompt(&question))
         });
-        let answer = prompted.await.map_err(|error| {
-            Error::failed("asking failed").cause(Stage::Local, None, error.to_string())
-        })?;
+        let answer = prompted
+            .await
+            .map_err(|error| Error::failed("asking failed").local_cause(error.to_string()))?;
         match answer {
             Ok(typed) => self.accept(&typed),
             Err(error) => Err(self.refused().because(&error)),

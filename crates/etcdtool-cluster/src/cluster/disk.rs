@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use super::load::Measured;
 use super::thresholds::RECOMMENDED_WAL_FSYNC;
-use crate::base::error::{Error, Result, Stage, system_reason};
+use crate::base::error::{Error, Result, system_reason};
 use crate::base::process::TemporaryFolder;
 
 /// The size of a write in the fio command that is commonly used for etcd.
@@ -26,7 +26,7 @@ impl DiskCheck {
     /// Appends to a preallocated file in `directory` and syncs after each write, for about `limit` at most.
     pub async fn run(directory: &Path, limit: Duration) -> Result<Self> {
         let cannot_write = format!("cannot write in {}", directory.display());
-        let failed = |error: Error, why| error.cause(Stage::Local, None, system_reason(&why));
+        let failed = |error: Error, why| error.local_cause(system_reason(&why));
         // The file needs a name: some file systems skip the sync of a deleted file.
         let folder = TemporaryFolder::create(directory, "etcdtool-check-disk-")
             .map_err(|why| failed(Error::usage(&cannot_write), why))?;

@@ -16,7 +16,7 @@ use super::processes::Processes;
 use super::readiness::Probe;
 use super::spec::Spec;
 use super::{auth, environment, log};
-use crate::base::error::{Error, Stage};
+use crate::base::error::Error;
 
 /// Killed members lose nothing that etcd has confirmed. More time would not help: a leader tries for 7 seconds to hand
 /// over to members that are ending, too.
@@ -157,7 +157,7 @@ impl Cluster {
         let error = Error::failed(format!("{} {problem}", member.name));
         let lines = log::last_lines(&member.log_file).into_iter();
         Err(lines
-            .fold(error, |error, line| error.cause(Stage::Local, None, line))
+            .fold(error, |error, line| error.local_cause(line))
             .into())
     }
 

@@ -8,7 +8,7 @@ use tokio::sync::mpsc;
 
 use super::records::{Header, RecordWriter, TreeSyntax, TreeWriter, Written};
 use super::scan::{HeldKeys, Scan};
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 use crate::base::files::compressor;
 use crate::base::{Progress, Reporter, counted, to_hex};
 use crate::client::Piece;
@@ -169,5 +169,5 @@ impl<W: FnMut(&[u8]) -> Result<()>> Encoder<W> {
 }
 
 fn failed(error: io::Error) -> Error {
-    Error::failed("writing keys failed").cause(Stage::Local, None, error.to_string())
+    Error::failed("writing keys failed").local_cause(error.to_string())
 }

@@ -18,7 +18,7 @@ use crate::backups::snapshot::check_complete;
 use crate::backups::snapshot::error::{cannot_read, damaged, in_use};
 use crate::backups::snapshot::open::open_damaged;
 use crate::backups::snapshot::{Snapshot, Verify};
-use crate::base::error::{Error, Result, Stage, system_reason};
+use crate::base::error::{Error, Result, system_reason};
 use crate::client::request::{GetRequest, KeyRange};
 use crate::client::{Piece, RangeSummary};
 
@@ -197,7 +197,7 @@ impl Opened {
             Ok(self.file.is_in_use() && self.file.has_changed(self.transaction)?)
         };
         is_outdated().map_err(|error: io::Error| {
-            Error::failed("reading keys failed").cause(Stage::Local, None, system_reason(&error))
+            Error::failed("reading keys failed").local_cause(system_reason(&error))
         })
     }
 

@@ -8,7 +8,7 @@ use super::{ObjectRange, ObjectReader, StoredObject};
 use crate::backups::Storage;
 use crate::backups::changes::{Lineage, Receipt};
 use crate::base::Unit;
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 use crate::client::{DELETE, Event, KeyValue, Pair};
 use crate::keys::{self, KeySource};
 
@@ -23,7 +23,7 @@ pub fn add(history: &mut History, object: StoredObject) -> Result<()> {
     let name = object.name.to_string();
     let content = object.content.map_err(|error| {
         Error::failed(format!("{name} could not be decoded"))
-            .cause(Stage::Local, None, error.to_string())
+            .local_cause(error.to_string())
             .hint("--encryption-config names the file with the API server's keys")
     })?;
     history.insert(object.revision, Some(content));

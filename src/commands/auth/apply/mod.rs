@@ -15,7 +15,7 @@ use super::definitions::read_definitions;
 use crate::auth::change::Change;
 use crate::auth::plan::{Caller, Options, Plan, plan};
 use crate::auth::{AuthFile, Definitions};
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::files::SavedFile;
 use crate::base::{Outcome, Unit, counted, message};
 use crate::client::{self, Connection, Identity};
@@ -132,9 +132,7 @@ fn read(args: &ApplyArgs, cx: &Context) -> Result<Definitions> {
         SavedFile::open(args.file())?
     };
     let name = saved.name();
-    let invalid = |reason: String| {
-        Error::usage(format!("cannot apply {name}")).cause(Stage::Local, None, reason)
-    };
+    let invalid = |reason: String| Error::usage(format!("cannot apply {name}")).local_cause(reason);
     let file = AuthFile::parse(&saved.text()?).map_err(invalid)?;
     if let Some(section) = file.missing_section.filter(|_| args.prune) {
         let reason = format!("the file has no {section}, so --prune would delete all of them");

@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use std::fs;
 use std::io::Write;
 
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 use crate::base::files::private;
 use crate::base::process::{self, TemporaryFolder};
 
@@ -94,5 +94,5 @@ impl Editor {
 }
 
 fn failed(message: &str, error: &std::io::Error) -> Error {
-    Error::failed(message).cause(Stage::Local, None, error.to_string())
+    Error::failed(message).local_cause(error.to_string())
 }

@@ -13,7 +13,7 @@ use super::step::{
     SAME, difference, exists, missing, mistake, put_if_unchanged, read, refuse_object,
 };
 use super::{EditArgs, confirm};
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, printable, process};
 use crate::commands::kv::put::output::PutOutput;
 use crate::keys::syntax::Syntax;
@@ -106,7 +106,7 @@ async fn apply(filter: &[OsString], value: &[u8]) -> Result<Vec<u8>> {
     };
     let name = program.to_string_lossy();
     let failed = |error: io::Error| {
-        Error::failed(format!("cannot run {name}")).cause(Stage::Local, None, error.to_string())
+        Error::failed(format!("cannot run {name}")).local_cause(error.to_string())
     };
     let unwritten = |reason: &str| Error::failed(format!("nothing was written: {name} {reason}"));
     let mut command = process::command(program, arguments);

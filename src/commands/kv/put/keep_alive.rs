@@ -11,7 +11,7 @@ use tokio::time::sleep;
 
 use super::output::PutOutput;
 use super::{PutArgs, put_if, show};
-use crate::base::error::{Error, Kind, Result, ServerError, Stage};
+use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::process::{self, Signals};
 use crate::base::{Outcome, printable};
 use crate::client::concurrency::Session;
@@ -99,7 +99,7 @@ impl Registration<'_> {
         };
         let failed = |error: io::Error| {
             let message = format!("cannot run {}", program.to_string_lossy());
-            Error::failed(message).cause(Stage::Local, None, error.to_string())
+            Error::failed(message).local_cause(error.to_string())
         };
         let mut child = process::command(program, arguments)
             .spawn()

@@ -15,7 +15,7 @@ use self::output::PutOutput;
 use super::shared::condition::{self, ConditionOptions, Conditional, run_if};
 use super::shared::fence::FenceOptions;
 use super::shared::kubernetes::connect_to_put;
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, files, printable, process};
 use crate::client::lease::lease_id;
 use crate::client::request::{self, CompareTarget, PutRequest};
@@ -120,11 +120,7 @@ impl PutArgs {
 fn read(file: &PathBuf) -> Result<Vec<u8>> {
     let read = File::open(file).and_then(|file| files::read_at_most(files::REQUEST, file));
     read.map_err(|error| {
-        Error::usage(format!("cannot read {}", file.display())).cause(
-            Stage::Local,
-            None,
-            error.to_string(),
-        )
+        Error::usage(format!("cannot read {}", file.display())).local_cause(error.to_string())
     })
 }
 

@@ -232,7 +232,7 @@ async fn wait_until_lost(place: &QueuePlace, session: &Session) -> Error {
 }
 
 fn process_failed(error: &io::Error) -> Error {
-    Error::failed("running a process failed").cause(Stage::Local, None, error.to_string())
+    Error::failed("running a process failed").local_cause(error.to_string())
 }
 
 fn because(error: Error, why: &Error) -> Error {

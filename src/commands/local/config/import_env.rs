@@ -4,7 +4,7 @@ use clap::Args;
 
 use super::file;
 use super::output::ConfigChangeOutput;
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 use crate::base::{Outcome, Suggestion, message};
 use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, ConfigFile, edit};
@@ -97,7 +97,7 @@ fn found(cx: &Context) -> Result<Vec<(&'static Setting, String)>> {
             (_, Kind::Path) => {
                 let path = std::path::absolute(&value).map_err(|error| {
                     let message = format!("cannot find the directory of {value}");
-                    Error::failed(message).cause(Stage::Local, None, error.to_string())
+                    Error::failed(message).local_cause(error.to_string())
                 })?;
                 path.display().to_string()
             }

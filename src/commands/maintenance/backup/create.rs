@@ -109,7 +109,7 @@ fn offer_directory(address: &Address, cx: &Context) -> Result<()> {
     std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
     builder.recursive(true).create(path).map_err(|error| {
         let message = format!("cannot create {}", path.display());
-        Error::usage(message).cause(Stage::Local, None, error.to_string())
+        Error::usage(message).local_cause(error.to_string())
     })
 }
 

@@ -8,7 +8,7 @@ use tokio::process::{Child, ChildStdin};
 
 use super::sender::Sender;
 use crate::backups::catalog::{BackupName, BackupRecord};
-use crate::base::error::{Error, Result, Stage, system_reason};
+use crate::base::error::{Error, Result, system_reason};
 use crate::base::files::Encoding;
 use crate::base::process;
 use crate::settings::context::Context;
@@ -61,7 +61,7 @@ impl Receiver {
         }
         let mut child = shell.spawn().map_err(|error| {
             let failed = Error::failed("cannot run sh").hint("--pipe needs sh in PATH");
-            failed.cause(Stage::Local, None, system_reason(&error))
+            failed.local_cause(system_reason(&error))
         })?;
         Ok(Self {
             stdin: child.stdin.take(),

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use super::in_thread;
 use crate::backups::catalog::{BackupName, Location};
-use crate::base::error::{Error, Result, Stage, system_reason};
+use crate::base::error::{Error, Result, system_reason};
 
 /// Names differ by at least a second.
 const PAUSE: Duration = Duration::from_millis(100);
@@ -59,7 +59,7 @@ impl ReservedName {
             Err(error) if error.kind() == ErrorKind::AlreadyExists => Ok(None),
             Err(error) => {
                 let message = format!("cannot write to the directory {}", directory.display());
-                Err(Error::usage(message).cause(Stage::Local, None, system_reason(&error)))
+                Err(Error::usage(message).local_cause(system_reason(&error)))
             }
         }
     }

@@ -3,7 +3,7 @@
 use std::io::ErrorKind;
 use std::path::Path;
 
-use crate::base::error::{Error, Kind, Stage, system_reason};
+use crate::base::error::{Error, Kind, system_reason};
 use crate::base::{Suggestion, message};
 
 /// The error for a database that could not be changed.
@@ -15,7 +15,7 @@ pub(crate) fn unchanged(file: &Path, error: etcd_files::Error) -> Error {
                 Kind::Unhealthy,
                 format!("{name} is damaged; it was not changed"),
             )
-            .cause(Stage::Local, None, damage.to_string())
+            .local_cause(damage.to_string())
             .hint("restore a snapshot, or remove the member and add it again");
         }
         etcd_files::Error::Io(error) => error,
@@ -27,10 +27,6 @@ pub(crate) fn unchanged(file: &Path, error: etcd_files::Error) -> Error {
         )),
         ErrorKind::NotFound => Error::usage(format!("{name} does not exist"))
             .hint("--data-dir is the directory that contains `member`"),
-        _ => Error::failed(format!("{name} was not changed")).cause(
-            Stage::Local,
-            None,
-            system_reason(&error),
-        ),
+        _ => Error::failed(format!("{name} was not changed")).local_cause(system_reason(&error)),
     }
 }

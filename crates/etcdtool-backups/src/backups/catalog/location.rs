@@ -14,7 +14,7 @@ use crate::backups::Storage;
 use crate::backups::save::{Destination, Stored};
 use crate::backups::snapshot::open::{Content, check_size};
 use crate::backups::store::{Bucket, Upload};
-use crate::base::error::{Error, Kind, Result, Stage, system_reason};
+use crate::base::error::{Error, Kind, Result, system_reason};
 use crate::base::files::{Draft, SMALL, Target, read_at_most};
 use crate::base::to_hex;
 
@@ -81,7 +81,7 @@ impl Location {
         let entries = fs::read_dir(directory).and_then(Iterator::collect::<io::Result<Vec<_>>>);
         let entries = entries.map_err(|error| {
             let message = format!("cannot read the directory {}", directory.display());
-            let error = Error::usage(message).cause(Stage::Local, None, system_reason(&error));
+            let error = Error::usage(message).local_cause(system_reason(&error));
             match Address::local(directory).backup_name() {
                 Some(_) => error.hint("this is the name of one backup: name its directory; 'backup check', 'backup restore' and --from take DIRECTORY/NAME"),
                 None if directory.is_file() => error.hint("this is a file: 'snapshot restore', 'snapshot status' and 'snapshot save' take a single snapshot"),
@@ -171,7 +171,7 @@ impl Location {
         };
         hashed.map_err(|error| {
             let message = format!("cannot read {}", self.address_of(file));
-            Error::failed(message).cause(Stage::Local, None, system_reason(&error))
+            Error::failed(message).local_cause(system_reason(&error))
         })
     }
 
@@ -214,7 +214,7 @@ impl Location {
         match fs::remove_file(&path) {
             Err(error) if error.kind() != ErrorKind::NotFound => {
                 let failed = Error::failed(format!("removing {} failed", path.display()));
-                Err(failed.cause(Stage::Local, None, system_reason(&error)))
+                Err(failed.local_cause(system_reason(&error)))
             }
             _ => Ok(()),
         }

@@ -12,7 +12,7 @@ use crate::backups::Storage;
 use crate::backups::catalog::Verdict;
 use crate::backups::snapshot::error::damaged;
 use crate::backups::snapshot::{Snapshot, Verify, check_complete};
-use crate::base::error::{Error, Kind, Result, Stage, system_reason};
+use crate::base::error::{Error, Kind, Result, system_reason};
 use crate::client::DELETE;
 
 /// In seconds, for a lease that had ended before the follower asked for its time to live.
@@ -140,7 +140,7 @@ impl Route {
                     "cannot apply the changes in a temporary file in {}",
                     folder.display()
                 ))
-                .cause(Stage::Local, None, system_reason(&error))
+                .local_cause(system_reason(&error))
                 .hint("the variable TMPDIR names another directory")
             }
         }

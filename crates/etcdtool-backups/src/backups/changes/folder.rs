@@ -12,7 +12,7 @@ use crate::backups::Storage;
 use crate::backups::catalog::Location;
 use crate::backups::snapshot::error::cannot_read;
 use crate::base::Unit;
-use crate::base::error::{Error, Kind, Result, Stage, system_reason};
+use crate::base::error::{Error, Kind, Result, system_reason};
 use crate::base::files::Compression;
 
 pub(super) const FOLDER: &str = "changes";
@@ -53,7 +53,7 @@ impl ChangeFolder {
             && error.kind() != ErrorKind::AlreadyExists
         {
             let message = format!("cannot create the directory {}", directory.display());
-            return Err(Error::usage(message).cause(Stage::Local, None, system_reason(&error)));
+            return Err(Error::usage(message).local_cause(system_reason(&error)));
         }
         let sign = b"{\"format\": \"etcdtool-changes\"}\n";
         self.backups.write(SIGN, sign.to_vec())
@@ -155,7 +155,7 @@ impl ChangeFolder {
         let address = self.changes.address_of(&file.to_string());
         let damaged = |reason: &str| {
             Error::new(Kind::Unhealthy, format!("{address} is damaged"))
-                .cause(Stage::Local, None, reason)
+                .local_cause(reason)
                 .hint("select an earlier time with --at, or one after the next snapshot")
         };
         let mut bytes = match &self.changes {

@@ -9,7 +9,7 @@ use super::checksum::Checksum;
 use super::writer::BATCH;
 use super::{Fetched, Stream};
 use crate::backups::store::Upload;
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::files::{Encoder, Encoding, Form, Target};
 use crate::base::{Reporter, Suggestion, message};
 use crate::client::{Connection, Endpoint};
@@ -152,7 +152,7 @@ pub async fn encode(
 pub fn damaged_database(member: &Endpoint, damage: &Damage) -> Error {
     let message = format!("the database of {} is damaged", member.as_str());
     Error::new(Kind::Unhealthy, message)
-        .cause(Stage::Local, None, damage.to_string())
+        .local_cause(damage.to_string())
         .hint(message!(
             "back up another member with --endpoints; `{}` also saves a damaged database",
             Suggestion::on_cluster("snapshot save")

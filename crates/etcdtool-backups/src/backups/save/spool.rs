@@ -11,7 +11,7 @@ use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundK
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
 
 use crate::base::Reporter;
-use crate::base::error::{Error, Result, Stage, system_reason};
+use crate::base::error::{Error, Result, system_reason};
 
 /// The number of pieces that wait in memory. Each has about half a MiB.
 const IN_MEMORY: usize = 16;
@@ -177,9 +177,5 @@ fn changed() -> io::Error {
 }
 
 fn unreadable(error: io::Error) -> Error {
-    Error::failed("reading a temporary file failed").cause(
-        Stage::Local,
-        None,
-        system_reason(&error),
-    )
+    Error::failed("reading a temporary file failed").local_cause(system_reason(&error))
 }

@@ -8,7 +8,7 @@ use bytes::Bytes;
 use tokio::sync::mpsc;
 
 use super::checksum::Checksum;
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 use crate::base::files::Draft;
 
 /// Bytes that are passed to the thread at once: etcd's pieces are small, and switching threads for each is slow.
@@ -59,11 +59,9 @@ impl<'a> Writer<'a> {
         drop(self.batches);
         match self.thread.await {
             Ok(written) => written.map_err(|error| self.draft.unwritten(&error)),
-            Err(error) => Err(Error::failed("writing the snapshot failed").cause(
-                Stage::Local,
-                None,
-                error.to_string(),
-            )),
+            Err(error) => {
+                Err(Error::failed("writing the snapshot failed").local_cause(error.to_string()))
+            }
         }
     }
 }

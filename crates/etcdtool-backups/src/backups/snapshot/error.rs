@@ -3,12 +3,12 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use crate::base::error::{Error, Kind, Stage, system_reason};
+use crate::base::error::{Error, Kind, system_reason};
 use crate::base::{Suggestion, message, shell_word};
 
 pub fn cannot_read(path: &Path, error: &io::Error) -> Error {
     let message = format!("cannot read {}", path.display());
-    let error = Error::usage(message).cause(Stage::Local, None, system_reason(error));
+    let error = Error::usage(message).local_cause(system_reason(error));
     match newest_snapshot(path) {
         Some(file) => {
             let file = file.to_string_lossy();
@@ -44,7 +44,7 @@ pub fn damaged(path: &Path, reason: &str) -> Error {
     let message = format!("{} is damaged", path.display());
     let file = path.to_string_lossy();
     Error::new(Kind::Unhealthy, message)
-        .cause(Stage::Local, None, reason)
+        .local_cause(reason)
         .hint(message!(
             "`{}` saves the keys that can still be read",
             Suggestion::local("snapshot salvage")

@@ -15,7 +15,7 @@ use etcd_files::{Backend, Checksum, Damage, MappedFile, Record, Summary};
 use self::error::{cannot_read, damaged};
 pub use self::hash::FileHash;
 use super::{Address, Storage};
-use crate::base::error::{Error, Result, Stage, system_reason};
+use crate::base::error::{Error, Result, system_reason};
 use crate::base::{Reporter, Suggestion, Unit, message};
 
 /// How often a file that changes is read.
@@ -150,7 +150,7 @@ impl Snapshot {
             let content = damage_of(content).map_err(|error| {
                 let reason = format!("a temporary file: {}", system_reason(&error));
                 let message = format!("reading {} failed", path.display());
-                Error::failed(message).cause(Stage::Local, None, reason)
+                Error::failed(message).local_cause(reason)
             })?;
             let has_changed = file.is_in_use()
                 && match &backend {
@@ -196,7 +196,7 @@ pub fn damage_of<T>(
 pub fn check_complete(path: &Path, file: &MappedFile) -> Result<()> {
     file.check_complete().map_err(|error| {
         Error::failed(format!("reading {} failed", path.display()))
-            .cause(Stage::Local, None, system_reason(&error))
+            .local_cause(system_reason(&error))
             .hint("if the file is being copied or downloaded, wait for the end")
     })
 }

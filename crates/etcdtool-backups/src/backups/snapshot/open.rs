@@ -201,7 +201,7 @@ fn unpack(
         let folder = std::env::temp_dir();
         let message = format!("cannot write a temporary file to {}", folder.display());
         Error::failed(message)
-            .cause(Stage::Local, None, system_reason(&error))
+            .local_cause(system_reason(&error))
             .hint("the variable TMPDIR names another directory")
     };
     let mut file = tempfile::tempfile().map_err(unwritable)?;
@@ -253,11 +253,11 @@ fn undecodable(path: &Path, error: &io::Error) -> Error {
         cannot_read(path, error)
     } else if error.kind() == io::ErrorKind::NotFound {
         no_snapshot(path)
-            .cause(Stage::Local, None, "it is a zip archive without a snapshot")
+            .local_cause("it is a zip archive without a snapshot")
             .hint("`unzip -l` lists its files")
     } else if is_unsupported(error) {
         unsupported(path)
-            .cause(Stage::Local, None, system_reason(error))
+            .local_cause(system_reason(error))
             .hint("unpack it, and name the snapshot")
     } else {
         damaged(path, &undecompressed(error))
@@ -301,6 +301,6 @@ fn check_kind(path: &Path, start: &[u8]) -> Result<()> {
     };
     let file = Some(path.to_string_lossy()).filter(|name| name != "-");
     Err(error
-        .cause(Stage::Local, None, format!("it is {kind}"))
+        .local_cause(format!("it is {kind}"))
         .hint(remedy.hint(file.as_deref())))
 }

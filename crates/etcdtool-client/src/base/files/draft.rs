@@ -137,7 +137,7 @@ impl Draft {
         })?;
         sync_folder(folder_of(&place)).map_err(|error| {
             let message = format!("syncing the directory of {} failed", target.display());
-            Error::failed(message).cause(Stage::Local, None, error.to_string())
+            Error::failed(message).local_cause(error.to_string())
         })
     }
 }
@@ -203,7 +203,7 @@ fn failed(target: &Path, what: &str, error: &io::Error) -> Error {
     Error::failed(format!(
         "saving {target} failed; the incomplete file was removed"
     ))
-    .cause(Stage::Local, None, &*reason)
+    .local_cause(&*reason)
     .etcdctl_message(format!("could not {what}: {reason}"))
 }
 

@@ -9,7 +9,7 @@ use super::links::places;
 use super::private::check_owner;
 use super::private::folder_of;
 use super::{Draft, behind_links};
-use crate::base::error::{Error, Result, Stage, system_reason};
+use crate::base::error::{Error, Result, system_reason};
 
 /// Folders that list the process's own file descriptors.
 const DESCRIPTORS: [&str; 2] = ["/proc/self/fd", "/dev/fd"];
@@ -75,7 +75,7 @@ impl Stream {
     pub fn write(&mut self, bytes: &[u8]) -> Result<()> {
         self.file.write_all(bytes).map_err(|error| {
             let message = format!("what was written to {} is not whole", self.target.display());
-            Error::failed(message).cause(Stage::Local, None, &*system_reason(&error))
+            Error::failed(message).local_cause(&*system_reason(&error))
         })
     }
 }

@@ -2,7 +2,7 @@
 
 use std::io;
 
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 
 #[cfg(unix)]
 use tokio::signal::unix::{Signal as Stream, SignalKind, signal};
@@ -98,7 +98,7 @@ impl Signals {
     /// Like [`Signals::listen`], with an error for the user.
     pub fn for_command() -> Result<Self> {
         Self::listen().map_err(|error| {
-            Error::failed("cannot listen for signals").cause(Stage::Local, None, error.to_string())
+            Error::failed("cannot listen for signals").local_cause(error.to_string())
         })
     }
 

@@ -30,7 +30,7 @@ impl From<etcd_client::Error> for Error {
     fn from(error: etcd_client::Error) -> Self {
         match error {
             etcd_client::Error::GRpcStatus(status) => status.into(),
-            other => Self::failed("the call failed").cause(Stage::Local, None, other.to_string()),
+            other => Self::failed("the call failed").local_cause(other.to_string()),
         }
     }
 }

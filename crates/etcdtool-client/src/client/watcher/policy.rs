@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use tokio::time::Instant;
 use tonic::Code;
 
 use crate::base::error::ServerError;
@@ -35,14 +34,6 @@ impl RetryPolicy {
 
     pub fn allows(self, failing_for: Duration) -> bool {
         self.limit(true).is_none_or(|limit| failing_for < limit)
-    }
-
-    /// Waits for `work` until the time is up, which began at `since`.
-    pub async fn limit_since<F: Future>(self, since: Instant, work: F) -> Option<F::Output> {
-        match self.limit(true).and_then(|limit| since.checked_add(limit)) {
-            Some(end) => tokio::time::timeout_at(end, work).await.ok(),
-            None => Some(work.await),
-        }
     }
 
     /// The time to find a member; `None` for any time.

@@ -20,7 +20,7 @@ pub use self::plan::OldData;
 use self::swap::exists;
 use super::member_files::{read_ids, read_members};
 use crate::base::Reporter;
-use crate::base::error::{Error, Kind, Result, Stage, system_reason};
+use crate::base::error::{Error, Kind, Result, system_reason};
 
 /// An etcd that waits for the lock of a database tries again every 50 ms. It must get the lock while the blocker is there.
 const LOCK_RETRY: Duration = Duration::from_millis(120);
@@ -171,7 +171,7 @@ impl InPlace {
                 "{} has the new data, which may not be on the disk",
                 data_dir.display()
             );
-            return Err(Error::failed(message).cause(Stage::Local, None, system_reason(&error)));
+            return Err(Error::failed(message).local_cause(system_reason(&error)));
         }
         swap::roll_back(&plan, &mut swap::rename).map_err(|it| blocked(data_dir, &it))?;
         Err(refusal(data_dir, &error))
@@ -272,7 +272,7 @@ fn refusal(data_dir: &Path, error: &io::Error) -> Error {
         "cannot replace the data in {}; nothing was changed",
         data_dir.display()
     );
-    Error::failed(message).cause(Stage::Local, None, system_reason(error))
+    Error::failed(message).local_cause(system_reason(error))
 }
 
 fn blocked(data_dir: &Path, error: &io::Error) -> Error {
@@ -280,6 +280,6 @@ fn blocked(data_dir: &Path, error: &io::Error) -> Error {
         "the data in {} is partly replaced, so etcd refuses to start",
         data_dir.display()
     );
-    let error = Error::failed(message).cause(Stage::Local, None, system_reason(error));
+    let error = Error::failed(message).local_cause(system_reason(error));
     error.hint("nothing is lost: remove the cause, and run the same command again")
 }

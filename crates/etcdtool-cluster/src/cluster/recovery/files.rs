@@ -11,7 +11,7 @@ use sha2::{Digest, Sha256};
 
 use super::survivor::{CHECKSUM_DIGITS, LoggedRequest, Survivor, TermStart};
 use crate::backups::snapshot::{Snapshot, Verify, summarize};
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::{Reporter, Suggestion, message, printable, to_hex};
 use crate::client::Minor;
 use crate::cluster::in_place::{InPlace, member_below, running};
@@ -293,11 +293,7 @@ fn add_operation(operation: &Operation<'_>, writes: &mut Vec<String>) {
 }
 
 fn no_log(error: &FileError) -> Error {
-    let failed = Error::usage("cannot read the write-ahead log").cause(
-        Stage::Local,
-        None,
-        error.to_string(),
-    );
+    let failed = Error::usage("cannot read the write-ahead log").local_cause(error.to_string());
     failed.hint(message!(
         "if etcd runs with --wal-dir, give the same directory; if the log is lost, `{}` restores the database alone",
         Suggestion::local("snapshot restore --skip-hash-check")

@@ -13,7 +13,7 @@ use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep_until};
 
 use self::delivery::{Delivered, Delivery, Limits};
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Error, Kind, Result};
 use crate::client::request::Compare;
 use crate::client::{Batch, Connection, Write};
 
@@ -279,7 +279,7 @@ impl<T: Send + 'static> BulkWriter<T> {
             }
             Err(error) => {
                 let cause = error.to_string();
-                Some(Error::failed("writing keys failed").cause(Stage::Local, None, cause))
+                Some(Error::failed("writing keys failed").local_cause(cause))
             }
         };
         // The first error is reported, but an unknown outcome takes precedence.

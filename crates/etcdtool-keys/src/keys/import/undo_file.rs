@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use serde::ser::SerializeMap as _;
 use serde::{Deserialize, Serialize, Serializer};
 
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 use crate::base::files::{behind_links, open_private, sync_folder_of};
 use crate::client::Pair;
 use crate::client::lease::hex_id;
@@ -329,12 +329,12 @@ impl Undoable {
 
 fn cannot_write(path: &Path, error: &io::Error) -> Error {
     let message = format!("cannot write {}", path.display());
-    Error::failed(message).cause(Stage::Local, None, error.to_string())
+    Error::failed(message).local_cause(error.to_string())
 }
 
 fn cannot_read(path: &Path, reason: impl ToString) -> Error {
     let message = format!("cannot read {}", path.display());
-    Error::usage(message).cause(Stage::Local, None, reason.to_string())
+    Error::usage(message).local_cause(reason.to_string())
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@ use std::{fmt, io};
 
 use encoding_rs::UTF_8;
 
-use crate::base::error::{Error, Stage};
+use crate::base::error::Error;
 use crate::base::files::NotText;
 use crate::base::{Message, Suggestion, counted, message, shell_word};
 
@@ -117,7 +117,7 @@ impl RecordError {
             return Error::failed(format!("cannot import {file}: it is {kind}")).hint(hint);
         }
         let error = Error::failed(format!("reading {file} failed"));
-        let error = error.cause(Stage::Local, None, self.to_string());
+        let error = error.local_cause(self.to_string());
         match self.problem {
             Problem::Modified(_) => error
                 .hint("to import a file that you have edited, remove its first and its last line"),

@@ -20,7 +20,7 @@ pub use self::filter::KeyFilter;
 use self::progress::SearchProgress;
 use self::reader::Reader;
 pub use self::source::KeySource;
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 use crate::client::request::GetRequest;
 use crate::client::watcher::RetryPolicy;
 use crate::client::{Connection, Piece, RangeSummary};
@@ -282,7 +282,7 @@ impl Scan {
     async fn part(&mut self) -> Result<Part> {
         self.parts.recv().await.unwrap_or_else(|| {
             let error = Error::failed("reading keys failed");
-            Err(error.cause(Stage::Local, None, "the reader has ended"))
+            Err(error.local_cause("the reader has ended"))
         })
     }
 }

@@ -83,11 +83,7 @@ impl CursorFile {
         let file = Locked::take(path).map_err(|failure| match failure.error {
             Some(error) => unusable(&failure.lock, &error.to_string()),
             None => Error::new(Kind::ConditionNotMet, "another process uses this cursor")
-                .cause(
-                    Stage::Local,
-                    None,
-                    format!("{} is locked", failure.lock.display()),
-                )
+                .local_cause(format!("{} is locked", failure.lock.display()))
                 .hint("each watch needs a cursor file of its own"),
         })?;
         let bytes = file

@@ -12,7 +12,7 @@ use std::path::PathBuf;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 use crate::base::files::Draft;
 use crate::client::{DELETE, Event, PUT};
 
@@ -139,11 +139,7 @@ impl KeysFile {
 
     fn save_error(&self, error: &io::Error) -> Error {
         let path = self.path.display();
-        Error::failed(format!("cannot save the keys in {path}")).cause(
-            Stage::Local,
-            None,
-            error.to_string(),
-        )
+        Error::failed(format!("cannot save the keys in {path}")).local_cause(error.to_string())
     }
 }
 

@@ -11,7 +11,7 @@ use serde::Deserialize;
 
 use self::output::MemberRecoverOutput;
 use self::write::Target;
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::files::SavedFile;
 use crate::base::{Reporter, Suggestion, message, printable};
 use crate::cluster::in_place::InPlace;
@@ -187,7 +187,7 @@ fn read_other(path: &Path, reporter: &Reporter) -> Result<Vec<Survivor>> {
         text.and_then(|text| serde_json::from_str::<Report>(&text).map_err(|it| it.to_string()));
     report.map(|report| report.survivors).map_err(|reason| {
         let error = Error::usage(format!("{} is no report of a survivor", path.display()));
-        error.cause(Stage::Local, None, reason).hint(message!(
+        error.local_cause(reason).hint(message!(
             "`{}` with a data directory makes one",
             Suggestion::local("member recover --dry-run -o json")
         ))
@@ -240,7 +240,7 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
             // Without the credentials, a member with a quorum looks the same.
             Sighting::Member(endpoint, reason) if !args.ignore_endpoints.contains(&endpoint) && !args.guard.dry_run => {
                 let message = format!("the member at {endpoint} is running; nothing was changed");
-                let error = Error::new(Kind::ConditionNotMet, message).cause(Stage::Local, None, reason);
+                let error = Error::new(Kind::ConditionNotMet, message).local_cause(reason);
                 return Err(error.hint(
                     "with the flags for TLS and log-in, the command checks whether it has a quorum. If it has none, stop it, and compare it as a survivor; --ignore-endpoints with that URL is for a server that is no old member",
                 ));

@@ -9,7 +9,7 @@ use std::time::Duration;
 use etcd_files::{Backend, MappedFile, NewCluster, Restore, Summary};
 
 use super::output::Booted;
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::process::{self, Signals};
 use crate::client::Minor;
 use crate::client::request::{GetRequest, KeyRange};
@@ -48,14 +48,14 @@ pub(crate) async fn boot(
         Error::new(Kind::Unhealthy, message)
     };
     let booted = booted.map_err(|error| {
-        let reason = unusable().cause(Stage::Local, None, error.message());
+        let reason = unusable().local_cause(error.message());
         reason.because(&error)
     })?;
     match (booted.keys, summary.latest.len()) {
         (read, expected) if read == expected => Ok(booted),
         (read, expected) => {
             let reason = format!("it returns {read} keys instead of {expected}");
-            Err(unusable().cause(Stage::Local, None, reason))
+            Err(unusable().local_cause(reason))
         }
     }
 }

@@ -7,7 +7,7 @@ use etcd_files::{Backend, LogContent, MappedFile, Replay};
 use tempfile::TempDir;
 use tokio::time::{Instant, sleep};
 
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 use crate::base::{Reporter, Unit};
 use crate::commands::local::playground;
 use crate::keys::past::wal::WriteAheadLog;
@@ -69,7 +69,7 @@ impl Etcd<'_> {
             ended = cluster.next_ended() => {
                 let lines = ended.map_err(playground::explain)?.map(|it| it.log_lines);
                 let error = Error::failed("etcd has ended during the replay");
-                let add = |error: Error, line: String| error.cause(Stage::Local, None, line);
+                let add = |error: Error, line: String| error.local_cause(line);
                 return Err(lines.into_iter().flatten().fold(error, add));
             }
         }
@@ -109,6 +109,6 @@ impl Etcd<'_> {
 
 fn failed(error: impl Display) -> Error {
     Error::failed("the replay failed")
-        .cause(Stage::Local, None, error.to_string())
+        .local_cause(error.to_string())
         .hint("TMPDIR needs room for two copies of the database, and for the write-ahead log")
 }

@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use etcd_files::{EarlyCopy, MappedFile, NewCluster, Restore, RestoreError};
 
 use super::output::RestoredMember;
-use crate::base::error::{Error, Result, Stage, system_reason};
+use crate::base::error::{Error, Result, system_reason};
 use crate::base::files::sync_folder_of;
 use crate::base::process::Signals;
 use crate::base::{Reporter, Unit};
@@ -120,11 +120,8 @@ pub fn explain(error: RestoreError, data_dir: &Path) -> Error {
         }
         RestoreError::RevisionTooHigh => Error::usage("--bump-revision is too high"),
         RestoreError::Io(error) => unwritten(data_dir, &error),
-        other => Error::failed(format!("cannot restore to {}", data_dir.display())).cause(
-            Stage::Local,
-            None,
-            other.to_string(),
-        ),
+        other => Error::failed(format!("cannot restore to {}", data_dir.display()))
+            .local_cause(other.to_string()),
     }
 }
 
@@ -133,7 +130,7 @@ pub(super) fn unwritten(directory: &Path, error: &io::Error) -> Error {
         "cannot restore to {}; nothing was written",
         directory.display()
     );
-    Error::failed(message).cause(Stage::Local, None, system_reason(error))
+    Error::failed(message).local_cause(system_reason(error))
 }
 
 pub fn check_empty(directory: &Path) -> Result<()> {

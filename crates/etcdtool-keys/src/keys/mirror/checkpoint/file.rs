@@ -20,7 +20,7 @@ impl CheckpointFile {
                 let message = "another process uses this checkpoint";
                 let cause = format!("{} is locked", not.lock.display());
                 Error::new(Kind::ConditionNotMet, message)
-                    .cause(Stage::Local, None, cause)
+                    .local_cause(cause)
                     .hint("each mirror needs a checkpoint file of its own")
             }
         })?;

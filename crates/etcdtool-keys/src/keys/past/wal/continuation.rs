@@ -5,7 +5,7 @@ use memchr::memmem;
 
 use super::WriteAheadLog;
 use crate::backups::snapshot::{Snapshot, Verify};
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::shell_word;
 use crate::client::Minor;
 
@@ -156,7 +156,7 @@ impl WriteAheadLog {
             "the write-ahead log in {} does not continue the snapshot",
             self.directory.display()
         );
-        Error::new(Kind::ConditionNotMet, message).cause(Stage::Local, None, reason)
+        Error::new(Kind::ConditionNotMet, message).local_cause(reason)
     }
 
     pub(super) fn of_other_cluster(&self, reason: String) -> Error {

@@ -11,7 +11,7 @@ use super::{LoggedWrite, WriteAheadLog};
 use crate::backups::snapshot::error::{cannot_read, damaged, in_use};
 use crate::backups::snapshot::{Snapshot, Verify, damage_of};
 use crate::base::Unit;
-use crate::base::error::{Error, Result, Stage, system_reason};
+use crate::base::error::{Error, Result, system_reason};
 use crate::client::request::KeyRange;
 
 /// The requests of a log, and their results as far as they can be decided.
@@ -248,7 +248,7 @@ impl LoggedHistory {
             .try_for_each(|it| it.base.check_complete());
         checked.map_err(|error| {
             let failed = Error::failed("reading the snapshot failed");
-            failed.cause(Stage::Local, None, system_reason(&error))
+            failed.local_cause(system_reason(&error))
         })
     }
 }

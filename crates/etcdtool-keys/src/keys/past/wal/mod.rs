@@ -18,7 +18,7 @@ pub use self::writes::{Doubt, LoggedWrite, WriteOutcome};
 use crate::backups::database_path;
 use crate::backups::snapshot::{Snapshot, Verify};
 use crate::base::Reporter;
-use crate::base::error::{Error, Kind, Result, Stage, system_reason};
+use crate::base::error::{Error, Kind, Result, system_reason};
 
 /// A running etcd can append to a file or remove it while it is read. Damage is found at each attempt.
 const ATTEMPTS: usize = 3;
@@ -150,7 +150,7 @@ impl WriteAheadLog {
         let (path, committed) = (self.directory.display(), self.committed);
         let message =
             format!("the write-ahead log in {path} cannot be read beyond entry {committed}");
-        let error = Error::new(Kind::Unhealthy, message).cause(Stage::Local, None, damage);
+        let error = Error::new(Kind::Unhealthy, message).local_cause(damage);
         Err(error.hint(if committed < self.first_index() {
             "use the write-ahead log of another member".to_owned()
         } else {
@@ -202,7 +202,7 @@ impl WriteAheadLog {
         handled?;
         read.map_err(|error| {
             Error::failed("the write-ahead log has changed while it was read")
-                .cause(Stage::Local, None, error.to_string())
+                .local_cause(error.to_string())
                 .hint("a running member removes its oldest file: use a copy of the directory")
         })
     }
@@ -222,9 +222,5 @@ fn unreadable(error: &FileError) -> Error {
         etcd_files::Error::Io(cause) => system_reason(cause),
         etcd_files::Error::Damage(damage) => damage.to_string(),
     };
-    Error::usage(format!("cannot read a write-ahead log in {path}")).cause(
-        Stage::Local,
-        None,
-        reason,
-    )
+    Error::usage(format!("cannot read a write-ahead log in {path}")).local_cause(reason)
 }

@@ -10,7 +10,7 @@ use etcd_files::model::{Candidate, Change, Truth};
 use super::history::may_lack;
 use super::{Doubt, LoggedHistory, LoggedWrite};
 use crate::backups::snapshot::Snapshot;
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::{Error, Result};
 use crate::client::request::KeyRange;
 use crate::keys::past::deletion::{self, Deleted, LastDeletion};
 use crate::keys::{KeyFile, KeySource, Purpose};
@@ -268,6 +268,6 @@ fn deletes_unnamed_keys(write: &LoggedWrite<'_>, range: &KeyRange) -> bool {
 
 fn unwritable(error: impl Display) -> Error {
     Error::failed("writing a temporary file failed")
-        .cause(Stage::Local, None, error.to_string())
+        .local_cause(error.to_string())
         .hint("TMPDIR needs room for twice the selected values")
 }

@@ -14,6 +14,7 @@ pub mod pattern;
 mod printable;
 pub mod process;
 mod progress;
+mod prometheus;
 pub mod prompt;
 mod reporter;
 pub mod runtime;
@@ -33,6 +34,7 @@ pub use printable::{
     rounded, shell_bytes, shell_word, to_hex, unix_word, without_controls,
 };
 pub use progress::{BAR_DELAY, Progress, Unit, grouped};
+pub use prometheus::MetricsText;
 pub use reporter::{MAX_LISTED_KEYS, Reporter};
 pub use suggestion::{ConnectionFlags, FlagRole, Suggestion};
 

@@ -6,6 +6,7 @@ use std::io::{self, Write};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::base::MetricsText;
 use crate::base::time;
 use crate::base::{ConnectionFlags, Suggestion};
 use crate::cluster::health::{Finding, Level, Observation, QUORUM, Verdict, unmeasured, verdict};
@@ -141,33 +142,27 @@ impl Output for HealthOutput {
                 .entry((finding.check, member, finding.level.name()))
                 .or_default() += 1;
         }
-        writeln!(
-            out,
-            "# HELP etcdtool_health Whether this is the health of the cluster."
-        )?;
-        writeln!(out, "# TYPE etcdtool_health gauge")?;
-        for other in Verdict::ALL {
-            let (name, is_it) = (other.name(), u8::from(other == self.verdict));
-            writeln!(out, "etcdtool_health{{verdict=\"{name}\"}} {is_it}")?;
+        let mut text = MetricsText::new("etcdtool_");
+        text.family("health", "Whether this is the health of the cluster.");
+        for verdict in Verdict::ALL {
+            text.sample(
+                &[("verdict", verdict.name())],
+                u8::from(verdict == self.verdict),
+            );
         }
-        writeln!(
-            out,
-            "# HELP etcdtool_health_findings Number of results of a check."
-        )?;
-        writeln!(out, "# TYPE etcdtool_health_findings gauge")?;
+        text.family("health_findings", "Number of results of a check.");
         for ((check, member, level), count) in levels {
-            let member = label(member);
-            writeln!(
-                out,
-                "etcdtool_health_findings{{check=\"{check}\",member=\"{member}\",level=\"{level}\"}} {count}"
-            )?;
+            text.sample(
+                &[("check", check), ("member", member), ("level", level)],
+                count,
+            );
         }
-        writeln!(
-            out,
-            "# HELP etcdtool_health_measured_seconds Unix time of the measurement."
-        )?;
-        writeln!(out, "# TYPE etcdtool_health_measured_seconds gauge")?;
-        writeln!(out, "etcdtool_health_measured_seconds {}", self.taken)
+        text.single(
+            "health_measured_seconds",
+            "Unix time of the measurement.",
+            self.taken,
+        );
+        out.write_all(text.finish().as_bytes())
     }
 
     /// A table of all checks.
@@ -190,12 +185,6 @@ pub(crate) fn finding_rows(findings: &[CheckResult]) -> Table {
         "COMMAND" => Cell::command(finding.command.as_deref().unwrap_or_default()),
     });
     table.expendable(["COMMAND", "SINCE"])
-}
-
-/// A value for a label in Prometheus's text format.
-fn label(value: &str) -> String {
-    let value = value.replace('\\', r"\\").replace('"', "\\\"");
-    value.replace('\n', r"\n")
 }
 
 fn tone_of_verdict(verdict: Verdict) -> Tone {

@@ -6,6 +6,8 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
+use crate::base::MetricsText;
+
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Phase {
     #[default]
@@ -71,62 +73,28 @@ impl SharedStats {
     }
 
     /// Returns the statistics in Prometheus's text format.
+    #[rustfmt::skip]
     pub fn metrics(&self) -> String {
-        let MirrorStats {
-            phase,
-            puts,
-            deletes,
-            transactions,
-            bytes,
-            revision,
-            source_revision,
-            comparisons,
-            destination_reconnects,
-            ..
-        } = self.get();
-        let (lag_revisions, lag_time) = self.get().lag();
-        let lag_seconds = lag_time.as_secs_f64();
-        let source_reconnects = self.source_reconnects.load(Relaxed);
-        let is_in = |expected| u8::from(phase == expected);
-        let starting = is_in(Phase::Starting);
-        let comparing = is_in(Phase::Comparing);
-        let following = is_in(Phase::Following);
-        format!(
-            r#"# HELP etcdtool_mirror_keys_total Number of keys changed at the destination.
-# TYPE etcdtool_mirror_keys_total counter
-etcdtool_mirror_keys_total{{change="put"}} {puts}
-etcdtool_mirror_keys_total{{change="delete"}} {deletes}
-# HELP etcdtool_mirror_transactions_total Number of transactions at the destination.
-# TYPE etcdtool_mirror_transactions_total counter
-etcdtool_mirror_transactions_total {transactions}
-# HELP etcdtool_mirror_bytes_total Bytes of the changed keys and values.
-# TYPE etcdtool_mirror_bytes_total counter
-etcdtool_mirror_bytes_total {bytes}
-# HELP etcdtool_mirror_source_revision Last known revision of the source.
-# TYPE etcdtool_mirror_source_revision gauge
-etcdtool_mirror_source_revision {source_revision}
-# HELP etcdtool_mirror_applied_revision Last source revision that is complete at the destination; 0 before the first copy.
-# TYPE etcdtool_mirror_applied_revision gauge
-etcdtool_mirror_applied_revision {revision}
-# HELP etcdtool_mirror_lag_revisions Number of revisions that are still to be applied.
-# TYPE etcdtool_mirror_lag_revisions gauge
-etcdtool_mirror_lag_revisions {lag_revisions}
-# HELP etcdtool_mirror_lag_seconds Age of the oldest change that is still to be applied.
-# TYPE etcdtool_mirror_lag_seconds gauge
-etcdtool_mirror_lag_seconds {lag_seconds}
-# HELP etcdtool_mirror_resyncs_total Number of comparisons of all keys.
-# TYPE etcdtool_mirror_resyncs_total counter
-etcdtool_mirror_resyncs_total {comparisons}
-# HELP etcdtool_mirror_reconnects_total Number of reconnects after a cluster was unreachable.
-# TYPE etcdtool_mirror_reconnects_total counter
-etcdtool_mirror_reconnects_total{{side="source"}} {source_reconnects}
-etcdtool_mirror_reconnects_total{{side="destination"}} {destination_reconnects}
-# HELP etcdtool_mirror_phase 1 for the current phase.
-# TYPE etcdtool_mirror_phase gauge
-etcdtool_mirror_phase{{phase="starting"}} {starting}
-etcdtool_mirror_phase{{phase="comparing"}} {comparing}
-etcdtool_mirror_phase{{phase="following"}} {following}
-"#
-        )
+        let stats = self.get();
+        let (lag_revisions, lag_time) = stats.lag();
+        let mut text = MetricsText::new("etcdtool_mirror_");
+        text.family("keys_total", "Number of keys changed at the destination.")
+            .sample(&[("change", "put")], stats.puts)
+            .sample(&[("change", "delete")], stats.deletes)
+            .single("transactions_total", "Number of transactions at the destination.", stats.transactions)
+            .single("bytes_total", "Bytes of the changed keys and values.", stats.bytes)
+            .single("source_revision", "Last known revision of the source.", stats.source_revision)
+            .single("applied_revision", "Last source revision that is complete at the destination; 0 before the first copy.", stats.revision)
+            .single("lag_revisions", "Number of revisions that are still to be applied.", lag_revisions)
+            .single("lag_seconds", "Age of the oldest change that is still to be applied.", lag_time.as_secs_f64())
+            .single("resyncs_total", "Number of comparisons of all keys.", stats.comparisons)
+            .family("reconnects_total", "Number of reconnects after a cluster was unreachable.")
+            .sample(&[("side", "source")], self.source_reconnects.load(Relaxed))
+            .sample(&[("side", "destination")], stats.destination_reconnects)
+            .family("phase", "1 for the current phase.");
+        for (name, phase) in [("starting", Phase::Starting), ("comparing", Phase::Comparing), ("following", Phase::Following)] {
+            text.sample(&[("phase", name)], u8::from(stats.phase == phase));
+        }
+        text.finish()
     }
 }

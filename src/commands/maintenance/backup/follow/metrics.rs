@@ -1,12 +1,13 @@
 //! The progress of a follower, for Prometheus.
 
-use std::fmt::{self, Write};
+use std::fmt;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
 use jiff::Timestamp;
 
 use crate::backups::changes::ChangeFile;
+use crate::base::MetricsText;
 
 /// The work that is retried after a failure.
 #[derive(Clone, Copy)]
@@ -87,6 +88,7 @@ impl Metrics {
     }
 
     /// In Prometheus's text format.
+    #[rustfmt::skip]
     pub(super) fn text(&self) -> String {
         let progress = self.progress();
         let lag = match progress.restorable {
@@ -94,34 +96,18 @@ impl Metrics {
             None => self.started.elapsed().as_secs_f64(),
         };
         let is_restorable = progress.restorable.is_some() && !progress.is_in_gap;
-        let value = |value: &dyn ToString| vec![(String::new(), value.to_string())];
-        let failures = WORK_LABELS.iter().zip(progress.failures);
-        let failures =
-            failures.map(|(work, count)| (format!("{{work=\"{work}\"}}"), count.to_string()));
-        #[rustfmt::skip]
-        let families = [
-            ("lag_seconds", "Age of the newest state that can be restored; before the first one, of the process.", value(&lag)),
-            ("restorable", "Whether a snapshot and changes lead to the last stored file.", value(&u8::from(is_restorable))),
-            ("saved_revision", "Last revision that can be restored; 0 before the first snapshot.", value(&progress.restorable.map_or(0, |file| file.last))),
-            ("received_revision", "Last revision that the cluster has sent.", value(&progress.received_revision)),
-            ("waiting_files", "Number of files of changes that wait for the store.", value(&progress.waiting_files)),
-            ("snapshots_total", "Number of saved snapshots.", value(&progress.snapshots)),
-            ("gaps_total", "Number of gaps since the first snapshot.", value(&progress.gaps)),
-            ("failures_total", "Number of failed attempts.", failures.collect()),
-        ];
-        let mut text = String::new();
-        for (name, help, samples) in families {
-            let kind = if name.ends_with("_total") {
-                "counter"
-            } else {
-                "gauge"
-            };
-            let name = format!("etcdtool_follow_{name}");
-            let _ = writeln!(text, "# HELP {name} {help}\n# TYPE {name} {kind}");
-            for (labels, value) in samples {
-                let _ = writeln!(text, "{name}{labels} {value}");
-            }
+        let mut text = MetricsText::new("etcdtool_follow_");
+        text.single("lag_seconds", "Age of the newest state that can be restored; before the first one, of the process.", lag)
+            .single("restorable", "Whether a snapshot and changes lead to the last stored file.", u8::from(is_restorable))
+            .single("saved_revision", "Last revision that can be restored; 0 before the first snapshot.", progress.restorable.map_or(0, |file| file.last))
+            .single("received_revision", "Last revision that the cluster has sent.", progress.received_revision)
+            .single("waiting_files", "Number of files of changes that wait for the store.", progress.waiting_files)
+            .single("snapshots_total", "Number of saved snapshots.", progress.snapshots)
+            .single("gaps_total", "Number of gaps since the first snapshot.", progress.gaps)
+            .family("failures_total", "Number of failed attempts.");
+        for (work, count) in WORK_LABELS.iter().zip(progress.failures) {
+            text.sample(&[("work", work)], count);
         }
-        text
+        text.finish()
     }
 }

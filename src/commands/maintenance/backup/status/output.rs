@@ -8,6 +8,7 @@ use serde::Serialize;
 
 use super::periods::SavedChanges;
 use crate::backups::catalog::{Backup, Location};
+use crate::base::MetricsText;
 use crate::base::{Message, Suggestion, go_duration, message, time};
 use crate::commands::maintenance::backup::output::ListedBackup;
 use crate::output::{Cell, Id, Output, Table, Text, table};
@@ -181,27 +182,23 @@ impl Output for BackupStatusOutput {
     }
 
     fn metrics(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let head = |out: &mut Text<'_>, name: &str, help: &str| {
-            writeln!(out, "# HELP etcdtool_backup_{name} {help}")?;
-            writeln!(out, "# TYPE etcdtool_backup_{name} gauge")
-        };
-        head(
-            out,
-            "status",
-            "Whether there are backups, and each cluster has a young good one.",
-        )?;
-        writeln!(out, "etcdtool_backup_status {}", u8::from(self.ok))?;
+        let mut text = MetricsText::new("etcdtool_backup_");
+        let help = "Whether there are backups, and each cluster has a young good one.";
+        text.single("status", help, u8::from(self.ok));
         for (name, help, value) in GAUGES {
-            head(out, name, help)?;
+            text.family(name, help);
             for cluster in &self.clusters {
                 if let Some(value) = value(cluster) {
-                    let id = cluster.cluster_id;
-                    writeln!(out, "etcdtool_backup_{name}{{cluster_id=\"{id}\"}} {value}")?;
+                    text.sample(&[("cluster_id", &cluster.cluster_id.to_string())], value);
                 }
             }
         }
-        head(out, "measured_seconds", "Unix time of the measurement.")?;
-        writeln!(out, "etcdtool_backup_measured_seconds {}", time::now())
+        text.single(
+            "measured_seconds",
+            "Unix time of the measurement.",
+            time::now(),
+        );
+        out.write_all(text.finish().as_bytes())
     }
 
     fn table(&self) -> Table {

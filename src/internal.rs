@@ -76,7 +76,7 @@ pub mod commands {
     pub use crate::commands::maintenance::alarm::output::AlarmOutput;
     pub use crate::commands::maintenance::diagnose::output::DiagnoseOutput;
     pub use crate::commands::maintenance::endpoint::hashkv::output::{
-        BackendHashOutput, HashkvCompareOutput,
+        BackendHashOutput, HashkvCompareOutput, HashkvOutput,
     };
     pub use crate::commands::maintenance::endpoint::status::output::EndpointStatusOutput;
     pub use crate::commands::watch;

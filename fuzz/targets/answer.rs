@@ -10,7 +10,7 @@ use etcdtool::internal::client::AuthStatusResponse;
 use etcdtool::internal::cluster::{Hashes, Names, Verdict};
 use etcdtool::internal::commands::{
     AlarmOutput, AuthStatusOutput, BackendHashOutput, DelOutput, DowngradeAction, DowngradeOutput,
-    EndpointStatusOutput, GetOutput, GetStyle, HashkvCompareOutput, Leader, Lease,
+    EndpointStatusOutput, GetOutput, GetStyle, HashkvCompareOutput, HashkvOutput, Leader, Lease,
     LeaseGrantOutput, LeaseKeepAliveOutput, LeaseListOutput, LeaseRevokeOutput,
     LeaseTimetoliveOutput, MemberAddOutput, MemberChange, MemberChangeOutput, MemberListOutput,
     MoveLeaderOutput, PutOutput, RoleGetOutput, RoleListOutput, TxnOutput, UserDetailOutput,
@@ -106,7 +106,9 @@ pub(super) fn run(bytes: &[u8]) {
             names: Names(vec![Some(name())]),
         }),
         _ => {
-            show!(|hash| BackendHashOutput(hashes(hash)));
+            if let Ok(hash) = Message::decode(message) {
+                show(&BackendHashOutput(HashkvOutput(&hashes(hash))), format);
+            }
             show!(|hash| HashkvCompareOutput {
                 hashes: hashes(hash),
                 verdict: Verdict::Differ,

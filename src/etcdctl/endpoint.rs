@@ -11,6 +11,7 @@ use crate::commands::maintenance::defrag::DefragArgs;
 use crate::commands::maintenance::defrag::output::DefragOutput;
 use crate::commands::maintenance::endpoint::EndpointArgs;
 use crate::commands::maintenance::endpoint::hashkv::HashkvArgs;
+use crate::commands::maintenance::endpoint::hashkv::output::HashkvOutput;
 use crate::commands::maintenance::endpoint::health::check;
 use crate::commands::maintenance::endpoint::health::output::{
     EndpointHealth, EndpointHealthOutput,
@@ -72,18 +73,18 @@ pub async fn hashkv(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result {
-    printer.check::<Hashes>()?;
+    printer.check::<HashkvOutput<'_>>()?;
     let hash = async |connection: Connection| comparison::hash(&connection, args.rev).await;
     let asked = cx
         .connector()
         .ask_each(&endpoints(all.cluster, cx).await?, hash)
         .await;
     let last = report_failures(&asked, "hash", cx)?;
-    printer.print(&Hashes {
+    printer.print(&HashkvOutput(&Hashes {
         endpoints: asked,
         rev: args.rev,
         names: Names::default(),
-    })?;
+    }))?;
     last.map_or(Ok(Outcome::DONE), Err)
 }
 

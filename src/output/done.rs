@@ -7,7 +7,7 @@ use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
 use super::etcdctl::{self, fields};
-use super::{Header, Output, Table, Text, table};
+use super::{Header, Output, Table, Text, View, table};
 use crate::base::printable;
 use crate::settings::options::WriteOut;
 
@@ -54,10 +54,6 @@ pub(crate) fn text<S: Serializer>(message: &[u8], serializer: S) -> Result<S::Ok
 impl Output for DoneOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if let Some(sentence) = self.sentence.as_ref().filter(|_| out.is_for_people()) {
             return out.sentence(sentence);
@@ -83,12 +79,14 @@ impl Output for DoneOutput {
     }
 }
 
-impl Output for DoneTextOutput {
-    const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
-
+impl View for DoneTextOutput {
     fn view(&self) -> &DoneOutput {
         &self.0
     }
+}
+
+impl Output for DoneTextOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.0.plain(out)

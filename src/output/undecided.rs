@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use super::diff::{DiffDocument, DiffOutput};
 use super::key_value::{Key, lease_id, text_or_base64};
-use super::{Output, Table, Text};
+use super::{Output, Table, Text, View};
 use crate::keys::diff::KeyDifference;
 
 /// A key whose state the log does not decide.
@@ -84,14 +84,16 @@ impl<'a> Preview<'a> {
     }
 }
 
-impl Output for Preview<'_> {
+impl View for Preview<'_> {
     fn view(&self) -> impl Serialize {
         PreviewDocument {
             change: DiffDocument::from(&self.change.difference),
             candidates: self.candidates,
         }
     }
+}
 
+impl Output for Preview<'_> {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.change.plain(out)
     }

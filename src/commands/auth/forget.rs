@@ -60,10 +60,6 @@ pub struct ForgottenIn {
 }
 
 impl Output for AuthForgetOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         match self.folders.iter().map(|folder| folder.tokens).sum() {
             0 => writeln!(out, "There was no token"),

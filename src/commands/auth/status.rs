@@ -50,10 +50,6 @@ impl From<AuthStatusResponse> for AuthStatusOutput {
 impl Output for AuthStatusOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::SIMPLE_JSON_PROTOBUF;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         writeln!(out, "Authentication Status: {}", self.enabled)?;
         writeln!(out, "AuthRevision: {}", self.auth_revision)

@@ -184,10 +184,6 @@ impl MoveLeaderOutput {
 impl Output for MoveLeaderOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::SIMPLE_JSON_PROTOBUF;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let [from, to] = [&self.from, &self.to].map(|it| out.member(&it.name, it.id.to_string()));
         if self.moved {

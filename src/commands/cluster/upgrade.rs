@@ -241,10 +241,6 @@ impl UpgradeCheckOutput {
 }
 
 impl Output for UpgradeCheckOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         out.sentence(&self.headline())?;
         for finding in &self.findings {

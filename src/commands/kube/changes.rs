@@ -156,10 +156,6 @@ impl KubeDiffOutput {
 }
 
 impl Output for KubeDiffOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let (sign, tone) = match self.change {
             ObjectChange::Added => ('+', Tone::Good),

@@ -151,10 +151,6 @@ pub struct KubeDuOutput {
 impl Output for KubeDuOutput {
     const AUTO: Auto = Auto::Table;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.groups.iter().try_for_each(|group| {
             let UsedByObjects {

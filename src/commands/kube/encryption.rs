@@ -256,10 +256,6 @@ pub struct KubeEncryptionOutput {
 impl Output for KubeEncryptionOutput {
     const AUTO: Auto = Auto::Table;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         for kind in &self.kinds {
             let objects = counted(kind.objects, "object", "objects");

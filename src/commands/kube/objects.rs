@@ -11,7 +11,7 @@ use super::age::age;
 use crate::base::error::Result;
 use crate::base::{shell_word, time};
 use crate::output::{
-    Auto, Lines, List, Output, Printer, ShowList, Table, Text, readable_size, table,
+    Auto, Lines, List, Output, Printer, ShowList, Table, Text, View, readable_size, table,
 };
 use crate::settings::Format;
 use crate::settings::options::OutputChoice;
@@ -77,11 +77,13 @@ impl List for KubeGetOutput {
 /// The only object of an output.
 struct Single<'a>(&'a Value);
 
-impl Output for Single<'_> {
+impl View for Single<'_> {
     fn view(&self) -> &Value {
         self.0
     }
+}
 
+impl Output for Single<'_> {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         out.write_all(to_yaml(self.0).as_bytes())
     }

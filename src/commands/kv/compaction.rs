@@ -158,10 +158,6 @@ pub struct CompactionOutput {
 impl Output for CompactionOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if self.compacted {
             writeln!(out, "compacted revision {}", self.revision)

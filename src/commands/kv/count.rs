@@ -13,7 +13,7 @@ use crate::base::Outcome;
 use crate::base::error::Result;
 use crate::client::request::{GetRequest, KeyRange};
 use crate::keys::{Purpose, ReadMode, Scan, ScanOptions};
-use crate::output::{Header, Output, Printer, Table, Text, table};
+use crate::output::{Header, Output, Printer, Table, Text, View, table};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, FilterOptions, KeyRangeOptions, SourceOptions};
 
@@ -116,14 +116,16 @@ pub struct CountDocument {
     count: i64,
 }
 
-impl Output for CountOutput {
+impl View for CountOutput {
     fn view(&self) -> CountDocument {
         CountDocument {
             header: (&Some(self.header)).into(),
             count: self.count,
         }
     }
+}
 
+impl Output for CountOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         writeln!(out, "{}", self.count)
     }

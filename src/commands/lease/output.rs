@@ -44,10 +44,6 @@ impl From<PbLeaseGrantResponse> for LeaseGrantOutput {
 impl Output for LeaseGrantOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let Self { id, ttl, .. } = self;
         if out.is_for_people() {
@@ -93,10 +89,6 @@ impl From<PbLeaseKeepAliveResponse> for LeaseKeepAliveOutput {
 impl Output for LeaseKeepAliveOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let Self { id, ttl, .. } = self;
         if out.is_for_people() {
@@ -138,10 +130,6 @@ impl LeaseRevokeOutput {
 
 impl Output for LeaseRevokeOutput {
     const WRITE_OUT: &'static [WriteOut] = &[WriteOut::Simple, WriteOut::Fields, WriteOut::Json];
-
-    fn view(&self) -> &Self {
-        self
-    }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         writeln!(out, "lease {} revoked", self.id)
@@ -189,10 +177,6 @@ impl LeaseTimetoliveOutput {
 
 impl Output for LeaseTimetoliveOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
-
-    fn view(&self) -> &Self {
-        self
-    }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let Self {

@@ -246,10 +246,6 @@ impl Revocation {
 impl Output for LeaseRevokeManyOutput {
     const AUTO: Auto = Auto::Table;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let mut leases = self.leases.iter();
         leases.try_for_each(|lease| writeln!(out, "lease {} {}", lease.id, lease.result.text()))

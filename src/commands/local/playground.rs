@@ -180,10 +180,6 @@ impl From<&Cluster> for PlaygroundOutput {
 }
 
 impl Output for PlaygroundOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         for StartedMember {
             name,

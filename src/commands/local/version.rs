@@ -78,10 +78,6 @@ impl VersionOutput {
 impl Output for VersionOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         writeln!(out, "etcdtool version: {}", self.version)?;
         writeln!(out, "etcdctl version: {}", self.etcdctl)?;

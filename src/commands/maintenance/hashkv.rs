@@ -93,10 +93,6 @@ struct EtcdutlHash {
 impl Output for HashkvOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let Self {
             file,

@@ -135,10 +135,6 @@ impl MigrateOutput {
 impl Output for MigrateOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let (before, after) = (&self.version_before, &self.version_after);
         writeln!(out, "{}, {before} -> {after}", self.data_dir)

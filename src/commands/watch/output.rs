@@ -10,7 +10,7 @@ use crate::client::{DELETE, Event, PUT, WatchResponse};
 use crate::keys::watch::Gap;
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::{KeyValue, write_key_value};
-use crate::output::{Header, Lines, Output, Table, Text};
+use crate::output::{Header, Lines, Output, Table, Text, View};
 use crate::settings::options::WriteOut;
 
 /// Events, a progress notification (a response without events), or a gap.
@@ -107,9 +107,7 @@ impl WatchOutput {
     }
 }
 
-impl Output for WatchOutput {
-    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
-
+impl View for WatchOutput {
     fn view(&self) -> WatchDocument<'_> {
         WatchDocument {
             header: (&self.response.header).into(),
@@ -117,6 +115,10 @@ impl Output for WatchOutput {
             gap: self.gap,
         }
     }
+}
+
+impl Output for WatchOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if let Some(gap) = self.gap {

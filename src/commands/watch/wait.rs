@@ -229,10 +229,6 @@ impl WaitOutput {
 }
 
 impl Output for WaitOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if self.is_prefix {
             return writeln!(out, "{}", self.count);

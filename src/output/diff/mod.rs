@@ -9,7 +9,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::key_value::{Key, lease_id, text_or_base64};
-use super::{Output, Table, Text, Tone, table};
+use super::{Output, Table, Text, Tone, View, table};
 use crate::base::printable;
 use crate::keys::diff::KeyDifference;
 
@@ -136,11 +136,13 @@ pub(crate) fn write_difference(
     }
 }
 
-impl Output for DiffOutput {
+impl View for DiffOutput {
     fn view(&self) -> DiffDocument<'_> {
         DiffDocument::new(&self.difference, self.with_values)
     }
+}
 
+impl Output for DiffOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         write_difference(&self.difference, self.with_values, out)
     }

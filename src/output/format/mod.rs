@@ -16,7 +16,7 @@ mod yaml;
 
 pub use json::Lines;
 pub use list::{List, ListPart, ShowList};
-pub use output::{Auto, Output};
+pub use output::{Auto, Output, View};
 pub use plain::Text;
 pub use printer::{Printer, Show};
 pub use reader::reader_gone;

@@ -17,8 +17,19 @@ pub enum Auto {
     Plain,
 }
 
+/// The document that JSON and YAML show. An output that derives `Serialize` is its own document.
+pub trait View {
+    fn view(&self) -> impl Serialize;
+}
+
+impl<T: Serialize> View for T {
+    fn view(&self) -> impl Serialize {
+        self
+    }
+}
+
 /// The output of a command, as the formats need it.
-pub trait Output {
+pub trait Output: View {
     /// The meaning of `-o auto`.
     const AUTO: Auto = Auto::Plain;
     /// The formats that etcdctl's `-w` has for this command; none if etcdctl has no such command.
@@ -26,9 +37,6 @@ pub trait Output {
 
     /// Whether `-o metrics` exists.
     const HAS_METRICS: bool = false;
-
-    /// The document that JSON and YAML show.
-    fn view(&self) -> impl Serialize;
 
     /// Writes plain text.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()>;

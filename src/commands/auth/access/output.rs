@@ -28,10 +28,6 @@ impl CanIOutput {
 }
 
 impl Output for CanIOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         writeln!(out, "{}", self.answer())
     }
@@ -71,10 +67,6 @@ pub(super) struct UserAccess {
 
 impl Output for WhoCanOutput {
     const AUTO: Auto = Auto::Table;
-
-    fn view(&self) -> &Self {
-        self
-    }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let mut users = self.users.iter();

@@ -97,10 +97,6 @@ impl fmt::Display for AuthChange {
 }
 
 impl Output for AuthApplyOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         for change in &self.changes {
             let tone = match change.sign {

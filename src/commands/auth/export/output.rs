@@ -149,10 +149,6 @@ impl AuthExportOutput {
 }
 
 impl Output for AuthExportOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         out.write_all(self.yaml().as_bytes())
     }

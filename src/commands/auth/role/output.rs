@@ -125,10 +125,6 @@ impl Output for RoleGetOutput {
     const AUTO: Auto = Auto::Table;
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         writeln!(out, "Role {}", self.role)?;
         for (title, wanted) in [
@@ -224,10 +220,6 @@ impl From<PbAuthRoleListResponse> for RoleListOutput {
 impl Output for RoleListOutput {
     const AUTO: Auto = Auto::Table;
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
-
-    fn view(&self) -> &Self {
-        self
-    }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let mut roles = self.roles.iter();

@@ -7,7 +7,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::commands::auth::role::output::{Permission, RoleGetOutput, permission_table};
-use crate::output::{Auto, Header, Lines, Output, Table, Text, etcdctl, table};
+use crate::output::{Auto, Header, Lines, Output, Table, Text, View, etcdctl, table};
 use crate::settings::options::WriteOut;
 
 /// The output of `user get`.
@@ -66,10 +66,6 @@ impl Output for UserGetOutput {
     const AUTO: Auto = Auto::Table;
     const WRITE_OUT: &'static [WriteOut] = etcdctl::SIMPLE_JSON_PROTOBUF;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         write!(out, "User: {}\nRoles:", self.user)?;
         for role in &self.roles {
@@ -96,13 +92,15 @@ impl Output for UserGetOutput {
     }
 }
 
-impl Output for UserDetailOutput {
-    const AUTO: Auto = Auto::Table;
-    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
-
+impl View for UserDetailOutput {
     fn view(&self) -> &UserGetOutput {
         &self.user
     }
+}
+
+impl Output for UserDetailOutput {
+    const AUTO: Auto = Auto::Table;
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.write_out(WriteOut::Simple, out)
@@ -147,10 +145,6 @@ impl From<PbAuthUserListResponse> for UserListOutput {
 impl Output for UserListOutput {
     const AUTO: Auto = Auto::Table;
     const WRITE_OUT: &'static [WriteOut] = etcdctl::SIMPLE_JSON_PROTOBUF;
-
-    fn view(&self) -> &Self {
-        self
-    }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let mut users = self.users.iter();

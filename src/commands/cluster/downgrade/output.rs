@@ -95,10 +95,6 @@ impl DowngradeOutput {
 impl Output for DowngradeOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::SIMPLE_JSON_PROTOBUF;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let action = match self.action {
             DowngradeAction::Validate => "validate",

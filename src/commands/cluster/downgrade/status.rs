@@ -69,10 +69,6 @@ impl DowngradeStatusOutput {
 }
 
 impl Output for DowngradeStatusOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         out.sentence(&self.headline())?;
         for member in &self.members {

@@ -303,10 +303,6 @@ impl MemberAddOutput {
 impl Output for MemberAddOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::SIMPLE_JSON_PROTOBUF;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     /// Writes only the variables, so that a shell can read the output.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let mut variables = self.variables().into_iter();

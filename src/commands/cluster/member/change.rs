@@ -4,6 +4,7 @@ use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
 
 use super::output::{MemberChange, MemberChangeOutput};
+use super::plan::PlanOutput;
 use super::waiting::Waiting;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
@@ -39,7 +40,7 @@ impl ChangeOptions {
     /// Refuses an output format that can't show the answer or the plan, before anything is sent.
     pub(super) fn check_format<A: Output>(self, printer: &mut Printer) -> Result<()> {
         if self.guard.dry_run {
-            printer.check::<Plan>()
+            printer.check::<PlanOutput<'_>>()
         } else {
             printer.check::<A>()
         }
@@ -101,7 +102,7 @@ impl ChangeOptions {
         }
         if self.guard.dry_run {
             plan.check_peer_urls()?;
-            printer.print(plan)?;
+            printer.print(&PlanOutput(plan))?;
             return match refusal {
                 Some(_) if !self.force || plan.is_impossible() => {
                     Err(Error::already_reported(Kind::ConditionNotMet))

@@ -165,10 +165,6 @@ impl Output for MemberListOutput {
     const AUTO: Auto = Auto::Table;
     const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.write_out(WriteOut::Simple, out)
     }
@@ -278,10 +274,6 @@ impl MemberChangeOutput {
 
 impl Output for MemberChangeOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::SIMPLE_JSON_PROTOBUF;
-
-    fn view(&self) -> &Self {
-        self
-    }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let member = out.member(&self.name, self.padded_id());

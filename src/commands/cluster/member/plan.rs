@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use crate::cluster::plan::Plan;
 use crate::cluster::quorum::{PlannedChange, Quorum};
-use crate::output::{Cell, Id, Output, Table, Text, table};
+use crate::output::{Cell, Id, Output, Table, Text, View, table};
 
 /// The output of a `member` command with `--dry-run`.
 #[derive(Serialize, JsonSchema)]
@@ -98,19 +98,22 @@ impl From<Quorum> for QuorumView {
     }
 }
 
-impl Output for Plan {
+pub(super) struct PlanOutput<'a>(pub(super) &'a Plan);
+
+impl View for PlanOutput<'_> {
     fn view(&self) -> PlanDocument<'_> {
-        let members = self.survey.members.iter().map(|member| PlannedMember {
+        let Self(plan) = self;
+        let members = plan.survey.members.iter().map(|member| PlannedMember {
             id: Id(member.member.id).to_string(),
             name: &member.member.name,
-            role: self.role(member.member.id),
+            role: plan.role(member.member.id),
             healthy: member.is_healthy(),
             problem: member.problem(),
             ok: member.is_healthy(),
             error: member.problem(),
         });
         PlanDocument {
-            change: match self.change {
+            change: match plan.change {
                 PlannedChange::AddVoter => ChangeName::AddVoter,
                 PlannedChange::AddLearner => ChangeName::AddLearner,
                 PlannedChange::Remove(_) => ChangeName::Remove,
@@ -118,30 +121,34 @@ impl Output for Plan {
                 PlannedChange::Update(_) => ChangeName::Update,
                 PlannedChange::Promote(_) => ChangeName::Promote,
             },
-            id: (self.member.id != 0).then(|| Id(self.member.id).to_string()),
-            name: &self.member.name,
-            peer_urls: &self.member.peer_ur_ls,
-            new_peer_urls: self.new_urls.as_deref(),
+            id: (plan.member.id != 0).then(|| Id(plan.member.id).to_string()),
+            name: &plan.member.name,
+            peer_urls: &plan.member.peer_ur_ls,
+            new_peer_urls: plan.new_urls.as_deref(),
             members: members.collect(),
-            before: self.assessment.before.into(),
-            after: self.assessment.after.into(),
-            refusal: self.refusal(),
-            notes: self.warnings().collect(),
+            before: plan.assessment.before.into(),
+            after: plan.assessment.after.into(),
+            refusal: plan.refusal(),
+            notes: plan.warnings().collect(),
         }
     }
+}
 
+impl Output for PlanOutput<'_> {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        for line in self.summary() {
+        let Self(plan) = self;
+        for line in plan.summary() {
             out.sentence(&line)?;
         }
-        match self.refusal() {
+        match plan.refusal() {
             Some(refusal) => out.sentence(&format!("refused without --force: {refusal}")),
             None => Ok(()),
         }
     }
 
     fn table(&self) -> Table {
-        let (before, after) = (self.assessment.before, self.assessment.after);
+        let Self(plan) = self;
+        let (before, after) = (plan.assessment.before, plan.assessment.after);
         let mut table = table!([
             ("members", before.members, after.members),
             ("voters", before.voters, after.voters),
@@ -149,10 +156,10 @@ impl Output for Plan {
             ("quorum", before.needed(), after.needed()),
             ("more may fail", before.fault_tolerance(), after.fault_tolerance()),
         ], |(name, before, after)| { "WHAT" => name, "BEFORE" => before, "AFTER" => after });
-        let is_allowed = self.assessment.refusal.is_none();
+        let is_allowed = plan.assessment.refusal.is_none();
         let verdict = if is_allowed { "allowed" } else { "refused" };
         table.row([
-            Cell::from(self.headline()),
+            Cell::from(plan.headline()),
             Cell::from(""),
             Cell::verdict(verdict, is_allowed),
         ]);

@@ -166,10 +166,6 @@ fn shown(path: &Path) -> String {
 }
 
 impl Output for SetAsideOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let verb = if self.dry_run { "would move" } else { "moved" };
         let mut moved = self.moved.iter();

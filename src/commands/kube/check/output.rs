@@ -36,10 +36,6 @@ impl KubeCheckOutput {
 impl Output for KubeCheckOutput {
     const AUTO: Auto = Auto::Plain;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         for problem in self.findings() {
             out.sentence(&format!("{}: {}", problem.object, problem.reason))?;

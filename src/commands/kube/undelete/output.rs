@@ -94,10 +94,6 @@ impl KubeUndeleteOutput {
 }
 
 impl Output for KubeUndeleteOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         for object in &self.objects {
             writeln!(out, "{}: {}", object.object, self.result(object))?;

@@ -59,10 +59,6 @@ impl CopyOutput {
 }
 
 impl Output for CopyOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if out.is_for_people() {
             return out.sentence(&self.sentence());

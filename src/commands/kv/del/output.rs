@@ -48,10 +48,6 @@ impl DelOutput {
 impl Output for DelOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         write_text(&self.response(), out)
     }

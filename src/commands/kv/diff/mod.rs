@@ -299,10 +299,6 @@ pub struct DiffSummaryOutput {
 }
 
 impl Output for DiffSummaryOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let stats = &self.stats;
         let (added, removed, changed) = (stats.added, stats.removed, stats.changed);

@@ -62,10 +62,6 @@ impl From<Vec<ExportOutput>> for ExportJobsOutput {
 }
 
 impl Output for ExportOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let keys = counted(self.keys, "key", "keys");
         let (revision, size) = (self.revision, readable_size(self.size));
@@ -82,10 +78,6 @@ impl Output for ExportOutput {
 }
 
 impl Output for ExportJobsOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.files.iter().try_for_each(|file| file.plain(out))
     }

@@ -64,10 +64,6 @@ impl GetOutput {
 impl Output for GetOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if self.style.count_only {
             return writeln!(out, "{}", self.count);

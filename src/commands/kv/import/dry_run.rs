@@ -1,6 +1,7 @@
 //! `import --dry-run`: compares the files with the cluster.
 
 use super::cluster::check_cluster;
+use super::output::ImportDryRunOutput;
 use super::report::{check_end, check_tally, report_problems, warn_left_out, warn_removed_leases};
 use super::source::{ImportSource, progress, total_keys};
 use super::{ImportArgs, parts, prune};
@@ -21,7 +22,7 @@ pub(super) async fn run(
     printer: &mut Printer,
     stop: &Stop,
 ) -> Result<()> {
-    printer.check::<ImportPreview>()?;
+    printer.check::<ImportDryRunOutput<'_>>()?;
     let mut inspected = Vec::new();
     for source in sources {
         if let Some(file) = source.inspect(plan, cx, stop).await? {
@@ -46,7 +47,7 @@ pub(super) async fn run(
     kubernetes::warn(&preview.broken_objects, cx);
     warn_removed_leases(&preview.removed_leases, cx);
     warn_left_out(args, &preview.failed, &preview.formats, cx);
-    printer.print(&preview)?;
+    printer.print(&ImportDryRunOutput(&preview))?;
     ended?;
     check_limit(&stale, args.max_deletes)?;
     check_tally(&preview.failed)

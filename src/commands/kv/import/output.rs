@@ -11,7 +11,7 @@ use crate::keys::records::RecordFormat;
 use crate::output::diff::{DiffDocument, write_difference};
 use crate::output::key_value::Key;
 use crate::output::undecided::UndecidedKey;
-use crate::output::{Output, Table, Text, table};
+use crate::output::{Output, Table, Text, View, table};
 
 #[derive(Debug)]
 pub struct ImportOutput {
@@ -92,7 +92,7 @@ fn names(formats: &[RecordFormat]) -> Vec<String> {
     formats.iter().map(|format| format.name()).collect()
 }
 
-impl Output for ImportOutput {
+impl View for ImportOutput {
     fn view(&self) -> ImportDocument<'_> {
         let tally = &self.tally;
         ImportDocument {
@@ -115,7 +115,9 @@ impl Output for ImportOutput {
                 .and_then(|it| it.undecided.as_deref()),
         }
     }
+}
 
+impl Output for ImportOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let tally = &self.tally;
         if out.is_for_people() {
@@ -184,66 +186,77 @@ pub struct ImportDryRunDocument<'a> {
     first_pruned: Vec<Key<'a>>,
 }
 
-impl Output for ImportPreview {
+pub(super) struct ImportDryRunOutput<'a>(pub(super) &'a ImportPreview);
+
+impl View for ImportDryRunOutput<'_> {
     fn view(&self) -> ImportDryRunDocument<'_> {
+        let Self(preview) = self;
         ImportDryRunDocument {
-            new: self.new,
-            changed: self.changed,
-            equal: self.equal,
-            pruned: self.pruned,
-            skipped: self.skipped,
-            conflicts: self.failed.conflicts,
-            failed: self.failed.failed,
-            problems: problems(&self.failed),
-            formats: names(&self.formats),
-            first_keys: self.first_keys.iter().map(Key::from).collect(),
-            first_changes: self.first_changes.iter().map(DiffDocument::from).collect(),
-            first_pruned: self.first_pruned.iter().map(Key::from).collect(),
+            new: preview.new,
+            changed: preview.changed,
+            equal: preview.equal,
+            pruned: preview.pruned,
+            skipped: preview.skipped,
+            conflicts: preview.failed.conflicts,
+            failed: preview.failed.failed,
+            problems: problems(&preview.failed),
+            formats: names(&preview.formats),
+            first_keys: preview.first_keys.iter().map(Key::from).collect(),
+            first_changes: preview
+                .first_changes
+                .iter()
+                .map(DiffDocument::from)
+                .collect(),
+            first_pruned: preview.first_pruned.iter().map(Key::from).collect(),
         }
     }
+}
 
+impl Output for ImportDryRunOutput<'_> {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let (new, changed, equal) = (self.new, self.changed, self.equal);
+        let Self(preview) = self;
+        let (new, changed, equal) = (preview.new, preview.changed, preview.equal);
         write!(out, "new {new}, changed {changed}, equal {equal}")?;
-        if self.pruned > 0 {
-            write!(out, ", deleted {}", self.pruned)?;
+        if preview.pruned > 0 {
+            write!(out, ", deleted {}", preview.pruned)?;
         }
-        if self.skipped > 0 {
-            write!(out, ", skipped {}", self.skipped)?;
+        if preview.skipped > 0 {
+            write!(out, ", skipped {}", preview.skipped)?;
         }
-        if self.failed.conflicts > 0 {
-            write!(out, ", conflicts {}", self.failed.conflicts)?;
+        if preview.failed.conflicts > 0 {
+            write!(out, ", conflicts {}", preview.failed.conflicts)?;
         }
-        if self.failed.failed > 0 {
-            write!(out, ", failed {}", self.failed.failed)?;
+        if preview.failed.failed > 0 {
+            write!(out, ", failed {}", preview.failed.failed)?;
         }
-        let mut formats = names(&self.formats);
+        let mut formats = names(&preview.formats);
         formats.dedup();
         writeln!(out, "\nformat: {}", formats.join(", "))?;
-        write_keys("first keys:", &self.first_keys, out)?;
-        write_keys("first deleted keys:", &self.first_pruned, out)?;
-        if !self.first_changes.is_empty() {
+        write_keys("first keys:", &preview.first_keys, out)?;
+        write_keys("first deleted keys:", &preview.first_pruned, out)?;
+        if !preview.first_changes.is_empty() {
             writeln!(out, "first changes:")?;
         }
-        let mut changes = self.first_changes.iter();
+        let mut changes = preview.first_changes.iter();
         changes.try_for_each(|change| write_difference(change, true, out))
     }
 
     fn table(&self) -> Table {
-        if self.pruned > 0 {
+        let Self(preview) = self;
+        if preview.pruned > 0 {
             return table!(
-                "NEW" => self.new,
-                "CHANGED" => self.changed,
-                "EQUAL" => self.equal,
-                "DELETED" => self.pruned,
-                "FAILED" => self.failed.failed,
+                "NEW" => preview.new,
+                "CHANGED" => preview.changed,
+                "EQUAL" => preview.equal,
+                "DELETED" => preview.pruned,
+                "FAILED" => preview.failed.failed,
             );
         }
         table!(
-            "NEW" => self.new,
-            "CHANGED" => self.changed,
-            "EQUAL" => self.equal,
-            "FAILED" => self.failed.failed,
+            "NEW" => preview.new,
+            "CHANGED" => preview.changed,
+            "EQUAL" => preview.equal,
+            "FAILED" => preview.failed.failed,
         )
     }
 }

@@ -40,10 +40,6 @@ impl MirrorOutput {
 impl Output for MirrorOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let Self {
             puts,
@@ -72,10 +68,6 @@ impl Output for MirrorOutput {
 
 /// The output of `mirror --dry-run`.
 impl Output for Differences {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let (new, changed, equal, extra) = (self.new, self.changed, self.equal, self.extra);
         let extra = format!("{extra} at the destination only");

@@ -68,10 +68,6 @@ impl PutOutput {
 impl Output for PutOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         match &self.present {
             Some(present) => write_key_value(out, &present.0, false),

@@ -10,7 +10,7 @@ use crate::base::counted;
 use crate::commands::kv::{del, get, put};
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::{self, KeyValue};
-use crate::output::{Header, Output, Table, Text, table};
+use crate::output::{Header, Output, Table, Text, View, table};
 use crate::settings::options::WriteOut;
 
 #[derive(Debug)]
@@ -78,9 +78,7 @@ impl<'a> From<&'a Option<PbTxnOpResponse>> for OperationView<'a> {
     }
 }
 
-impl Output for TxnOutput {
-    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
-
+impl View for TxnOutput {
     fn view(&self) -> TxnDocument<'_> {
         let responses = self.response.responses.iter();
         TxnDocument {
@@ -89,6 +87,10 @@ impl Output for TxnOutput {
             responses: responses.map(|one| (&one.response).into()).collect(),
         }
     }
+}
+
+impl Output for TxnOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         write_text(&self.response, out)

@@ -119,10 +119,6 @@ pub struct DetachedLockOutput {
 }
 
 impl Output for DetachedLockOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         out.key(&self.token)?;
         out.write_all(b"\n")

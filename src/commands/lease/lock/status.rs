@@ -103,10 +103,6 @@ impl Contender {
 impl Output for LockStatusOutput {
     const AUTO: Auto = Auto::Table;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.queue.iter().try_for_each(|it| {
             write!(out, "{} {} ", it.state(), it.ttl())?;

@@ -21,10 +21,6 @@ pub struct ConfigChangeOutput {
 }
 
 impl Output for ConfigChangeOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         writeln!(out, "{}", self.message)
     }
@@ -108,10 +104,6 @@ fn current_context(file: &ConfigFile) -> Option<String> {
 
 impl Output for ConfigContextsOutput {
     const AUTO: Auto = Auto::Table;
-
-    fn view(&self) -> &Self {
-        self
-    }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let mut contexts = self.contexts.iter();
@@ -206,10 +198,6 @@ impl From<ConfigFile> for ConfigViewOutput {
 }
 
 impl Output for ConfigViewOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     /// Writes the file without its comments.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if let Some(current) = &self.current_context {
@@ -346,10 +334,6 @@ impl ExplainedSetting {
 
 impl Output for ConfigExplainOutput {
     const AUTO: Auto = Auto::Table;
-
-    fn view(&self) -> &Self {
-        self
-    }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.settings.iter().try_for_each(|setting| {

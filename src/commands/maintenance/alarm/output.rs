@@ -72,10 +72,6 @@ impl Output for AlarmOutput {
     const AUTO: Auto = Auto::Table;
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.alarms.iter().try_for_each(|alarm| {
             let name = alarm.name.as_deref().unwrap_or_default();

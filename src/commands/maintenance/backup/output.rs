@@ -103,10 +103,6 @@ impl ListedBackup {
 impl Output for BackupListOutput {
     const AUTO: Auto = Auto::Table;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.backups.iter().try_for_each(|it| {
             let (revision, size, notes) = (it.revision(), it.size(), it.notes());
@@ -171,10 +167,6 @@ impl BackupCreateOutput {
 }
 
 impl Output for BackupCreateOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let saved = match &self.file {
             Some(file) => format!("saved {file}"),
@@ -237,10 +229,6 @@ impl BackupPruneOutput {
 
 impl Output for BackupPruneOutput {
     const AUTO: Auto = Auto::Table;
-
-    fn view(&self) -> &Self {
-        self
-    }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.backups.iter().try_for_each(|it| {

@@ -10,7 +10,7 @@ use crate::cluster::load::{Cleaned, Measured, Part};
 use crate::commands::maintenance::shared::load::{
     CleanUp, Failures, Latency, failed, milliseconds,
 };
-use crate::output::{Auto, Cell, Output, Table, Text, Tone};
+use crate::output::{Auto, Cell, Output, Table, Text, Tone, View};
 
 /// The length of the longest bar in the histogram.
 const BAR_LENGTH: u64 = 40;
@@ -154,9 +154,7 @@ fn latencies(measured: &Measured) -> impl Iterator<Item = (&'static str, String)
     latencies.map(|(name, seconds)| (name, milliseconds(seconds)))
 }
 
-impl Output for BenchOutput {
-    const AUTO: Auto = Auto::Table;
-
+impl View for BenchOutput {
     fn view(&self) -> BenchDocument<'_> {
         let measured = &self.measured;
         let parts = self.parts.iter().map(|Part { name, measured }| PartView {
@@ -182,6 +180,10 @@ impl Output for BenchOutput {
             clean_up: CleanUp::from(&self.cleaned),
         }
     }
+}
+
+impl Output for BenchOutput {
+    const AUTO: Auto = Auto::Table;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let seconds = self.measured.took.as_secs_f64();

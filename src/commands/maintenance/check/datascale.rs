@@ -15,7 +15,7 @@ use crate::cluster::metrics::Sample;
 use crate::commands::maintenance::shared::load::{
     CleanUp, Failures, Latency, failed, write_clean_up, write_failures,
 };
-use crate::output::{Auto, Cell, Output, Printer, Table, Text, etcdctl, table};
+use crate::output::{Auto, Cell, Output, Printer, Table, Text, View, etcdctl, table};
 use crate::settings::context::Context;
 use crate::settings::options::WriteOut;
 
@@ -200,10 +200,7 @@ impl CheckDatascaleOutput<'_> {
     }
 }
 
-impl Output for CheckDatascaleOutput<'_> {
-    const AUTO: Auto = Auto::Table;
-    const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
-
+impl View for CheckDatascaleOutput<'_> {
     fn view(&self) -> CheckDatascaleDocument<'_> {
         CheckDatascaleDocument {
             ok: self.passed(),
@@ -223,6 +220,11 @@ impl Output for CheckDatascaleOutput<'_> {
             clean_up: CleanUp::from(&self.cleaned),
         }
     }
+}
+
+impl Output for CheckDatascaleOutput<'_> {
+    const AUTO: Auto = Auto::Table;
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
     /// Writes etcdctl's text.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {

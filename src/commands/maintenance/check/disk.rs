@@ -13,7 +13,7 @@ use crate::base::process::Signals;
 use crate::cluster::disk::{DiskCheck, WRITE_BYTES};
 use crate::cluster::thresholds::RECOMMENDED_WAL_FSYNC;
 use crate::commands::maintenance::shared::load::{Latency, milliseconds};
-use crate::output::{Auto, Cell, FilePath, Output, Table, Text, table};
+use crate::output::{Auto, Cell, FilePath, Output, Table, Text, View, table};
 use crate::settings::context::Context;
 use crate::settings::options::positive;
 
@@ -111,9 +111,7 @@ impl CheckDiskOutput {
     }
 }
 
-impl Output for CheckDiskOutput {
-    const AUTO: Auto = Auto::Table;
-
+impl View for CheckDiskOutput {
     fn view(&self) -> CheckDiskDocument {
         let syncs = &self.check.syncs;
         CheckDiskDocument {
@@ -128,6 +126,10 @@ impl Output for CheckDiskOutput {
             limit_seconds: RECOMMENDED_WAL_FSYNC,
         }
     }
+}
+
+impl Output for CheckDiskOutput {
+    const AUTO: Auto = Auto::Table;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         for (figure, value, limit) in self.rows() {

@@ -15,7 +15,7 @@ use crate::cluster::load::{self, Cleaned, Keys, Load, Measured, Plan, Until};
 use crate::commands::maintenance::shared::load::{
     CleanUp, Failures, Latency, failed, milliseconds, write_clean_up, write_failures,
 };
-use crate::output::{Auto, Cell, Output, Printer, Table, Text, etcdctl, table};
+use crate::output::{Auto, Cell, Output, Printer, Table, Text, View, etcdctl, table};
 use crate::settings::context::Context;
 use crate::settings::options::{WriteOut, positive};
 
@@ -140,10 +140,7 @@ pub struct CheckPerfDocument<'a> {
     clean_up: CleanUp<'a>,
 }
 
-impl Output for CheckPerfOutput {
-    const AUTO: Auto = Auto::Table;
-    const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
-
+impl View for CheckPerfOutput {
     fn view(&self) -> CheckPerfDocument<'_> {
         CheckPerfDocument {
             ok: self.performance.passed(),
@@ -159,6 +156,11 @@ impl Output for CheckPerfOutput {
             clean_up: CleanUp::from(&self.cleaned),
         }
     }
+}
+
+impl Output for CheckPerfOutput {
+    const AUTO: Auto = Auto::Table;
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
     /// Writes etcdctl's text.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {

@@ -65,10 +65,6 @@ impl DefragFileOutput {
 impl Output for DefragFileOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let (file, took) = (&self.file, readable_duration(self.took));
         writeln!(out, "{file}, {}, took {took}", self.sizes())

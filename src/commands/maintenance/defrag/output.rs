@@ -117,10 +117,6 @@ impl DefragOutput {
 impl Output for DefragOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if out.is_terminal() && self.state == State::Done {
             let name = self.name.as_deref().unwrap_or(&self.endpoint);

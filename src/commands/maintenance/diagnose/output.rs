@@ -159,10 +159,6 @@ fn line(out: &mut Text<'_>, label: &str, text: &str) -> io::Result<()> {
 }
 
 impl Output for DiagnoseOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         match self.result {
             Conclusion::Found => {}

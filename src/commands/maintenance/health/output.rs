@@ -113,10 +113,6 @@ pub(super) fn reduce_commands(findings: &mut [Finding]) {
 impl Output for HealthOutput {
     const HAS_METRICS: bool = true;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     /// Writes the verdict and what needs attention.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         out.in_tone(tone_of_verdict(self.verdict), |out| {

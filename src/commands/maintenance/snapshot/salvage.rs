@@ -116,10 +116,6 @@ impl SnapshotSalvageOutput {
 }
 
 impl Output for SnapshotSalvageOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.written.plain(out)?;
         let damaged = counted(self.damaged, "page or entry", "pages or entries");

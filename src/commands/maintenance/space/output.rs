@@ -13,7 +13,7 @@ use crate::cluster::quota::Quota;
 use crate::keys::prefixes::{KeySizes, Prefix};
 use crate::keys::space::KeySpace;
 use crate::output::key_value::Key;
-use crate::output::{Cell, Id, Output, Table, Text, Tone, prefixes, readable_size, table};
+use crate::output::{Cell, Id, Output, Table, Text, Tone, View, prefixes, readable_size, table};
 
 pub use super::reclaim::output::{ReclaimedMember, SpaceReclaimDocument, SpaceReclaimOutput};
 
@@ -249,7 +249,7 @@ impl SpaceOutput {
     }
 }
 
-impl Output for SpaceOutput {
+impl View for SpaceOutput {
     fn view(&self) -> SpaceDocument<'_> {
         let databases = self.databases.iter().map(|database| DatabaseView {
             name: &database.name,
@@ -267,7 +267,9 @@ impl Output for SpaceOutput {
             keys: self.keys.as_ref().map(KeySpaceView::from),
         }
     }
+}
 
+impl Output for SpaceOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if out.is_for_people() {
             out.table(self.table())?;

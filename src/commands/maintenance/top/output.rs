@@ -270,10 +270,6 @@ pub fn rate(value: f64) -> String {
 }
 
 impl Output for TopOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     /// One line, as `key=value` words. Durations are those of the slowest member.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let shown = |value: Option<f64>, format: fn(f64) -> String| {

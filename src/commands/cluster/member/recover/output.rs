@@ -148,10 +148,6 @@ impl MemberRecoverOutput {
 }
 
 impl Output for MemberRecoverOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let mark = if self.dry_run { "" } else { "# " };
         for (place, survivor) in self.survivors.iter().enumerate() {

@@ -169,10 +169,6 @@ impl BackupStatusOutput {
 impl Output for BackupStatusOutput {
     const HAS_METRICS: bool = true;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if self.clusters.is_empty() {
             return out.sentence("no backup");

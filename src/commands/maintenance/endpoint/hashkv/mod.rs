@@ -7,7 +7,7 @@ use std::sync::Arc;
 use clap::Args;
 use etcd_client::proto::PbHashKvResponse;
 
-use self::output::{BackendHashOutput, DifferentKeys, HashkvCompareOutput};
+use self::output::{BackendHashOutput, DifferentKeys, HashkvCompareOutput, HashkvOutput};
 use super::EndpointArgs;
 use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
@@ -74,19 +74,19 @@ pub(super) async fn run(
         return compare(args, all, cx, printer).await;
     }
     if args.backend {
-        printer.check::<BackendHashOutput>()?;
+        printer.check::<BackendHashOutput<'_>>()?;
         let (endpoints, names) = members::ask_each(&all.endpoints(cx).await?, cx, backend).await;
-        let hashes = BackendHashOutput(Hashes {
+        let hashes = Hashes {
             endpoints,
             rev: 0,
             names,
-        });
-        printer.print(&hashes)?;
-        return endpoint::outcome(&hashes.0.endpoints);
+        };
+        printer.print(&BackendHashOutput(HashkvOutput(&hashes)))?;
+        return endpoint::outcome(&hashes.endpoints);
     }
-    printer.check::<Hashes>()?;
+    printer.check::<HashkvOutput<'_>>()?;
     let hashes = hash_each(&all.endpoints(cx).await?, args.rev, cx).await;
-    printer.print(&hashes)?;
+    printer.print(&HashkvOutput(&hashes))?;
     endpoint::warn_of_missing_rows(&hashes.endpoints, "hash", cx, printer);
     endpoint::outcome(&hashes.endpoints)
 }

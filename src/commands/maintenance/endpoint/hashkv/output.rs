@@ -13,12 +13,16 @@ use crate::cluster::comparison::{Hashes, Verdict, compacted_at, hashed_revision}
 use crate::commands::maintenance::shared::names;
 use crate::output::etcdctl::{self, fields, json};
 use crate::output::key_value::Key;
-use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone};
+use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone, View};
 use crate::settings::options::WriteOut;
+
+/// The output of `endpoint hashkv`.
+#[derive(Debug)]
+pub struct HashkvOutput<'a>(pub &'a Hashes);
 
 /// The output of `endpoint hashkv --backend`: hashes of the whole backend.
 #[derive(Debug)]
-pub struct BackendHashOutput(pub Hashes);
+pub struct BackendHashOutput<'a>(pub HashkvOutput<'a>);
 
 #[derive(Debug)]
 pub struct HashkvCompareOutput {
@@ -185,18 +189,20 @@ fn etcdctl_row((endpoint, hash): (&str, &PbHashKvResponse)) -> Vec<String> {
     vec![endpoint.to_owned(), hash, revision]
 }
 
-impl Output for Hashes {
-    const AUTO: Auto = Auto::Table;
-    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
-
+impl View for HashkvOutput<'_> {
     fn view(&self) -> EndpointHashkvDocument<'_> {
-        let endpoints = views(self);
+        let endpoints = views(self.0);
         let ok = endpoints.iter().all(|endpoint| endpoint.ok);
         EndpointHashkvDocument { ok, endpoints }
     }
+}
+
+impl Output for HashkvOutput<'_> {
+    const AUTO: Auto = Auto::Table;
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let mut views = views(self).into_iter();
+        let mut views = views(self.0).into_iter();
         views.try_for_each(
             |HashView {
                  endpoint,
@@ -211,38 +217,40 @@ impl Output for Hashes {
     }
 
     fn table(&self) -> Table {
-        table(self, "ERROR", &Cell::from(""))
+        table(self.0, "ERROR", &Cell::from(""))
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
-        out.all(views(self))
+        out.all(views(self.0))
     }
 
     /// Writes only the endpoints that responded, as etcdctl does.
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
         match format {
-            WriteOut::Fields => self.answered().try_for_each(|(endpoint, hash)| {
+            WriteOut::Fields => self.0.answered().try_for_each(|(endpoint, hash)| {
                 fields::header(out, hash.header)?;
                 fields::quoted(out, "Endpoint", endpoint.as_bytes())?;
                 fields::bare(out, "Hash", hash.hash)?;
                 fields::bare(out, "HashRevision", hash.hash_revision)?;
                 writeln!(out)
             }),
-            WriteOut::Json => json::write(out, &Vec::from_iter(self.answered())),
+            WriteOut::Json => json::write(out, &Vec::from_iter(self.0.answered())),
             _ => {
-                let rows = self.answered().map(etcdctl_row).collect();
+                let rows = self.0.answered().map(etcdctl_row).collect();
                 etcdctl::table::write(format, out, ETCDCTL_COLUMNS, rows)
             }
         }
     }
 }
 
-impl Output for BackendHashOutput {
-    const AUTO: Auto = Auto::Table;
-
+impl View for BackendHashOutput<'_> {
     fn view(&self) -> EndpointHashkvDocument<'_> {
         self.0.view()
     }
+}
+
+impl Output for BackendHashOutput<'_> {
+    const AUTO: Auto = Auto::Table;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.0.plain(out)
@@ -278,9 +286,7 @@ impl HashkvCompareOutput {
     }
 }
 
-impl Output for HashkvCompareOutput {
-    const AUTO: Auto = Auto::Table;
-
+impl View for HashkvCompareOutput {
     fn view(&self) -> HashkvCompareDocument<'_> {
         HashkvCompareDocument {
             ok: self.verdict == Verdict::Equal,
@@ -293,6 +299,10 @@ impl Output for HashkvCompareOutput {
             endpoints: views(&self.hashes),
         }
     }
+}
+
+impl Output for HashkvCompareOutput {
+    const AUTO: Auto = Auto::Table;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         out.sentence(&self.sentence())

@@ -130,10 +130,6 @@ impl Output for EndpointHealthOutput {
     const AUTO: Auto = Auto::Table;
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.endpoints.iter().try_for_each(|health| {
             let (endpoint, took) = (&health.endpoint, readable_duration(health.took));

@@ -13,7 +13,7 @@ use crate::cluster::naming::Names;
 use crate::cluster::thresholds::QUOTA_USED_PERCENT;
 use crate::commands::maintenance::shared::names;
 use crate::output::etcdctl::{self, fields, json};
-use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone, table};
+use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone, View, table};
 use crate::settings::options::WriteOut;
 
 #[derive(Debug)]
@@ -228,10 +228,7 @@ fn write_fields(out: &mut Text<'_>, endpoint: &str, status: &PbStatusResponse) -
     writeln!(out)
 }
 
-impl Output for EndpointStatusOutput {
-    const AUTO: Auto = Auto::Table;
-    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
-
+impl View for EndpointStatusOutput {
     fn view(&self) -> EndpointStatusDocument<'_> {
         let endpoints = self
             .endpoints
@@ -252,6 +249,11 @@ impl Output for EndpointStatusOutput {
             endpoints: endpoints.collect(),
         }
     }
+}
+
+impl Output for EndpointStatusOutput {
+    const AUTO: Auto = Auto::Table;
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let mut endpoints = self.endpoints.iter();

@@ -15,7 +15,7 @@ use self::tls::{CertificateView, TlsView};
 use crate::base::{ConnectionFlags, printable};
 use crate::client::{PingReport, Step};
 use crate::commands::maintenance::endpoint::status::output::role;
-use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone, table};
+use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone, View, table};
 
 #[derive(Debug)]
 pub struct PingOutput {
@@ -284,9 +284,7 @@ impl<'a> EndpointPing<'a> {
     }
 }
 
-impl Output for PingOutput {
-    const AUTO: Auto = Auto::Table;
-
+impl View for PingOutput {
     fn view(&self) -> PingDocument<'_> {
         PingDocument {
             ok: self.is_well(),
@@ -299,6 +297,10 @@ impl Output for PingOutput {
                 .collect(),
         }
     }
+}
+
+impl Output for PingOutput {
+    const AUTO: Auto = Auto::Table;
 
     /// Writes a line for each step: endpoint, step, result, duration and details, separated by spaces.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {

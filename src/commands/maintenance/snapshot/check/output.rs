@@ -12,7 +12,7 @@ use crate::backups::snapshot::Inspected;
 use crate::base::error::Kind;
 use crate::commands::maintenance::snapshot::status::output::{ChecksumView, shown, writer};
 use crate::keys::data_dir::{LogCheck, LogVerdict};
-use crate::output::{Cell, Output, Table, Text, table};
+use crate::output::{Cell, Output, Table, Text, View, table};
 
 #[derive(Debug)]
 pub struct SnapshotCheckOutput {
@@ -147,7 +147,7 @@ impl SnapshotCheckOutput {
     }
 }
 
-impl Output for SnapshotCheckOutput {
+impl View for SnapshotCheckOutput {
     fn view(&self) -> SnapshotCheckDocument<'_> {
         SnapshotCheckDocument {
             file: self.file.to_string_lossy(),
@@ -161,7 +161,9 @@ impl Output for SnapshotCheckOutput {
             boot: self.boot.as_ref(),
         }
     }
+}
 
+impl Output for SnapshotCheckOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         out.sentence(&format!("{}: {}", shown(&self.file), self.verdict()))
     }

@@ -32,10 +32,6 @@ pub struct SnapshotReplayOutput {
 }
 
 impl Output for SnapshotReplayOutput {
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let entries = counted(
             self.index.saturating_sub(self.backup_index),

@@ -10,7 +10,7 @@ use serde::Serialize;
 
 use crate::base::{printable, shell_word};
 use crate::cluster::in_place::OldData;
-use crate::output::{Id, Output, Table, Text, table};
+use crate::output::{Id, Output, Table, Text, View, table};
 
 #[derive(Debug)]
 pub struct SnapshotRestoreOutput {
@@ -106,7 +106,7 @@ struct RestoredMemberView<'a> {
     old_data: Option<OldDataView>,
 }
 
-impl Output for SnapshotRestoreOutput {
+impl View for SnapshotRestoreOutput {
     fn view(&self) -> SnapshotRestoreDocument<'_> {
         let members = self.members.iter().map(|restored| RestoredMemberView {
             id: Id(restored.member.id).to_string(),
@@ -128,7 +128,9 @@ impl Output for SnapshotRestoreOutput {
             notes: &self.notes,
         }
     }
+}
 
+impl Output for SnapshotRestoreOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let (keys, revision) = (self.keys, self.revision);
         let file = printable(self.file.as_os_str().as_encoded_bytes());

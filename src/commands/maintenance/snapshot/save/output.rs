@@ -68,10 +68,6 @@ impl SnapshotSaveOutput {
 impl Output for SnapshotSaveOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
-    fn view(&self) -> &Self {
-        self
-    }
-
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         out.write_all(b"Snapshot saved at ")?;
         out.write_all(self.file.0.as_os_str().as_encoded_bytes())?;

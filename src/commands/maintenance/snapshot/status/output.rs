@@ -14,7 +14,7 @@ use crate::keys::contents::Contents;
 use crate::keys::prefixes::Prefix;
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::Key;
-use crate::output::{Cell, Id, Output, Table, Text, prefixes, readable_size, table};
+use crate::output::{Cell, Id, Output, Table, Text, View, prefixes, readable_size, table};
 use crate::settings::options::WriteOut;
 
 #[derive(Debug)]
@@ -199,9 +199,7 @@ struct EtcdutlStatus<'a> {
     version: &'a str,
 }
 
-impl Output for SnapshotStatusOutput {
-    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
-
+impl View for SnapshotStatusOutput {
     fn view(&self) -> SnapshotStatusDocument<'_> {
         let contents = &self.contents;
         let members = contents.members.iter().map(|member| MemberView {
@@ -238,6 +236,10 @@ impl Output for SnapshotStatusOutput {
             prefixes: prefixes.collect(),
         }
     }
+}
+
+impl Output for SnapshotStatusOutput {
+    const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let view = self.view();

@@ -12,7 +12,7 @@ use crate::cluster::quota::Quota;
 use crate::commands::maintenance::space::output::{KeySpaceView, percent, quota_used};
 use crate::keys::prefixes::Prefix;
 use crate::keys::space::KeySpace;
-use crate::output::{Output, Table, Text, readable_size, table};
+use crate::output::{Output, Table, Text, View, readable_size, table};
 
 #[derive(Debug)]
 pub struct SpaceReclaimOutput {
@@ -124,7 +124,7 @@ fn written_most(keys: &KeySpace) -> Option<&Prefix> {
     found.filter(|prefix| prefix.sizes.written > 0)
 }
 
-impl Output for SpaceReclaimOutput {
+impl View for SpaceReclaimOutput {
     fn view(&self) -> SpaceReclaimDocument<'_> {
         let members = self.members.iter().map(|member| ReclaimedMemberView {
             name: member.target.label(),
@@ -141,7 +141,9 @@ impl Output for SpaceReclaimOutput {
             disarmed: &self.disarmed,
         }
     }
+}
 
+impl Output for SpaceReclaimOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if self.is_dry_run {
             return self.plan().iter().try_for_each(|line| out.sentence(line));

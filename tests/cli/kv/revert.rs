@@ -177,6 +177,34 @@ fn revert_and_du_take_a_time() {
     assert_eq!(content(server, "timed/"), "timed/a/1 old ");
 }
 
+#[test]
+fn revert_of_one_key_asks_after_a_warning_about_the_backups() {
+    let server = SERVERS.newest();
+    let folder = tempfile::tempdir().unwrap();
+    let here = |line: &str| tool(server, words(line)).in_folder(folder.path());
+    let back_up = |value: &str| {
+        put(server, "warned", value);
+        let created = here("backup create . -o json").run().expect(0).json();
+        put(server, "warned", "wrong");
+        folder
+            .path()
+            .join(created["name"].as_str().unwrap())
+            .with_extension("db")
+    };
+    let revert = || Terminal::start(here("revert warned --at now --backups ."));
+    back_up("first");
+    let (shown, code) = revert().end();
+    assert!(code == 0 && !shown.contains("[y/N]"), "{shown}");
+
+    std::fs::remove_file(back_up("second")).unwrap();
+    let mut terminal = revert();
+    let shown = terminal.wait_for("Write 1 key? [y/N] ");
+    assert!(shown.contains("the snapshot is missing"), "{shown}");
+    terminal.type_line("n");
+    assert_ne!(terminal.end().1, 0);
+    assert_eq!(content(server, "warned"), "warned wrong ");
+}
+
 /// On a server of its own, because it compacts.
 #[test]
 fn backup_restores_keys_after_a_compaction() {

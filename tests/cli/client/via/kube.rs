@@ -2,16 +2,17 @@
 //! [`kubelet`] forwards their ports to the members on loopback.
 
 use std::fs;
+use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Stdio};
 
-use rustix::process::Signal;
+use rustix::process::{Pid, Signal, kill_process};
 use serde_json::{Value, json};
 
 use super::{authority, client, failed_step, kubelet, maintain, processes_with, start_member};
 use crate::support::{
     Authority, Cluster, Members, NAMES, Program, Running, certificate, free_ports, lines, newest,
-    signal, skip, spawn, stderr_of, wait_for, words,
+    skip, spawn, stderr_of, wait_for, words,
 };
 
 fn program(name: &str) -> PathBuf {
@@ -116,6 +117,21 @@ impl Site {
             .expect(0);
     }
 
+    fn delete_pods(&self) {
+        self.kubectl("delete pods --all --force").run().expect(0);
+        let mut ports = self.ports.lock().unwrap();
+        ports.values_mut().for_each(|port| *port = free_ports(1));
+    }
+
+    fn kill_port_forwards(&self) {
+        for (id, line) in self.processes() {
+            if line.contains("port-forward") {
+                // A process of an earlier command can have ended.
+                let _ = kill_process(Pid::from_raw(id).unwrap(), Signal::KILL);
+            }
+        }
+    }
+
     fn create(&self, object: &Value) {
         let create = self.kubectl("create --validate=false -f -");
         create.stdin(object.to_string()).run().expect(0);
@@ -198,6 +214,7 @@ fn members_are_reached_through_their_pods() {
     maintain(|line| site.tool(line), &advertised);
     errors_name_the_part_that_failed(&site);
     watch_continues_at_a_new_pod(&mut site);
+    slow_kubectl_finds_new_pods(&site);
     wait_for("the end of kubectl", || site.processes().is_empty());
 }
 
@@ -242,22 +259,13 @@ fn watch_continues_at_a_new_pod(site: &mut Site) {
         }
     };
     expect("1");
-    for (id, line) in site.processes() {
-        if line.contains("port-forward") {
-            signal(id, Signal::KILL);
-        }
-    }
+    site.kill_port_forwards();
     put(site, "2");
     expect("2");
 
     // Only the pod `pod-a` keeps its name, as in a StatefulSet.
     (0..3).for_each(|place| site.members.kill(place));
-    site.kubectl("delete pods --all --force").run().expect(0);
-    site.ports
-        .lock()
-        .unwrap()
-        .values_mut()
-        .for_each(|port| *port = free_ports(1));
+    site.delete_pods();
     for (place, pod) in ["pod-d", "pod-a", "pod-e"].into_iter().enumerate() {
         site.start_member(place);
         site.create_pod(pod, place);
@@ -268,4 +276,29 @@ fn watch_continues_at_a_new_pod(site: &mut Site) {
     let [interrupted, killed] = watches;
     interrupted.signal(Signal::INT);
     killed.signal(Signal::KILL);
+}
+
+/// With a credential plugin, listing the pods can take longer than a dial may.
+fn slow_kubectl_finds_new_pods(site: &Site) {
+    let (folder, real) = (site.authority.file("slow"), program("kubectl"));
+    let (slow, is_slow) = (folder.join("kubectl"), folder.join("is-slow"));
+    fs::create_dir(&folder).unwrap();
+    let (real, sign) = (real.display(), is_slow.display());
+    let script =
+        format!("#!/bin/sh\n[ $1 = get ] && [ -e '{sign}' ] && sleep 3\nexec '{real}' \"$@\"\n");
+    fs::write(&slow, script).unwrap();
+    fs::set_permissions(&slow, fs::Permissions::from_mode(0o755)).unwrap();
+    let path = format!("{}:{}", folder.display(), std::env::var("PATH").unwrap());
+
+    site.direct(0, "put slow 1").run().expect(0);
+    let mut watch = Running::start(site.tool("watch slow --rev 1").env("PATH", path));
+    assert_eq!(lines(&mut watch, 3), ["PUT", "slow", "1"]);
+    fs::write(is_slow, "").unwrap();
+    site.delete_pods();
+    for (place, pod) in ["pod-f", "pod-g", "pod-h"].into_iter().enumerate() {
+        site.create_pod(pod, place);
+    }
+    site.kill_port_forwards();
+    site.direct(0, "put slow 2").run().expect(0);
+    assert_eq!(lines(&mut watch, 3), ["PUT", "slow", "2"]);
 }

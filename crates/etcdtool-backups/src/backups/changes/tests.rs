@@ -9,6 +9,8 @@ use super::*;
 use crate::backups::catalog::{
     BackupName, Catalog, Files, Location, PrunePlan, PruneStep, RetentionPolicy,
 };
+use crate::backups::store::is_archived;
+use crate::base::error::{Error, Kind, Stage};
 
 fn name(second: i64) -> BackupName {
     BackupName {
@@ -355,6 +357,44 @@ fn changes_stay_with_the_damaged_snapshot_of_an_earlier_history() {
     backups[1].recorded_history = 1;
     location.catalog = Catalog::new(location.catalog.location(), backups, Files::new());
     assert_eq!(location.pruned(1, None), (vec![], vec![]));
+}
+
+/// The location after the store has begun to refuse its first backup with this code.
+fn refusing_the_first(files: &[&str], code: &str) -> Stored {
+    let mut location = stored(files);
+    let mut backups = location.catalog.backups().to_vec();
+    let error = Error::new(Kind::Refused, "cannot read").cause(Stage::ServerRefusal, None, code);
+    backups[0] = Backup {
+        name: backups[0].name,
+        problem: Some(error.reason()),
+        failure: Some(error),
+        ..Backup::default()
+    };
+    location.catalog = Catalog::new(location.catalog.location(), backups, Files::new());
+    location
+}
+
+#[test]
+fn archived_snapshot_is_no_gap() {
+    let target = Target {
+        at: Some(105),
+        ..Target::default()
+    };
+    let location = refusing_the_first(&THREE_SNAPSHOTS, "InvalidObjectState");
+    let error = location.changes().route(target).err().unwrap();
+    assert!(is_archived(&error), "{error}");
+}
+
+#[test]
+fn json_file_in_the_archive_of_azure_does_not_fail_a_prune() {
+    for (code, is_judged) in [("BlobArchived", true), ("AuthorizationFailure", false)] {
+        let Stored { catalog, listing } = refusing_the_first(&THREE_SNAPSHOTS, code);
+        let plan = policy(1, None)
+            .prune_after(name(300), &catalog, &listing)
+            .unwrap();
+        assert_eq!(plan.check_judged().is_ok(), is_judged, "{code}");
+        assert!(!removed(&plan).contains(&100), "{code}");
+    }
 }
 
 #[test]

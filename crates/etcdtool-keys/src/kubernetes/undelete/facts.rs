@@ -205,3 +205,34 @@ impl Facts {
         all.filter(move |(_, object)| object.parents.iter().any(|it| it == parent))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Objects with the keys `0`, `1` and so on, each with the number of its owner.
+    fn owned_by(owners: impl IntoIterator<Item = Option<usize>>) -> Facts {
+        let object = |owner: Option<usize>| Object {
+            owners: Vec::from_iter(owner.map(|owner| Reference {
+                key: owner.to_string(),
+                uid: String::new(),
+            })),
+            ..Object::default()
+        };
+        let keys = (0..).map(|number: usize| number.to_string());
+        Facts(keys.zip(owners.into_iter().map(object)).collect())
+    }
+
+    #[test]
+    fn deletion_reaches_an_object_through_ten_owners() {
+        let mut facts = owned_by((1..=10).map(Some).chain([None]));
+        assert!(!facts.is_ending("0"));
+        facts.0.get_mut("10").unwrap().is_deleting = true;
+        assert!(facts.is_ending("0"));
+    }
+
+    #[test]
+    fn objects_that_own_each_other_stay() {
+        assert!(!owned_by([Some(1), Some(0)]).is_ending("0"));
+    }
+}

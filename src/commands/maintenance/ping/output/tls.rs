@@ -145,3 +145,24 @@ fn remaining(contents: &CertificateFields) -> String {
         days => counted(days, "day left", "days left"),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use rcgen::{CertificateParams, KeyPair, date_time_ymd};
+
+    use super::*;
+
+    #[test]
+    fn certificate_is_valid_from_its_first_second_on() {
+        let key = KeyPair::generate().unwrap();
+        for (delay, verdict) in [(0, None), (3600, Some("too new"))] {
+            let mut params = CertificateParams::default();
+            let start = Duration::from_secs(time::now().unsigned_abs() + delay);
+            params.not_before = date_time_ymd(1970, 1, 1) + start;
+            let certificate = Certificate::from(params.self_signed(&key).unwrap().der());
+            assert_eq!(CertificateView::new(&certificate).verdict(), verdict);
+        }
+    }
+}

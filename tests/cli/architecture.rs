@@ -1,6 +1,6 @@
 //! The sources keep to ARCHITECTURE.md: a folder uses only the folders below it in the page's table.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -347,6 +347,52 @@ fn assert_no_loops(modules: &Modules) {
     assert!(lines.is_empty(), "{}", lines.join("\n"));
 }
 
+/// The compiler reports an unused function only if its crate does not export it.
+#[test]
+fn exported_functions_are_named_outside_their_crate() {
+    let words_below = |root: &Path| {
+        let files = files_below(root);
+        let lines = files.iter().flat_map(|file| file.text.lines());
+        let lines = lines.filter(|line| !line.trim_start().starts_with("//"));
+        let words =
+            lines.flat_map(|line| line.split(|c: char| !c.is_ascii_alphanumeric() && c != '_'));
+        HashSet::<String>::from_iter(words.map(str::to_owned))
+    };
+    let mut roots = source_roots();
+    let internal = roots[1..].to_vec();
+    roots.extend(["tests/cli", "benches", "fuzz/targets"].map(|folder| repository().join(folder)));
+    let words = Vec::from_iter(roots.iter().map(|root| (root, words_below(root))));
+    let mut unused = Vec::new();
+    for root in &internal {
+        let is_named = |name: &str| {
+            words
+                .iter()
+                .any(|(other, words)| *other != root && words.contains(name))
+        };
+        for file in files_below(root) {
+            let starts = [
+                "pub fn ",
+                "pub async fn ",
+                "pub const fn ",
+                "pub const ",
+                "pub static ",
+            ];
+            let items = file.code_lines().filter_map(|line| {
+                starts
+                    .iter()
+                    .find_map(|start| line.trim_start().strip_prefix(start))
+            });
+            let names = items.filter_map(|item| item.split(['(', '<', ':']).next());
+            unused.extend(
+                names
+                    .filter(|name| !is_named(name))
+                    .map(|name| format!("{}: {name}", file.name)),
+            );
+        }
+    }
+    assert!(unused.is_empty(), "use pub(crate): {unused:#?}");
+}
+
 /// `cargo install --git` refuses a repository with programs in two packages.
 #[test]
 fn only_one_package_has_programs() {
@@ -375,10 +421,11 @@ fn only_one_package_has_programs() {
 #[test]
 fn tests_add_no_features_to_the_program() {
     let crates = |edges: &str| {
-        let line = "tree --locked --prefix none --no-dedupe --format {p}:{f} --edges";
+        let line = "tree --locked --prefix none --format {p}:{f} --edges";
         let tree = Program::new(env!("CARGO"), words(line).chain([edges]));
         let tree = tree.in_folder(repository()).run().expect(0);
-        BTreeSet::from_iter(tree.stdout_text().lines().map(str::to_owned))
+        let lines = tree.stdout_text().lines();
+        BTreeSet::from_iter(lines.map(|line| line.trim_end_matches(" (*)").to_owned()))
     };
     let (of_program, of_tests) = (crates("normal,build"), crates("normal,build,dev"));
     let changed = Vec::from_iter(of_program.difference(&of_tests));

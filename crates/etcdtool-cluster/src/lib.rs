@@ -1,5 +1,7 @@
 //! Members, health, diagnosis and local clusters. A part of etcdtool: nothing in this crate is stable.
 
+#![warn(unreachable_pub)]
+
 pub mod cluster;
 pub mod playground;
 

@@ -58,7 +58,7 @@ pub(crate) fn files_below(root: &Path) -> Vec<SourceFile> {
             let name = path.strip_prefix(root).unwrap().to_str().unwrap();
             files.push(SourceFile {
                 name: name.to_owned(),
-                text: fs::read_to_string(&path).unwrap(),
+                text: String::from_utf8_lossy(&fs::read(&path).unwrap()).into_owned(),
             });
         }
     }

@@ -106,7 +106,7 @@ const TERM: &str = "TERM";
 const CI: &str = "CI";
 
 /// The zone of a local time. jiff reads it, and `TZDIR`.
-pub const TIME_ZONE: &str = "TZ";
+pub(crate) const TIME_ZONE: &str = "TZ";
 
 /// The program that shows long texts.
 const PAGER: &str = "PAGER";

@@ -11,13 +11,13 @@ pub const UNREACHABLE: u8 = 3;
 /// A key, lease, member, user or role doesn't exist.
 pub const NOT_FOUND: u8 = 4;
 /// A compare failed, a wait timed out, or a value was not as expected.
-pub const CONDITION_NOT_MET: u8 = 5;
+pub(crate) const CONDITION_NOT_MET: u8 = 5;
 /// A check found a problem.
-pub const UNHEALTHY: u8 = 6;
+pub(crate) const UNHEALTHY: u8 = 6;
 /// Authentication failed, or a permission is missing.
 pub const REFUSED: u8 = 7;
 /// A write was sent and no response came; it may have been applied.
-pub const OUTCOME_UNKNOWN: u8 = 8;
+pub(crate) const OUTCOME_UNKNOWN: u8 = 8;
 /// Ended by SIGINT.
 pub const SIGINT: u8 = 130;
 
@@ -44,7 +44,7 @@ pub mod etcdctl {
     /// Wrong arguments.
     pub const BAD_ARGS: u8 = 128;
     /// Ctrl-C at a password prompt.
-    pub const INTERRUPTED_PROMPT: u8 = 255;
+    pub(crate) const INTERRUPTED_PROMPT: u8 = 255;
     /// What a shell reports for a Go program that wrote to a closed pipe.
-    pub const CLOSED_PIPE: u8 = 141;
+    pub(crate) const CLOSED_PIPE: u8 = 141;
 }

@@ -51,7 +51,7 @@ pub enum ServerError {
 
 impl ServerError {
     /// Whether a new log-in replaces the refused token.
-    pub fn is_about_token(self) -> bool {
+    pub(crate) fn is_about_token(self) -> bool {
         matches!(self, Self::NoUser | Self::InvalidToken)
     }
 

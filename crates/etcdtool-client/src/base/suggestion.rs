@@ -128,7 +128,7 @@ impl Suggestion {
 
     /// Leaves out the credentials of the running command: they were refused, and this command needs others.
     #[must_use]
-    pub fn as_other_user(self) -> Self {
+    pub(crate) fn as_other_user(self) -> Self {
         self.without(FlagRole::Credentials)
     }
 

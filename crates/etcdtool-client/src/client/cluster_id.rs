@@ -65,7 +65,7 @@ impl ExpectedCluster {
     }
 
     /// Warns once if the endpoints with these cluster IDs belong to different clusters.
-    pub fn warn_of_several<'a>(
+    pub(crate) fn warn_of_several<'a>(
         &self,
         ids: impl Iterator<Item = (&'a str, u64)>,
         reporter: &Reporter,

@@ -269,13 +269,13 @@ impl Connection {
     }
 
     /// Whether a new log-in may help after a stream was refused with this message.
-    pub fn may_log_in_again(&self, message: &str) -> bool {
+    pub(crate) fn may_log_in_again(&self, message: &str) -> bool {
         refusals::identify(message).is_some_and(|error| {
             error == ServerError::UsersChanged || error.is_about_token() && self.can_replace_token()
         })
     }
 
-    pub fn has_user(&self) -> bool {
+    pub(crate) fn has_user(&self) -> bool {
         self.shared.login.has_user()
     }
 

@@ -66,7 +66,7 @@ impl Deadline {
         }
     }
 
-    pub fn restarted_at(self, moment: Instant) -> Self {
+    pub(crate) fn restarted_at(self, moment: Instant) -> Self {
         let restarted = |end: Instant| Some(end.max(moment.checked_add(self.allowed)?));
         Self {
             end: self.end.and_then(restarted),

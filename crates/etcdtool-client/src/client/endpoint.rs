@@ -133,7 +133,7 @@ impl Endpoint {
         &self.text
     }
 
-    pub fn without_scheme(&self) -> &str {
+    pub(crate) fn without_scheme(&self) -> &str {
         let text = self.as_str();
         text.split_once("://").map_or(text, |(_, address)| address)
     }

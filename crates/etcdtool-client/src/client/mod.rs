@@ -62,7 +62,8 @@ pub mod watcher;
 
 pub use call::call_error::{CallError, Failure};
 pub use call::classify::{denied_keys, refusal};
-pub use cluster_id::{ExpectedCluster, check_one_cluster, headers};
+pub(crate) use cluster_id::ExpectedCluster;
+pub use cluster_id::{check_one_cluster, headers};
 pub use connection::Connection;
 pub use connector::Connector;
 pub use deadline::Deadline;

@@ -56,7 +56,7 @@ impl Rpc {
     }
 
     /// A write that was not sent cannot have been applied.
-    pub fn access_if(&self, sent: bool) -> Access {
+    pub(crate) fn access_if(&self, sent: bool) -> Access {
         if sent { self.access } else { Access::Read }
     }
 
@@ -134,70 +134,73 @@ const fn write(path: &'static str, doing: &'static str) -> Rpc {
 }
 
 pub const RANGE: Rpc = read("/etcdserverpb.KV/Range", "reading keys");
-pub const RANGE_STREAM: Rpc = read("/etcdserverpb.KV/RangeStream", "reading keys as a stream")
-    .since_minor(7)
-    .in_pieces();
+pub(crate) const RANGE_STREAM: Rpc =
+    read("/etcdserverpb.KV/RangeStream", "reading keys as a stream")
+        .since_minor(7)
+        .in_pieces();
 pub const STATUS: Rpc = read("/etcdserverpb.Maintenance/Status", "reading the status");
 /// gRPC's own service, which is not part of etcd's API.
 pub(super) const PROCESS_CHECK: Rpc = read("/grpc.health.v1.Health/Check", "checking the process");
 pub const PUT: Rpc = write("/etcdserverpb.KV/Put", "writing the key");
-pub const COMPACT: Rpc = write("/etcdserverpb.KV/Compact", "compacting").long();
-pub const TXN: Rpc = write("/etcdserverpb.KV/Txn", "the transaction");
+pub(crate) const COMPACT: Rpc = write("/etcdserverpb.KV/Compact", "compacting").long();
+pub(crate) const TXN: Rpc = write("/etcdserverpb.KV/Txn", "the transaction");
 /// A transaction that only reads.
-pub const READING_TXN: Rpc = read("/etcdserverpb.KV/Txn", "reading keys");
+pub(crate) const READING_TXN: Rpc = read("/etcdserverpb.KV/Txn", "reading keys");
 /// A transaction whose conditions never hold.
-pub const TXN_CHECK: Rpc = read("/etcdserverpb.KV/Txn", "the transaction");
+pub(crate) const TXN_CHECK: Rpc = read("/etcdserverpb.KV/Txn", "the transaction");
 pub const SNAPSHOT: Rpc = read("/etcdserverpb.Maintenance/Snapshot", "taking the snapshot")
     .endless()
     .in_pieces();
-pub const DEFRAGMENT: Rpc = write("/etcdserverpb.Maintenance/Defragment", "defragmenting").long();
-pub const AUTHENTICATE: Rpc = read("/etcdserverpb.Auth/Authenticate", "logging in");
+pub(crate) const DEFRAGMENT: Rpc =
+    write("/etcdserverpb.Maintenance/Defragment", "defragmenting").long();
+pub(crate) const AUTHENTICATE: Rpc = read("/etcdserverpb.Auth/Authenticate", "logging in");
 /// A small read that shows whether a token is valid.
-pub const TRIAL: Rpc = read("/etcdserverpb.KV/Range", "checking the token");
+pub(crate) const TRIAL: Rpc = read("/etcdserverpb.KV/Range", "checking the token");
 pub const AUTH_STATUS: Rpc = read(
     "/etcdserverpb.Auth/AuthStatus",
     "reading the authentication status",
 )
 .since_minor(5)
 .forwarded();
-pub const USER_GET: Rpc = read("/etcdserverpb.Auth/UserGet", "reading the user").forwarded();
-pub const USER_CHANGE_PASSWORD: Rpc = write(
+pub(crate) const USER_GET: Rpc = read("/etcdserverpb.Auth/UserGet", "reading the user").forwarded();
+pub(crate) const USER_CHANGE_PASSWORD: Rpc = write(
     "/etcdserverpb.Auth/UserChangePassword",
     "changing the password",
 );
-pub const LEASE_GRANT: Rpc = write("/etcdserverpb.Lease/LeaseGrant", "granting the lease");
-pub const LEASE_REVOKE: Rpc = write("/etcdserverpb.Lease/LeaseRevoke", "revoking the lease");
+pub(crate) const LEASE_GRANT: Rpc = write("/etcdserverpb.Lease/LeaseGrant", "granting the lease");
+pub(crate) const LEASE_REVOKE: Rpc = write("/etcdserverpb.Lease/LeaseRevoke", "revoking the lease");
 /// Renewing a lease twice is harmless, so that it counts as a read.
-pub const LEASE_KEEP_ALIVE: Rpc = read("/etcdserverpb.Lease/LeaseKeepAlive", "renewing the lease")
-    .endless()
-    .needing_a_leader();
-pub const LEASE_TIME_TO_LIVE: Rpc =
+pub(crate) const LEASE_KEEP_ALIVE: Rpc =
+    read("/etcdserverpb.Lease/LeaseKeepAlive", "renewing the lease")
+        .endless()
+        .needing_a_leader();
+pub(crate) const LEASE_TIME_TO_LIVE: Rpc =
     read("/etcdserverpb.Lease/LeaseTimeToLive", "reading the lease").forwarded();
-pub const LEASE_LEASES: Rpc = read("/etcdserverpb.Lease/LeaseLeases", "listing the leases");
-pub const MEMBER_LIST: Rpc = read("/etcdserverpb.Cluster/MemberList", "listing the members");
+pub(crate) const LEASE_LEASES: Rpc = read("/etcdserverpb.Lease/LeaseLeases", "listing the leases");
+pub(crate) const MEMBER_LIST: Rpc = read("/etcdserverpb.Cluster/MemberList", "listing the members");
 /// A member without a leader refuses this status request.
-pub const STATUS_WITH_LEADER: Rpc =
+pub(crate) const STATUS_WITH_LEADER: Rpc =
     read("/etcdserverpb.Maintenance/Status", "reading the status").needing_a_leader();
 pub const WATCH: Rpc = read("/etcdserverpb.Watch/Watch", "watching")
     .endless()
     .needing_a_leader();
 /// Same path as [`ALARM`], which a request without an explicit RPC is taken for.
-pub const ALARM_LIST: Rpc =
+pub(crate) const ALARM_LIST: Rpc =
     read("/etcdserverpb.Maintenance/Alarm", "listing the alarms").forwarded();
 pub const ALARM: Rpc = write("/etcdserverpb.Maintenance/Alarm", "changing the alarm");
 
 /// The request decides which of the next three it is.
 const DOWNGRADE: Rpc = write("/etcdserverpb.Maintenance/Downgrade", "the downgrade").since_minor(5);
-pub const DOWNGRADE_VALIDATE: Rpc = Rpc {
+pub(crate) const DOWNGRADE_VALIDATE: Rpc = Rpc {
     doing: "validating the downgrade",
     access: Access::Read,
     ..DOWNGRADE
 };
-pub const DOWNGRADE_ENABLE: Rpc = Rpc {
+pub(crate) const DOWNGRADE_ENABLE: Rpc = Rpc {
     doing: "enabling the downgrade",
     ..DOWNGRADE
 };
-pub const DOWNGRADE_CANCEL: Rpc = Rpc {
+pub(crate) const DOWNGRADE_CANCEL: Rpc = Rpc {
     doing: "cancelling the downgrade",
     ..DOWNGRADE
 };

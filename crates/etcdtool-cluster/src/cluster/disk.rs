@@ -42,7 +42,7 @@ impl DiskCheck {
         })
     }
 
-    pub fn is_fast(&self) -> bool {
+    pub(crate) fn is_fast(&self) -> bool {
         self.syncs.percentile(99.0) < RECOMMENDED_WAL_FSYNC
     }
 

@@ -44,7 +44,7 @@ impl Sample {
         self.clock_difference
     }
 
-    pub fn seconds_since(&self, earlier: &Self) -> f64 {
+    pub(crate) fn seconds_since(&self, earlier: &Self) -> f64 {
         self.taken.duration_since(earlier.taken).as_secs_f64()
     }
 
@@ -55,7 +55,7 @@ impl Sample {
 
     /// The sum of the series with matching labels, such as `{grpc_code="OK",grpc_type="unary"}`. 0 if the member has the
     /// metric, but none of these.
-    pub fn value_where(&self, name: &str, matches: impl Fn(&str) -> bool) -> Option<f64> {
+    pub(crate) fn value_where(&self, name: &str, matches: impl Fn(&str) -> bool) -> Option<f64> {
         let series = self.series(name);
         series.fold(None, |sum, (labels, value)| {
             let value = if matches(labels) { value } else { 0.0 };
@@ -84,7 +84,7 @@ impl Sample {
     }
 
     /// The same for the series with matching labels.
-    pub fn rate_since_where(
+    pub(crate) fn rate_since_where(
         &self,
         earlier: &Self,
         name: &str,
@@ -97,7 +97,7 @@ impl Sample {
     }
 
     /// The mean of the events that a histogram has counted since an earlier sample. `None` if there were too few.
-    pub fn mean_since(&self, earlier: &Self, name: &str, min_count: f64) -> Option<f64> {
+    pub(crate) fn mean_since(&self, earlier: &Self, name: &str, min_count: f64) -> Option<f64> {
         let increase = |part: &str| {
             let name = format!("{name}_{part}");
             Some(self.value(&name)? - earlier.value(&name)?)
@@ -137,7 +137,7 @@ impl Sample {
     }
 
     /// The number of events in the buckets of a histogram that lie above `limit`.
-    pub fn count_above(&self, name: &str, limit: f64) -> f64 {
+    pub(crate) fn count_above(&self, name: &str, limit: f64) -> f64 {
         let buckets = self.buckets(&format!("{name}_bucket"));
         let count = |bucket: Option<&(f64, f64)>| bucket.map_or(0.0, |it| it.1);
         count(buckets.last()) - count(buckets.iter().rfind(|it| it.0 <= limit))

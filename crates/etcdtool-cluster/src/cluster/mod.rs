@@ -1,7 +1,7 @@
 //! The members of a cluster: their state, what a change of them does to the quorum, and work on each of
 //! them.
 
-pub mod activity;
+pub(crate) mod activity;
 pub mod alarms;
 pub mod causes;
 pub mod comparison;
@@ -28,7 +28,7 @@ mod survey;
 pub mod thresholds;
 pub mod upgrade;
 
+pub(crate) use survey::Twins;
 pub use survey::{
-    MemberStatus, Presence, Survey, Twins, client_urls, describe_copy, endpoints,
-    endpoints_of_members,
+    MemberStatus, Presence, Survey, client_urls, describe_copy, endpoints, endpoints_of_members,
 };

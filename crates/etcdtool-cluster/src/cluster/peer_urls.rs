@@ -39,7 +39,7 @@ pub fn check_unused<'a>(
 }
 
 /// The first of the URLs that has the address of a member's client URL, and that member.
-pub fn find_client_url<'a>(
+pub(crate) fn find_client_url<'a>(
     urls: &'a [String],
     members: &[&'a PbMember],
 ) -> Option<(&'a str, &'a PbMember)> {

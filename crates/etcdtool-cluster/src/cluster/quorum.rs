@@ -62,7 +62,7 @@ impl Quorum {
 
     /// Whether etcd adds a member. etcd counts the new one, even a learner, as a voter that is down. Older versions need all
     /// voters instead.
-    pub fn admits_member(&self, needs_all: bool) -> bool {
+    pub(crate) fn admits_member(&self, needs_all: bool) -> bool {
         let needed = if needs_all || self.voters == 1 {
             self.voters
         } else {
@@ -122,7 +122,7 @@ pub struct Assessment {
 }
 
 /// `needs_all` is whether etcd adds a member only while all voters are connected.
-pub fn assess(peers: &[Peer], change: PlannedChange, needs_all: bool) -> Assessment {
+pub(crate) fn assess(peers: &[Peer], change: PlannedChange, needs_all: bool) -> Assessment {
     let before = Quorum::of(peers);
     let after = Quorum::of(&applied(peers, change));
     // Changes of learners are safe.

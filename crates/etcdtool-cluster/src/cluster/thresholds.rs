@@ -39,7 +39,7 @@ pub const WAL_FSYNC: Threshold = threshold(0.5, 1.0);
 /// In seconds: what etcd recommends for the 99th percentile.
 pub const RECOMMENDED_WAL_FSYNC: f64 = 0.01;
 /// In seconds: twice what etcd recommends for the 99th percentile.
-pub const WAL_FSYNC_MEAN: Threshold = threshold(0.02, f64::INFINITY);
+pub(crate) const WAL_FSYNC_MEAN: Threshold = threshold(0.02, f64::INFINITY);
 /// 99th percentile, in seconds.
 pub const BACKEND_COMMIT: Threshold = threshold(0.25, f64::INFINITY);
 /// 99th percentile, in seconds.
@@ -49,8 +49,8 @@ pub const READ: Threshold = threshold(1.0, f64::INFINITY);
 /// Median delay of a member's responses, in seconds.
 pub const DELAY: Threshold = threshold(0.01, f64::INFINITY);
 /// Failed requests in percent of all.
-pub const FAILED_REQUESTS_PERCENT: Threshold = threshold(1.0, 5.0);
+pub(crate) const FAILED_REQUESTS_PERCENT: Threshold = threshold(1.0, 5.0);
 /// Failed proposals per second.
-pub const FAILED_PROPOSALS: Threshold = threshold(5.0, f64::INFINITY);
+pub(crate) const FAILED_PROPOSALS: Threshold = threshold(5.0, f64::INFINITY);
 /// Elections within 15 minutes.
 pub const ELECTIONS: Threshold = threshold(4.0, f64::INFINITY);

@@ -26,7 +26,7 @@ pub fn is_object(value: &[u8]) -> bool {
 }
 
 /// Whether the write could make an object unreadable. The API server's keys begin with a slash, whatever its --etcd-prefix.
-pub fn is_suspicious(key: &[u8], new_value: &[u8]) -> bool {
+pub(crate) fn is_suspicious(key: &[u8], new_value: &[u8]) -> bool {
     key.starts_with(b"/") && !is_object(new_value)
 }
 

@@ -36,12 +36,13 @@ pub use export::{Exported, export, export_in_thread, export_tree, is_compressed}
 pub use key_file::{KeyFile, Purpose};
 pub use lookup::read_keys;
 pub use notice::Notice;
-pub use past::history::{History, SavedHistory, each_change_in};
+pub(crate) use past::history::each_change_in;
+pub use past::history::{History, SavedHistory};
 pub use prefix::PrefixRewrite;
 pub use retry::retry_unreachable;
 pub use revisions::Revisions;
 pub use scan::{KeyFilter, KeySource, ReadMode, Scan, ScanOptions, count_keys};
-pub use sorted_keys::{FileKeys, SortedKeys};
+pub(crate) use sorted_keys::{FileKeys, SortedKeys};
 pub use split::split;
 pub use write_checksum::WriteChecksum;
 

@@ -22,7 +22,7 @@ impl PrefixRewrite {
         &self.to
     }
 
-    pub fn reversed(&self) -> Self {
+    pub(crate) fn reversed(&self) -> Self {
         Self::new(self.to.clone(), self.from.clone())
     }
 
@@ -32,7 +32,7 @@ impl PrefixRewrite {
     }
 
     /// The key that would become empty, if there is one.
-    pub fn emptied_key(&self) -> Option<&[u8]> {
+    pub(crate) fn emptied_key(&self) -> Option<&[u8]> {
         (self.to.is_empty() && !self.from.is_empty()).then_some(&self.from)
     }
 

@@ -28,7 +28,7 @@ enum Input {
     File(FileKeys),
 }
 
-pub struct SortedKeys {
+pub(crate) struct SortedKeys {
     input: Input,
     revision: i64,
     convert: Convert,
@@ -37,7 +37,7 @@ pub struct SortedKeys {
 
 impl SortedKeys {
     /// The keys of the request must be in the order of their names.
-    pub async fn start(
+    pub(crate) async fn start(
         source: impl Into<KeySource>,
         request: GetRequest,
         timeout: Duration,
@@ -66,12 +66,12 @@ impl SortedKeys {
     }
 
     /// The revision of the keys.
-    pub fn revision(&self) -> i64 {
+    pub(crate) fn revision(&self) -> i64 {
         self.revision
     }
 
     /// Returns none after the last key.
-    pub async fn peek(&mut self) -> Result<Option<&PbKeyValue>> {
+    pub(crate) async fn peek(&mut self) -> Result<Option<&PbKeyValue>> {
         while self.ready.is_empty() {
             match &mut self.input {
                 Input::Scan(scan) => {
@@ -96,12 +96,15 @@ impl SortedKeys {
     }
 
     /// Removes the key that [`Self::peek`] has returned.
-    pub fn take(&mut self) -> Option<PbKeyValue> {
+    pub(crate) fn take(&mut self) -> Option<PbKeyValue> {
         self.ready.pop_front()
     }
 
     /// Removes the first of the keys that [`Self::peek`] has returned here and for the other range, or both if they are equal.
-    pub fn take_first(&mut self, other: &mut Self) -> (Option<PbKeyValue>, Option<PbKeyValue>) {
+    pub(crate) fn take_first(
+        &mut self,
+        other: &mut Self,
+    ) -> (Option<PbKeyValue>, Option<PbKeyValue>) {
         let order = match (self.ready.front(), other.ready.front()) {
             (Some(one), Some(other)) => one.key.cmp(&other.key),
             (Some(_), None) => Ordering::Less,
@@ -113,7 +116,7 @@ impl SortedKeys {
     }
 
     /// Skips all keys before this one, and returns it if it exists.
-    pub async fn find(&mut self, key: &[u8]) -> Result<Option<&PbKeyValue>> {
+    pub(crate) async fn find(&mut self, key: &[u8]) -> Result<Option<&PbKeyValue>> {
         while let Some(next) = self.peek().await? {
             match next.key.as_slice().cmp(key) {
                 Ordering::Less => drop(self.take()),

@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 
 const PROGRAM: &str = "kube-apiserver";
 /// The default of `--etcd-prefix`.
-pub const DEFAULT_PREFIX: &str = "/registry";
+pub(crate) const DEFAULT_PREFIX: &str = "/registry";
 
 /// A running API server and its flags.
 #[derive(Clone, Debug)]
-pub struct ApiServer {
+pub(crate) struct ApiServer {
     arguments: Vec<String>,
     /// The directory of the process below `/proc`.
     process: PathBuf,
@@ -17,7 +17,7 @@ pub struct ApiServer {
 
 impl ApiServer {
     /// Finds the processes in `proc` below `root` that this user can see. Some systems have none.
-    pub fn running(root: &Path) -> impl Iterator<Item = Self> + use<> {
+    pub(crate) fn running(root: &Path) -> impl Iterator<Item = Self> + use<> {
         let processes = fs::read_dir(root.join("proc")).into_iter().flatten();
         let processes = processes.flatten();
         processes.filter_map(|process| {
@@ -35,7 +35,7 @@ impl ApiServer {
     }
 
     /// The value of a flag, written as `--name=value` or `--name value`.
-    pub fn flag(&self, name: &str) -> Option<&str> {
+    pub(crate) fn flag(&self, name: &str) -> Option<&str> {
         let mut arguments = self.arguments.iter();
         while let Some(argument) = arguments.next() {
             match argument
@@ -51,13 +51,13 @@ impl ApiServer {
     }
 
     /// The prefix of its keys, without a slash at the end.
-    pub fn prefix(&self) -> String {
+    pub(crate) fn prefix(&self) -> String {
         let prefix = self.flag("etcd-prefix").unwrap_or(DEFAULT_PREFIX);
         format!("/{}", prefix.trim_matches('/'))
     }
 
     /// The file that a flag names. The server may run in a container.
-    pub fn file(&self, name: &str) -> Option<PathBuf> {
+    pub(crate) fn file(&self, name: &str) -> Option<PathBuf> {
         let file = self.flag(name)?;
         Some(match file.strip_prefix('/') {
             Some(file) => self.process.join("root").join(file),

@@ -164,7 +164,7 @@ pub(super) fn can_cancel(object: &Value) -> bool {
     }
 }
 
-pub fn is_terminating(object: &StoredObject) -> bool {
+pub(crate) fn is_terminating(object: &StoredObject) -> bool {
     let content = object.content.as_ref();
     content.is_ok_and(|it| {
         it.pointer("/metadata/deletionTimestamp")

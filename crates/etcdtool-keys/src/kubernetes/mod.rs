@@ -1,6 +1,6 @@
 //! Kubernetes objects in etcd: which keys they have, and how their values are read.
 
-pub mod api_server;
+pub(crate) mod api_server;
 pub mod check;
 pub mod conflicts;
 pub mod deletion;
@@ -12,7 +12,7 @@ mod installations;
 mod key_names;
 mod key_resource;
 pub mod kubectl;
-pub mod other_prefixes;
+pub(crate) mod other_prefixes;
 pub mod plan;
 mod range;
 mod reader;

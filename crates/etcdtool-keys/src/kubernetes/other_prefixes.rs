@@ -5,7 +5,7 @@ use crate::base::error::Result;
 use crate::client::request::KeyRange;
 
 /// The keys of the objects of these namespaces that are below other prefixes.
-pub async fn keys(reader: &ObjectReader, namespaces: &[String]) -> Result<Vec<String>> {
+pub(crate) async fn keys(reader: &ObjectReader, namespaces: &[String]) -> Result<Vec<String>> {
     let (mut keys, mut clusters) = (Vec::new(), Vec::new());
     let is_selected = |name: &str| namespaces.iter().any(|it| it == name);
     // `0` follows `/`.

@@ -66,7 +66,7 @@ impl ObjectRange {
     }
 
     /// Every object of a built-in kind.
-    pub fn of_kind(kind: &str) -> Self {
+    pub(crate) fn of_kind(kind: &str) -> Self {
         let resource = Resource::built_in().find(|it| it.is_named(kind));
         resource.map_or_else(Self::default, Self::of)
     }

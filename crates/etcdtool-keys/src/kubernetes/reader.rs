@@ -123,7 +123,7 @@ impl ObjectReader {
     }
 
     /// Calls `handle` with each of these objects that the cluster has, and with the place of its key.
-    pub async fn each_of(
+    pub(crate) async fn each_of(
         &self,
         keys: &[String],
         mut handle: impl FnMut(usize, StoredObject),

@@ -32,7 +32,7 @@ pub fn naming(command: Suggestion, object: &ObjectName) -> Suggestion {
 }
 
 /// The command that sets the reclaim policy of a volume.
-pub fn policy_command(volume: &str, policy: &str) -> String {
+pub(crate) fn policy_command(volume: &str, policy: &str) -> String {
     let patch = serde_json::json!({"spec": {"persistentVolumeReclaimPolicy": policy}});
     format!(
         "kubectl patch pv {} -p {}",
@@ -42,7 +42,10 @@ pub fn policy_command(volume: &str, policy: &str) -> String {
 }
 
 /// A command that runs only after these volumes have got the reclaim policy Retain.
-pub fn after_retain<'a>(volumes: impl IntoIterator<Item = &'a str>, command: &str) -> String {
+pub(crate) fn after_retain<'a>(
+    volumes: impl IntoIterator<Item = &'a str>,
+    command: &str,
+) -> String {
     let first = volumes
         .into_iter()
         .map(|it| policy_command(it, "Retain") + " && ");

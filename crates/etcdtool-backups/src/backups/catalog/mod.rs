@@ -134,7 +134,7 @@ impl Catalog {
         &self.backups
     }
 
-    pub fn has_file(&self, file: &str) -> bool {
+    pub(crate) fn has_file(&self, file: &str) -> bool {
         self.files.contains_key(file)
     }
 
@@ -177,7 +177,7 @@ impl Catalog {
     }
 
     /// A warning if [`Catalog::restorable`] has left out another cluster than the chosen one.
-    pub fn archived_cluster(&self, chosen: u64) -> Option<String> {
+    pub(crate) fn archived_cluster(&self, chosen: u64) -> Option<String> {
         let others = self.archived().filter(|it| it.name.cluster != chosen);
         let last = others.last()?;
         let (name, problem) = (last.name, last.problem.as_ref()?);

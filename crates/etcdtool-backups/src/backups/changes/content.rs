@@ -43,7 +43,7 @@ pub struct Content {
 
 /// These fields of a [`Content`].
 #[derive(Default)]
-pub struct SavedLeases {
+pub(super) struct SavedLeases {
     pub ttls: BTreeMap<i64, i64>,
     pub listed: BTreeMap<i64, i64>,
 }
@@ -142,11 +142,11 @@ impl EncodedEvents {
 
 /// The revisions for the next file.
 #[derive(Default)]
-pub struct Batch(Vec<u8>);
+pub(super) struct Batch(Vec<u8>);
 
 impl Batch {
     /// `head` has no events.
-    pub fn add(&mut self, head: &ReceivedRevision, events: &EncodedEvents) {
+    pub(super) fn add(&mut self, head: &ReceivedRevision, events: &EncodedEvents) {
         let length = head.encoded_len() + events.0.len();
         encode_key(6, WireType::LengthDelimited, &mut self.0);
         encode_varint(length as u64, &mut self.0);
@@ -154,12 +154,12 @@ impl Batch {
         self.0.extend(&events.0);
     }
 
-    pub fn size(&self) -> usize {
+    pub(super) fn size(&self) -> usize {
         self.0.len()
     }
 
     /// Returns the bytes to store, and completes the name.
-    pub fn seal(
+    pub(crate) fn seal(
         self,
         file: &mut ChangeFile,
         SavedLeases { ttls, listed }: SavedLeases,

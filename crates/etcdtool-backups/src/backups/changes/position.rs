@@ -49,7 +49,7 @@ impl Position {
     }
 
     /// False if the cluster was restored or replaced since a state that was known before this position was asked for.
-    pub fn can_follow(&self, earlier: &ChangeFile) -> bool {
+    pub(crate) fn can_follow(&self, earlier: &ChangeFile) -> bool {
         self.cluster == earlier.cluster
             && self.revision >= earlier.last
             && self.max_surplus.is_none_or(|it| it >= earlier.surplus)

@@ -196,7 +196,7 @@ impl Changes {
     }
 
     /// Whether snapshots were saved long after the last file: the location is used without a follower.
-    pub fn is_abandoned(&self) -> bool {
+    pub(crate) fn is_abandoned(&self) -> bool {
         let times = self.nodes.last().zip(self.snapshots().next_back());
         times.is_some_and(|(node, (second, _))| second > node.time / 1000 + ABANDONED_AFTER)
     }

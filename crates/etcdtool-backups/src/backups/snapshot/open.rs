@@ -232,7 +232,7 @@ fn start_of<'r>(input: impl BufRead + Send + 'r) -> io::Result<(Vec<u8>, Input<'
 }
 
 /// Whether no key was given, or none that fits. A changed header of the file has the same effect.
-pub fn lacks_key(error: &Error) -> bool {
+pub(crate) fn lacks_key(error: &Error) -> bool {
     error.message().starts_with(CANNOT_DECRYPT)
 }
 

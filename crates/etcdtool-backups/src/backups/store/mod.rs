@@ -30,7 +30,7 @@ use object_store::{Attribute, GetOptions, ObjectStoreExt};
 
 use self::background::wait;
 use self::client::{Client, LABEL_END, MARK};
-pub use self::download::Download;
+pub(crate) use self::download::Download;
 use self::error::explain;
 pub use self::error::is_archived;
 use self::provider::Provider;
@@ -44,7 +44,7 @@ pub fn is_url(path: &Path) -> bool {
 }
 
 /// A warning about the settings of the store at a URL.
-pub fn settings_warning(url: &str, settings: &StoreSettings) -> Option<String> {
+pub(crate) fn settings_warning(url: &str, settings: &StoreSettings) -> Option<String> {
     match Provider::of(url)?.0 {
         Provider::S3 => s3::ignored_profile(settings),
         Provider::Azure => None,

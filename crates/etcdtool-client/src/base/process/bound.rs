@@ -19,7 +19,7 @@ const GRACE: Duration = Duration::from_millis(300);
 
 /// The program ends when this is dropped, and on Unix also when this process is killed. Its children get SIGTERM, too, such
 /// as a `ProxyCommand` or a credential plugin. Their children do not: one of them may be the user's browser.
-pub struct BoundChild {
+pub(crate) struct BoundChild {
     child: Child,
     guard: Option<Guard>,
     log: Log,
@@ -28,7 +28,7 @@ pub struct BoundChild {
 }
 
 /// Ends a program and its children if this process ends before the guard is dropped.
-pub struct Guard(Child);
+pub(crate) struct Guard(Child);
 
 /// The latest lines of a program's stdout and stderr.
 #[derive(Clone, Debug, Default)]
@@ -36,7 +36,7 @@ pub struct Log(Arc<Mutex<VecDeque<(Instant, String)>>>);
 
 impl BoundChild {
     /// Starts the program without input. `folder` is removed when it has ended.
-    pub fn spawn(command: Command, folder: Option<TempDir>) -> io::Result<Self> {
+    pub(crate) fn spawn(command: Command, folder: Option<TempDir>) -> io::Result<Self> {
         let mut bound = Self::start(command, folder)?;
         if let Some(pipe) = bound.child.stdout.take() {
             bound.readers.push(bound.log.record(pipe)?);
@@ -45,7 +45,9 @@ impl BoundChild {
     }
 
     /// Like [`BoundChild::spawn`], but a thread collects the standard output, and the log has only stderr.
-    pub fn with_output(command: Command) -> io::Result<(Self, JoinHandle<io::Result<Vec<u8>>>)> {
+    pub(crate) fn with_output(
+        command: Command,
+    ) -> io::Result<(Self, JoinHandle<io::Result<Vec<u8>>>)> {
         let mut bound = Self::start(command, None)?;
         let mut pipe = bound.child.stdout.take().ok_or(io::ErrorKind::BrokenPipe)?;
         let reader = thread::Builder::new().spawn(move || {
@@ -72,25 +74,25 @@ impl BoundChild {
         Ok(bound)
     }
 
-    pub fn log(&self) -> &Log {
+    pub(crate) fn log(&self) -> &Log {
         &self.log
     }
 
-    pub fn folder(&self) -> Option<&TempDir> {
+    pub(crate) fn folder(&self) -> Option<&TempDir> {
         self.folder.as_ref()
     }
 
     /// After `true`, drop this at once: the system can reuse the process ID that the guard has.
-    pub fn has_ended(&mut self) -> bool {
+    pub(crate) fn has_ended(&mut self) -> bool {
         !matches!(self.child.try_wait(), Ok(None))
     }
 
-    pub fn has_succeeded(&mut self) -> bool {
+    pub(crate) fn has_succeeded(&mut self) -> bool {
         matches!(self.child.try_wait(), Ok(Some(status)) if status.success())
     }
 
     /// Ends the program, and returns its last lines.
-    pub fn finish(mut self) -> Vec<String> {
+    pub(crate) fn finish(mut self) -> Vec<String> {
         let (log, readers) = (self.log.clone(), std::mem::take(&mut self.readers));
         drop(self);
         wait_briefly(|| readers.iter().all(JoinHandle::is_finished));
@@ -115,7 +117,7 @@ impl Drop for BoundChild {
 
 impl Guard {
     /// `None` on a system without `sh`. `folder` is removed with the program.
-    pub fn start(id: u32, folder: Option<&TempDir>) -> Option<Self> {
+    pub(crate) fn start(id: u32, folder: Option<&TempDir>) -> Option<Self> {
         start_guard(id, folder).map(Self)
     }
 }

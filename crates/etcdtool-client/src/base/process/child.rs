@@ -169,11 +169,11 @@ pub fn exit_code(status: ExitStatus) -> u8 {
 }
 
 #[cfg(unix)]
-pub fn signal_of(status: ExitStatus) -> Option<i32> {
+pub(crate) fn signal_of(status: ExitStatus) -> Option<i32> {
     std::os::unix::process::ExitStatusExt::signal(&status)
 }
 
 #[cfg(not(unix))]
-pub fn signal_of(_: ExitStatus) -> Option<i32> {
+pub(crate) fn signal_of(_: ExitStatus) -> Option<i32> {
     None
 }

@@ -9,12 +9,16 @@ mod pipeline;
 mod program;
 mod signals;
 
-pub use bound::{BoundChild, Guard, Log, detach};
+pub(crate) use bound::{BoundChild, Guard};
+pub use bound::{Log, detach};
+pub(crate) use child::signal_of;
 pub use child::{
-    command, end, exit_code, kill_group, send, separate_group, signal_of, wait, wait_for_service,
+    command, end, exit_code, kill_group, send, separate_group, wait, wait_for_service,
 };
 pub use folder::TemporaryFolder;
 pub use job_control::JobControl;
 pub use pipeline::{Pipeline, is_foreground_job};
-pub use program::{check_command, is_bare_name, split_command};
-pub use signals::{Signal, Signals, survive_full_files};
+pub(crate) use program::is_bare_name;
+pub use program::{check_command, split_command};
+pub(crate) use signals::survive_full_files;
+pub use signals::{Signal, Signals};

@@ -78,12 +78,12 @@ fn file_names(path: PathBuf) -> Vec<PathBuf> {
 }
 
 /// Whether the name has no folder, so that it is looked up in `PATH`.
-pub fn is_bare_name(program: &Path) -> bool {
+pub(crate) fn is_bare_name(program: &Path) -> bool {
     program.components().count() == 1 && !program.is_absolute()
 }
 
 /// The error is the reason without the program's name.
-pub fn check_runnable(path: &Path) -> Result<(), String> {
+pub(crate) fn check_runnable(path: &Path) -> Result<(), String> {
     match path.metadata() {
         Ok(metadata) if !metadata.is_file() => Err("it is not a file".to_owned()),
         Ok(metadata) if !is_executable(&metadata) => Err("it is not executable".to_owned()),

@@ -87,12 +87,12 @@ fn hangup_is_ignored() -> bool {
 /// Makes a write beyond `ulimit -f` fail like a full disk, instead of ending the process. A handler, not
 /// `SIG_IGN`, which child processes would inherit.
 #[cfg(unix)]
-pub fn survive_full_files() {
+pub(crate) fn survive_full_files() {
     let _ = signal(SignalKind::from_raw(rustix::process::Signal::XFSZ.as_raw()));
 }
 
 #[cfg(not(unix))]
-pub fn survive_full_files() {}
+pub(crate) fn survive_full_files() {}
 
 impl Signals {
     /// Like [`Signals::listen`], with an error for the user.

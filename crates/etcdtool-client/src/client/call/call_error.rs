@@ -94,7 +94,7 @@ impl CallError {
 
     /// Whether the server refused the request itself, as every member would. Other refusals are about
     /// the state of the member.
-    pub fn refuses_request(&self) -> bool {
+    pub(crate) fn refuses_request(&self) -> bool {
         match &self.failure {
             Failure::Status(status) => refuses_request(status.code()),
             Failure::Denied(_) => true,

@@ -78,7 +78,7 @@ impl Login {
     }
 
     /// Also uses the token of an earlier command, and stores new ones, if the settings have a cache.
-    pub fn with_cache(settings: &ConnectionSettings, reporter: Reporter) -> Self {
+    pub(crate) fn with_cache(settings: &ConnectionSettings, reporter: Reporter) -> Self {
         let latest = Latest {
             cache: token_file(settings).map(|file| (file, reporter)),
             ..Latest::default()

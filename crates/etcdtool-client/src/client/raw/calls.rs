@@ -164,7 +164,7 @@ pub async fn list_leases(connection: &Connection) -> Result<PbLeaseLeasesRespons
 }
 
 /// Renews each lease whose ID is received, once. The TTL in the response is 0 if the lease does not exist.
-pub async fn keep_leases(
+pub(crate) async fn keep_leases(
     connection: &Connection,
     mut ids: Receiver<i64>,
 ) -> Result<Streaming<PbLeaseKeepAliveResponse>> {

@@ -23,11 +23,12 @@ use tonic::{Status, Streaming};
 use tonic_prost::ProstCodec;
 use tower::{Service, ServiceExt};
 
+pub(crate) use calls::keep_leases;
 pub use calls::{
     AuthStatusResponse, SnapshotPiece, auth_status, cancel_downgrade, check_process, defragment,
-    disarm_alarm, enable_downgrade, grant_lease, has_authentication, is_of_proxy, keep_leases,
-    list_alarms, list_leases, list_members, read_from_majority, revoke_lease, set_password_hash,
-    snapshot, status, time_to_live, validate_downgrade,
+    disarm_alarm, enable_downgrade, grant_lease, has_authentication, is_of_proxy, list_alarms,
+    list_leases, list_members, read_from_majority, revoke_lease, set_password_hash, snapshot,
+    status, time_to_live, validate_downgrade,
 };
 pub(super) use calls::{
     MemberListRequest, grant_lease_repeatedly, open_any_watch, revoke_lease_repeatedly,
@@ -36,7 +37,8 @@ pub use key_value::KeyValue;
 pub use range::{Pair, Piece, RangeCall, RangeSummary};
 pub(super) use splitter::MAX_FRAGMENT;
 pub use txn::{Batch, BatchAnswer, NESTED_OPERATIONS, OPERATIONS, Write};
-pub use watch::{DELETE, Event, PUT, WatchResponse, WatchStream};
+pub(crate) use watch::WatchStream;
+pub use watch::{DELETE, Event, PUT, WatchResponse};
 
 use super::call::call_error::{CallError, Failure};
 use super::connection::Connection;

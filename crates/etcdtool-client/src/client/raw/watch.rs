@@ -147,7 +147,7 @@ impl WatchStream {
         let _ = self.requests.send(StreamRequest::create(request));
     }
 
-    pub fn ask_progress(&self) {
+    pub(crate) fn ask_progress(&self) {
         let _ = self.requests.send(StreamRequest {
             progress: Some(()),
             ..StreamRequest::default()

@@ -53,7 +53,7 @@ impl Sort {
 
     /// The order to request. Keys are in their own order anyway, and a server that sorts reads the whole range for any
     /// limit.
-    pub fn order_on_the_wire(self) -> SortOrder {
+    pub(crate) fn order_on_the_wire(self) -> SortOrder {
         match (self.target, self.order) {
             (SortTarget::Key, SortOrder::Ascend) => SortOrder::None,
             (_, order) => order,

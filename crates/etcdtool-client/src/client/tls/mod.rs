@@ -164,7 +164,7 @@ impl Tls {
 
     /// The intermediates of `chain`, which starts with the server's certificate, and then its root in `--cacert`.
     /// Of several certificates that fit, the one that expires last is returned. If servers are not verified, only `chain` is searched.
-    pub fn authorities_of(&self, chain: &[CertificateDer<'_>]) -> Vec<Certificate> {
+    pub(crate) fn authorities_of(&self, chain: &[CertificateDer<'_>]) -> Vec<Certificate> {
         let built = self.built();
         let roots = built
             .as_ref()

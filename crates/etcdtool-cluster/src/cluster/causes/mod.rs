@@ -12,9 +12,9 @@ use crate::base::{Message, Suggestion, message};
 use crate::cluster::quorum::majority;
 
 /// The ID of a member that does not respond. Its log or its files can show why.
-pub const MEMBER_DOWN: &str = "member-down";
+pub(crate) const MEMBER_DOWN: &str = "member-down";
 /// The ID of a cluster without a majority.
-pub const NO_QUORUM: &str = "no-quorum";
+pub(crate) const NO_QUORUM: &str = "no-quorum";
 
 /// The remedy for load. On Kubernetes all requests come from the API servers, which the whole cluster needs.
 const THROTTLE: &str = "throttle the client; if it is a Kubernetes API server, leave that running and throttle its caller";
@@ -147,7 +147,7 @@ impl Diagnosis {
 }
 
 /// Whether the voters other than `id`, in hex, were seen to be a working majority. Only then may a remedy discard the data of `id`.
-pub fn others_have_quorum(members: &[Member], id: &str) -> bool {
+pub(crate) fn others_have_quorum(members: &[Member], id: &str) -> bool {
     let voters = members.iter().filter(|it| !it.is_learner);
     let serving = voters
         .clone()

@@ -17,7 +17,7 @@ pub(super) const LEADER: &str = "leader";
 pub(super) const DATA: &str = "data";
 
 pub const MEMBERS: &str = "members";
-pub const VERSIONS: &str = "versions";
+pub(crate) const VERSIONS: &str = "versions";
 
 /// The remedy for a check that the cluster has refused.
 pub const LOG_IN: &str = "log in with --user, best as a user with the role root";

@@ -28,10 +28,9 @@ pub(in crate::cluster) use backups::BACKUPS;
 pub use bundle::{load, save};
 pub(in crate::cluster) use clock::MAX_CLOCK_DIFFERENCE;
 pub use collect::{Scope, Target, collect};
+pub(crate) use findings::VERSIONS;
 pub(in crate::cluster) use findings::readable;
-pub use findings::{
-    Finding, LOG_IN, Level, MEMBERS, QUORUM, VERSIONS, Verdict, is_working, verdict,
-};
+pub use findings::{Finding, LOG_IN, Level, MEMBERS, QUORUM, Verdict, is_working, verdict};
 pub use metrics::Metrics;
 pub use observation::{Member, Observation, Problem, ProblemKind, Reading, Status, has_quorum};
 pub use performance::failure_level;

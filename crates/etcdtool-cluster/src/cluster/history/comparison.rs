@@ -73,13 +73,13 @@ pub(super) struct Comparison<'a> {
 
 impl Readings {
     /// The reading that is nearest to the write.
-    pub fn nearest(self) -> Reading {
+    pub(super) fn nearest(self) -> Reading {
         self.earlier.unwrap_or(self.current)
     }
 }
 
 impl<'a> Comparison<'a> {
-    pub fn new(write: &'a Write, readings: Option<Readings>) -> Self {
+    pub(super) fn new(write: &'a Write, readings: Option<Readings>) -> Self {
         let nearest = readings.map(Readings::nearest);
         Self {
             write,
@@ -88,7 +88,7 @@ impl<'a> Comparison<'a> {
         }
     }
 
-    pub fn subject(&self) -> String {
+    pub(super) fn subject(&self) -> String {
         let key = printable(self.write.keys.key());
         match self.write.change {
             Change::Put { .. } => format!("its last write of the key {key}"),
@@ -99,25 +99,25 @@ impl<'a> Comparison<'a> {
         }
     }
 
-    pub fn is_present_put(&self) -> bool {
+    pub(crate) fn is_present_put(&self) -> bool {
         self.outcome == Outcome::Present && self.write.is_put()
     }
 
     /// Whether the member has certainly applied the write, and the cluster has not.
-    pub fn is_lost(&self) -> bool {
+    pub(super) fn is_lost(&self) -> bool {
         let is_applied = matches!(self.write.source, Source::Stored(_) | Source::Committed);
         is_applied && self.outcome == Outcome::Missing
     }
 
     /// Whether the cluster has not applied the write, or lacks the key at a revision that can be that of the write.
-    pub fn seems_missing(&self) -> bool {
+    pub(crate) fn seems_missing(&self) -> bool {
         let is_absent = self.readings.map(Readings::nearest).is_some_and(|reading| {
             reading.found.is_none() && Some(reading.revision) <= self.write.max_revision
         });
         self.outcome == Outcome::Missing || is_absent
     }
 
-    pub fn is_last(&self, newer: &[Self]) -> bool {
+    pub(crate) fn is_last(&self, newer: &[Self]) -> bool {
         let key = self.write.keys.key();
         !newer.iter().any(|other| other.write.keys.contains(key))
     }

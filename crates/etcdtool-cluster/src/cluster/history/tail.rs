@@ -66,17 +66,17 @@ pub(super) enum Source {
 
 impl Tail {
     /// Whether the files have a put, or can have one.
-    pub fn may_have_keys(&self) -> bool {
+    pub(crate) fn may_have_keys(&self) -> bool {
         self.is_partial || self.writes.iter().any(Write::is_put)
     }
 }
 
 impl Write {
-    pub fn is_put(&self) -> bool {
+    pub(super) fn is_put(&self) -> bool {
         self.change != Change::Delete
     }
 
-    pub fn is_stored(&self) -> bool {
+    pub(super) fn is_stored(&self) -> bool {
         matches!(self.source, Source::Stored(_))
     }
 }
@@ -127,7 +127,7 @@ pub(super) struct NewestRecords<'a>(Newest<Record<'a>>);
 
 impl<'a> NewestRecords<'a> {
     /// Records must be added in the order of their revisions.
-    pub fn add(&mut self, record: Record<'a>) {
+    pub(super) fn add(&mut self, record: Record<'a>) {
         // The empty key is the mark of a raised revision.
         if !record.key.is_empty() {
             self.0.add(record.key, record);
@@ -135,7 +135,7 @@ impl<'a> NewestRecords<'a> {
     }
 
     /// Adds the changes to a tail that has the revision of the database.
-    pub fn finish(self, tail: &mut Tail) {
+    pub(super) fn finish(self, tail: &mut Tail) {
         let revision = tail.revision;
         self.0.finish(tail, |record| Write {
             keys: KeyRange::single(record.key),
@@ -169,7 +169,7 @@ pub(super) struct LoggedWrites {
 
 impl LoggedWrites {
     /// `revision` is that of the database, or 0. `is_continuous` is false if there can be revisions between it and the first entry.
-    pub fn new(revision: i64, is_continuous: bool, may_refuse: bool) -> Self {
+    pub(super) fn new(revision: i64, is_continuous: bool, may_refuse: bool) -> Self {
         // A new cluster has revision 1.
         let revision = revision.max(1);
         Self {
@@ -182,7 +182,7 @@ impl LoggedWrites {
     }
 
     /// Requests must be added in the order of their entries.
-    pub fn add(&mut self, request: &Request<'_>, is_committed: bool) {
+    pub(super) fn add(&mut self, request: &Request<'_>, is_committed: bool) {
         self.may_refuse |= request.auth_revision > 1;
         match &request.action {
             Action::Write(operation) => {
@@ -212,7 +212,7 @@ impl LoggedWrites {
     }
 
     /// Counts an entry that can have made a revision.
-    pub fn add_unknown(&mut self) {
+    pub(crate) fn add_unknown(&mut self) {
         self.max_revision = self.max_revision.map(|max| max.saturating_add(1));
     }
 
@@ -255,7 +255,7 @@ impl LoggedWrites {
     }
 
     /// Adds the writes to a tail that has those of the database.
-    pub fn finish(self, tail: &mut Tail) {
+    pub(super) fn finish(self, tail: &mut Tail) {
         self.writes.finish(tail, |write| write);
     }
 }

@@ -71,7 +71,7 @@ impl InPlace {
     }
 
     /// Whether a run has left the directory in a state in which etcd refuses to start.
-    pub fn is_interrupted(data_dir: &Path) -> bool {
+    pub(crate) fn is_interrupted(data_dir: &Path) -> bool {
         let plan = data_dir
             .canonicalize()
             .and_then(|it| swap::interrupted(&it));

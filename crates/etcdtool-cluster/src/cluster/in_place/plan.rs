@@ -57,29 +57,29 @@ pub struct OldData {
 }
 
 impl Layout {
-    pub fn snap_dir(&self) -> PathBuf {
+    pub(crate) fn snap_dir(&self) -> PathBuf {
         self.data_dir.join("member/snap")
     }
 
     /// A private directory for work on the disk of the database.
-    pub fn staging(&self) -> PathBuf {
+    pub(super) fn staging(&self) -> PathBuf {
         self.data_dir.join(STAGING)
     }
 
     /// The same on the disk of the log.
-    pub fn log_staging(&self) -> PathBuf {
+    pub(crate) fn log_staging(&self) -> PathBuf {
         self.wal_dir.join(LOG_STAGING)
     }
 
     /// Where the new data is written first.
-    pub fn new_data(&self) -> Self {
+    pub(crate) fn new_data(&self) -> Self {
         Self {
             data_dir: self.staging().join("new/data"),
             wal_dir: self.log_staging().join("new/wal"),
         }
     }
 
-    pub fn block(&self) -> Move {
+    pub(super) fn block(&self) -> Move {
         Move {
             from: self.log_staging().join("blocker"),
             to: self.wal_dir.join(BLOCKER),
@@ -94,7 +94,7 @@ impl Layout {
 impl Plan {
     /// `exists` is whether a path is taken. Each staging directory has an empty `old`; on one mount, that of the log has
     /// become `old/wal` of the other.
-    pub fn new(layout: &Layout, content: &Content, exists: impl Fn(&Path) -> bool) -> Self {
+    pub(super) fn new(layout: &Layout, content: &Content, exists: impl Fn(&Path) -> bool) -> Self {
         let mut moves = Vec::new();
         let mut add = |from: PathBuf, to: PathBuf| moves.push(Move { from, to });
         let mut old = None;
@@ -127,7 +127,11 @@ impl Plan {
     }
 
     /// The renames that undo one of the moves, after all later ones were undone; none if it was not made.
-    pub fn undo(&self, Move { from, to }: &Move, exists: impl Fn(&Path) -> bool) -> Vec<Move> {
+    pub(super) fn undo(
+        &self,
+        Move { from, to }: &Move,
+        exists: impl Fn(&Path) -> bool,
+    ) -> Vec<Move> {
         let renamed = |from: &Path, to: &Path| Move {
             from: from.to_owned(),
             to: to.to_owned(),

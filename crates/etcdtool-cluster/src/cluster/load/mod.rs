@@ -13,7 +13,8 @@ pub use events::Events;
 pub use keys::{Distribution, Keys};
 pub use leases::{Leases, MAX_CONCURRENT, leases_left};
 pub use measured::{Measured, Part, Step};
-pub use schedule::{Plan, Schedule, Until};
+pub(crate) use schedule::Schedule;
+pub use schedule::{Plan, Until};
 
 use std::cell::{Cell, RefCell};
 use std::pin::pin;

@@ -18,7 +18,7 @@ pub struct Flags {
 
 impl Flags {
     /// Whether a start without data would need other members, and so not found a cluster; `None` if the log does not show it.
-    pub fn joins(&self) -> Option<bool> {
+    pub(crate) fn joins(&self) -> Option<bool> {
         if self.forces_new_cluster {
             return Some(false);
         }

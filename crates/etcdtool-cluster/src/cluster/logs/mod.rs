@@ -23,14 +23,15 @@ use self::crash::Crash;
 pub use self::flags::Flags;
 pub use self::order::Order;
 use self::order::Parts;
-pub use self::prefix::Precision;
-pub use self::refusals::{Fault, Refusal, Refusals, Side};
+pub(crate) use self::prefix::Precision;
+pub use self::refusals::Fault;
+pub(crate) use self::refusals::{Refusal, Refusals, Side};
 pub use self::requests::Requests;
-pub use self::resets::Resets;
-pub use self::restarts::Restarts;
+pub(crate) use self::resets::Resets;
+pub(crate) use self::restarts::Restarts;
 pub use self::signs::Sign;
-pub use self::tally::Tally;
-pub use self::unexplained::Unexplained;
+pub(crate) use self::tally::Tally;
+pub(crate) use self::unexplained::Unexplained;
 
 /// Slowness that ended longer before the end of the log, in seconds, is no longer of interest.
 const RECENT: i64 = 3600;
@@ -159,7 +160,7 @@ impl LogOutput {
     }
 
     /// The number of seconds by which the times can differ from UTC.
-    pub fn uncertainty(&self) -> i64 {
+    pub(crate) fn uncertainty(&self) -> i64 {
         match self.precision {
             Precision::Exact => 0,
             _ => MAX_OFFSET,
@@ -213,12 +214,12 @@ impl LogOutput {
     }
 
     /// Whether it is a few lines that a person has selected. A single warning in them is no accident.
-    pub fn is_excerpt(&self) -> bool {
+    pub(crate) fn is_excerpt(&self) -> bool {
         self.lines <= MAX_EXCERPT && !self.has(Sign::Start)
     }
 
     /// Whether it is an excerpt that was selected for these messages. etcd logs up to three further lines for one event.
-    pub fn is_mostly(&self, tally: &Tally) -> bool {
+    pub(crate) fn is_mostly(&self, tally: &Tally) -> bool {
         self.is_excerpt() && tally.count * 4 >= self.lines
     }
 

@@ -90,7 +90,7 @@ impl LogOutput {
     }
 
     /// The line of a start without the data of an earlier one. A replacement has a new ID and joins a cluster, and does not count.
-    pub fn empty_start(&self) -> Option<&Tally> {
+    pub(crate) fn empty_start(&self) -> Option<&Tally> {
         let has_old_id = self.id.is_some() && self.id == self.earlier_id;
         let is_loss = self.resets.has_had_data && (has_old_id || self.has(Sign::Founded));
         self.get(Sign::NoData)
@@ -98,7 +98,7 @@ impl LogOutput {
     }
 
     /// The line of a start with `--force-new-cluster`.
-    pub fn forced_start(&self) -> Option<&Tally> {
+    pub(crate) fn forced_start(&self) -> Option<&Tally> {
         self.get(Sign::Forced).filter(|_| !self.is_of_copy())
     }
 

@@ -37,7 +37,7 @@ impl Plan {
     }
 
     /// Whether a new member has the name of another one. etcd accepts that.
-    pub fn has_name_in_use(&self) -> bool {
+    pub(crate) fn has_name_in_use(&self) -> bool {
         let name = &self.member.name;
         let is_added = matches!(
             self.change,

@@ -12,7 +12,8 @@ use futures_util::future::join_all;
 
 pub use self::member::{MemberStatus, Presence};
 pub use self::places::{client_urls, endpoints, endpoints_of_members};
-pub use self::twins::{Twins, describe_copy};
+pub(crate) use self::twins::Twins;
+pub use self::twins::describe_copy;
 use super::alarms::{Alarm, alarms};
 use super::naming;
 use super::quorum::{Peer, Quorum};
@@ -71,7 +72,7 @@ impl Survey {
     }
 
     /// The same for a caller that reports the copies itself.
-    pub async fn for_findings(connector: &Connector, deadline: Deadline) -> Result<Self> {
+    pub(crate) async fn for_findings(connector: &Connector, deadline: Deadline) -> Result<Self> {
         Self::query(connector, deadline, false).await
     }
 
@@ -291,7 +292,7 @@ impl Survey {
     }
 
     /// Whether a member adds others only while all voters are connected.
-    pub fn needs_all_to_add(&self) -> bool {
+    pub(crate) fn needs_all_to_add(&self) -> bool {
         let mut versions = self.versions();
         versions.any(|version| !client::has_fix(version, &ADDS_WITH_QUORUM_SINCE))
     }

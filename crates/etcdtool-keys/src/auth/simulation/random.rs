@@ -5,7 +5,7 @@ use fastrand::Rng;
 use super::store::{self, Permission, READ, Store, WRITE};
 use crate::auth::{Access, Definitions, Keys, PasswordSource, ROOT, User, keeping_role};
 
-pub const USERS: [&str; 4] = [ROOT, "alice", "bob", "eve"];
+pub(super) const USERS: [&str; 4] = [ROOT, "alice", "bob", "eve"];
 const ROLES: [&str; 3] = ["a", "b", "c"];
 /// They overlap, and often have the same start key.
 const RANGES: [(&[u8], &[u8]); 7] = [
@@ -18,9 +18,9 @@ const RANGES: [(&[u8], &[u8]); 7] = [
     (b"\0", b"\0"),
 ];
 /// One key of each part into which the ranges divide the keys.
-pub const PROBES: [&[u8]; 7] = [b"a", b"k", b"k1", b"l", b"m", b"m1", b"n"];
+pub(super) const PROBES: [&[u8]; 7] = [b"a", b"k", b"k1", b"l", b"m", b"m1", b"n"];
 
-pub fn bits(access: Access) -> u32 {
+pub(super) fn bits(access: Access) -> u32 {
     match access {
         Access::Read => READ,
         Access::Write => WRITE,
@@ -28,7 +28,7 @@ pub fn bits(access: Access) -> u32 {
     }
 }
 
-pub fn permission(keys: &Keys, access: Access) -> Permission {
+pub(super) fn permission(keys: &Keys, access: Access) -> Permission {
     Permission {
         key: keys.key.clone(),
         end: keys.end.clone(),
@@ -49,7 +49,7 @@ fn random_grant(rng: &mut Rng) -> (Keys, Access) {
 }
 
 /// A cluster that was set up by hand, so that it has duplicates of permissions.
-pub fn random_store(rng: &mut Rng) -> Store {
+pub(super) fn random_store(rng: &mut Rng) -> Store {
     let mut store = Store::default();
     for role in ROLES.into_iter().chain([ROOT]) {
         if rng.u8(..4) > 0 {
@@ -95,7 +95,7 @@ fn random_roles(rng: &mut Rng, user: &str, exists: impl Fn(&str) -> bool) -> Vec
 }
 
 /// A file that often keeps the keys of the cluster's permissions. The name of a variable stands for its password.
-pub fn random_file(rng: &mut Rng, store: &Store) -> Definitions {
+pub(super) fn random_file(rng: &mut Rng, store: &Store) -> Definitions {
     let mut file = Definitions::default();
     if rng.u8(..4) == 0 {
         file.roles.entry(ROOT.to_owned()).or_default();
@@ -139,7 +139,7 @@ pub fn random_file(rng: &mut Rng, store: &Store) -> Definitions {
 }
 
 /// The roles and their users after the file is applied, as the manual describes them. Passwords are not changed.
-pub fn described_state(before: &Store, file: &Definitions, prunes: bool) -> Store {
+pub(super) fn described_state(before: &Store, file: &Definitions, prunes: bool) -> Store {
     let mut after = before.clone();
     for role in before.roles.keys() {
         if prunes && role != ROOT {

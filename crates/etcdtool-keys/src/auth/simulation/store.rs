@@ -3,17 +3,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-pub const READ: u32 = 1;
-pub const WRITE: u32 = 2;
+pub(super) const READ: u32 = 1;
+pub(super) const WRITE: u32 = 2;
 
 /// The error is a part of the server's message.
-pub type Response = Result<(), &'static str>;
+pub(super) type Response = Result<(), &'static str>;
 
 const NO_USER: &str = "user name not found";
 const NO_ROLE: &str = "role name not found";
 
 #[derive(Clone, Debug, Default)]
-pub struct Store {
+pub(super) struct Store {
     pub is_enabled: bool,
     /// The permissions of a role are sorted by their start key, and can have duplicates.
     pub roles: BTreeMap<String, Vec<Permission>>,
@@ -21,7 +21,7 @@ pub struct Store {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Permission {
+pub(super) struct Permission {
     pub key: Vec<u8>,
     pub end: Vec<u8>,
     /// [`READ`], [`WRITE`] or both.
@@ -29,7 +29,7 @@ pub struct Permission {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct User {
+pub(super) struct User {
     pub roles: BTreeSet<String>,
     pub password: Option<String>,
 }
@@ -45,13 +45,13 @@ impl Permission {
 }
 
 impl Store {
-    pub fn is_admin(&self, user: &str) -> bool {
+    pub(super) fn is_admin(&self, user: &str) -> bool {
         let user = self.users.get(user);
         user.is_some_and(|user| user.roles.contains("root"))
     }
 
     /// Precedes every change.
-    pub fn authorize(&self, caller: &str) -> Response {
+    pub(super) fn authorize(&self, caller: &str) -> Response {
         if self.is_enabled && !self.is_admin(caller) {
             return Err("permission denied");
         }
@@ -59,7 +59,7 @@ impl Store {
     }
 
     /// The access of the user while authentication is on: two bits for each of the keys, the first key in the lowest ones.
-    pub fn access(&self, user: &str, keys: &[&[u8]]) -> u32 {
+    pub(super) fn access(&self, user: &str, keys: &[&[u8]]) -> u32 {
         if self.is_admin(user) {
             return (1 << (2 * keys.len())) - 1;
         }
@@ -81,7 +81,7 @@ impl Store {
         bits
     }
 
-    pub fn add_role(&mut self, role: &str) -> Response {
+    pub(super) fn add_role(&mut self, role: &str) -> Response {
         if self.roles.contains_key(role) {
             return Err("role name already exists");
         }
@@ -89,7 +89,7 @@ impl Store {
         Ok(())
     }
 
-    pub fn delete_role(&mut self, role: &str) -> Response {
+    pub(super) fn delete_role(&mut self, role: &str) -> Response {
         self.protect_root(role == "root")?;
         self.roles.remove(role).ok_or(NO_ROLE)?;
         for user in self.users.values_mut() {
@@ -99,7 +99,7 @@ impl Store {
     }
 
     /// Replaces the first permission with the same start key if it also has the same end, and otherwise adds one.
-    pub fn grant(&mut self, role: &str, new: Permission) -> Response {
+    pub(super) fn grant(&mut self, role: &str, new: Permission) -> Response {
         let permissions = self.roles.get_mut(role).ok_or(NO_ROLE)?;
         match permissions.iter_mut().find(|old| old.key == new.key) {
             Some(first) if first.end == new.end => *first = new,
@@ -111,7 +111,7 @@ impl Store {
     }
 
     /// Also removes the duplicates.
-    pub fn revoke(&mut self, role: &str, key: &[u8], end: &[u8]) -> Response {
+    pub(super) fn revoke(&mut self, role: &str, key: &[u8], end: &[u8]) -> Response {
         let permissions = self.roles.get_mut(role).ok_or(NO_ROLE)?;
         let count = permissions.len();
         permissions.retain(|old| old.key != key || old.end != end);
@@ -121,7 +121,7 @@ impl Store {
         Ok(())
     }
 
-    pub fn add_user(&mut self, user: &str, password: Option<&str>) -> Response {
+    pub(super) fn add_user(&mut self, user: &str, password: Option<&str>) -> Response {
         if self.users.contains_key(user) {
             return Err("user name already exists");
         }
@@ -129,20 +129,20 @@ impl Store {
         Ok(())
     }
 
-    pub fn delete_user(&mut self, user: &str) -> Response {
+    pub(super) fn delete_user(&mut self, user: &str) -> Response {
         self.protect_root(user == "root")?;
         self.users.remove(user).map(drop).ok_or(NO_USER)
     }
 
     /// Succeeds without an effect for a user that was added without a password.
-    pub fn set_password(&mut self, user: &str, new: &str) -> Response {
+    pub(super) fn set_password(&mut self, user: &str, new: &str) -> Response {
         if let Some(password) = &mut self.users.get_mut(user).ok_or(NO_USER)?.password {
             new.clone_into(password);
         }
         Ok(())
     }
 
-    pub fn grant_role(&mut self, user: &str, role: &str) -> Response {
+    pub(super) fn grant_role(&mut self, user: &str, role: &str) -> Response {
         let user = self.users.get_mut(user).ok_or(NO_USER)?;
         if role != "root" && !self.roles.contains_key(role) {
             return Err(NO_ROLE);
@@ -151,7 +151,7 @@ impl Store {
         Ok(())
     }
 
-    pub fn revoke_role(&mut self, user: &str, role: &str) -> Response {
+    pub(super) fn revoke_role(&mut self, user: &str, role: &str) -> Response {
         self.protect_root(user == "root" && role == "root")?;
         if !self.users.get_mut(user).ok_or(NO_USER)?.roles.remove(role) {
             return Err("role is not granted to the user");

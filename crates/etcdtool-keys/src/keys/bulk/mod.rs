@@ -163,7 +163,7 @@ impl<T: Send + 'static> BulkWriter<T> {
     }
 
     /// Whether a write of this key is not answered yet.
-    pub fn is_writing(&self, key: &[u8]) -> bool {
+    pub(crate) fn is_writing(&self, key: &[u8]) -> bool {
         self.busy.contains(&self.hash(key))
     }
 
@@ -185,7 +185,7 @@ impl<T: Send + 'static> BulkWriter<T> {
     }
 
     /// Whether writes may have been applied without a result.
-    pub fn has_unknown_results(&self) -> bool {
+    pub(crate) fn has_unknown_results(&self) -> bool {
         !self.in_flight.is_empty() || self.failure.as_ref().is_some_and(is_outcome_unknown)
     }
 

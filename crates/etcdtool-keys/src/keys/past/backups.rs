@@ -89,7 +89,7 @@ impl AllBackups {
     }
 
     /// The cluster that the flags name, or the only one. None if the connected cluster decides.
-    pub fn obvious_cluster(&self) -> Result<Option<u64>> {
+    pub(crate) fn obvious_cluster(&self) -> Result<Option<u64>> {
         let mut clusters = self.spans.iter().map(|it| it.cluster);
         match (self.named, clusters.len()) {
             (None, 2..) => Ok(None),
@@ -120,7 +120,7 @@ impl AllBackups {
         (!choices.is_empty()).then(|| choices.join("; "))
     }
 
-    pub fn warn_of_others(&self, chosen: u64, reporter: &Reporter) {
+    pub(crate) fn warn_of_others(&self, chosen: u64, reporter: &Reporter) {
         let backups = self.catalog.backups().iter();
         let others = backups.filter(|it| it.has_record && it.name.cluster != chosen);
         let choices = self.choices(|cluster| cluster != chosen);

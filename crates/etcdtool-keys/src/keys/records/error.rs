@@ -87,7 +87,7 @@ impl RecordError {
     }
 
     /// Whether the records after this one can still be read.
-    pub fn affects_one_record(&self) -> bool {
+    pub(crate) fn affects_one_record(&self) -> bool {
         matches!(self.problem, Problem::InvalidRecord(_))
     }
 

@@ -64,7 +64,7 @@ pub fn is_yaml_name(path: &Path) -> bool {
 }
 
 /// Whether the name has the extension of a text format.
-pub fn is_text_name(path: &Path) -> bool {
+pub(crate) fn is_text_name(path: &Path) -> bool {
     let extensions = [
         "csv",
         "env",
@@ -82,7 +82,7 @@ pub fn is_text_name(path: &Path) -> bool {
 }
 
 /// Whether the name has the extension of a snapshot.
-pub fn is_snapshot_name(path: &Path) -> bool {
+pub(crate) fn is_snapshot_name(path: &Path) -> bool {
     extension(path, &[".zst", ".gz", ".xz", ".zip"]).is_some_and(|it| it == "db")
 }
 

@@ -9,7 +9,7 @@ use crate::client::request::KeyRange;
 
 const FORMAT: &str = "etcdtool-records";
 /// The format in the header of an undo file.
-pub const UNDO_FORMAT: &str = "etcdtool-undo";
+pub(crate) const UNDO_FORMAT: &str = "etcdtool-undo";
 /// Increased when an older version would misread a file.
 const FORMAT_VERSION: u64 = 1;
 

@@ -32,17 +32,18 @@ use self::env::Env;
 pub use self::error::{Problem, RecordError, Remedy, STDIN};
 use self::etcd_v2::V2Keys;
 use self::etcdctl::{Fields, Pairs};
-pub use self::format::{
-    RecordFormat, is_snapshot_name, is_text_name, is_yaml_name, unsupported_export_name,
-};
-pub use self::header::{FilePart, Header, Range, UNDO_FORMAT};
+pub use self::format::{RecordFormat, is_yaml_name, unsupported_export_name};
+pub(crate) use self::format::{is_snapshot_name, is_text_name};
+pub(crate) use self::header::UNDO_FORMAT;
+pub use self::header::{FilePart, Header, Range};
 pub use self::input::{NamedEncoding, open_text};
 use self::jsonl::Jsonl;
 use self::key_list::KeyList;
 use self::properties::Properties;
 pub use self::tree::Lists;
 use self::tree::Tree;
-pub use self::tree_writer::{TreeSyntax, TreeWriter};
+pub use self::tree_writer::TreeSyntax;
+pub(crate) use self::tree_writer::TreeWriter;
 pub use self::writer::{RecordWriter, Written};
 pub use self::yaml_scalar::inline as yaml_inline;
 use crate::client::Pair;

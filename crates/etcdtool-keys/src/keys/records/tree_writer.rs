@@ -23,14 +23,14 @@ pub enum TreeSyntax {
 type Entry = (Vec<u8>, Vec<u8>);
 
 /// Collects keys in memory, up to the size that `import` reads.
-pub struct TreeWriter {
+pub(crate) struct TreeWriter {
     syntax: TreeSyntax,
     entries: Vec<Entry>,
     bytes: usize,
 }
 
 impl TreeWriter {
-    pub fn new(syntax: TreeSyntax) -> Self {
+    pub(crate) fn new(syntax: TreeSyntax) -> Self {
         Self {
             syntax,
             entries: Vec::new(),
@@ -39,7 +39,7 @@ impl TreeWriter {
     }
 
     /// Keys must be added in their order.
-    pub fn add(&mut self, Pair { key, value, .. }: Pair<'_>) -> Result<()> {
+    pub(crate) fn add(&mut self, Pair { key, value, .. }: Pair<'_>) -> Result<()> {
         let is_text = str::from_utf8(key).is_ok() && str::from_utf8(value).is_ok();
         if self.syntax == TreeSyntax::Json && !is_text {
             let key = printable(key);
@@ -52,7 +52,7 @@ impl TreeWriter {
     }
 
     /// Returns the document, after checking that `import` reads the same keys from a file with this name.
-    pub fn finish(self, name: &Path) -> Result<String> {
+    pub(crate) fn finish(self, name: &Path) -> Result<String> {
         let mut text = String::new();
         match self.syntax {
             TreeSyntax::Yaml if self.entries.is_empty() => text += "{}",

@@ -55,7 +55,7 @@ impl Scan {
 
     /// The same, for a caller that filters the keys itself.
     #[must_use]
-    pub fn always_with_progress(mut self, reporter: &Reporter) -> Self {
+    pub(crate) fn always_with_progress(mut self, reporter: &Reporter) -> Self {
         self.progress = Some(SearchProgress::new(reporter));
         self
     }

@@ -111,7 +111,7 @@ enum Part {
 
 /// Keys that count as read ahead until they are dropped.
 #[derive(Debug, Default)]
-pub struct HeldKeys {
+pub(crate) struct HeldKeys {
     pub piece: Piece,
     /// The number of keys before the filter.
     pub read: u64,
@@ -206,7 +206,7 @@ impl Scan {
     }
 
     /// Like [`Scan::next`], for keys that are passed on to another thread.
-    pub async fn next_held(&mut self) -> Result<Option<HeldKeys>> {
+    pub(crate) async fn next_held(&mut self) -> Result<Option<HeldKeys>> {
         if self.is_over {
             return Ok(None);
         }

@@ -14,5 +14,6 @@ mod write;
 
 pub use gone::list_gone;
 pub use plan::{Change, Plan, State};
-pub use read::{Reading, ending_claims, selected_keys};
+pub(crate) use read::ending_claims;
+pub use read::{Reading, selected_keys};
 pub use write::Writer;

@@ -52,7 +52,10 @@ pub async fn selected_keys(reader: &ObjectReader, selected: &[Selected]) -> Resu
 }
 
 /// The keys of the claims that end, or may end, with one of these objects as their owner.
-pub async fn ending_claims(reader: &ObjectReader, roots: &[String]) -> Result<BTreeSet<String>> {
+pub(crate) async fn ending_claims(
+    reader: &ObjectReader,
+    roots: &[String],
+) -> Result<BTreeSet<String>> {
     if Scope::of(roots).is_empty() {
         return Ok(BTreeSet::new());
     }

@@ -29,7 +29,7 @@ pub struct Outcomes {
 }
 
 impl Outcomes {
-    pub fn assert_varied(&self) {
+    pub(crate) fn assert_varied(&self) {
         let rare = [self.inexact, self.gaps, self.damaged, self.removed_files];
         assert!(rare.iter().all(|count| *count > 100), "{self:?}");
         assert!(
@@ -243,7 +243,7 @@ impl Checks<'_> {
         );
     }
 
-    pub fn before_prune(&self, plan: &PrunePlan, policy: &RetentionPolicy) -> Restorable {
+    pub(crate) fn before_prune(&self, plan: &PrunePlan, policy: &RetentionPolicy) -> Restorable {
         let state = |target| {
             self.view
                 .restore(target)
@@ -286,7 +286,7 @@ impl Checks<'_> {
         }
     }
 
-    pub fn after_prune(&self, before: &Restorable) {
+    pub(crate) fn after_prune(&self, before: &Restorable) {
         if let Some(state) = before.latest {
             let latest = self
                 .restore(Target::default())

@@ -45,12 +45,12 @@ impl Clock {
     }
 
     /// Whether it was so far ahead that readers have ignored its files afterwards.
-    pub fn was_far_ahead(&self) -> bool {
+    pub(crate) fn was_far_ahead(&self) -> bool {
         self.errors.iter().any(|(_, error)| *error > 600_000)
     }
 
     /// The true times at which the clock has shown this time, or has jumped over it.
-    pub fn moments(&self, time: i64) -> Vec<i64> {
+    pub(crate) fn moments(&self, time: i64) -> Vec<i64> {
         let mut moments = Vec::new();
         for (place, &(start, error)) in self.errors.iter().enumerate() {
             let next = self.errors.get(place + 1);

@@ -35,7 +35,7 @@ impl Follower {
         Self::with_snapshots_every(Duration::from_secs(90))
     }
 
-    pub fn with_snapshots_every(snapshot_interval: Duration) -> Self {
+    pub(crate) fn with_snapshots_every(snapshot_interval: Duration) -> Self {
         let options = FollowOptions {
             interval: Duration::from_millis(INTERVAL as u64),
             snapshot_interval,

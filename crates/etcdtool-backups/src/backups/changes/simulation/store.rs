@@ -163,7 +163,7 @@ impl Store {
     }
 
     /// Whether there is damage that no check has found.
-    pub fn has_unknown_damage(&self) -> bool {
+    pub(crate) fn has_unknown_damage(&self) -> bool {
         let (mut files, mut snapshots) = (self.files.iter(), self.snapshots.values());
         files.any(|file| file.content.is_none() && !file.name.is_damaged)
             || snapshots

@@ -12,7 +12,7 @@ use crate::client::{DELETE, Event, KeyValue, PUT};
 use crate::keys::KeyFile;
 
 /// Calls `handle` with each change since the last compaction and its previous value, the oldest first.
-pub fn each_change_in(
+pub(crate) fn each_change_in(
     file: &KeyFile,
     range: &KeyRange,
     mut handle: impl FnMut(Event) -> Result<()>,

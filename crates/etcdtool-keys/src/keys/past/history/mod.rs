@@ -20,7 +20,7 @@ use etcd_client::{SortOrder, SortTarget};
 use tokio::time::{sleep, timeout};
 
 pub use self::chosen::{ChosenHistory, Start};
-pub use self::file::each_change_in;
+pub(crate) use self::file::each_change_in;
 pub use self::saved::SavedHistory;
 use self::silence::Silence;
 use crate::base::error::{Error, Kind, Result, Stage};
@@ -89,7 +89,11 @@ impl History {
     }
 
     /// Reads the changes from `first` or the last compaction on, with their previous values.
-    pub async fn uncompacted(connection: Connection, range: KeyRange, first: i64) -> Result<Self> {
+    pub(crate) async fn uncompacted(
+        connection: Connection,
+        range: KeyRange,
+        first: i64,
+    ) -> Result<Self> {
         let mut history = Self::start(connection, range, first, true).await?;
         history.has_compacted = false;
         Ok(history)

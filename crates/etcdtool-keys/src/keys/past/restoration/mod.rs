@@ -35,7 +35,7 @@ pub struct Restoration {
 
 /// Replaces each old lease in `ended` by the key's current one. Removes and returns the keys that have no current lease;
 /// they still have their old one. Drops the keys that differ only by an ended lease.
-pub fn take_unleased(
+pub(crate) fn take_unleased(
     differences: &mut Vec<KeyDifference>,
     ended: &HashSet<i64>,
 ) -> Vec<KeyDifference> {

@@ -108,7 +108,7 @@ impl<'a> LoggedWrite<'a> {
     }
 
     /// Whether it is assumed to have deleted one of its `keys`.
-    pub fn deletes_key(&self) -> bool {
+    pub(crate) fn deletes_key(&self) -> bool {
         let exists = |key: &&[u8]| self.before.exists(key).is_likely();
         self.is_likely()
             && !matches!(self.change, Change::Put { .. })

@@ -1,7 +1,7 @@
 //! JSON, YAML and TOML documents as a stream of events.
 
 mod json;
-pub mod node;
+pub(crate) mod node;
 mod toml;
 mod yaml;
 

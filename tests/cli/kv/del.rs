@@ -49,7 +49,7 @@ fn del_of_every_key_needs_the_all_flag() {
     }
     let shown = run(&server, "del '' --prefix --dry-run").expect(0);
     assert_eq!(shown.stdout_text(), "a\nb\n");
-    assert_eq!(count_keys(&server, "''"), 2);
+    assert_eq!(count_keys(&server, ""), 2);
     assert_eq!(
         run(&server, "del '' --prefix --all")
             .expect(0)

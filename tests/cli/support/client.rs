@@ -1,9 +1,10 @@
-//! The client library without the program: for calls that no command makes, and for very many calls.
+//! The client library without the program: for data that a test needs, for calls that no command makes, and for very many calls.
 
 use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
+use etcd_client::{GetOptions, KvClient};
 use etcdtool::internal::base::{Environment, Mode, Reporter};
 use etcdtool::internal::client::{
     Connection, ConnectionSettings, Deadline, Endpoint, Login, Write, grant_lease,
@@ -13,6 +14,7 @@ use etcdtool::internal::settings::Settings;
 use futures_util::{StreamExt, stream};
 
 use super::cluster::Cluster;
+use super::process::TIMEOUT;
 
 /// A connection to the cluster's first member with this much time for all its calls.
 pub(crate) fn connection(server: &Cluster, timeout: Duration) -> Connection {
@@ -74,6 +76,37 @@ fn settings(environment: &Environment) -> ConnectionSettings {
 
 fn reporter() -> Reporter {
     Reporter::new(Box::new(std::io::sink()), "test", true, 0)
+}
+
+/// Makes one request as the user in the cluster's environment variables. That needs no process, and does not depend on the
+/// commands under test.
+fn request<T>(
+    server: &Cluster,
+    send: impl AsyncFnOnce(KvClient) -> Result<T, etcd_client::Error>,
+) -> T {
+    block_on(async {
+        let connection = connections(server, 1).remove(0);
+        let response = async { send(connection.kv().await.unwrap()).await.unwrap() };
+        tokio::time::timeout(TIMEOUT, response).await.unwrap()
+    })
+}
+
+/// Writes a key; returns the revision.
+pub(crate) fn put(server: &Cluster, key: &str, value: &str) -> i64 {
+    let response = request(server, async |mut kv| kv.put(key, value, None).await);
+    response.header().unwrap().revision()
+}
+
+/// The key's modification revision.
+pub(crate) fn revision(server: &Cluster, key: &str) -> i64 {
+    request(server, async |mut kv| kv.get(key, None).await).kvs()[0].mod_revision()
+}
+
+/// The number of keys with this prefix.
+pub(crate) fn count_keys(server: &Cluster, prefix: &str) -> u64 {
+    let options = Some(GetOptions::new().with_prefix().with_count_only());
+    let response = request(server, async |mut kv| kv.get(prefix, options).await);
+    response.count().unsigned_abs()
 }
 
 /// Writes keys with the same value, much faster than through the program.

@@ -39,8 +39,8 @@ pub(crate) use authority::{Authority, NAMES, Pair, certificate, folder};
 pub(crate) use bastion::Bastion;
 pub(crate) use captured_output::CapturedOutput;
 pub(crate) use client::{
-    LARGE, LARGE_SIZE, block_on, connection, connection_to, connections, grant_leases, write_keys,
-    write_large, write_revisions,
+    LARGE, LARGE_SIZE, block_on, connection, connection_to, connections, count_keys, grant_leases,
+    put, revision, write_keys, write_large, write_revisions,
 };
 pub(crate) use cluster::{Cluster, SLOW_ELECTIONS, Servers};
 pub(crate) use compressed::compressed;
@@ -62,8 +62,7 @@ pub(crate) use proxy::{Action, Proxy, Requests};
 pub(crate) use runner::skip;
 pub(crate) use screen::Screen;
 pub(crate) use shorthand::{
-    count_keys, file, lines, offline_line, put, revision, run_within, stderr_of, stdout_of,
-    txn_from_file, txn_from_stdin,
+    file, lines, offline_line, run_within, stderr_of, stdout_of, txn_from_file, txn_from_stdin,
 };
 pub(crate) use site::{Layout, Site};
 pub(crate) use slow_disk::SlowDisk;

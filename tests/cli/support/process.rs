@@ -195,9 +195,13 @@ pub(super) fn all_threads(pid: i32, condition: impl Fn(&str) -> bool) -> bool {
 
 /// Waits until the condition holds.
 pub(crate) fn wait_for(what: &str, condition: impl Fn() -> bool) {
-    let end = Instant::now() + TIMEOUT;
+    let start = Instant::now();
     while !condition() {
-        assert!(Instant::now() < end, "timeout while waiting for {what}");
-        std::thread::sleep(Duration::from_millis(20));
+        let waited = start.elapsed();
+        assert!(waited < TIMEOUT, "timeout while waiting for {what}");
+        // Most conditions run a program, which would keep a core busy during a long wait.
+        std::thread::sleep(
+            (waited / 8).clamp(Duration::from_millis(20), Duration::from_millis(200)),
+        );
     }
 }

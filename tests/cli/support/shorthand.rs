@@ -25,28 +25,6 @@ pub(crate) fn lines(running: &mut Running, count: usize) -> Vec<String> {
     (0..count).map(|_| running.line()).collect()
 }
 
-/// Writes a key; returns the revision.
-pub(crate) fn put(server: &Cluster, key: &str, value: &str) -> i64 {
-    let put = run(server, &format!("put {key} {value} -o json")).expect(0);
-    put.json()["header"]["revision"].as_i64().unwrap()
-}
-
-/// The key's modification revision.
-pub(crate) fn revision(server: &Cluster, key: &str) -> i64 {
-    let document = run(server, &format!("get {key} -o json")).expect(0).json();
-    document["kvs"][0]["mod_revision"].as_i64().unwrap()
-}
-
-/// The number of keys with this prefix.
-pub(crate) fn count_keys(server: &Cluster, prefix: &str) -> u64 {
-    let count = run(
-        server,
-        &format!("get {prefix} --prefix --count-only -o json"),
-    )
-    .expect(0);
-    count.json()["count"].as_u64().unwrap()
-}
-
 /// Runs the program, which must end within the limit; returns the run and its duration. A limit of a few seconds needs a test
 /// of the tier `timed`.
 pub(crate) fn run_within(limit: Duration, program: Program) -> (Finished, Duration) {

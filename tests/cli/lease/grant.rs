@@ -1,7 +1,7 @@
 //! `lease grant`
 
 use super::SERVERS;
-use crate::support::run;
+use crate::support::{Cluster, USUAL_ELECTIONS, run};
 
 #[test]
 fn lease_grant_uses_the_given_id() {
@@ -23,7 +23,9 @@ fn lease_ttl_is_seconds_or_a_duration() {
         let granted = run(server, &format!("lease grant {ttl} -o json")).expect(0);
         assert_eq!(granted.json()["ttl"], seconds, "{ttl}");
     }
-    let least = run(server, "lease grant 1").expect(0);
+    // The minimum follows from the election timeout.
+    let usual = Cluster::start(&server.version, 1, &[USUAL_ELECTIONS]);
+    let least = run(&usual, "lease grant 1").expect(0);
     assert!(least.stdout_text().ends_with("granted with TTL(2s)\n"));
     assert_eq!(
         least.stderr_text(),

@@ -18,8 +18,8 @@ use rustix::process::Signal;
 
 use crate::schema::check;
 use crate::support::{
-    Cluster, Program, Running, Servers, Terminal, Version, free_url, newest, normalize, run,
-    signal, tool, wait_for, words,
+    Cluster, EtcdLine, Program, Running, Servers, Terminal, Version, free_url, newest, normalize,
+    run, signal, tool, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -135,21 +135,7 @@ fn restored_snapshot_has_the_keys() {
     let data = folder.path("data");
     restore(&server.version, &file, &data);
     let url = free_url();
-    let data = data.to_str().unwrap();
-    let etcd = server.version.program("etcd");
-    let place = [
-        "--data-dir",
-        data,
-        "--listen-peer-urls",
-        "http://127.0.0.1:0",
-    ];
-    let clients = [
-        "--listen-client-urls",
-        &url,
-        "--advertise-client-urls",
-        &url,
-    ];
-    let _member = Running::start(Program::new(etcd, place.into_iter().chain(clients)));
+    let _member = Running::start(EtcdLine::new(&server.version, &data, &url).program());
     let line = format!("get kept --raw --endpoints {url}");
     wait_for("the restored member", || {
         run(server, &line).stdout == b"over"

@@ -5,8 +5,8 @@ use serde_json::Value;
 
 use crate::schema::check;
 use crate::support::{
-    Cluster, Finished, Members, NewMember, Program, Servers, Terminal, Version, free_url,
-    installed, newest, offline, run, signal, tool, versions, wait_for, words,
+    Cluster, Finished, Members, NewMember, Program, Servers, Terminal, USUAL_ELECTIONS, Version,
+    free_url, installed, newest, offline, run, signal, tool, versions, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -335,7 +335,7 @@ fn learner_that_has_not_started_does_not_keep_the_alarm() {
 #[test]
 #[ignore = "slow: size"]
 fn hint_for_a_full_learner_is_to_promote_it() {
-    let (cluster, url) = (Cluster::start(&newest(), 1, &[]), free_url());
+    let (cluster, url) = (Cluster::start(&newest(), 1, &[USUAL_ELECTIONS]), free_url());
     let line = format!("member add m2 --learner --peer-urls {url}");
     let added = run(&cluster, &line).expect(0);
     // With a quota of its own, it is certainly the learner that raises the alarm.

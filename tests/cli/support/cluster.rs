@@ -10,11 +10,19 @@ use std::time::{Duration, Instant};
 use serde_json::Value;
 
 use super::ports::{free_ports, free_url};
+use super::runner::IS_TEST;
 use super::versions::{Deployment, Version, deployments, every_version, newest, versions};
 use super::{spawn, tool};
 
 /// Makes members start an election only after 5 s without a leader.
 pub(crate) const SLOW_ELECTIONS: &str = "--etcd-arg=--election-timeout=5000";
+
+/// Restores etcd's election timeout for a single member. It needs that before a second voter joins: it would step down whenever
+/// that one is slow.
+pub(crate) const USUAL_ELECTIONS: &str = "--etcd-arg=--election-timeout=1000";
+
+/// For a single member in a test, whose start waits for half of an election timeout on average.
+pub(super) const FAST_ELECTIONS: [&str; 2] = ["--heartbeat-interval=50", "--election-timeout=250"];
 
 /// Makes password hashes cheap. With etcd's default cost each takes 0.1 s of CPU time.
 pub(crate) const FAST_PASSWORDS: &str = "--bcrypt-cost=4";
@@ -41,6 +49,7 @@ impl Cluster {
         } else {
             Some(free_ports(2 * size as u16).to_string())
         };
+        let elections = FAST_ELECTIONS.iter().filter(|_| IS_TEST && size == 1);
         let mut playground = spawn(|command| {
             command
                 .arg(env!("CARGO_BIN_EXE_etcdtool"))
@@ -50,6 +59,7 @@ impl Cluster {
                 .args(base.iter().flat_map(|port| ["--base-port", port.as_str()]))
                 .arg(format!("--etcd-arg={FAST_PASSWORDS}"))
                 .args(version.no_fsync().map(|flag| format!("--etcd-arg={flag}")))
+                .args(elections.map(|flag| format!("--etcd-arg={flag}")))
                 .args(arguments)
                 .stdin(Stdio::null())
                 .stdout(Stdio::piped());

@@ -5,11 +5,12 @@ use std::process::{Child, Stdio};
 
 use rustix::process::Signal;
 
-use super::cluster::FAST_PASSWORDS;
+use super::cluster::{FAST_ELECTIONS, FAST_PASSWORDS};
+use super::etcd_line::EtcdLine;
 use super::ports::free_url;
 use super::process::{signal, wait_for};
 use super::program::{Program, offline};
-use super::spawn;
+use super::runner::IS_TEST;
 use super::versions::Version;
 
 /// A flag of etcd. The member then has an address with TLS.
@@ -74,23 +75,17 @@ impl Member {
 
     /// Starts the member again with its data.
     pub(crate) fn restart(&mut self) {
-        let (url, peer_url) = (&self.url, &self.peer_url);
-        self.process = Some(spawn(|command| {
-            command
-                .arg(self.version.program("etcd"))
-                .arg("--data-dir")
-                .arg(self.folder.join("data"))
-                .args(["--listen-client-urls", url, "--advertise-client-urls", url])
-                .args(["--listen-peer-urls", peer_url])
-                .args(["--initial-advertise-peer-urls", peer_url])
-                .args(["--initial-cluster", &format!("default={peer_url}")])
-                .arg(FAST_PASSWORDS)
-                .args(self.version.no_fsync())
-                .args(&self.flags)
-                .stdin(Stdio::null())
-                .stdout(Stdio::null())
-                .stderr(Stdio::null());
-        }));
+        let line = EtcdLine::new(&self.version, &self.folder.join("data"), &self.url)
+            .peer_url(&self.peer_url)
+            .flags([
+                "--initial-cluster",
+                &format!("default={}", self.peer_url),
+                FAST_PASSWORDS,
+            ])
+            .flags(FAST_ELECTIONS.iter().filter(|_| IS_TEST))
+            .flags(self.version.no_fsync())
+            .flags(&self.flags);
+        self.process = Some(line.spawn_by(&[], Stdio::null()));
     }
 
     /// Kills the member and starts it without its data but with the same cluster ID; waits until it answers.

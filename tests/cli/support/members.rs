@@ -3,14 +3,14 @@
 use std::cell::RefCell;
 use std::fs::File;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Stdio};
+use std::process::Child;
 
 use rustix::process::Signal;
 
+use super::etcd_line::EtcdLine;
 use super::ports::free_url;
 use super::process::{signal, wait_for};
 use super::program::{Program, offline};
-use super::spawn;
 use super::versions::Version;
 
 /// The members `m1`, `m2` and so on. They end when dropped, and with the test run at the latest.
@@ -86,30 +86,12 @@ impl Members {
             .create(true)
             .append(true)
             .open(self.log(place));
-        let name = |place: usize| format!("m{}", place + 1);
-        let all = self.peer_urls.iter().enumerate();
-        let all: Vec<_> = all
-            .map(|(place, url)| format!("{}={url}", name(place)))
-            .collect();
-        let (client_url, peer_url) = (&self.client_urls[place], &self.peer_urls[place]);
-        self.processes[place] = Some(spawn(|command| {
-            command
-                .args(words)
-                .arg(version.program("etcd"))
-                .args(["--name", &name(place)])
-                .arg("--data-dir")
-                .arg(self.folder.join(name(place)))
-                .args(["--listen-client-urls", client_url])
-                .args(["--advertise-client-urls", client_url])
-                .args(["--listen-peer-urls", peer_url])
-                .args(["--initial-advertise-peer-urls", peer_url])
-                .args(["--initial-cluster", &all.join(",")])
-                .args(version.no_fsync())
-                .args(flags)
-                .stdin(Stdio::null())
-                .stdout(Stdio::null())
-                .stderr(log.unwrap());
-        }));
+        let data = self.folder.join(format!("m{}", place + 1));
+        let line = EtcdLine::new(version, &data, &self.client_urls[place])
+            .member(place, &self.peer_urls)
+            .flags(version.no_fsync())
+            .flags(flags);
+        self.processes[place] = Some(line.spawn_by(words, log.unwrap()));
     }
 
     /// Stops a member, and waits for its end.

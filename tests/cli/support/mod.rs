@@ -8,6 +8,7 @@ mod client;
 mod cluster;
 mod compressed;
 mod default_signals;
+mod etcd_line;
 mod http_mock;
 mod jwt;
 mod member;
@@ -42,8 +43,9 @@ pub(crate) use client::{
     LARGE, LARGE_SIZE, block_on, connection, connection_to, connections, count_keys, grant_leases,
     put, revision, write_keys, write_large, write_revisions,
 };
-pub(crate) use cluster::{Cluster, SLOW_ELECTIONS, Servers};
+pub(crate) use cluster::{Cluster, SLOW_ELECTIONS, Servers, USUAL_ELECTIONS};
 pub(crate) use compressed::compressed;
+pub(crate) use etcd_line::EtcdLine;
 pub(crate) use http_mock::{HttpMock, Reply, StoreCall};
 pub(crate) use jwt::{jwt, openssl};
 pub(crate) use member::{AUTO_TLS, Member};

@@ -1,7 +1,9 @@
 //! `member add`
 
 use super::changes::members;
-use crate::support::{Cluster, Program, Terminal, file, free_url, newest, run, tool, words};
+use crate::support::{
+    Cluster, Program, Terminal, USUAL_ELECTIONS, file, free_url, newest, run, tool, words,
+};
 
 #[test]
 fn member_add_prints_variables_for_a_shell() {
@@ -107,7 +109,7 @@ fn if_absent_adds_no_second_member_of_a_name() {
 #[test]
 #[ignore = "slow: waits for a timeout"]
 fn if_absent_works_when_the_new_voter_has_cost_the_quorum() {
-    let cluster = Cluster::start(&newest(), 1, &[]);
+    let cluster = Cluster::start(&newest(), 1, &[USUAL_ELECTIONS]);
     let line = format!(
         "member add m2 --if-absent --force --peer-urls {}",
         free_url()

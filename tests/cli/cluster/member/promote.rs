@@ -1,11 +1,13 @@
 //! `member promote`
 
-use crate::support::{Cluster, NewMember, Running, free_url, newest, run, tool, words};
+use crate::support::{
+    Cluster, NewMember, Running, USUAL_ELECTIONS, free_url, newest, run, tool, words,
+};
 
 #[test]
 fn member_promote_waits_for_a_learner_that_has_not_started() {
     let version = newest();
-    let cluster = Cluster::start(&version, 1, &[]);
+    let cluster = Cluster::start(&version, 1, &[USUAL_ELECTIONS]);
     run(&cluster, "member promote m2 --wait").expect(4);
     let peer_url = free_url();
     let add = format!("member add m2 --peer-urls {peer_url} --learner");

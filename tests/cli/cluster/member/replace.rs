@@ -10,8 +10,8 @@ use serde_json::Value;
 use crate::maintenance::snapshot::Folder;
 use crate::schema::check;
 use crate::support::{
-    self, Cluster, Members, Program, Running, SlowDisk, Version, free_url, in_parallel, installed,
-    newest, run, signal, spawn, tool, versions, wait_for, words,
+    self, Cluster, Members, Program, Running, SlowDisk, USUAL_ELECTIONS, Version, free_url,
+    in_parallel, installed, newest, run, signal, spawn, tool, versions, wait_for, words,
 };
 
 /// A new member, started as the command prints it.
@@ -170,7 +170,7 @@ fn interrupted_replacement_continues() {
 #[test]
 fn lost_learner_is_replaced_at_its_own_urls() {
     let version = newest();
-    let cluster = Cluster::start(&version, 1, &[]);
+    let cluster = Cluster::start(&version, 1, &[USUAL_ELECTIONS]);
     let (folder, url) = (Folder::new(), free_url());
     let add = format!("member add m3 --learner --peer-urls {url}");
     let added = run(&cluster, &add).expect(0);
@@ -197,8 +197,8 @@ fn lost_learner_is_replaced_at_its_own_urls() {
 fn replacement_keeps_the_client_urls_and_continues_only_in_its_cluster() {
     let version = newest();
     let (cluster, other) = (
-        Cluster::start(&version, 1, &[]),
-        Cluster::start(&version, 1, &[]),
+        Cluster::start(&version, 1, &[USUAL_ELECTIONS]),
+        Cluster::start(&version, 1, &[USUAL_ELECTIONS]),
     );
     let (folder, url) = (Folder::new(), free_url());
     let add = format!("member add m3 --learner --peer-urls {url}");

@@ -52,7 +52,7 @@ pub(super) fn end_lease(model: &mut Model) {
         Some(lease) => revoke(model, lease),
         None => {
             let key = model.key();
-            model.run("put @ brief --ttl 1", &[&key], b"").expect(0);
+            model.run("put @ brief --ttl 2", &[&key], b"").expect(0);
             model.now.remove(&key);
             model.run("wait @ --absent", &[&key], b"").expect(0)
         }

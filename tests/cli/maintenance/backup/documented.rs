@@ -2,7 +2,6 @@
 
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
-use std::process::Stdio;
 
 use super::SERVERS;
 use super::bucket::listed;
@@ -10,7 +9,8 @@ use super::encrypted::Key;
 use crate::maintenance::snapshot::Folder;
 use crate::manual::{file, scripts, section};
 use crate::support::{
-    Cluster, Finished, Program, Store, free_url, newest, offline_line, put, spawn, tool, wait_for,
+    Cluster, EtcdLine, Finished, Program, Running, Store, free_url, newest, offline_line, put,
+    tool, wait_for,
 };
 
 const DIRECTORY: &str = "/var/backups/etcd";
@@ -147,23 +147,9 @@ fn lost_machines_are_restored_with_one_command_and_one_key_file() {
     steps.next().unwrap().run().expect(0);
     assert!(steps.next().is_none());
     let url = free_url();
-    let mut etcd = spawn(|command| {
-        command
-            .arg(newest().program("etcd"))
-            .args(["--data-dir", "data", "--listen-peer-urls", &free_url()])
-            .args([
-                "--listen-client-urls",
-                &url,
-                "--advertise-client-urls",
-                &url,
-            ])
-            .current_dir(folder.path(""))
-            .stdin(Stdio::null());
-    });
+    let _etcd = Running::start(EtcdLine::new(&newest(), &folder.path("data"), &url).program());
     let get = || offline_line(&format!("get story --endpoints {url}")).run();
     wait_for("the restored key", || {
         get().stdout_text().contains("survives")
     });
-    etcd.kill().unwrap();
-    etcd.wait().unwrap();
 }

@@ -7,7 +7,8 @@ use serde_json::{Value, json};
 use super::{Folder, SERVERS, restore, save};
 use crate::schema::check;
 use crate::support::{
-    Cluster, Program, Running, Version, both, free_url, offline, offline_line, run, wait_for, words,
+    Cluster, EtcdLine, Program, Running, Version, both, free_url, offline, offline_line, run,
+    wait_for, words,
 };
 
 fn read(command: &str, file: &Path, flags: &str) -> Program {
@@ -98,17 +99,7 @@ fn a_running_members_database_can_be_read() {
     assert_eq!(before["keys"], status(&file)["keys"]);
     let url = free_url();
     let path = data.to_str().unwrap();
-    let line = [
-        "--data-dir",
-        path,
-        "--listen-peer-urls",
-        "http://127.0.0.1:0",
-        "--listen-client-urls",
-        &url,
-        "--advertise-client-urls",
-        &url,
-    ];
-    let _member = Running::start(Program::new(server.version.program("etcd"), line));
+    let _member = Running::start(EtcdLine::new(&server.version, &data, &url).program());
     let line = format!("put status/live x --endpoints {url}");
     wait_for("the restored member", || run(server, &line).code == 0);
     wait_for("the key in the file", || {

@@ -10,7 +10,7 @@ use super::Folder;
 use super::stopped::interrupt_last_record;
 use crate::schema::check;
 use crate::support::{
-    Finished, Program, Running, Version, both, every_version, free_url, newest, offline,
+    EtcdLine, Finished, Program, Running, Version, both, every_version, free_url, newest, offline,
     offline_line, wait_for, words,
 };
 
@@ -52,13 +52,9 @@ impl Data {
     }
 
     fn etcd(&self) -> Running {
-        let (data, url) = (self.path(""), &self.url);
-        let flags = format!(
-            "--listen-client-urls {url} --advertise-client-urls {url} --listen-peer-urls http://127.0.0.1:0 \
-             --snapshot-count 20 --heartbeat-interval 20 --election-timeout 100 --logger zap --log-level error"
-        );
-        let line = words(&flags).chain(["--data-dir", data.to_str().unwrap()]);
-        Running::start(Program::new(self.version.program("etcd"), line))
+        let flags = "--snapshot-count 20 --heartbeat-interval 20 --election-timeout 100 --logger zap --log-level error";
+        let line = EtcdLine::new(&self.version, &self.path(""), &self.url);
+        Running::start(line.flags(words(flags)).program())
     }
 
     fn start(&self) -> Running {

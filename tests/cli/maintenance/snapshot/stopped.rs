@@ -8,8 +8,8 @@ use etcd_files::{Database, Edit};
 use super::{Folder, SERVERS, restore, save};
 use crate::schema::check;
 use crate::support::{
-    Cluster, Finished, Program, Running, Version, every_version, free_url, installed, offline, run,
-    wait_for, words,
+    Cluster, EtcdLine, Finished, Running, Version, every_version, free_url, installed, offline,
+    run, wait_for, words,
 };
 
 fn work_on(line: &str, path: &Path, flags: &str) -> Finished {
@@ -20,17 +20,9 @@ fn work_on(line: &str, path: &Path, flags: &str) -> Finished {
 /// Starts etcd on a data directory; returns the URL for clients.
 fn start(version: &Version, data: &Path) -> (Running, String) {
     let url = free_url();
-    let line = [
-        "--data-dir",
-        data.to_str().unwrap(),
-        "--listen-peer-urls",
-        "http://127.0.0.1:0",
-        "--listen-client-urls",
-        &url,
-        "--advertise-client-urls",
-        &url,
-    ];
-    let etcd = Program::new(version.program("etcd"), line).env("ETCD_VERIFY", "all");
+    let etcd = EtcdLine::new(version, data, &url)
+        .program()
+        .env("ETCD_VERIFY", "all");
     (Running::start(etcd), url)
 }
 

@@ -1,5 +1,6 @@
 //! Runs the seeded simulations of the rules that can lose data. Only tests use it, but those of all crates.
 
+use std::num::NonZero;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use fastrand::Rng;
@@ -10,6 +11,26 @@ pub fn for_each_seed(count: u64, mut simulate: impl FnMut(&mut Rng)) {
     for seed in seeds(count) {
         run(seed, &mut simulate);
     }
+}
+
+/// Divides the seeds of [`for_each_seed`] among the cores. Each thread counts in a `T` of its own.
+pub fn for_each_seed_in_parallel<T: Default + Send>(
+    count: u64,
+    simulate: impl Fn(&mut Rng, &mut T) + Sync,
+) -> Vec<T> {
+    let threads = std::thread::available_parallelism().map_or(1, NonZero::get);
+    let mut counts = Vec::from_iter((0..threads).map(|_| T::default()));
+    let simulate = &simulate;
+    std::thread::scope(|scope| {
+        for (first, counts) in counts.iter_mut().enumerate() {
+            scope.spawn(move || {
+                for seed in seeds(count).skip(first).step_by(threads) {
+                    run(seed, |rng| simulate(rng, counts));
+                }
+            });
+        }
+    });
+    counts
 }
 
 fn seeds(count: u64) -> impl Iterator<Item = u64> {

@@ -19,7 +19,7 @@ const MAX_LAG: i64 = 30;
 
 /// How often each result has occurred: a rule that always refuses must not pass.
 #[derive(Debug, Default)]
-pub struct Outcomes {
+pub(super) struct Outcomes {
     exact: usize,
     inexact: usize,
     gaps: usize,
@@ -29,7 +29,19 @@ pub struct Outcomes {
 }
 
 impl Outcomes {
-    pub(crate) fn assert_varied(&self) {
+    pub(super) fn sum(parts: &[Self]) -> Self {
+        let sum = |count: fn(&Self) -> usize| parts.iter().map(count).sum();
+        Self {
+            exact: sum(|part| part.exact),
+            inexact: sum(|part| part.inexact),
+            gaps: sum(|part| part.gaps),
+            damaged: sum(|part| part.damaged),
+            good_statuses: sum(|part| part.good_statuses),
+            removed_files: sum(|part| part.removed_files),
+        }
+    }
+
+    pub(super) fn assert_varied(&self) {
         let rare = [self.inexact, self.gaps, self.damaged, self.removed_files];
         assert!(rare.iter().all(|count| *count > 100), "{self:?}");
         assert!(
@@ -39,7 +51,7 @@ impl Outcomes {
     }
 }
 
-pub struct Checks<'a> {
+pub(super) struct Checks<'a> {
     pub truth: &'a Cluster,
     pub store: &'a Store,
     /// The ID of the cluster in `view`.
@@ -50,7 +62,7 @@ pub struct Checks<'a> {
 }
 
 /// What a prune must leave.
-pub struct Restorable {
+pub(super) struct Restorable {
     latest: Option<State>,
     /// Seconds with an exact state.
     seconds: Vec<i64>,
@@ -64,7 +76,7 @@ fn at(second: i64) -> Target {
 }
 
 impl Checks<'_> {
-    pub fn run(&self, outcomes: &mut Outcomes, rng: &mut Rng) {
+    pub(super) fn run(&self, outcomes: &mut Outcomes, rng: &mut Rng) {
         let now = self.truth.clock.read() / 1000;
         let status = self
             .view
@@ -243,7 +255,7 @@ impl Checks<'_> {
         );
     }
 
-    pub(crate) fn before_prune(&self, plan: &PrunePlan, policy: &RetentionPolicy) -> Restorable {
+    pub(super) fn before_prune(&self, plan: &PrunePlan, policy: &RetentionPolicy) -> Restorable {
         let state = |target| {
             self.view
                 .restore(target)
@@ -286,7 +298,7 @@ impl Checks<'_> {
         }
     }
 
-    pub(crate) fn after_prune(&self, before: &Restorable) {
+    pub(super) fn after_prune(&self, before: &Restorable) {
         if let Some(state) = before.latest {
             let latest = self
                 .restore(Target::default())

@@ -7,7 +7,7 @@ use crate::client::{Event, KeyValue};
 
 /// The keys at a revision, as a hash of all writes that have led to them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct State {
+pub(super) struct State {
     pub revision: i64,
     hash: u64,
 }
@@ -18,7 +18,7 @@ impl State {
         hash: 0,
     };
 
-    pub fn after(self, event: &Event) -> Self {
+    pub(super) fn after(self, event: &Event) -> Self {
         let pair = event.kv.as_ref().unwrap();
         let write = u64::from_be_bytes(pair.value[..].try_into().unwrap());
         Self {
@@ -28,7 +28,7 @@ impl State {
     }
 }
 
-pub struct Clock {
+pub(super) struct Clock {
     /// The true time in Unix milliseconds.
     pub real: i64,
     /// For each jump the true time, and the error of the clock from then on.
@@ -36,21 +36,21 @@ pub struct Clock {
 }
 
 impl Clock {
-    pub fn error(&self) -> i64 {
+    pub(super) fn error(&self) -> i64 {
         self.errors.last().unwrap().1
     }
 
-    pub fn read(&self) -> i64 {
+    pub(super) fn read(&self) -> i64 {
         self.real + self.error()
     }
 
     /// Whether it was so far ahead that readers have ignored its files afterwards.
-    pub(crate) fn was_far_ahead(&self) -> bool {
+    pub(super) fn was_far_ahead(&self) -> bool {
         self.errors.iter().any(|(_, error)| *error > 600_000)
     }
 
     /// The true times at which the clock has shown this time, or has jumped over it.
-    pub(crate) fn moments(&self, time: i64) -> Vec<i64> {
+    pub(super) fn moments(&self, time: i64) -> Vec<i64> {
         let mut moments = Vec::new();
         for (place, &(start, error)) in self.errors.iter().enumerate() {
             let next = self.errors.get(place + 1);
@@ -63,7 +63,7 @@ impl Clock {
     }
 }
 
-pub struct Cluster {
+pub(super) struct Cluster {
     pub id: u64,
     pub clock: Clock,
     /// The events from revision 2 on.
@@ -75,7 +75,7 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    pub fn new(real: i64) -> Self {
+    pub(super) fn new(real: i64) -> Self {
         Self {
             id: 1,
             clock: Clock {
@@ -89,12 +89,12 @@ impl Cluster {
         }
     }
 
-    pub fn state(&self) -> State {
+    pub(super) fn state(&self) -> State {
         self.timeline.last().unwrap().1
     }
 
     /// Each write is unique.
-    pub fn write(&mut self, lease: i64) {
+    pub(super) fn write(&mut self, lease: i64) {
         let pair = KeyValue {
             key: "key".into(),
             value: self.timeline.len().to_be_bytes().to_vec().into(),
@@ -112,13 +112,13 @@ impl Cluster {
         self.raft_index += 1;
     }
 
-    pub fn compact(&mut self, revision: i64) {
+    pub(super) fn compact(&mut self, revision: i64) {
         self.compacted = self.compacted.max(revision);
         self.raft_index += 1;
     }
 
     /// Goes back to a revision. The raft log begins again.
-    pub fn restore(&mut self, revision: i64, id: u64) {
+    pub(super) fn restore(&mut self, revision: i64, id: u64) {
         self.events.truncate(revision as usize - 1);
         let state = self.events.iter().fold(State::EMPTY, State::after);
         self.timeline.push((self.clock.real, state));
@@ -126,7 +126,7 @@ impl Cluster {
         self.compacted = self.compacted.min(revision);
     }
 
-    pub fn position(&self) -> Position {
+    pub(super) fn position(&self) -> Position {
         let revision = self.state().revision;
         Position {
             time: self.clock.read(),
@@ -137,7 +137,7 @@ impl Cluster {
         }
     }
 
-    pub fn watched(&self, number: i64) -> WatchedRevision {
+    pub(super) fn watched(&self, number: i64) -> WatchedRevision {
         let (event, mut events) = (&self.events[number as usize - 2], EncodedEvents::default());
         events.add(event);
         let lease = event.kv.as_ref().unwrap().lease;
@@ -150,7 +150,7 @@ impl Cluster {
     }
 
     /// Whether the cluster had the state at some time between two true times.
-    pub fn had(&self, state: State, from: i64, to: i64) -> bool {
+    pub(super) fn had(&self, state: State, from: i64, to: i64) -> bool {
         let first = self.timeline.partition_point(|(start, _)| *start < from);
         let states = self.timeline[first.saturating_sub(1)..].iter();
         (states.take_while(|(start, _)| *start <= to)).any(|(_, had)| *had == state)

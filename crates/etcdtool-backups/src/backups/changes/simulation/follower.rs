@@ -15,9 +15,9 @@ use crate::backups::changes::{ChangeFile, Content};
 use crate::base::files::Encoding;
 
 /// In milliseconds.
-pub const INTERVAL: i64 = 10_000;
+pub(super) const INTERVAL: i64 = 10_000;
 
-pub struct Follower {
+pub(super) struct Follower {
     state: FollowState,
     /// The next revision of its watch, if it has one.
     watch: Option<i64>,
@@ -31,11 +31,11 @@ pub struct Follower {
 }
 
 impl Follower {
-    pub fn new() -> Self {
+    pub(super) fn new() -> Self {
         Self::with_snapshots_every(Duration::from_secs(90))
     }
 
-    pub(crate) fn with_snapshots_every(snapshot_interval: Duration) -> Self {
+    pub(super) fn with_snapshots_every(snapshot_interval: Duration) -> Self {
         let options = FollowOptions {
             interval: Duration::from_millis(INTERVAL as u64),
             snapshot_interval,
@@ -90,7 +90,7 @@ impl Follower {
         }
     }
 
-    pub fn disconnect(&mut self, cluster: &Cluster) {
+    pub(super) fn disconnect(&mut self, cluster: &Cluster) {
         self.watch = None;
         self.handle(Event::Stalled, cluster);
     }
@@ -133,7 +133,7 @@ impl Follower {
     }
 
     /// Does some of its work. Returns a snapshot if a file that names it was stored.
-    pub fn work(
+    pub(super) fn work(
         &mut self,
         cluster: &Cluster,
         store: &mut Store,

@@ -17,7 +17,7 @@ use self::follower::Follower;
 use self::store::{Store, StoredSnapshot, policy};
 use crate::backups::catalog::{BackupName, RetentionPolicy};
 use crate::backups::changes::ChangeFile;
-use crate::base::simulation::for_each_seed;
+use crate::base::simulation::for_each_seed_in_parallel;
 
 const START: i64 = 1_800_000_000_000;
 const STEPS: usize = 30;
@@ -237,17 +237,16 @@ fn random_policy(rng: &mut Rng) -> RetentionPolicy {
 
 #[test]
 fn restore_gives_the_true_state_or_names_the_gap() {
-    let mut outcomes = Outcomes::default();
-    for_each_seed(2000, |rng| {
+    let outcomes = for_each_seed_in_parallel(2000, |rng, outcomes| {
         // With few kinds of faults in a history, each kind meets itself and the others more often.
         let count = rng.usize(1..=5);
         let faults = rng.choose_multiple(FAULTS, count);
         let mut world = World::new(rng);
         for _ in 0..STEPS {
-            world.step(&faults, &mut outcomes, rng);
+            world.step(&faults, outcomes, rng);
             let cluster = rng.u64(1..=world.cluster.id);
-            world.checks(cluster).run(&mut outcomes, rng);
+            world.checks(cluster).run(outcomes, rng);
         }
     });
-    outcomes.assert_varied();
+    Outcomes::sum(&outcomes).assert_varied();
 }

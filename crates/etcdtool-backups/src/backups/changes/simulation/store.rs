@@ -18,7 +18,7 @@ use crate::base::error::{Error, Kind, Result};
 /// In seconds, as for the names of backups.
 const FUTURE: i64 = 600;
 
-pub struct StoredFile {
+pub(super) struct StoredFile {
     pub name: ChangeFile,
     /// None if it is damaged.
     pub content: Option<Content>,
@@ -26,14 +26,14 @@ pub struct StoredFile {
     pub confirmed: Option<(i64, i64)>,
 }
 
-pub struct StoredSnapshot {
+pub(super) struct StoredSnapshot {
     pub backup: Backup,
     /// None if it is damaged.
     pub state: Option<State>,
 }
 
 #[derive(Default)]
-pub struct Store {
+pub(super) struct Store {
     pub is_away: bool,
     /// In the order of their arrival.
     pub files: Vec<StoredFile>,
@@ -41,7 +41,7 @@ pub struct Store {
 }
 
 /// What the commands read of one cluster.
-pub struct View<'a> {
+pub(super) struct View<'a> {
     store: &'a Store,
     catalog: Catalog,
     listing: ChangeListing,
@@ -49,7 +49,7 @@ pub struct View<'a> {
 }
 
 #[derive(Debug)]
-pub struct Restored {
+pub(super) struct Restored {
     pub state: State,
     /// False if a message says that the state is that of a snapshot.
     pub has_changes: bool,
@@ -65,7 +65,7 @@ fn damaged() -> Error {
 
 impl Store {
     /// `now` is a reading of the clock.
-    pub fn view(&self, cluster: u64, now: i64) -> View<'_> {
+    pub(super) fn view(&self, cluster: u64, now: i64) -> View<'_> {
         let (location, time) = (Location::Directory("b".into()), now / 1000);
         let backups = self.snapshots.values().map(|snapshot| &snapshot.backup);
         let backups = backups.filter(|backup| backup.name.cluster == cluster);
@@ -94,7 +94,7 @@ impl Store {
     }
 
     /// Saves the cluster's state, with the name and the history that `backup create` gives it.
-    pub fn save(&mut self, cluster: &Cluster) -> BackupName {
+    pub(super) fn save(&mut self, cluster: &Cluster) -> BackupName {
         let (now, state) = (cluster.clock.read(), cluster.state());
         let own = self
             .snapshots
@@ -137,7 +137,7 @@ impl Store {
         name
     }
 
-    pub fn remove(&mut self, plan: &PrunePlan) {
+    pub(super) fn remove(&mut self, plan: &PrunePlan) {
         for backup in plan.unrecorded() {
             let stored = self.snapshots.get_mut(&backup.name).unwrap();
             stored.backup.recorded_history = backup.history;
@@ -149,7 +149,7 @@ impl Store {
     }
 
     /// What `backup check --all` records.
-    pub fn check(&mut self) {
+    pub(super) fn check(&mut self) {
         for file in &mut self.files {
             file.name.is_damaged = file.content.is_none();
         }
@@ -163,14 +163,14 @@ impl Store {
     }
 
     /// Whether there is damage that no check has found.
-    pub(crate) fn has_unknown_damage(&self) -> bool {
+    pub(super) fn has_unknown_damage(&self) -> bool {
         let (mut files, mut snapshots) = (self.files.iter(), self.snapshots.values());
         files.any(|file| file.content.is_none() && !file.name.is_damaged)
             || snapshots
                 .any(|snapshot| snapshot.state.is_none() && snapshot.backup.problem.is_none())
     }
 
-    pub fn file(&self, id: u64) -> Option<&StoredFile> {
+    pub(super) fn file(&self, id: u64) -> Option<&StoredFile> {
         self.files.iter().find(|file| file.name.id == id)
     }
 
@@ -201,7 +201,7 @@ impl Store {
 
 impl View<'_> {
     /// The steps of `backup restore`.
-    pub fn restore(&self, target: Target) -> Result<Restored> {
+    pub(super) fn restore(&self, target: Target) -> Result<Restored> {
         let chosen = ChosenBackup::of(&self.catalog, target.at)?;
         let chosen = chosen.ok_or_else(|| Error::new(Kind::NotFound, "no good backup"))?;
         let plan = chosen.plan(&self.changes, target)?;
@@ -223,7 +223,7 @@ impl View<'_> {
     }
 
     /// The steps of `backup prune`.
-    pub fn prune(&self, policy: &RetentionPolicy) -> PrunePlan {
+    pub(super) fn prune(&self, policy: &RetentionPolicy) -> PrunePlan {
         let (mut backups, mut verified) = (self.catalog.backups().to_vec(), BTreeSet::new());
         loop {
             let name = match policy.prune(&backups, &verified, &self.listing) {
@@ -238,12 +238,16 @@ impl View<'_> {
         }
     }
 
-    pub fn prune_after(&self, new: BackupName, policy: &RetentionPolicy) -> Result<PrunePlan> {
+    pub(super) fn prune_after(
+        &self,
+        new: BackupName,
+        policy: &RetentionPolicy,
+    ) -> Result<PrunePlan> {
         policy.prune_after(new, &self.catalog, &self.listing)
     }
 }
 
-pub fn policy(last: u32, changes: Option<u64>) -> RetentionPolicy {
+pub(super) fn policy(last: u32, changes: Option<u64>) -> RetentionPolicy {
     RetentionPolicy {
         last,
         changes: changes.map(Duration::from_secs),

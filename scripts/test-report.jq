@@ -29,7 +29,7 @@ def with_older_versions: events | result | select(any(facts; . == "has older ver
 
 def section($title; $lines): if $lines == [] then empty else "", $title, "  " + $lines[] end;
 
-def summary($commands; $seconds; $log):
+def summary($commands; $time; $log):
   [events] as $events
   | [$events[] | result] as $results
   | def those($event): $results[] | select(.event == $event);
@@ -44,7 +44,7 @@ def summary($commands; $seconds; $log):
     section("skipped:"; [$skipped | group_by(.reason)[] | .[0].reason, "  " + .[].name]),
     section("commands that no passed test has run:"; $unused),
     section("failed:"; [$failed[].name]),
-    "\nafter \($seconds) s:\n\($passed | length) passed, \($failed | length) failed, \($skipped | length) skipped",
+    "\nafter \($time):\n\($passed | length) passed, \($failed | length) failed, \($skipped | length) skipped",
     if $passed == [] or $planned != ($results | length) or $codes != $expected_codes then
       "test: a test program has ended early; see \($log)\n" | halt_error(1)
     elif $failed != [] then

@@ -1,6 +1,7 @@
 //! The backups in a directory or a bucket: for each a snapshot and a JSON file, whose name has the time and the cluster.
 
 mod backup;
+mod choice;
 mod location;
 mod name;
 mod prune;
@@ -24,7 +25,7 @@ pub use self::timeline::{ClusterSpan, KnownTime, Timeline, cluster_at};
 pub use self::verification::Verdict;
 use super::snapshot::open::Content;
 use super::{Address, Storage};
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::Result;
 
 /// The number of backups that are read at the same time: in a bucket, each needs two requests.
 const READERS: usize = 8;
@@ -166,66 +167,6 @@ impl Catalog {
         let backups = self.backups.iter();
         let good = backups.filter(|backup| backup.may_be_good());
         good.map(|it| it.name.cluster).collect()
-    }
-
-    /// The backups that the store refuses and that are older than all good ones, as in an archive. Those of another cluster
-    /// are of a predecessor then, not of a cluster that uses the location at the same time.
-    fn archived(&self) -> impl Iterator<Item = &Backup> {
-        let oldest = self.backups.iter().position(|it| it.obstacle().is_none());
-        let older = self.backups.iter().take(oldest.unwrap_or_default());
-        older.filter(|it| it.failure.is_some() && it.outage().is_none())
-    }
-
-    /// A warning if [`Catalog::restorable`] has left out another cluster than the chosen one.
-    pub(crate) fn archived_cluster(&self, chosen: u64) -> Option<String> {
-        let others = self.archived().filter(|it| it.name.cluster != chosen);
-        let last = others.last()?;
-        let (name, problem) = (last.name, last.problem.as_ref()?);
-        Some(format!("ignoring {name} of an earlier cluster: {problem}"))
-    }
-
-    /// The good backups of a cluster.
-    pub fn timeline(&self, cluster: u64) -> Timeline {
-        let backups = self.backups.iter().filter(|it| it.name.cluster == cluster);
-        Timeline::new(backups, &self.location)
-    }
-
-    /// The good backups up to a time whose snapshots are here. Fails if they are of several clusters: the newest of all may be
-    /// that of another cluster than the lost one.
-    pub fn restorable(&self, until: Option<i64>) -> Result<Timeline> {
-        let archived = self.archived().last().map(|it| it.name);
-        let backups = self.backups.iter().filter(|it| {
-            let may_be_good =
-                it.outage().is_some() || it.failure.is_some() && Some(it.name) > archived;
-            it.name.is_until(until) && (it.obstacle().is_none() || may_be_good)
-        });
-        let newest = BTreeMap::from_iter(backups.clone().map(|it| (it.name.cluster, it.name)));
-        if newest.len() < 2 {
-            return Ok(Timeline::new(backups, &self.location));
-        }
-        let error = Error::usage(format!("there are backups of {} clusters", newest.len()));
-        let error = newest.values().fold(error, |error, name| {
-            let (cluster, time) = (name.cluster, name.timestamp());
-            let last = format!("the newest of {cluster:x} is of {time}");
-            error.cause(Stage::Settings, None, last)
-        });
-        Err(error.hint("select one with --cluster-id; a cluster gets a new ID when it is restored"))
-    }
-
-    /// Fails if the store has failed for a backup up to a time that is newer than the chosen one. That backup may be good, so
-    /// an older one would lose data on a guess.
-    pub fn check_newer(&self, chosen: Option<BackupName>, until: Option<i64>) -> Result<()> {
-        let mut newer = self.backups.iter().rev();
-        let failed = newer
-            .find(|it| it.failure.is_some() && Some(it.name) > chosen && it.name.is_until(until));
-        match (failed.and_then(|it| it.failure.clone()), chosen) {
-            (None, _) => Ok(()),
-            (Some(error), None) => Err(error),
-            (Some(error), Some(chosen)) => {
-                let time = chosen.timestamp();
-                Err(error.hint(format!("try again; --at {time} selects an older backup")))
-            }
-        }
     }
 
     /// A warning of the backups that do not count as good ones, if there are any.

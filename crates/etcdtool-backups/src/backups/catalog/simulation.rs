@@ -11,7 +11,7 @@ use super::location::Found;
 use super::*;
 use crate::backups::changes::{ChangeFolder, ChangeListing};
 use crate::backups::save::{Fetched, Stored};
-use crate::base::error::Kind;
+use crate::base::error::{Error, Kind, Stage};
 use crate::base::files::Form;
 use crate::base::simulation::for_each_seed;
 

@@ -1,7 +1,7 @@
 //! The rules that choose a backup.
 
 use super::*;
-use crate::base::error::Kind;
+use crate::base::error::{Error, Kind};
 
 /// Each word is `HOUR:CLUSTER:REVISION:HISTORY`, perhaps with `:bad`, `:unread`, `:refused`, `:piped` or `:bare`, which has no JSON file.
 fn catalog(backups: &str) -> Catalog {

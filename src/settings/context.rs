@@ -1,4 +1,15 @@
 //! The context of a command: settings, the connector, standard input, and messages on stderr.
+//!
+//! Connections differ in their deadline:
+//!
+//! | connection | right for |
+//! |---|---|
+//! | `cx.connection()` | the calls of a short command, which share its deadline |
+//! | `cx.connection_after_question()` | the same calls after a prompt, with a new deadline |
+//! | `cx.endless_connection()` | streams and long work; `.with_command_timeout()` limits a single call |
+//! | `connector.connection_within(deadline)` | a step with a deadline of its own |
+//! | `connector.connection_to(endpoints, deadline)`, `.endless_connection_to(endpoint)` | chosen members |
+//! | `cx.silent_connection()` | one attempt without a log-in or messages |
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -283,6 +283,7 @@ impl Error {
         self
     }
 
+    /// Adds etcdctl's words. They are set where the error arises, because only that code has the details.
     #[must_use]
     pub fn etcdctl_message(mut self, message: impl Into<String>) -> Self {
         self.0.etcdctl_message = Some(message.into());

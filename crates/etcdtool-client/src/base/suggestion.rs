@@ -5,7 +5,7 @@
 //!
 //! ```text
 //! Suggestion::on_cluster("user add").operand(name)                      // gets --endpoints, --context, --cacert, ...
-//! Suggestion::on_cluster("user list").as_other_user()                   // the same, without the refused credentials
+//! Suggestion::on_cluster("user list").for_other_user()                  // the same, without the refused credentials
 //! Suggestion::on_config("config delete").arg(name)                      // gets only --config
 //! Suggestion::local("help restore")                                     // gets no flags
 //! ```
@@ -24,7 +24,8 @@
 //! warning.without_flags();                 // for unit tests
 //! ```
 //!
-//! Neither type implements `Display`, because `format!` would lose the flags.
+//! Neither type implements `Display`, because `format!` would lose the flags. For the same reason,
+//! `tests/cli/suggestions.rs` refuses a command that is spelled out in a message.
 
 use std::fmt::Display;
 
@@ -128,7 +129,7 @@ impl Suggestion {
 
     /// Leaves out the credentials of the running command: they were refused, and this command needs others.
     #[must_use]
-    pub(crate) fn as_other_user(self) -> Self {
+    pub(crate) fn for_other_user(self) -> Self {
         self.without(FlagRole::Credentials)
     }
 
@@ -188,7 +189,7 @@ mod tests {
         #[rustfmt::skip]
         let cases = [
             (defrag(), "--config c.toml --endpoints a:1 --cert ann.crt --insecure-transport=false defrag"),
-            (defrag().as_other_user(), "--config c.toml --endpoints a:1 --insecure-transport=false defrag"),
+            (defrag().for_other_user(), "--config c.toml --endpoints a:1 --insecure-transport=false defrag"),
             (defrag().without_endpoints(), "--config c.toml --cert ann.crt --insecure-transport=false defrag"),
             (Suggestion::on_config("config view"), "--config c.toml config view"),
             (Suggestion::local("help restore"), "help restore"),

@@ -1,4 +1,4 @@
-//! The time limit of a command or of one of its steps.
+//! The time limit of a command or of one of its steps. Only `call/slow_call.rs` extends one.
 
 use std::time::Duration;
 

@@ -95,7 +95,7 @@ impl Denied {
         }
         let user = self.user.as_ref();
         let name = user.map(|user| &user.name);
-        let as_root = |words| Suggestion::on_cluster(words).as_other_user();
+        let as_root = |words| Suggestion::on_cluster(words).for_other_user();
         if let (Some(name), true) = (name, user.is_some_and(DeniedUser::is_missing)) {
             return message!(
                 "as root, `{}` creates the user, and `{}` grants it a role",

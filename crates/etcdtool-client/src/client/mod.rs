@@ -10,6 +10,17 @@
 //!
 //! `rpc.rs` lists the properties of each RPC that these steps need. `watcher/`, `lease/` and `concurrency/` are built on
 //! top: watches that survive a lost member, leases that are kept alive, locks and elections.
+//!
+//! There are three ways to call the server, all through a [`Connection`]:
+//!
+//! | way | right for | example |
+//! |---|---|---|
+//! | etcd-client, from `connection.kv()` or `.client()` | one request with a small response | `put`, `txn`, users, roles, changes of members |
+//! | `raw/` | what etcd-client cannot do: fields that its types lack, responses of any size, calls that are repeated until they are answered, streams | `status`, `list_members`, leases, snapshots, watches |
+//! | `Scan` and `BulkWriter` of `keys/`, which are built on `raw/` | any number of keys, in constant memory, continuing at another member | `get`, `export`, `import` |
+//!
+//! For a request to one member, pass an endpoint of `Survey` or `cluster::endpoints_of_members` to the [`Connector`]. Such an
+//! endpoint names the member that must answer; `member_id.rs` has the reason.
 
 mod call;
 mod cluster_id;

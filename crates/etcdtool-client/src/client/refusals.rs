@@ -1,4 +1,5 @@
-//! The words of the server's errors. No other file decides by them.
+//! The words of the server's errors. No other file decides by them: code asks for the type, as in
+//! `error.is(ServerError::Compacted)`.
 
 use crate::base::error::{Kind, ServerError, Stage};
 use crate::base::{Message, Suggestion, message};
@@ -68,7 +69,7 @@ const REFUSALS: &[Refusal] = {
     &[
         ("permission denied", Some(PermissionDenied), Some((Refused, Authentication, WithCommand(|| message!("`{}` shows what the roles of a user allow", Suggestion::on_cluster("user get --detail")))))),
         ("given for no password user", Some(NoPassword), Some((Refused, Authentication, Text("this user has no password, and logs in with a client certificate: use --cert and --key without --user")))),
-        ("authentication failed", None, Some((Refused, Authentication, WithCommand(|| message!("etcd does not report whether the user or the password is wrong; as root, `{}` shows the users", Suggestion::on_cluster("user list").as_other_user()))))),
+        ("authentication failed", None, Some((Refused, Authentication, WithCommand(|| message!("etcd does not report whether the user or the password is wrong; as root, `{}` shows the users", Suggestion::on_cluster("user list").for_other_user()))))),
         ("user name is empty", Some(NoUser), Some((Refused, Authentication, Text("authentication is on: give --user, or ETCDTOOL_USER and ETCDTOOL_PASSWORD")))),
         ("invalid auth token", Some(InvalidToken), Some((Refused, Authentication, Text("the token has expired or belongs to another cluster: get a new one, or use --user")))),
         ("user name not found", Some(UserNotFound), Some((NotFound, ServerRefusal, Absent))),

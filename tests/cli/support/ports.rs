@@ -6,7 +6,8 @@ use std::sync::Mutex;
 
 use tokio::net::TcpSocket;
 
-/// Below the kernel's ephemeral ports, so that no other program takes a port before its member listens or while it restarts.
+/// Above the ports that a playground or `snapshot replay` picks, and below the kernel's ephemeral ones. So no other program takes
+/// a port before its member listens, or while it restarts.
 const PORTS: Range<u16> = 20_000..32_000;
 /// A run reserves this number of ports at a time, and at most a third of all.
 const BLOCK: u16 = 100;

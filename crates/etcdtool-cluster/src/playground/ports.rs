@@ -15,9 +15,9 @@ pub(super) struct Ports {
     pub(super) peer: u16,
 }
 
-/// Half of the first port that is tried, which is even. Below these ports are services, above them the ports of outgoing
-/// connections, which could take a port before its member does.
-const SEARCH: std::ops::Range<u16> = 5_120..16_120;
+/// Half of the first port that is tried, which is even. Below these ports are services. Above them are the ports that the tests
+/// reserve, and then those of outgoing connections: either could be taken between the check and the start of a member.
+const SEARCH: std::ops::Range<u16> = 5_120..9_990;
 const MAX_ATTEMPTS: usize = 200;
 
 /// The ports for a new cluster: from --base-port on, or free ones.

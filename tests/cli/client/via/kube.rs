@@ -285,13 +285,14 @@ fn slow_kubectl_finds_new_pods(site: &Site) {
     fs::create_dir(&folder).unwrap();
     let (real, sign) = (real.display(), is_slow.display());
     let script =
-        format!("#!/bin/sh\n[ $1 = get ] && [ -e '{sign}' ] && sleep 3\nexec '{real}' \"$@\"\n");
+        format!("#!/bin/sh\n[ $1 = get ] && [ -e '{sign}' ] && sleep 5\nexec '{real}' \"$@\"\n");
     fs::write(&slow, script).unwrap();
     fs::set_permissions(&slow, fs::Permissions::from_mode(0o755)).unwrap();
     let path = format!("{}:{}", folder.display(), std::env::var("PATH").unwrap());
 
     site.direct(0, "put slow 1").run().expect(0);
-    let mut watch = Running::start(site.tool("watch slow --rev 1").env("PATH", path));
+    let watch = site.tool("watch slow --rev 1 --dial-timeout 4s");
+    let mut watch = Running::start(watch.env("PATH", path));
     assert_eq!(lines(&mut watch, 3), ["PUT", "slow", "1"]);
     fs::write(is_slow, "").unwrap();
     site.delete_pods();

@@ -1,21 +1,16 @@
 //! The links and commands in the pages exist.
 
 use std::fs;
-use std::path::Path;
 
 use regex::Regex;
 
 use super::{file, page};
 use crate::local::flags::is_accepted;
-use crate::support::{source_file, source_files};
-
-fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-}
+use crate::support::{repository, source_file, source_files};
 
 /// The paths of the Markdown files in a directory of the repository.
 fn files_in(directory: &str) -> Vec<String> {
-    let entries = fs::read_dir(root().join(directory)).unwrap();
+    let entries = fs::read_dir(repository().join(directory)).unwrap();
     let names = entries.map(|it| it.unwrap().file_name().into_string().unwrap());
     let names = names.filter(|name| name.ends_with(".md"));
     names.map(|name| format!("{directory}/{name}")).collect()
@@ -38,8 +33,8 @@ fn links_lead_to_files_and_headings() {
     for path in [files_in("."), files_in("docs")].concat() {
         for found in link.captures_iter(&file(&path)) {
             let target = match &found[1] {
-                "" => root().join(&path),
-                name => root().join(&path).parent().unwrap().join(name),
+                "" => repository().join(&path),
+                name => repository().join(&path).parent().unwrap().join(name),
             };
             let has_heading = found.get(2).is_none_or(|wanted| {
                 let text = fs::read_to_string(&target).unwrap_or_default();

@@ -17,8 +17,8 @@ use super::{spawn, tool};
 /// Makes members start an election only after 5 s without a leader.
 pub(crate) const SLOW_ELECTIONS: &str = "--etcd-arg=--election-timeout=5000";
 
-/// Restores etcd's election timeout for a single member. It needs that before a second voter joins: it would step down whenever
-/// that one is slow.
+/// etcd's default election timeout, for a single member that a second voter will join. With [`FAST_ELECTIONS`], the leader
+/// would step down whenever the second voter is slow.
 pub(crate) const USUAL_ELECTIONS: &str = "--etcd-arg=--election-timeout=1000";
 
 /// For a single member in a test, whose start waits for half of an election timeout on average.

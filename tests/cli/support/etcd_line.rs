@@ -9,7 +9,6 @@ use super::spawn;
 use super::versions::Version;
 
 /// Later flags override earlier ones.
-#[derive(Clone)]
 pub(crate) struct EtcdLine(Vec<OsString>);
 
 impl EtcdLine {

@@ -1,4 +1,5 @@
-//! Runs the seeded simulations of the rules that can lose data. Only tests use it, but those of all crates.
+//! Runs the seeded simulations of the rules that can lose data. The tests of several crates use this module, so it has no
+//! `cfg(test)`.
 
 use std::num::NonZero;
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -33,7 +33,7 @@ pub(super) enum Misfit {
 }
 
 impl Estimate {
-    /// Adds a key of this size that was written so often since the oldest revision.
+    /// Adds a key with its present size and its number of writes since the oldest revision.
     pub(super) fn add(&mut self, bytes: u64, writes: u64) -> KeySizes {
         let written = bytes.saturating_mul(writes);
         self.total.keys += 1;

@@ -34,7 +34,7 @@ pub struct Plan {
     volumes: BTreeMap<String, Value>,
 }
 
-/// What is known of the owners of left-out objects.
+/// The owners of left-out objects that have been read so far.
 struct Owners {
     /// Why a plan would leave an object out, by key.
     left_out: BTreeMap<String, LeftOut>,

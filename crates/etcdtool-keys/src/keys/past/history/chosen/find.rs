@@ -39,7 +39,7 @@ impl ChosenHistory {
     }
 }
 
-/// The cluster is unreachable without a majority, too.
+/// A cluster without a majority counts as unreachable.
 async fn ask(access: &Access<'_>) -> Result<Connected> {
     let current = Some(access.current_cluster().await?);
     match Position::ask(&access.connector.endless_connection()).await {

@@ -37,7 +37,7 @@ pub struct ChosenHistory {
     why_alone: Option<String>,
 }
 
-/// What the cluster of the endpoints has answered. All is unknown if the flags name the last file.
+/// The connected cluster's response. The cluster is not asked if the flags name the last file.
 #[derive(Default)]
 struct Connected {
     current: Option<CurrentCluster>,

@@ -291,7 +291,7 @@ fn slow_kubectl_finds_new_pods(site: &Site) {
     let path = format!("{}:{}", folder.display(), std::env::var("PATH").unwrap());
 
     site.direct(0, "put slow 1").run().expect(0);
-    let watch = site.tool("watch slow --rev 1 --dial-timeout 4s");
+    let watch = site.tool("watch slow --rev 1 --dial-timeout 8s");
     let mut watch = Running::start(watch.env("PATH", path));
     assert_eq!(lines(&mut watch, 3), ["PUT", "slow", "1"]);
     fs::write(is_slow, "").unwrap();

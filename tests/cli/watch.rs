@@ -3,6 +3,7 @@
 mod cursor;
 mod debounce;
 mod interactive;
+mod lost_events;
 mod resume;
 mod resync;
 mod wait;

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use std::time::Duration;
 
 use clap::Args;
+use etcd_client::proto::PbResponseHeader;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -14,7 +15,7 @@ use crate::base::pattern::Pattern;
 use crate::base::{counted, printable};
 use crate::client::request::{GetRequest, KeyRange, WatchRequest};
 use crate::client::watcher::{RetryPolicy, Watcher};
-use crate::client::{DELETE, Deadline, Event, Pair, refusal};
+use crate::client::{DELETE, Deadline, Event, Pair, Position, refusal};
 use crate::commands::kv::shared::missing::mention_prefix;
 use crate::keys::{ReadMode, Scan, ScanOptions};
 use crate::output::key_value::{self, OwnedKeyValue, write_key_value};
@@ -168,7 +169,7 @@ async fn read(args: &WaitArgs, options: ScanOptions, cx: &Context) -> Result<Wai
 async fn follow(args: &WaitArgs, found: &mut WaitOutput, cx: &Context) -> Result<()> {
     let reporter = cx.reporter().clone();
     let mut watcher = Watcher::new(cx.endless_connection(), reporter, RETRY_POLICY);
-    watcher.expect_cluster(&found.header.into());
+    watcher.expect_cluster(&Position::from(&PbResponseHeader::from(found.header)));
     watcher.require_all_events();
     watcher.add(WatchRequest {
         range: args.range(),

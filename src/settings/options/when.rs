@@ -47,6 +47,7 @@ impl HistoryOptions {
             location: location?.clone(),
             cluster: self.cluster_id,
             file: self.last_file,
+            backup: None,
         })
     }
 }
@@ -87,7 +88,7 @@ pub struct TimeOptions {
     /// Read the last state before TIME, in UTC by default
     ///
     /// TIME is like 10m, '2 hours ago', 14:02, 'yesterday 14:00' or '2027-01-31 12:00'. For another zone than UTC, write
-    /// '14:02 local' or 14:02+01:00.
+    /// '14:02 local' or 14:02+01:00. The name of a backup selects that backup.
     #[arg(long, value_name = "TIME", value_parser = TypedTime::parse, requires = "backups")]
     pub at: Option<TypedTime>,
     /// Directory or bucket with backups, for --at and --rev

@@ -1,6 +1,6 @@
 //! `diagnose`: each incident is made on real members.
 
-mod slow;
+pub(crate) mod slow;
 mod start;
 
 use std::path::{Path, PathBuf};

@@ -100,18 +100,10 @@ impl Cluster {
         if !deployment.has_proxy {
             return cluster;
         }
-        let (member, url) = (cluster.endpoint_list(), free_url());
-        let proxy = spawn(|command| {
-            command
-                .arg(deployment.version.program("etcd"))
-                .args(["grpc-proxy", "start", "--endpoints", &member])
-                .args(["--listen-addr", url.trim_start_matches("http://")])
-                .args(["--advertise-client-url", &url])
-                .env_clear()
-                .stdin(Stdio::null())
-                .stderr(Stdio::null());
-        });
-        cluster.processes.get_mut().unwrap().push(proxy);
+        let (member, url) = (
+            cluster.endpoint_list(),
+            cluster.start_proxy(&deployment.version, &[]),
+        );
         for value in cluster
             .environment
             .values_mut()
@@ -119,9 +111,34 @@ impl Cluster {
         {
             *value = value.replace(&member, &url);
         }
-        let ready = ["get", "ready", "--wait-for-server", "60s"];
-        tool(&cluster, ready).run().expect(0);
         cluster
+    }
+
+    /// Starts `etcd grpc-proxy` in front of the members, and returns its URL.
+    pub(crate) fn start_proxy(&mut self, version: &Version, flags: &[&str]) -> String {
+        let (members, url) = (self.endpoint_list(), free_url());
+        let proxy = spawn(|command| {
+            command
+                .arg(version.program("etcd"))
+                .args(["grpc-proxy", "start", "--endpoints", &members])
+                .args(["--listen-addr", url.trim_start_matches("http://")])
+                .args(["--advertise-client-url", &url])
+                .args(flags)
+                .env_clear()
+                .stdin(Stdio::null())
+                .stderr(Stdio::null());
+        });
+        self.processes.get_mut().unwrap().push(proxy);
+        let ready = [
+            "get",
+            "ready",
+            "--wait-for-server",
+            "60s",
+            "--endpoints",
+            &url,
+        ];
+        tool(self, ready).run().expect(0);
+        url
     }
 
     /// All endpoints in the form of `--endpoints`.

@@ -1,6 +1,6 @@
 //! A cluster of one member that a test can stop and restart.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Stdio};
 
 use rustix::process::Signal;
@@ -95,13 +95,38 @@ impl Member {
         self.restart();
         self.wait_until_ready();
     }
-}
 
-impl Member {
     /// The same, but with another cluster ID.
     pub(crate) fn restart_as_other_cluster(&mut self) {
         self.flags.push("--initial-cluster-token=other".to_owned());
         self.restart_empty();
+    }
+
+    /// Replaces the data with a snapshot, at a much higher revision and with the same cluster ID.
+    pub(crate) fn restore_raised(&mut self, snapshot: &Path) {
+        self.end(Signal::KILL);
+        let data = self.folder.join("data");
+        std::fs::remove_dir_all(&data).unwrap();
+        let (snapshot, data) = (snapshot.to_str().unwrap(), data.to_str().unwrap());
+        let members = format!("default={}", self.peer_url);
+        let line = [
+            "snapshot",
+            "restore",
+            snapshot,
+            "--data-dir",
+            data,
+            "--initial-cluster",
+            &members,
+        ];
+        let flags = [
+            "--initial-advertise-peer-urls",
+            &self.peer_url,
+            "--initial-cluster-token=etcd-cluster",
+            "--bump-revision=1000000",
+        ];
+        offline(line.into_iter().chain(flags)).run().expect(0);
+        self.restart();
+        self.wait_until_ready();
     }
 }
 

@@ -88,6 +88,15 @@ impl Storage {
         }
     }
 
+    /// Whether a file is known not to exist, as after the retention of another job.
+    pub fn is_gone(&self, address: &Address) -> bool {
+        match self.bucket(address) {
+            Ok(Some(object)) => matches!(object.size(), Ok(None)),
+            Ok(None) => matches!(address.as_written().try_exists(), Ok(false)),
+            Err(_) => false,
+        }
+    }
+
     pub fn identity_file(&self) -> Option<&Path> {
         self.settings.identity_file.as_deref()
     }

@@ -19,6 +19,8 @@ pub struct TypedTime {
     pub seconds: i64,
     /// Set for a time in the future, and for a text without a zone that can mean another time in that of the machine.
     pub warning: Option<String>,
+    /// The text from `etcd-` on, if that has the time, as the name of a backup has.
+    pub name: Option<String>,
 }
 
 /// The time zone of the machine.
@@ -81,8 +83,12 @@ impl TypedTime {
                 );
             };
             let (seconds, _) = in_zone(text, now, zone)?;
-            let warning = None;
-            return Ok(Self { seconds, warning });
+            let (warning, name) = (None, None);
+            return Ok(Self {
+                seconds,
+                warning,
+                name,
+            });
         }
         let seconds = time::parse_at(text, now)?;
         let local = match zone {
@@ -100,7 +106,15 @@ impl TypedTime {
         let utc = date_and_time(seconds);
         let warning = local
             .map(|local| format!("'{text}' is read in UTC as {utc}, not as local time: {local}"));
-        Ok(Self { seconds, warning })
+        let name = text
+            .rfind("etcd-")
+            .and_then(|start| text.get(start..))
+            .map(str::to_owned);
+        Ok(Self {
+            seconds,
+            warning,
+            name,
+        })
     }
 }
 
@@ -294,6 +308,7 @@ mod tests {
             let exact = Ok(TypedTime {
                 seconds: meant,
                 warning: None,
+                name: None,
             });
 
             assert_eq!(TypedTime::read(&full, now, &zone), exact);
@@ -319,7 +334,8 @@ mod tests {
                             && read(" local")
                                 != Ok(TypedTime {
                                     seconds: plain.seconds,
-                                    warning: None
+                                    warning: None,
+                                    name: None,
                                 }),
                         "{warning}"
                     );

@@ -1,11 +1,15 @@
 //! Reads the history and the leases that decide how the changes of some revisions are taken back.
 
-use super::past::earlier::ended_leases;
+use super::past::Access;
+use super::past::backups::Backups;
+use super::past::earlier::{changes_since, ended_leases};
+use super::past::history::{ChosenHistory, Start, each_change_in};
 use super::past::revert::changes::{Undo, WrittenKeys};
-use super::{History, Revisions, WriteChecksum};
-use crate::base::Progress;
-use crate::base::error::{Error, Kind, Result};
+use super::{History, KeyFile, Purpose, Revisions, WriteChecksum, count_keys};
+use crate::base::error::{Error, Kind, Result, ServerError};
+use crate::base::{Progress, Unit};
 use crate::client::Connection;
+use crate::client::request::GetRequest;
 use crate::client::request::KeyRange;
 
 /// The connection must have no deadline. Fails if the writes of the revisions do not have the `expected` checksum.
@@ -32,5 +36,52 @@ pub async fn find_undo(
     }
     keys.check(history.compact_revision(), expected)?;
     let ended = ended_leases(keys.changes(), cluster).await?;
+    Ok(keys.plan(&ended))
+}
+
+/// The same for the writes that `history --backups` lists under these revisions.
+pub async fn find_saved_undo(
+    backups: &Backups,
+    range: &KeyRange,
+    revisions: &Revisions,
+    expected: Option<WriteChecksum>,
+    access: &Access<'_>,
+) -> Result<Undo> {
+    let (first, cluster) = (revisions.first(), access.connector.endless_connection());
+    let timeout = access.connector.settings().command_timeout;
+    let start = Start {
+        at: None,
+        revision: first,
+        selects: true,
+    };
+    let chosen = Box::pin(ChosenHistory::find(backups, start, access)).await?;
+    let progress = || {
+        access
+            .storage
+            .reporter()
+            .progress("searching", None, Unit::Items)
+    };
+    if chosen.is_live {
+        let before = GetRequest {
+            revision: (first - 1).max(1),
+            ..GetRequest::of(KeyRange::single(range.for_reading().key()))
+        };
+        let read = count_keys(cluster.clone(), before, timeout).await;
+        if !read.is_err_and(|error| error.is(ServerError::Compacted)) {
+            return find_undo(&cluster, range, revisions, expected, &progress()).await;
+        }
+    }
+    let file = KeyFile::new(
+        chosen.database(first, revisions.last(), &access.storage)?,
+        Purpose::Restore,
+    );
+    let mut keys = WrittenKeys::new(revisions);
+    each_change_in(&file, range, |event| keys.add(&event))?;
+    keys.check(0, expected)?;
+    let since = changes_since(file.into(), 0, &cluster, range, timeout, &progress()).await?;
+    for difference in since.differences {
+        keys.set_current(difference.key(), difference.new.clone());
+    }
+    let ended = ended_leases(keys.changes(), &cluster).await?;
     Ok(keys.plan(&ended))
 }

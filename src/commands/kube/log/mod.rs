@@ -255,8 +255,14 @@ impl KubeLogArgs {
                 receipts = events.receipts;
                 for file in saved.snapshots(is_whole, events.has_damage) {
                     let source = cx.access().file(file, Purpose::History);
-                    if let Some(object) = self.open(source, cx).await?.get(key).await? {
-                        history::add(&mut versions, object)?;
+                    match async { self.open(source, cx).await?.get(key).await }.await {
+                        Ok(Some(object)) => history::add(&mut versions, object)?,
+                        Ok(None) => {}
+                        Err(_) if cx.storage().is_gone(file) => {
+                            cx.reporter()
+                                .warn(&format!("leaving out {file}: it was removed meanwhile"));
+                        }
+                        Err(error) => return Err(error),
                     }
                 }
             }

@@ -127,6 +127,14 @@ fn add_snapshots(
                     damaged += 1;
                     return Ok(false);
                 }
+                Err(_) if cx.storage().is_gone(address) => {
+                    cx.reporter().warn(&format!(
+                        "leaving out {}: it was removed meanwhile",
+                        time.name
+                    ));
+                    damaged += 1;
+                    return Ok(false);
+                }
                 added => added?,
             },
             None => time.revision <= saved.oldest_revision(),

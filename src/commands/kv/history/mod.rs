@@ -102,7 +102,7 @@ pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Res
     }
     let mut show = printer.list::<HistoryOutput>()?;
     if let Some(backups) = args.history.of(args.backups.as_ref()) {
-        return backups::show(args, range, &backups, cx, show).await;
+        return backups::show(args, range, &backups.at(args.at.as_ref()), cx, show).await;
     }
     let connection = cx.endless_connection();
     let mut history = History::start(connection, range.clone(), args.rev, args.diff).await?;

@@ -5,7 +5,7 @@ use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, Unit, counted, message};
 use crate::keys::past::restoration::Restoration;
 use crate::keys::past::revert::history_hint;
-use crate::keys::undo::find_undo;
+use crate::keys::undo::{find_saved_undo, find_undo};
 use crate::keys::{Revisions, WriteChecksum};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -18,9 +18,22 @@ pub(super) async fn run(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     let (cluster, range) = (cx.endless_connection(), options.range());
-    let progress = cx.reporter().progress("searching", None, Unit::Items);
-    let undo = find_undo(&cluster, &range, revisions, checksum, &progress).await?;
-    drop(progress);
+    let undo = match options.when.time.backups() {
+        Some(backups) => {
+            Box::pin(find_saved_undo(
+                &backups,
+                &range,
+                revisions,
+                checksum,
+                &cx.access(),
+            ))
+            .await?
+        }
+        None => {
+            let progress = cx.reporter().progress("searching", None, Unit::Items);
+            find_undo(&cluster, &range, revisions, checksum, &progress).await?
+        }
+    };
     if !undo.has_writes {
         let message = "these revisions have written none of the selected keys";
         return Err(Error::new(Kind::NotFound, message)

@@ -33,8 +33,9 @@ the preview: exit code 5 if a key was left out for that. Keys get their earlier 
 current one if that has ended; without one, --ended-leases decides.
 
 --changes restores only keys that have no write after these revisions: exit code 5 if a key was left
-out for that. A key whose earlier lease has ended counts as deleted. Printed undo commands have
---checksum, so that they fail with exit code 5 on another cluster.";
+out for that. A key whose earlier lease has ended counts as deleted. With --backups, the revisions
+are those that 'history --backups' lists. Printed undo commands have --checksum, so that they fail
+with exit code 5 on another cluster.";
 
 /// Write the earlier state of keys again
 ///
@@ -46,7 +47,7 @@ pub struct RevertArgs {
     #[command(flatten)]
     options: RestoreOptions,
     /// Take back only the writes of REVISIONS, such as 12-14,17
-    #[arg(long, value_name = "REVISIONS", conflicts_with_all = ["rev", "at", "from", "ended_leases", "cluster_id", "last_file"])]
+    #[arg(long, value_name = "REVISIONS", conflicts_with_all = ["rev", "at", "from", "ended_leases"])]
     changes: Option<Revisions>,
     /// Write nothing unless the writes of --changes have the checksum HEX
     #[arg(long, value_name = "HEX", requires = "changes", conflicts_with_all = ["rev", "at", "from"])]

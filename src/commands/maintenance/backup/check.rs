@@ -34,6 +34,9 @@ not 0.
 After 'backup follow', the snapshot before it and the changes between them must give each checked
 snapshot. Later changes are read completely.";
 
+/// How often the check begins with a new list of backups.
+const MAX_REPEATS: usize = 5;
+
 /// Check the newest backup of each cluster for damage
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
@@ -49,6 +52,23 @@ pub struct CheckArgs {
 
 pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<BackupListOutput>()?;
+    for _ in 0..MAX_REPEATS {
+        if let Some(outcome) = Box::pin(check_location(args, cx, printer)).await? {
+            return Ok(outcome);
+        }
+    }
+    Err(
+        Error::failed("the backups were removed faster than they could be checked")
+            .hint("let the other job keep more backups"),
+    )
+}
+
+/// None if another job has replaced all backups of a cluster meanwhile.
+async fn check_location(
+    args: &CheckArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Option<Outcome>> {
     let address = &args.selection.location;
     let mut whole = None;
     let (location, mut backups) = match split_snapshot(address, cx) {
@@ -62,7 +82,7 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
                 // Without a JSON file, it is an ordinary snapshot.
                 let snapshot = Snapshot::new(address, &cx.storage());
                 let checked = check_file(&snapshot, None, None, &args.boot, cx).await?;
-                return Outcome::of_verdict(printer.print(&checked), checked.failure());
+                return Outcome::of_verdict(printer.print(&checked), checked.failure()).map(Some);
             };
             (location, vec![backup])
         }
@@ -88,6 +108,20 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
             Ok(()) => {}
             Err(error) if error.is_signal() => return Err(error),
             Err(error) => unchecked.push((backup.name, error)),
+        }
+    }
+    if let Some(catalog) = &whole {
+        let has_failed = |it: &&Backup| {
+            it.problem.is_some() || unchecked.iter().any(|(name, _)| *name == it.name)
+        };
+        for name in catalog.removed_since(backups.iter().filter(has_failed)) {
+            cx.reporter()
+                .status(&format!("{name} was removed meanwhile"));
+            backups.retain(|it| it.name != name);
+            unchecked.retain(|(other, _)| *other != name);
+            if backups.iter().all(|it| it.name.cluster != name.cluster) {
+                return Ok(None);
+            }
         }
     }
     if backups.is_empty() {
@@ -145,7 +179,7 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
         return Err(error);
     }
     let failure = (!is_good).then_some(Kind::Unhealthy);
-    Outcome::of_verdict(printer.print(&BackupListOutput::from(backups)), failure)
+    Outcome::of_verdict(printer.print(&BackupListOutput::from(backups)), failure).map(Some)
 }
 
 /// The directory and the name, if the address is that of one snapshot.

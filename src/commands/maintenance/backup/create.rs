@@ -2,6 +2,7 @@
 
 use std::fs::DirBuilder;
 use std::io::ErrorKind;
+use std::time::Duration;
 
 use clap::Args;
 use etcd_files::{Backend, MappedFile};
@@ -11,7 +12,6 @@ use super::output::BackupCreateOutput;
 use super::pipe::pipe;
 use super::prune::{KeepOptions, remove};
 use super::reserved_name::ReservedName;
-use super::sender::Sender;
 use crate::backups::Address;
 use crate::backups::catalog::{BackupName, BackupRecord, Catalog, Location};
 use crate::backups::changes::{ChangeListing, Changes};
@@ -21,9 +21,9 @@ use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files::{Draft, Encoding, Form, Target};
 use crate::base::process::Signals;
 use crate::base::{Outcome, Reporter, Suggestion, message, shell_word};
-use crate::client::Connection;
+use crate::client::{Connection, Position};
 use crate::commands::maintenance::snapshot::save::{
-    EncodingOptions, choose, mention_kubernetes, within_timeout,
+    EncodingOptions, Source, mention_kubernetes, within_timeout,
 };
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -62,6 +62,10 @@ pub struct CreateArgs {
     encoding: EncodingOptions,
     #[command(flatten)]
     keep: KeepOptions,
+
+    /// Whether a snapshot that can lack confirmed writes is worse than a retry.
+    #[arg(skip)]
+    must_be_current: bool,
 }
 
 /// How often a backup is made again because another machine has uploaded one with its name.
@@ -114,12 +118,14 @@ fn offer_directory(address: &Address, cx: &Context) -> Result<()> {
 }
 
 impl CreateArgs {
+    /// For a follower, whose files say which users a snapshot has.
     pub(super) fn new(location: &Address, encoding: &EncodingOptions, keep: &KeepOptions) -> Self {
         Self {
             location: Some(location.clone()),
             pipe: None,
             encoding: encoding.clone(),
             keep: keep.clone(),
+            must_be_current: true,
         }
     }
 }
@@ -168,6 +174,8 @@ pub(super) async fn save_backup(
         match Box::pin(back_up(args, location.as_ref(), &encoding, cx)).await {
             Err(error) if error.kind() == Kind::ConditionNotMet && conflicts < MAX_CONFLICTS => {
                 conflicts += 1;
+                // A store can fail to list the other backup, and only the next second gives another name.
+                tokio::time::sleep(Duration::from_millis(250)).await;
             }
             made => break made?,
         }
@@ -218,8 +226,8 @@ async fn back_up(
     encoding: &Encoding,
     cx: &Context,
 ) -> Result<(BackupName, BackupRecord)> {
-    let (endpoint, status) = choose(cx).await?;
-    if status.leader == 0 {
+    let mut source = Source::choose(cx).await?;
+    if source.status.leader == 0 {
         let connection = cx.endless_connection().with_command_timeout();
         if crate::client::status(&connection).await.is_ok() && connection.is_kine().await {
             return Err(crate::client::missing_in_kine("saving a snapshot", None));
@@ -227,7 +235,7 @@ async fn back_up(
         return Err(Error::new(Kind::Unreachable, "no healthy member was found")
             .cause(
                 Stage::Quorum,
-                Some(endpoint.as_str().to_owned()),
+                Some(source.endpoint.as_str().to_owned()),
                 "it has no leader",
             )
             .hint(message!(
@@ -235,7 +243,6 @@ async fn back_up(
                 Suggestion::on_cluster("snapshot save")
             )));
     }
-    let source = Sender { endpoint, status };
     let cluster = source.status.header.unwrap_or_default().cluster_id;
     let reserved = ReservedName::new(location, cluster).await?;
     let name = reserved.name;
@@ -259,27 +266,24 @@ async fn back_up(
         cx.reporter().warn_always(&problems);
     }
     let previous = recent.as_ref().and_then(Catalog::newest);
-    let mut known = recent.iter().flat_map(Catalog::backups);
-    let last = known.rfind(|it| it.problem.is_none() || it.has_revision_with_problem());
-    let mut history = match last {
-        Some(previous) => source.history_after(previous, cx).await?,
-        None => 0,
-    };
-    // A cluster that was restored from the last snapshot is behind only the changes after it.
-    if history == last.map_or(0, |it| it.history)
-        && let Some(recent) = &recent
-        && let Some(since) = last.or(recent.backups().last())
-        && let Some(saved) = saved_revision(recent, since.name).await
-        && source.has_lost(saved, cx).await
-    {
-        history = history.saturating_add(1);
-    }
+    let (history, position) = place_in_history(args, recent.as_ref(), &mut source, cx).await?;
     let mut record = match (&args.pipe, location) {
         (Some(command), _) => pipe(command, name, &source, cx).await?,
         (None, Some(location)) => store(location, (name, history), &source, encoding, cx).await?,
         (None, None) => return Err(Error::usage("the directory is missing")),
     };
     record.history = history;
+    source.warn_if_old(cx);
+    if let Some(position) = &position {
+        record.set_position(position);
+        // A proxy passes each request to another member.
+        if record.revision < position.revision {
+            cx.reporter().warn_always(&format!(
+                "the snapshot lacks confirmed writes: it has revision {}, and the cluster had {}; connect to the members",
+                record.revision, position.revision
+            ));
+        }
+    }
     // `recent` has only the previous backup, unless a newer one has a problem.
     let mut read = recent.iter().flat_map(Catalog::backups);
     record.compared = read.all(|it| it.problem.is_none() || !it.has_record && it.failure.is_none());
@@ -299,18 +303,59 @@ async fn back_up(
     Ok((name, record))
 }
 
-/// The highest revision in the changes after a backup. A listing that fails must not prevent the next backup.
-async fn saved_revision(recent: &Catalog, since: BackupName) -> Option<i64> {
-    let catalog = recent.clone();
-    let read =
-        move |_: &Location| Ok(Changes::read(&catalog, since.cluster)?.revision_since(since));
-    in_thread(recent.location(), read).await.ok().flatten()
+/// Lets the member catch up. Returns the number of the backup's history, and the position if the cluster has confirmed one.
+async fn place_in_history(
+    args: &CreateArgs,
+    recent: Option<&Catalog>,
+    source: &mut Source,
+    cx: &Context,
+) -> Result<(u32, Option<Position>)> {
+    let header = source.status.header.unwrap_or_default();
+    let changes = match recent.filter(|it| !it.backups().is_empty()).cloned() {
+        // A listing that fails must not prevent the next backup.
+        Some(catalog) => in_thread(&catalog.location().clone(), move |_| {
+            Changes::read(&catalog, header.cluster_id)
+        })
+        .await
+        .ok(),
+        None => None,
+    };
+    let position = match source.catch_up(cx).await {
+        Ok(position) => Some(position),
+        Err(error) if args.must_be_current => return Err(error),
+        Err(error) => {
+            // A learner never answers the read, so its lower revision has to count as a restore.
+            let last = recent
+                .and_then(Catalog::last_known)
+                .filter(|_| !source.status.is_learner);
+            if let Some(last) = last.filter(|it| Some(header.revision) < it.revision) {
+                return Err(error.about(&format!(
+                    "{} has older data than {}",
+                    source.endpoint, last.name
+                )));
+            }
+            None
+        }
+    };
+    let of_member = Position {
+        revision: header.revision,
+        ..Position::default()
+    };
+    let (changes, now) = (
+        changes.filter(|_| position.is_some()),
+        position.unwrap_or(of_member),
+    );
+    let next = recent.map(|it| it.next_history(changes.as_ref(), &now));
+    if let Some(warning) = next.as_ref().and_then(|it| it.warning.as_ref()) {
+        cx.reporter().warn_always(warning);
+    }
+    Ok((next.map_or(0, |it| it.number), position))
 }
 
 async fn store(
     location: &Location,
     (name, history): (BackupName, u32),
-    source: &Sender,
+    source: &Source,
     encoding: &Encoding,
     cx: &Context,
 ) -> Result<BackupRecord> {
@@ -360,7 +405,7 @@ fn remove_old(
 async fn save(
     draft: &Draft,
     name: BackupName,
-    source: &Sender,
+    source: &Source,
     cx: &Context,
 ) -> Result<BackupRecord> {
     let save = async |connection: Connection| save::save(&connection, cx.reporter(), draft).await;

@@ -6,11 +6,11 @@ use std::process::Stdio;
 use tokio::io::AsyncWriteExt;
 use tokio::process::{Child, ChildStdin};
 
-use super::sender::Sender;
 use crate::backups::catalog::{BackupName, BackupRecord};
 use crate::base::error::{Error, Result, system_reason};
 use crate::base::files::Encoding;
 use crate::base::process;
+use crate::commands::maintenance::snapshot::save::Source;
 use crate::settings::context::Context;
 
 /// Runs `$1`, so that a pipeline fails if any part of it fails. Where `sh` does not support that, `bash` runs it. The output
@@ -25,7 +25,7 @@ eval "$1""#;
 pub(super) async fn pipe(
     command: &str,
     name: BackupName,
-    source: &Sender,
+    source: &Source,
     cx: &Context,
 ) -> Result<BackupRecord> {
     let revision = source.status.header.unwrap_or_default().revision;

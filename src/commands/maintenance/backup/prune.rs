@@ -66,7 +66,7 @@ pub(super) struct KeepOptions {
     /// Keep all backups made within DURATION before the newest one
     #[arg(long, value_name = "DURATION", value_parser = positive)]
     keep_within: Option<Duration>,
-    /// Keep the changes of `backup follow` only for the last DURATION
+    /// Keep the changes of `backup follow` for the last DURATION, and no older ones
     #[arg(long, value_name = "DURATION", value_parser = positive)]
     keep_changes: Option<Duration>,
 }

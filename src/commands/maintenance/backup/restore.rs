@@ -3,8 +3,10 @@
 use clap::Args;
 
 use super::SelectionArgs;
-use crate::backups::catalog::Verdict;
-use crate::backups::changes::{Changes, ChosenBackup, Damage, Route, Target};
+use crate::backups::catalog::{BackupName, Verdict};
+use crate::backups::changes::{
+    ChangeListing, Changes, ChosenBackup, Damage, Route, Selection, Target,
+};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::typed_time::TypedTime;
 use crate::base::{Outcome, Suggestion, message, time};
@@ -38,7 +40,7 @@ pub struct RestoreArgs {
     selection: SelectionArgs,
     /// Restore the last saved state before TIME, in UTC by default
     ///
-    /// For another zone, write '14:02 local' or 14:02+01:00.
+    /// For another zone, write '14:02 local' or 14:02+01:00. The name of a backup selects that backup.
     #[arg(long, value_name = "TIME", value_parser = TypedTime::parse)]
     at: Option<TypedTime>,
     /// Restore REVISION, with the changes of `backup follow`
@@ -97,16 +99,30 @@ pub(super) async fn run(
     }
     args.confirm_time(cx)?;
     let catalog = args.selection.catalog_until(args.at(), cx)?;
+    let named = args.at.as_ref().and_then(BackupName::of_time);
+    let cluster = catalog.selected_cluster(args.selection.cluster, named)?;
+    let listing = ChangeListing::of(&catalog)?;
+    let all = catalog.with_restores_in(&listing);
+    let catalog = all.clone().of_cluster(cluster);
     let chosen = ChosenBackup::of(&catalog, args.at())?.ok_or_else(|| nothing_to_restore(args))?;
     let (backup, name, reporter) = (chosen.backup, chosen.backup.name, cx.reporter());
     let target = Target {
         at: args.at(),
         revision: args.rev.filter(|it| *it > 0),
         file: args.last_file,
+        backup: named,
+        since: None,
     };
-    let plan = chosen.plan(&Changes::read(&catalog, name.cluster)?, target)?;
+    let plan = chosen.plan(
+        &Changes::new(&listing, catalog.backups(), name.cluster),
+        target,
+    )?;
     for warning in &plan.warnings {
         reporter.warn_always(warning);
+    }
+    let read = plan.route.as_ref().map_or(name, |route| route.base.name);
+    for line in all.describe_histories(&listing, Some(read), Selection::Restore) {
+        reporter.status(&line);
     }
     if let Some(route) = plan.route {
         return restore_changes(args, &route, cx, printer).await;

@@ -22,6 +22,7 @@ impl Watches<'_> {
         let (Some(tracker), Some(watch)) = (tracker, watch) else {
             return Ok(None);
         };
+        self.watcher.check_history(&watch.request.range).await?;
         let (cx, show) = (self.cx, &mut self.show);
         let resync = Resync {
             connector: cx.connector(),

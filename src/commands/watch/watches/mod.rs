@@ -20,7 +20,7 @@ use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::process::Signals;
 use crate::client::request::WatchRequest;
-use crate::client::watcher::{Message, RetryPolicy, WatchNumber, Watcher};
+use crate::client::watcher::{Message, ProxyCare, RetryPolicy, WatchNumber, Watcher};
 use crate::client::{Pair, WatchResponse};
 use crate::commands::next_signal;
 use crate::keys::KeyFilter;
@@ -155,6 +155,7 @@ impl<'a> Watches<'a> {
     /// Runs until a watch or a command ends. Signals end the run too, if there is a cursor to save or a document to end.
     pub(super) async fn run(mut self) -> Result<Outcome> {
         self.watcher.follow_progress();
+        self.watcher.expect_proxy(ProxyCare::Warn);
         let needs_end = self.is_tracked() || self.show.needs_end();
         let signals = needs_end.then(Signals::for_command);
         let mut signals = signals.transpose()?;

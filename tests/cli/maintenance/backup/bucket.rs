@@ -211,8 +211,11 @@ fn object_with_the_name_of_a_location_does_not_hide_backups_silently() {
         let saved = run("snapshot save STORE/hidden --quiet");
         assert!(saved.contains("is a location of backups"), "{saved}");
         if store.names("hidden").is_empty() {
-            let created = run("backup create STORE/hidden --quiet");
-            assert!(created.contains("does not list"), "{created}");
+            // At least one of them begins in the second of a hidden backup, and must find another name.
+            for _ in 0..3 {
+                let created = run("backup create STORE/hidden --quiet");
+                assert!(created.contains("does not list"), "{created}");
+            }
         } else {
             assert!(run("backup check STORE/hidden --all").contains("etcd-20"));
         }

@@ -1,12 +1,16 @@
 //! `backup follow`, and the commands that use its changes.
 
 mod faults;
+mod histories;
+mod listing;
+mod other_job;
 mod past;
 mod proof;
 mod quota;
 mod reading;
 mod recorded;
 mod service;
+mod timing;
 mod writing;
 
 use std::path::{Path, PathBuf};
@@ -65,6 +69,19 @@ impl Followed {
             Running::start(self.tool(&format!("backup follow b --interval 100ms {flags}")));
         wait_for("a snapshot", || self.newest_snapshot() > before);
         follower
+    }
+
+    /// Returns the name of the backup.
+    fn back_up(&self, flags: &str) -> String {
+        let created = self
+            .run(&format!("backup create b -o json {flags}"))
+            .expect(0);
+        created.json()["name"].as_str().unwrap().to_owned()
+    }
+
+    fn value(&self, words: &str) -> String {
+        let read = self.run(&format!("get {words} --print-value-only"));
+        read.stdout_text().trim().to_owned()
     }
 
     fn newest_snapshot(&self) -> Option<String> {

@@ -2,7 +2,7 @@
 
 mod faults;
 mod healthy;
-mod lab;
+pub(crate) mod lab;
 mod load;
 
 use rustix::process::Signal;

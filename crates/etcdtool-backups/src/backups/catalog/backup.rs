@@ -8,7 +8,7 @@ use etcd_files::{Backend, MappedFile};
 
 use super::location::{Files, Found, Location};
 use super::name::BackupName;
-use super::record::BackupRecord;
+use super::record::{BackupRecord, RaftPosition};
 use crate::backups::Storage;
 use crate::backups::save::Stored;
 use crate::backups::snapshot::Snapshot;
@@ -16,6 +16,7 @@ use crate::backups::store::is_archived;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::files::Form;
 use crate::base::time;
+use crate::client::Position;
 
 /// An unfinished file or backup that is this old was left by a job that has ended.
 pub(super) const ABANDONED: Duration = Duration::from_secs(24 * 3600);
@@ -42,6 +43,7 @@ pub struct Backup {
     /// Whether it has a JSON file that can be read.
     pub has_record: bool,
     pub revision: Option<i64>,
+    pub raft: Option<RaftPosition>,
     /// Size of the snapshot's file in bytes.
     pub size: Option<u64>,
     pub etcd_version: Option<String>,
@@ -69,6 +71,12 @@ impl Backup {
     /// The name of its snapshot.
     pub fn file(&self) -> String {
         self.name.snapshot(self.form)
+    }
+
+    /// Where the cluster was, as far as that is recorded.
+    pub(crate) fn position(&self) -> Position {
+        let raft = self.raft.unwrap_or_default();
+        raft.at(self.name.cluster, self.revision.unwrap_or_default())
     }
 
     /// Its snapshot. A download with another size is then an error of the store, such as a maintenance page, and no damage.
@@ -100,7 +108,7 @@ impl Backup {
 
     /// Whether it shows the cluster's revision at its time, in any state of its snapshot. The label of the snapshot replaces an
     /// archived JSON file.
-    pub(super) fn shows_history(&self) -> bool {
+    pub(crate) fn shows_history(&self) -> bool {
         let has_label = self.failure.is_some() && self.revision.is_some();
         (self.has_record || has_label) && !self.name.is_in_future()
     }
@@ -210,6 +218,7 @@ impl Backup {
             checked: record.last_check(),
             recipients: record.recipients().to_vec(),
             revision: Some(record.revision),
+            raft: record.raft,
             size: Some(record.file_size()),
             etcd_version: Some(record.etcd_version),
             history: record.history,

@@ -22,6 +22,31 @@ impl Catalog {
         Some(format!("ignoring {name} of an earlier cluster: {problem}"))
     }
 
+    /// A warning if `--at` names a backup that is not a good one of this location. Only the time of the name counts then.
+    pub fn unusable(&self, name: BackupName) -> Option<String> {
+        let problem = match self.backups.iter().find(|it| it.name == name) {
+            Some(backup) => backup.problem.as_deref()?,
+            None => "there is no such backup",
+        };
+        Some(format!("using only the time of {name}: {problem}"))
+    }
+
+    /// The cluster that the flags select. `--at` with the name of a backup selects its cluster, if that has backups here.
+    pub fn selected_cluster(
+        &self,
+        flag: Option<u64>,
+        named: Option<BackupName>,
+    ) -> Result<Option<u64>> {
+        let named = named.filter(|name| self.clusters().contains(&name.cluster));
+        if let Some((name, flag)) = named.zip(flag).filter(|(name, flag)| name.cluster != *flag) {
+            return Err(
+                Error::usage(format!("{name} is not a backup of cluster {flag:x}"))
+                    .hint("remove --cluster-id and --last-file"),
+            );
+        }
+        Ok(flag.or(named.map(|name| name.cluster)))
+    }
+
     /// The good backups of a cluster.
     pub fn timeline(&self, cluster: u64) -> Timeline {
         let backups = self.backups.iter().filter(|it| it.name.cluster == cluster);

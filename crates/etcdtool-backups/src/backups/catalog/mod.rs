@@ -2,6 +2,7 @@
 
 mod backup;
 mod choice;
+mod histories;
 mod location;
 mod name;
 mod prune;
@@ -10,16 +11,17 @@ mod retention;
 mod timeline;
 mod verification;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 use std::thread;
 
 pub use self::backup::Backup;
 use self::backup::NO_RECORD;
+use self::histories::number_histories;
 pub use self::location::{Files, Location};
 pub use self::name::BackupName;
 pub use self::prune::{PrunePlan, PruneStep};
-pub use self::record::BackupRecord;
+pub use self::record::{BackupRecord, RaftPosition};
 pub use self::retention::{Kept, RetentionPolicy};
 pub use self::timeline::{ClusterSpan, KnownTime, Timeline, cluster_at};
 pub use self::verification::Verdict;
@@ -135,6 +137,10 @@ impl Catalog {
         &self.backups
     }
 
+    pub(crate) fn backups_mut(&mut self) -> &mut [Backup] {
+        &mut self.backups
+    }
+
     pub(crate) fn has_file(&self, file: &str) -> bool {
         self.files.contains_key(file)
     }
@@ -147,6 +153,24 @@ impl Catalog {
         self.files
             .retain(|file, _| BackupName::of_file(file).is_none_or(is_selected));
         self
+    }
+
+    /// Those of the backups that the retention of another job has removed since the listing: the snapshot or the JSON file has
+    /// vanished, no snapshot is left, and a newer backup exists.
+    pub fn removed_since<'a>(&self, backups: impl Iterator<Item = &'a Backup>) -> Vec<BackupName> {
+        let mut backups = backups.peekable();
+        let Some(Ok(now)) = backups.peek().map(|_| self.location.files()) else {
+            return Vec::new();
+        };
+        let names = names(&self.location, &now);
+        let is_removed = |backup: &&Backup| {
+            let has_vanished = |file: String| self.has_file(&file) && !now.contains_key(&file);
+            let is_newer = |it: &BackupName| it.cluster == backup.name.cluster && *it > backup.name;
+            (has_vanished(backup.file()) || has_vanished(backup.name.record()))
+                && !now.contains_key(&backup.file())
+                && names.iter().any(is_newer)
+        };
+        backups.filter(is_removed).map(|it| it.name).collect()
     }
 
     /// Fails if the store has failed for a backup in another way than by a refusal.
@@ -289,29 +313,6 @@ pub struct Snapshots {
     pub unreadable: Vec<Address>,
     /// The number of the backups that were left out for this reason.
     pub before_restore: usize,
-}
-
-/// Numbers the histories of each cluster: a cluster that was restored or has started empty can have the ID of the old one. The
-/// recorded numbers are not enough, since early releases have none, and a job may have failed to read the previous backup.
-fn number_histories(backups: &mut [Backup]) {
-    // For each cluster the number, and the last backup that shows a revision.
-    let mut clusters = BTreeMap::new();
-    let is_numbered = |it: &&mut Backup| it.has_record || it.shows_history();
-    for backup in backups.iter_mut().filter(is_numbered) {
-        let (number, last) = (clusters.entry(backup.name.cluster)).or_insert((0, None::<Backup>));
-        *number = backup.recorded_history.max(*number);
-        if let Some(last) = last.as_ref().filter(|_| backup.shows_history()) {
-            let distance = backup.name.time.as_second() - last.name.time.as_second();
-            let ran_together = backup.is_compared && distance <= OVERLAP;
-            let is_new = backup.recorded_history > last.recorded_history
-                || backup.revision < last.revision && !ran_together;
-            *number = last.history.saturating_add(is_new.into()).max(*number);
-        }
-        backup.history = *number;
-        if backup.shows_history() {
-            *last = Some(backup.clone());
-        }
-    }
 }
 
 /// The names of the backups, the oldest first.

@@ -8,6 +8,7 @@ use jiff::Timestamp;
 
 use crate::base::files::Form;
 use crate::base::time;
+use crate::base::typed_time::TypedTime;
 
 /// A name such as `etcd-20260801T120000Z-cdf818194e3a8c32`, without an extension. Names sort by time, and are valid in every
 /// file system and object store.
@@ -71,6 +72,11 @@ impl BackupName {
     /// The backup that a user names: by one of its files, or as `backup list` prints it.
     pub fn of_argument(text: &str) -> Option<Self> {
         text.parse().ok().or_else(|| Self::of_file(text))
+    }
+
+    /// The backup that a time on the command line names.
+    pub fn of_time(time: &TypedTime) -> Option<Self> {
+        Self::of_argument(time.name.as_ref()?)
     }
 
     /// The time in the format of RFC 3339.

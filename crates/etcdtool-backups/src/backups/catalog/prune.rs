@@ -32,13 +32,15 @@ impl RetentionPolicy {
         verified: &BTreeSet<BackupName>,
         listing: &ChangeListing,
     ) -> PruneStep {
+        let mut backups = backups.to_vec();
+        listing.number_histories(&mut backups);
         // The verification also checks the pages of the backups of earlier releases.
         let as_checked = |backup: &Backup| Backup {
             checked: Some(0),
             ..backup.clone()
         };
         let if_checked = self.apply(backups.iter().map(as_checked).collect());
-        let kept = self.apply(backups.to_vec());
+        let kept = self.apply(backups);
         let mut needed = Vec::from_iter(successors(&if_checked).chain(successors(&kept)));
         let plan = self.with_changes(kept, listing);
         // Without its changes, a revision is only in the next snapshot.
@@ -73,7 +75,9 @@ impl RetentionPolicy {
             let list = Suggestion::local("backup list").operand(catalog.location().to_string());
             return Err(Error::failed(message).hint(message!("`{}` shows the problem", list)));
         }
-        let mut plan = self.with_changes(self.apply(catalog.backups().to_vec()), listing);
+        let mut backups = catalog.backups().to_vec();
+        listing.number_histories(&mut backups);
+        let mut plan = self.with_changes(self.apply(backups), listing);
         // The new one is not the newest if the clock was set back.
         for kept in plan
             .backups
@@ -140,13 +144,13 @@ impl PrunePlan {
         }
     }
 
-    /// The kept backups whose JSON files must first record their history: the removed ones may be the only ones that show a
+    /// The kept backups whose JSON files must first record their history: the removed files may be the only ones that show a
     /// restore of the cluster.
     pub fn unrecorded(&self) -> impl Iterator<Item = &Backup> {
-        let removes_backups = self.removed().next().is_some();
+        let removes_files = self.removed().next().is_some() || !self.changes.is_empty();
         self.kept().filter(move |backup| {
             let is_writable = backup.has_record && backup.shows_history();
-            removes_backups && is_writable && backup.history != backup.recorded_history
+            removes_files && is_writable && backup.history != backup.recorded_history
         })
     }
 

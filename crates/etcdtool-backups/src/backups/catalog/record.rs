@@ -7,6 +7,7 @@ use super::BackupName;
 use crate::backups::save::{Fetched, Stored};
 use crate::base::files::{Encoding, Form};
 use crate::base::{time, to_hex};
+use crate::client::Position;
 
 const FORMAT: &str = "etcdtool-backup";
 /// Increased when an older version would misread a file.
@@ -40,12 +41,15 @@ pub struct BackupRecord {
     /// The file of a compressed or encrypted snapshot; absent for others.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     stored: Option<StoredFile>,
-    /// Number of the cluster's history: it grows by one whenever the revision goes back, as after a restore.
+    /// Number of the cluster's history: it grows by one with each restore that was noticed.
     #[serde(default)]
     pub history: u32,
     /// True if `history` is from a comparison with the newest backup at that time, or there was none; absent otherwise.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub compared: bool,
+    /// The raft log right before the snapshot, which shows a restore; absent in files of earlier releases, and without a quorum.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) raft: Option<RaftPosition>,
     /// Time of the last check of all pages, in UTC. Earlier releases have not recorded it, and checked only snapshots with `keys`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checked: Option<String>,
@@ -70,6 +74,37 @@ struct StoredFile {
     /// The public keys for which it is encrypted; absent in files of earlier releases.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     recipients: Vec<String>,
+}
+
+/// Numbers that never fall within one history of a cluster.
+#[derive(Clone, Copy, Debug, Default, Deserialize, Serialize, JsonSchema)]
+pub struct RaftPosition {
+    /// The raft term.
+    term: Option<u64>,
+    /// A lower bound of the raft index minus the revision.
+    min_surplus: Option<i64>,
+    /// An upper bound of the same.
+    max_surplus: Option<i64>,
+}
+
+impl RaftPosition {
+    pub(crate) fn of(position: &Position) -> Self {
+        Self {
+            term: position.term,
+            min_surplus: position.min_surplus,
+            max_surplus: position.max_surplus,
+        }
+    }
+
+    pub(super) fn at(self, cluster: u64, revision: i64) -> Position {
+        Position {
+            cluster,
+            revision,
+            term: self.term,
+            min_surplus: self.min_surplus,
+            max_surplus: self.max_surplus,
+        }
+    }
 }
 
 /// The first fields of every version of the format.
@@ -103,6 +138,7 @@ impl BackupRecord {
             stored: None,
             history: 0,
             compared: false,
+            raft: None,
             checked: Some(time::date_and_time(time::now())),
             damage: None,
         }
@@ -123,6 +159,10 @@ impl BackupRecord {
             });
         }
         self
+    }
+
+    pub fn set_position(&mut self, position: &Position) {
+        self.raft = Some(RaftPosition::of(position));
     }
 
     pub fn form(&self) -> Form {

@@ -74,8 +74,12 @@ fn backups_from_before_a_restore_are_told_apart() {
     let newest = timeline.last_before(None).unwrap();
     assert_eq!(newest.previous().unwrap().revision, 5);
     assert_eq!(newest.last_before_restore().unwrap().revision, 20);
-    assert!(!timeline.is_before_restore(newest.chosen, Some(8)));
-    assert!(timeline.is_before_restore(newest.chosen, Some(7)));
+    let at = |revision| crate::client::Position {
+        revision,
+        ..Default::default()
+    };
+    assert!(!timeline.is_before_restore(newest.chosen, Some(&at(8))));
+    assert!(timeline.is_before_restore(newest.chosen, Some(&at(7))));
     let kept = timeline
         .since_last_restore(|it| Ok(it.revision != 8))
         .unwrap();

@@ -6,14 +6,16 @@ use super::location::Location;
 use super::name::BackupName;
 use crate::backups::Address;
 use crate::base::error::Result;
+use crate::client::Position;
 
 /// The time at which the cluster had a revision.
 #[derive(Clone, Debug)]
 pub struct KnownTime {
     pub name: BackupName,
     pub revision: i64,
-    /// Grows whenever the revision goes back, as after a restore.
+    /// Grows with each restore.
     history: u32,
+    position: Position,
     /// None if another program has stored the snapshot.
     pub snapshot: Option<Address>,
 }
@@ -85,6 +87,7 @@ impl Timeline {
                 name: backup.name,
                 revision: backup.revision?,
                 history: backup.history,
+                position: backup.position(),
                 snapshot: (!backup.is_piped).then(|| location.address_of(&backup.file())),
             })
         });
@@ -117,10 +120,11 @@ impl Timeline {
         })
     }
 
-    /// Whether the revisions of a backup mean other changes in the cluster, which now has this revision if that is known.
-    pub fn is_before_restore(&self, backup: &KnownTime, revision: Option<i64>) -> bool {
+    /// Whether the revisions of a backup mean other changes in the cluster, which now has this position if that is known.
+    pub fn is_before_restore(&self, backup: &KnownTime, now: Option<&Position>) -> bool {
         self.0.last().is_some_and(|newest| {
-            newest.history != backup.history || revision.is_some_and(|now| now < newest.revision)
+            newest.history != backup.history
+                || now.is_some_and(|now| now.has_left(&newest.position))
         })
     }
 

@@ -39,6 +39,12 @@ impl Route {
                 ));
                 return detour.open(max_size, damage, storage);
             }
+            // The retention of another job has removed the snapshot.
+            (Err(_), Some(detour))
+                if storage.is_gone(&self.folder.backups().address_of(&self.base.file())) =>
+            {
+                return detour.open(max_size, damage, storage);
+            }
             (base, _) => base?,
         };
         let (mut file, revision, next) = self.extend(&base, storage)?;

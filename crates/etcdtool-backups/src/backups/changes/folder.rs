@@ -77,6 +77,22 @@ impl ChangeFolder {
         Ok(files_with_damage(names))
     }
 
+    /// The files whose names begin with one of these texts, which are sorted.
+    pub(super) fn list_some(&self, starts: &[String]) -> Result<Vec<ChangeFile>> {
+        let Location::Bucket(bucket) = &self.changes else {
+            return self.list();
+        };
+        let mut names = Vec::new();
+        for start in starts {
+            names.extend(bucket.list_from(start)?.into_iter().map(|(name, _)| name));
+        }
+        Ok(files_with_damage(names.into_iter()))
+    }
+
+    pub(super) fn is_gone(&self, file: &ChangeFile, storage: &Storage) -> bool {
+        storage.is_gone(&self.changes.address_of(&file.to_string()))
+    }
+
     /// The name has the checksum, so a repeated write changes nothing.
     pub fn write(&self, file: &ChangeFile, bytes: Vec<u8>) -> Result<()> {
         self.changes.write(&file.to_string(), bytes)

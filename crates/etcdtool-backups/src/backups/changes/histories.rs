@@ -2,9 +2,10 @@
 
 use std::collections::HashSet;
 
-use super::{ChangeFile, ChangeListing, Changes, Lineage, Node, Position, Route};
+use super::{ChangeFile, ChangeListing, Changes, Lineage, Node, Route};
 use crate::backups::catalog::ClusterSpan;
 use crate::base::time::date_and_time;
+use crate::client::Position;
 
 impl ChangeListing {
     /// The cluster of the file with this ID.
@@ -57,13 +58,9 @@ impl Changes {
     /// The file at whose very revision a follower has begun anew. It cannot verify a revision that has only deletions and is
     /// compacted. Such files are shown together, with a warning, but never restored together.
     fn before_resumption(&self, node: &Node) -> Option<&Node> {
-        let file = node.file;
-        let before = self.node(self.place_of(file.id)?.checked_sub(1)?)?;
-        let marks = [before.file.mark, file.mark];
-        let has_other_events =
-            file.last == file.after && !marks.contains(&0) && before.file.mark != file.mark;
-        let is_resumed = file.parent == 0 && file.after == before.file.last && !has_other_events;
-        (is_resumed && !self.is_restored_between(before, node)).then_some(before)
+        let before = self.node(self.place_of(node.file.id)?.checked_sub(1)?)?;
+        (node.file.resumes(&before.file) && !self.is_restored_between(before, node))
+            .then_some(before)
     }
 
     /// Whether the names show a restore before `first`, which continues no file.
@@ -76,15 +73,14 @@ impl Changes {
         let history = later
             .find_map(|it| self.snapshot_of(it))
             .map(|it| it.history);
-        first.file.after < last.file.last
-            || first.file.surplus < last.file.surplus
+        first.file.start().has_left(&last.file.position())
             || self.history_of(last).is_some_and(|it| Some(it) < history)
     }
 
     /// Whether the backups or the cluster's position show a restore after a file.
     fn is_restored_after(&self, node: &Node, position: Option<&Position>) -> bool {
         let present = self.backups.iter().rfind(|it| it.has_record);
-        position.is_some_and(|it| !it.can_follow(&node.file))
+        position.is_some_and(|it| it.has_left(&node.file.position()))
             || self
                 .history_of(node)
                 .is_some_and(|it| Some(it) < present.map(|it| it.history))

@@ -149,12 +149,16 @@ impl Lineage {
         first.is_some_and(|it| it.until <= at.saturating_mul(1000))
     }
 
-    pub fn has(&self, revision: i64) -> bool {
+    pub fn file_with(&self, revision: i64) -> Option<&ChangeFile> {
         let place = self.files.partition_point(|it| it.last < revision);
-        self.files.get(place).is_some_and(|it| it.after < revision)
+        self.files.get(place).filter(|it| it.after < revision)
     }
 
-    /// Passes each change of the range to `handle`, the oldest first. A damaged file is a gap, with a warning.
+    pub fn has(&self, revision: i64) -> bool {
+        self.file_with(revision).is_some()
+    }
+
+    /// Passes each change of the range to `handle`, the oldest first. A damaged or removed file is a gap, with a warning.
     /// Returns whether there was one.
     pub fn each(
         &self,
@@ -192,6 +196,20 @@ impl Lineage {
                     let reason = format!("cannot be read: {}", error.message());
                     warn_of_gap(file.after, file.last, &reason, storage.reporter());
                     (done, has_damage) = (done + 1, true);
+                }
+                (Err(_), Some(first)) if self.folder.is_gone(first, storage) => {
+                    let gone = files
+                        .iter()
+                        .skip(done)
+                        .take_while(|it| self.folder.is_gone(it, storage));
+                    let (count, last) = gone.fold((0, first), |(count, _), it| (count + 1, it));
+                    warn_of_gap(
+                        first.after,
+                        last.last,
+                        "were removed meanwhile",
+                        storage.reporter(),
+                    );
+                    (done, has_damage) = (done + count.max(1), true);
                 }
                 (read, _) => return read.map(|()| has_damage),
             }

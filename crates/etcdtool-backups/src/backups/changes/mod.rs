@@ -13,7 +13,8 @@ mod histories;
 mod lineage;
 mod listing;
 mod name;
-mod position;
+mod numbering;
+mod overview;
 mod proof;
 mod restore;
 mod retention;
@@ -29,17 +30,19 @@ pub use self::content::Content;
 pub use self::folder::ChangeFolder;
 pub use self::lineage::{Lineage, Receipt, SavedEvents};
 pub use self::name::ChangeFile;
-pub use self::position::Position;
+pub use self::numbering::NextHistory;
+pub use self::overview::Selection;
 pub use self::restore::ChosenBackup;
 pub use self::route::{Route, Target};
 pub use self::status::{ChangeStatus, Doubt};
-use super::catalog::{Backup, BackupName};
+use super::catalog::Backup;
 use crate::base::time::date_and_time;
 
 /// In seconds, between the machines that write and read the files.
 const MAX_CLOCK_DIFFERENCE: i64 = 600;
 
 /// The names of the files of changes in a location.
+#[derive(Clone)]
 pub struct ChangeListing {
     folder: ChangeFolder,
     /// Whether a follower has used the location.
@@ -206,13 +209,6 @@ impl Changes {
     /// The file that a new follower continues, and the time that orders it.
     pub fn last_file(&self) -> Option<(ChangeFile, i64)> {
         self.nodes.last().map(|node| (node.file, node.time))
-    }
-
-    /// The highest revision of the files after a backup. Those of its own second can be from before it.
-    pub fn revision_since(&self, backup: BackupName) -> Option<i64> {
-        let files = self.nodes.iter().map(|node| node.file);
-        let later = files.filter(|file| file.until / 1000 > backup.time.as_second());
-        later.map(|file| file.last).max()
     }
 
     pub fn is_empty(&self) -> bool {

@@ -6,6 +6,7 @@ use jiff::Timestamp;
 
 use crate::backups::catalog::BackupName;
 use crate::base::files::Form;
+use crate::client::Position;
 
 const EXTENSION: &str = ".changes";
 const NO_SNAPSHOT: &str = "none";
@@ -48,6 +49,33 @@ impl ChangeFile {
         } else {
             self.after
         }
+    }
+
+    /// The cluster was at least this far when the file was written.
+    pub(super) fn position(&self) -> Position {
+        Position {
+            cluster: self.cluster,
+            revision: self.last,
+            min_surplus: Some(self.surplus),
+            ..Position::default()
+        }
+    }
+
+    /// Where the first file of a history begins. The follower has not verified a link to an earlier file, so the lower bound of
+    /// the surplus can serve as the upper one.
+    pub(super) fn start(&self) -> Position {
+        Position {
+            revision: self.after,
+            max_surplus: Some(self.surplus),
+            ..self.position()
+        }
+    }
+
+    /// Whether a follower has begun anew at the last revision of another file, and has not seen other events there.
+    pub(super) fn resumes(&self, before: &Self) -> bool {
+        let are_marked = ![before.mark, self.mark].contains(&0);
+        let has_other_events = self.last == self.after && are_marked && before.mark != self.mark;
+        self.parent == 0 && self.after == before.last && !has_other_events
     }
 
     /// None for all other names, also for other spellings.

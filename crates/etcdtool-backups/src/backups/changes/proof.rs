@@ -11,6 +11,9 @@ use crate::backups::snapshot::Verify;
 use crate::base::counted;
 use crate::base::error::{Error, Kind, Result};
 
+/// How often a check begins again because another job has removed files.
+const MAX_REPEATS: usize = 10;
+
 /// What a check has found so far. The numbers are IDs of files.
 #[derive(Default)]
 struct Findings {
@@ -28,7 +31,42 @@ impl Changes {
         backups: &[Backup],
         storage: &Storage,
     ) -> Result<Vec<String>> {
-        let mut listing = ChangeListing::of(catalog)?;
+        let (mut catalog, mut listing) = (catalog.clone(), ChangeListing::of(catalog)?);
+        let mut repeats = 0..MAX_REPEATS;
+        loop {
+            let result = Self::check_listed(&catalog, listing.clone(), cluster, backups, storage);
+            if result.as_ref().is_ok_and(Vec::is_empty) || repeats.next().is_none() {
+                return result;
+            }
+            let Ok(later) = Catalog::read(catalog.location()) else {
+                return result;
+            };
+            let Ok(names) = ChangeListing::of(&later) else {
+                return result;
+            };
+            let ids = HashSet::<u64>::from_iter(names.files.iter().map(|file| file.id));
+            let is_removed = |backup: &Backup| {
+                catalog.has_file(&backup.file()) && !later.has_file(&backup.file())
+            };
+            if listing.files.iter().all(|file| ids.contains(&file.id))
+                && !catalog.backups().iter().any(is_removed)
+            {
+                return result;
+            }
+            storage
+                .reporter()
+                .status("files were removed meanwhile: checking the changes again");
+            (catalog, listing) = (later, names);
+        }
+    }
+
+    fn check_listed(
+        catalog: &Catalog,
+        mut listing: ChangeListing,
+        cluster: u64,
+        backups: &[Backup],
+        storage: &Storage,
+    ) -> Result<Vec<String>> {
         // A file can have been repaired.
         let files = listing.files.iter_mut();
         let recorded =

@@ -46,6 +46,7 @@ impl<'a> ChosenBackup<'a> {
         let is_by_time = target.revision.is_none() && target.file.is_none();
         let is_latest = is_by_time && target.at.is_none();
         let mut warnings = self.catalog.skipped(name, target.at);
+        warnings.extend(target.backup.and_then(|name| self.catalog.unusable(name)));
         warnings.extend(self.catalog.archived_cluster(name.cluster));
         warnings.extend(changes.loss().filter(|_| is_latest));
         let mut earlier = self.catalog.backups().iter();
@@ -91,6 +92,19 @@ impl<'a> ChosenBackup<'a> {
             warnings.push(format!(
                 "the saved changes reach revision {}, and the newest snapshot only {revision}: unless the cluster was restored before that snapshot, --last-file {:016x} selects a later state",
                 file.last, file.id
+            ));
+        }
+        // A follower that has missed a restore and the way back continues its old files.
+        if let Some(file) = self
+            .before_restore
+            .and_then(|before| changes.last_file_after(before))
+            && route.is_none()
+            && is_latest
+            && file.until / 1000 > name.time.as_second()
+        {
+            warnings.push(format!(
+                "the changes of the history before it continue after this backup, as if the restore was taken back: {}",
+                file.choice()
             ));
         }
         if let Some(Route { base, .. }) = &route

@@ -7,15 +7,20 @@ use super::{ChangeFile, ChangeListing, Changes, Node};
 use crate::backups::catalog::Kept;
 
 const NEEDED: &str = "kept changes begin with it";
+const LATER: &str = "kept changes will begin with it";
+const KEY: &str = "the encryption key has changed";
 const USERS: &str = "users or roles have changed";
 /// In milliseconds.
 const HOUR: i64 = 3_600_000;
 /// In milliseconds. The last file of a follower stays longer, since the next one needs it.
 const GRACE: i64 = 600_000;
+/// The period of a limit has a snapshot in each of this many parts. Otherwise its changes would always begin with the same
+/// snapshot, and none could be removed.
+const PARTS: i64 = 7;
 
 impl Changes {
     /// Adds the snapshots that kept changes need to the plan, and returns the files to remove. Changes are kept from the oldest
-    /// kept snapshot of their history on. With a `limit`, they are kept from the last snapshot before that.
+    /// kept snapshot of their history on. With a `limit`, they are kept for that period instead, from the last snapshot before it.
     pub fn retain(
         listing: &ChangeListing,
         plan: &mut [Kept],
@@ -50,8 +55,8 @@ impl Changes {
         // A snapshot that the store does not return may be the only start of some changes.
         let is_unclear = self.backups.iter().any(|it| it.failure.is_some());
         let starts = self.starts(&plan);
-        let limit =
-            limit.and_then(|limit| newest.time.checked_sub(limit.as_millis().try_into().ok()?));
+        let period = limit.map(|limit| i64::try_from(limit.as_millis()).unwrap_or(i64::MAX));
+        let limit = period.map(|period| newest.time.saturating_sub(period));
         let parents = HashSet::<usize>::from_iter(self.nodes.iter().filter_map(|it| it.parent));
         // The seconds of a file begin at the end of the one before it.
         let recent = self.nodes.iter().filter(|node| Some(node.time) > limit);
@@ -60,8 +65,8 @@ impl Changes {
             let grace = if parents.contains(&place) { 0 } else { GRACE };
             let start = self.history_of(node).and_then(|it| starts.get(&it));
             let start = start.or(starts.values().min()).copied();
-            let limit = limit.filter(|_| !before_recent.contains(&place));
-            is_unclear || Some(node.time + grace) >= start.max(limit)
+            let is_needed = limit.is_some() && before_recent.contains(&place);
+            is_unclear || is_needed || Some(node.time + grace) >= limit.or(start)
         };
         let (mut kept, mut restorable) = (HashSet::new(), HashSet::new());
         // The reasons to keep snapshots, by the places of the files that name them.
@@ -76,18 +81,9 @@ impl Changes {
             let Some(base) = node.base else { continue };
             restorable.insert(place);
             if let Some(previous) = node.previous.filter(|it| restorable.contains(it)) {
-                // Events lack users and roles. One snapshot an hour limits the space if those change all the time.
-                if base == place
-                    && let Some(before) = self.node(previous).and_then(|it| it.base)
-                    && let Some(Node { file, .. }) = self.node(before)
-                    && file.users != node.file.users
-                {
-                    if file.until / HOUR == node.file.until / HOUR
-                        && needed.get(&before) == Some(&USERS)
-                    {
-                        needed.remove(&before);
-                    }
-                    needed.insert(place, USERS);
+                let before = self.node(previous).and_then(|it| it.base);
+                if let Some(before) = before.filter(|_| base == place) {
+                    self.keep_further_start((before, place), period, &mut needed);
                 }
                 continue;
             }
@@ -117,6 +113,35 @@ impl Changes {
             !begun.contains(&history)
         });
         Vec::from_iter(old.map(|(_, it)| it.file))
+    }
+
+    /// Adds the reasons to keep two snapshots in a row, which kept changes connect. The numbers are the places of the files
+    /// that name them.
+    fn keep_further_start(
+        &self,
+        places: (usize, usize),
+        period: Option<i64>,
+        needed: &mut HashMap<usize, &str>,
+    ) {
+        let (Some(before), Some(node)) = (self.node(places.0), self.node(places.1)) else {
+            return;
+        };
+        let is_in_one = |part: i64| before.file.until / part == node.file.until / part;
+        // Events lack users and roles. One snapshot an hour limits the space if those change all the time.
+        if before.file.users != node.file.users {
+            if is_in_one(HOUR) && needed.get(&places.0) == Some(&USERS) {
+                needed.remove(&places.0);
+            }
+            needed.insert(places.1, USERS);
+        }
+        // The later changes must not depend on a key that is given up.
+        let recipients = |node| self.snapshot_of(node).map(|it| &it.recipients);
+        if recipients(before) != recipients(node) {
+            needed.insert(places.1, KEY);
+        }
+        if period.is_some_and(|period| !is_in_one((period / PARTS).max(1))) {
+            needed.entry(places.0).or_insert(LATER);
+        }
     }
 
     /// For each history, the time from which its oldest kept snapshot can be continued.

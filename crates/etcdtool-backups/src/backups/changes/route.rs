@@ -16,7 +16,11 @@ const ABANDONED_AFTER: i64 = 600;
 pub struct Target {
     /// The state at the start of this Unix second.
     pub at: Option<i64>,
+    /// The backup whose name has that second. If it is a good one, it is the state.
+    pub backup: Option<BackupName>,
     pub revision: Option<i64>,
+    /// The database must have all changes after this revision, with their previous values.
+    pub since: Option<i64>,
     /// The ID of the last file, which selects among histories and followers.
     pub file: Option<u64>,
 }
@@ -48,6 +52,12 @@ pub(super) struct Outage {
 impl Changes {
     /// None if the changes are not needed: a snapshot alone is the best answer. Fails for a target in a gap.
     pub fn route(&self, target: Target) -> Result<Option<Route>> {
+        if self
+            .snapshots()
+            .any(|(_, it)| Some(it.name) == target.backup)
+        {
+            return Ok(None);
+        }
         let end = match (target.file, target.revision, target.at) {
             (Some(id), _, _) => self.nodes.iter().position(|it| it.file.id == id),
             (None, Some(revision), _) => Some(self.file_with_revision(revision)?),
@@ -72,8 +82,12 @@ impl Changes {
         let jump = self.last_jump(end, target).map(|(place, _)| place);
         let bases = self.back_from(Some(end)).filter_map(|(place, node)| {
             let is_early = Some(place) < jump || time.is_none_or(|time| node.file.until <= time);
-            let is_before =
-                |it: &&Backup| target.revision.is_none() || it.revision <= target.revision;
+            let is_before = |it: &&Backup| {
+                target
+                    .since
+                    .or(target.revision)
+                    .is_none_or(|limit| it.revision <= Some(limit))
+            };
             self.snapshot_of(node)
                 .filter(|it| is_early && is_before(it))
         });
@@ -132,9 +146,7 @@ impl Changes {
                 .filter(|it| it.users != 0)
         };
         let own = named().find(|it| it.snapshot == Some(base.name));
-        let has_newer_users = own
-            .zip(named().next())
-            .is_some_and(|(own, last)| own.users != last.users);
+        let has_newer_users = own.is_some_and(|own| named().any(|it| it.users > own.users));
         let mut warnings = Vec::from_iter(self.repeated_time(end, target));
         warnings.extend(has_newer_users.then(|| NEWER_USERS.to_owned()));
         let untimed = self

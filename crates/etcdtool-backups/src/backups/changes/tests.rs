@@ -7,10 +7,11 @@ use jiff::Timestamp;
 
 use super::*;
 use crate::backups::catalog::{
-    BackupName, Catalog, Files, Location, PrunePlan, PruneStep, RetentionPolicy,
+    BackupName, Catalog, Files, Location, PrunePlan, PruneStep, RaftPosition, RetentionPolicy,
 };
 use crate::backups::store::is_archived;
 use crate::base::error::{Error, Kind, Stage};
+use crate::client::Position;
 
 fn name(second: i64) -> BackupName {
     BackupName {
@@ -398,14 +399,134 @@ fn json_file_in_the_archive_of_azure_does_not_fail_a_prune() {
 }
 
 #[test]
-fn revision_since_a_backup_leaves_out_earlier_histories() {
-    let changes = stored(&[
+fn limit_for_changes_keeps_its_period_beyond_the_other_options() {
+    let location = stored(&THREE_SNAPSHOTS);
+    assert_eq!(location.pruned(1, Some(100_000)), (vec![200], vec![]));
+    // The second snapshot is the last one of its part of the period, so the changes will begin with it.
+    assert_eq!(location.pruned(1, Some(700)), (vec![], vec![]));
+    assert_eq!(location.pruned(1, Some(105)), (vec![100], vec![1, 2]));
+}
+
+#[test]
+fn first_snapshot_with_a_new_key_is_kept() {
+    let mut location = stored(&THREE_SNAPSHOTS);
+    for (backup, key) in location
+        .catalog
+        .backups_mut()
+        .iter_mut()
+        .zip(["old", "new", "new"])
+    {
+        backup.recipients = vec![key.to_owned()];
+    }
+    assert_eq!(location.pruned(1, Some(100_000)), (vec![], vec![]));
+}
+
+fn at_revision(revision: i64, surplus: i64, term: u64) -> Position {
+    Position {
+        cluster: 1,
+        revision,
+        term: Some(term),
+        min_surplus: Some(surplus),
+        max_surplus: Some(surplus),
+    }
+}
+
+#[test]
+fn new_backup_is_compared_with_the_changes_since_the_last_one() {
+    let location = stored(&[
         "1<0 100 5..5 +",
         "2<1 200.1 5..9",
         "3<0 200.5 5..5 +",
         "4<3 210 5..6",
-    ])
-    .changes();
-    let revisions = [100, 200, 210].map(|second| changes.revision_since(name(second)));
-    assert_eq!(revisions, [Some(9), Some(6), None]);
+    ]);
+    let numbers = [(5, 0), (6, 0), (1006, -1000)].map(|(revision, surplus)| {
+        let now = at_revision(revision, surplus, 2);
+        location
+            .catalog
+            .next_history(Some(&location.changes()), &now)
+            .number
+    });
+    assert_eq!(numbers, [1, 0, 1]);
+}
+
+/// A backup each hour, with these positions.
+fn backups_at(positions: &[Position]) -> Stored {
+    let backups = positions.iter().zip(1..).map(|(position, hour)| Backup {
+        name: name(hour * 3600),
+        has_record: true,
+        revision: Some(position.revision),
+        raft: Some(RaftPosition::of(position)),
+        ..Backup::default()
+    });
+    let mut location = stored(&[]);
+    location.catalog = Catalog::new(location.catalog.location(), backups.collect(), Files::new());
+    location
+}
+
+fn histories(catalog: &Catalog) -> Vec<u32> {
+    catalog.backups().iter().map(|it| it.history).collect()
+}
+
+#[test]
+fn raised_revision_and_the_way_back_each_begin_a_history() {
+    let old = at_revision(100, 20, 2);
+    for (restored, last, expected) in [
+        (
+            at_revision(1050, -1045, 2),
+            at_revision(1060, -1045, 2),
+            [0, 1, 1],
+        ),
+        (
+            at_revision(1050, -1045, 2),
+            at_revision(100, 22, 3),
+            [0, 1, 2],
+        ),
+        (at_revision(50, -45, 2), at_revision(100, 22, 3), [0, 1, 2]),
+        (at_revision(1, 3, 2), at_revision(200, 30, 2), [0, 1, 1]),
+    ] {
+        assert_eq!(
+            histories(&backups_at(&[old, restored, last]).catalog),
+            expected,
+            "{last:?}"
+        );
+    }
+}
+
+#[test]
+fn restore_that_only_a_follower_has_noticed_protects_the_last_backup_before_it() {
+    let mut location = stored(&[
+        "1<0 100 5..5 +",
+        "2<1 110 5..6",
+        "3<0 2000 7..7 +",
+        "4<3 3000 7..8 +",
+    ]);
+    assert_eq!(
+        location.pruned(1, None).0,
+        [100, 2000],
+        "files of an earlier release"
+    );
+    for backup in location.catalog.backups_mut() {
+        backup.raft = Some(RaftPosition::default());
+    }
+    assert_eq!(location.pruned(1, None), (vec![2000], vec![3]));
+}
+
+#[test]
+fn each_other_history_is_named_with_its_flag() {
+    let Stored { catalog, listing } =
+        backups_at(&[9, 5, 6, 1].map(|revision| at_revision(revision, 3, 2)));
+    assert_eq!(
+        catalog.describe_histories(&listing, Some(name(7200)), Selection::Time),
+        [
+            "reading history 2 of 3 in b, which begins with etcd-19700101T020000Z-1",
+            "history 1 was saved from 1970-01-01T01:00:00Z to 1970-01-01T01:00:00Z: --at etcd-19700101T010000Z-1 selects its last backup",
+            "history 3 was saved from 1970-01-01T04:00:00Z to 1970-01-01T04:00:00Z: --at etcd-19700101T040000Z-1 selects its last backup",
+        ]
+    );
+    let Stored { catalog, listing } = stored(&THREE_SNAPSHOTS);
+    assert!(
+        catalog
+            .describe_histories(&listing, Some(name(200)), Selection::File)
+            .is_empty()
+    );
 }

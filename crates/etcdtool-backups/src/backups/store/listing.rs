@@ -15,12 +15,14 @@ const MAX_PAGES: usize = 10_000;
 /// `object_store` panics if a token makes the URL too long.
 const MAX_TOKEN: usize = 8192;
 
-/// The names and sizes of the objects directly below the key, sorted by name. The name of a folder ends with a slash.
+/// The names and sizes of the objects directly below the key that begin with `start`, sorted by name. The name of a folder ends with a slash.
 pub(super) async fn list(
     client: Arc<dyn Client>,
     key: Key,
+    start: String,
 ) -> object_store::Result<Vec<(String, u64)>> {
-    let prefix = (!key.as_ref().is_empty()).then(|| format!("{key}/"));
+    let separator = if key.as_ref().is_empty() { "" } else { "/" };
+    let prefix = Some(format!("{key}{separator}{start}")).filter(|it| !it.is_empty());
     let (mut objects, mut tokens, mut page_token) = (BTreeMap::new(), HashSet::new(), None);
     for _ in 0..MAX_PAGES {
         let options = PaginatedListOptions {

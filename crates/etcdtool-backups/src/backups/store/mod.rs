@@ -119,7 +119,13 @@ impl Bucket {
 
     /// The names and sizes of all objects directly below this prefix. An incomplete listing is an error.
     pub fn list(&self) -> Result<Vec<(String, u64)>> {
-        self.call("list", listing::list)
+        self.list_from("")
+    }
+
+    /// The same for the names that begin with `start`.
+    pub(crate) fn list_from(&self, start: &str) -> Result<Vec<(String, u64)>> {
+        let start = start.to_owned();
+        self.call("list", move |client, key| listing::list(client, key, start))
     }
 
     /// The size of the object; none if it does not exist.

@@ -164,14 +164,23 @@ impl Connection {
 
     /// Whether the server is known to be no gRPC proxy, whose list of members has no header.
     pub async fn is_member(&self, within: Duration) -> bool {
-        let Some(live) = self.current() else {
-            return false;
-        };
+        let list = self.ask_members(within).await;
+        list.is_some_and(|list| list.header.is_some())
+    }
+
+    /// Whether the connected server is known to be that proxy.
+    pub async fn is_proxy(&self, within: Duration) -> bool {
+        let list = self.ask_members(within).await;
+        list.is_some_and(|list| is_of_proxy(&list))
+    }
+
+    async fn ask_members(&self, within: Duration) -> Option<PbMemberListResponse> {
+        let live = self.current()?;
         let (token, deadline) = (live.token.value, Deadline::after(within));
-        let list =
-            live.session
-                .ask::<_, PbMemberListResponse>(rpc::MEMBER_LIST, (), token, deadline);
-        list.await.is_ok_and(|list| list.header.is_some())
+        live.session
+            .ask(rpc::MEMBER_LIST, (), token, deadline)
+            .await
+            .ok()
     }
 
     async fn ask_status(

@@ -9,7 +9,7 @@ use etcd_client::proto::{
 use etcd_client::{CompareOp, PutOptions, Txn, TxnOp};
 use prost::Message;
 
-use crate::base::error::Error;
+use crate::base::error::{Error, ServerError};
 use crate::client::call::call_error::CallError;
 use crate::client::connection::Connection;
 use crate::client::request::{Compare, GetRequest, KeyRange};
@@ -189,6 +189,20 @@ impl Connection {
         txn.compare.splice(..end, never);
         let _: PbTxnResponse = self.try_call(rpc::TXN_CHECK, txn).await?;
         Ok(())
+    }
+
+    /// Whether the server is `etcd grpc-proxy --namespace`. A member refuses a condition on the empty key, and that proxy makes
+    /// it one on its prefix.
+    pub async fn has_namespace(&self) -> Result<bool, CallError> {
+        let condition = etcd_client::Compare::version("", CompareOp::Equal, 0);
+        let txn = PbTxnRequest::from(Txn::new().when([condition]));
+        match self
+            .try_call::<_, PbTxnResponse>(rpc::READING_TXN, txn)
+            .await
+        {
+            Err(error) if error.is(ServerError::EmptyKey) => Ok(false),
+            answer => answer.map(|_| true),
+        }
     }
 
     async fn atomic_txn(&self, batch: &Batch) -> PbTxnRequest {

@@ -11,7 +11,8 @@ use etcd_client::proto::PbResponseHeader;
 
 use super::{Watch, WatchNumber, Watcher, current_state, reconnect};
 use crate::base::error::{Kind, Result};
-use crate::client::{CallError, WatchResponse, status, version_numbers};
+use crate::client::request::KeyRange;
+use crate::client::{CallError, Position, WatchResponse, status, version_numbers};
 
 /// Some patches of older versions send deletions too. Treating them as older costs a comparison of all keys. After an
 /// upgrade, a deletion that the older version left out is still missed.
@@ -20,24 +21,6 @@ const DELETIONS_SENT_SINCE: [u32; 2] = [3, 6];
 pub(super) struct AtCompaction {
     pub(super) watch: WatchNumber,
     pub(super) refusal: WatchResponse,
-}
-
-/// The latest known revision and term. A restored cluster begins with the first term.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Furthest {
-    revision: i64,
-    term: u64,
-}
-
-impl Furthest {
-    pub(super) fn add(&mut self, header: &PbResponseHeader) {
-        self.revision = self.revision.max(header.revision);
-        self.term = self.term.max(header.raft_term);
-    }
-
-    fn is_beyond(&self, header: &PbResponseHeader) -> bool {
-        header.revision < self.revision || header.raft_term < self.term
-    }
 }
 
 impl Watcher {
@@ -82,9 +65,13 @@ impl Watcher {
         self.is_rolled_back
     }
 
+    /// Adds the header of a confirmation. A restore can raise the revision, which only the surplus shows.
     pub(super) fn note_state(&mut self, header: &PbResponseHeader) {
-        self.is_behind |= self.policy.is_native() && self.furthest.is_beyond(header);
-        self.furthest.add(header);
+        let position = Position::from(header);
+        let may_be_raised = self.loss.is_some() && self.furthest.min_surplus.is_some();
+        self.is_behind |=
+            self.policy.is_native() && (may_be_raised || position.has_left(&self.furthest));
+        self.furthest.advance(&position);
     }
 
     /// Finds out whether the whole cluster is behind, or only this member.
@@ -92,9 +79,28 @@ impl Watcher {
         let Some(watch) = self.watches.iter().flatten().next() else {
             return Ok(());
         };
-        let now = current_state(&self.connection, &watch.request.range).await?;
+        let range = &watch.request.range;
+        let mut now = Position::from(&current_state(&self.connection, range).await?);
+        if self.furthest.min_surplus.is_some() {
+            let exact = Box::pin(Position::ask_for(&self.connection, range)).await;
+            now = exact.map_err(|_| reconnect::ended())?;
+        }
         self.is_behind = false;
-        self.is_rolled_back = self.furthest.is_beyond(&now);
+        self.compare(&now)
+    }
+
+    /// Fails if the cluster has another history than the events so far. A watch behind a proxy notices a restore only as a
+    /// compaction, so its caller has to ask then.
+    pub async fn check_history(&mut self, range: &KeyRange) -> Result<()> {
+        // The caller's next request reports a failure, or waits.
+        match Box::pin(Position::ask_for(&self.connection, range)).await {
+            Ok(now) => Ok(self.compare(&now)?),
+            Err(_) => Ok(()),
+        }
+    }
+
+    fn compare(&mut self, now: &Position) -> std::result::Result<(), CallError> {
+        self.is_rolled_back = now.has_left(&self.furthest);
         if self.is_rolled_back {
             Err(reconnect::rolled_back(self.furthest.revision, now.revision))
         } else {

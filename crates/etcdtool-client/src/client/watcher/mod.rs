@@ -6,6 +6,7 @@ mod kine;
 mod message;
 mod policy;
 mod progress;
+mod proxy;
 mod reconnect;
 mod response;
 
@@ -17,15 +18,18 @@ use etcd_client::GetOptions;
 use etcd_client::proto::PbResponseHeader;
 use tokio::time::{Instant, timeout_at};
 
-use self::history::{AtCompaction, Furthest};
+use self::history::AtCompaction;
 use self::message::Fragments;
 pub use self::message::Message;
 pub use self::policy::RetryPolicy;
 use self::progress::Polling;
+pub use self::proxy::ProxyCare;
 use self::reconnect::Loss;
 use super::raw::MAX_FRAGMENT;
 use super::request::{KeyRange, WatchRequest};
-use super::{CallError, Connection, Failure, WatchResponse, WatchStream, permission, rpc};
+use super::{
+    CallError, Connection, Failure, Position, WatchResponse, WatchStream, permission, rpc,
+};
 use crate::base::Reporter;
 use crate::base::error::Result;
 
@@ -44,11 +48,15 @@ pub struct Watcher {
     connection: Connection,
     cluster: Option<u64>,
     /// The latest state of the cluster.
-    furthest: Furthest,
+    furthest: Position,
     /// Whether the member is behind that state: it lags, or the cluster was restored from a snapshot.
     is_behind: bool,
     is_rolled_back: bool,
     is_kine: bool,
+    /// What to do behind etcd's gRPC proxy (`proxy.rs`).
+    proxy_care: ProxyCare,
+    /// Whether the server is that proxy; none until it was asked.
+    is_proxy: Option<bool>,
     /// Whether watches end rather than miss a deletion (`history.rs`).
     needs_all_events: bool,
     at_compaction: Option<AtCompaction>,
@@ -104,10 +112,12 @@ impl Watcher {
             all: connection.clone(),
             connection,
             cluster: None,
-            furthest: Furthest::default(),
+            furthest: Position::default(),
             is_behind: false,
             is_rolled_back: false,
             is_kine: false,
+            proxy_care: ProxyCare::None,
+            is_proxy: None,
             needs_all_events: false,
             at_compaction: None,
             reporter,
@@ -144,9 +154,9 @@ impl Watcher {
     }
 
     /// Continues an earlier watch of a cluster with this state: the first connection is waited for like a lost one.
-    pub fn expect_cluster(&mut self, state: &PbResponseHeader) {
+    pub fn expect_cluster(&mut self, position: &Position) {
         self.was_connected = true;
-        self.furthest.add(state);
+        self.furthest.advance(position);
     }
 
     /// Returns revisions of any size in constant memory: all parts of a server's message but the last one have `fragment` set.
@@ -204,6 +214,7 @@ impl Watcher {
             self.find_start().await?;
         }
         self.check_for_kine().await;
+        self.check_for_proxy().await;
         let request = match self.requested.map_or_else(|| self.unconfirmed(), |_| None) {
             Some((number, request)) if self.is_kine => Some((
                 number,
@@ -273,6 +284,7 @@ impl Watcher {
                     revision: revision - i64::from(starts_earlier),
                     progress_notify: watch.request.progress_notify
                         || self.polling.is_some() && !self.is_kine,
+                    only: watch.request.only.filter(|_| self.is_proxy != Some(true)),
                     ..watch.request.clone()
                 };
                 return Some((self.confirmed_before, request));

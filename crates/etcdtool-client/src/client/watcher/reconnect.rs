@@ -83,6 +83,7 @@ impl Watcher {
 
     pub(super) async fn reconnect(&mut self, error: CallError) -> Result<()> {
         self.leave_stream();
+        self.is_proxy = None;
         if self.policy.ends_watches(&error) {
             self.end_all(&error);
             return Ok(());
@@ -223,7 +224,11 @@ pub(super) fn other_cluster(known: u64, other: u64) -> CallError {
 }
 
 pub(super) fn rolled_back(seen: i64, now: i64) -> CallError {
-    let reason = format!("the cluster is at revision {now}, but was at {seen} before");
+    let reason = if now < seen {
+        format!("the cluster is at revision {now}, but was at {seen} before")
+    } else {
+        format!("the cluster's raft log has begun again since revision {seen}")
+    };
     impossible(
         Error::failed("the watch cannot continue")
             .cause(Stage::ServerRefusal, None, reason)

@@ -5,7 +5,7 @@ use super::{AtCompaction, Message, NO_ID, Watch, WatchNumber, Watcher, reconnect
 use crate::base::error::ServerError;
 use crate::client::identify;
 use crate::client::request::WatchRequest;
-use crate::client::{CallError, WatchResponse};
+use crate::client::{CallError, Position, WatchResponse};
 
 impl Watcher {
     /// Handles a response without a server, as if the first unconfirmed watch had been requested; for the fuzzer.
@@ -25,7 +25,8 @@ impl Watcher {
             };
         }
         self.connected();
-        self.furthest.add(&response.header.unwrap_or_default());
+        self.furthest
+            .advance(&Position::from(&response.header.unwrap_or_default()));
         if response.watch_id == NO_ID && response.events.is_empty() && !response.canceled {
             match self.polling {
                 Some(_) => self.advance_all(&response.header.unwrap_or_default()),
@@ -67,7 +68,7 @@ impl Watcher {
         } else if let Some(message) = watch.new_events(number, response)
             && !(hides_progress && message.response.events.is_empty())
         {
-            self.ready.push_back(message);
+            self.deliver(message);
         }
         Ok(())
     }

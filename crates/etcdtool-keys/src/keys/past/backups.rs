@@ -2,11 +2,12 @@
 
 use super::Access;
 use crate::backups::Address;
-use crate::backups::catalog::{Catalog, ClusterSpan, KnownTime, Location, Timeline};
-use crate::backups::changes::{ChangeListing, Changes};
+use crate::backups::catalog::{BackupName, Catalog, ClusterSpan, KnownTime, Location, Timeline};
+use crate::backups::changes::{ChangeListing, Changes, Selection};
 use crate::base::error::{Error, Kind, Result};
+use crate::base::typed_time::TypedTime;
 use crate::base::{Reporter, Suggestion, counted, message, shell_word, time};
-use crate::client::{self, Connection};
+use crate::client::{self, Connection, Position};
 
 pub const BEFORE_RESTORE: &str = "from before a restore of the cluster";
 /// The number of clusters that a message names.
@@ -19,6 +20,17 @@ pub struct Backups {
     pub cluster: Option<u64>,
     /// The ID of the last file of changes.
     pub file: Option<u64>,
+    /// The backup that `--at` names.
+    pub backup: Option<BackupName>,
+}
+
+impl Backups {
+    /// Adds the backup whose name was given as the time.
+    #[must_use]
+    pub fn at(self, time: Option<&TypedTime>) -> Self {
+        let backup = time.and_then(BackupName::of_time);
+        Self { backup, ..self }
+    }
 }
 
 /// The names of all backups and changes in a location.
@@ -29,6 +41,7 @@ pub struct AllBackups {
     /// The cluster that the flags select.
     pub named: Option<u64>,
     pub spans: Vec<ClusterSpan>,
+    backup: Option<BackupName>,
 }
 
 /// The backups of one cluster.
@@ -38,35 +51,66 @@ pub struct OwnBackups {
     pub catalog: Catalog,
     pub timeline: Timeline,
     pub changes: Changes,
+    /// The backup that `--at` names.
+    pub named: Option<BackupName>,
+}
+
+fn read_catalog(backups: &Backups, at: Option<i64>, access: &Access<'_>) -> Result<Catalog> {
+    let location = Location::new(&backups.location, &access.storage)?;
+    let catalog = Catalog::read_first(&location, |name| name.is_until(at))?;
+    if let Some(warning) = backups.backup.and_then(|name| catalog.unusable(name)) {
+        access.storage.reporter().warn_always(&warning);
+    }
+    Ok(catalog)
 }
 
 impl AllBackups {
     /// `at` is the time that will be asked for.
     pub fn read(backups: &Backups, at: Option<i64>, access: &Access<'_>) -> Result<Self> {
-        let location = Location::new(&backups.location, &access.storage)?;
-        Self::new(
-            backups,
-            Catalog::read_first(&location, |name| name.is_until(at))?,
-        )
+        let catalog = read_catalog(backups, at, access)?;
+        Self::new(backups, ChangeListing::of(&catalog)?, catalog)
     }
 
-    /// Lists the changes beside the backups of the catalog.
-    pub(super) fn new(backups: &Backups, catalog: Catalog) -> Result<Self> {
-        let all = Self {
+    /// The same if only the state of that time is needed.
+    pub(super) fn read_around(backups: &Backups, at: i64, access: &Access<'_>) -> Result<Self> {
+        if backups.file.or(backups.cluster).is_some() {
+            return Self::read(backups, Some(at), access);
+        }
+        let catalog = read_catalog(backups, Some(at), access)?;
+        Self::new(backups, ChangeListing::around(&catalog, at)?, catalog)
+    }
+
+    pub(super) fn new(backups: &Backups, listing: ChangeListing, catalog: Catalog) -> Result<Self> {
+        let mut all = Self {
             location: backups.location.clone(),
-            listing: ChangeListing::of(&catalog)?,
             spans: catalog.spans(),
             named: backups.cluster,
-            catalog,
+            backup: backups.backup,
+            catalog: catalog.with_restores_in(&listing),
+            listing,
         };
-        let Some(file) = backups.file else {
-            return Ok(all.with_changes());
-        };
-        let named = all.listing.cluster_of(file);
-        if named.is_none() || all.named.is_some() && all.named != named {
-            return Err(all.lacks(&format!("file of changes {file:016x} of this cluster")));
+        if let Some(file) = backups.file {
+            let named = all.listing.cluster_of(file);
+            if named.is_none() || all.named.is_some() && all.named != named {
+                return Err(all.lacks(&format!("file of changes {file:016x} of this cluster")));
+            }
+            all.named = named;
         }
-        Ok(Self { named, ..all }.with_changes())
+        all.named = all.catalog.selected_cluster(all.named, backups.backup)?;
+        Ok(all.with_changes())
+    }
+
+    /// Says which history has this backup, if the location has several.
+    pub(super) fn name_histories(
+        &self,
+        read: Option<&KnownTime>,
+        selection: Selection,
+        reporter: &Reporter,
+    ) {
+        let lines =
+            self.catalog
+                .describe_histories(&self.listing, read.map(|it| it.name), selection);
+        lines.iter().for_each(|line| reporter.status(line));
     }
 
     /// Adds the clusters that have only changes. Beside a cluster with a good backup they need a flag, since that one is the
@@ -138,6 +182,7 @@ impl AllBackups {
             catalog: self.catalog.clone(),
             timeline: self.catalog.timeline(cluster),
             changes: Changes::new(&self.listing, self.catalog.backups(), cluster),
+            named: self.backup,
         }
     }
 }
@@ -167,7 +212,10 @@ impl OwnBackups {
     /// Fails if the revision of this backup means another state in the cluster.
     pub(super) fn check_history(&self, known: &KnownTime, current: &CurrentCluster) -> Result<()> {
         self.check_cluster(current)?;
-        if self.timeline.is_before_restore(known, current.revision) {
+        if self
+            .timeline
+            .is_before_restore(known, current.position.as_ref())
+        {
             let message = format!("{} is {BEFORE_RESTORE}", known.name);
             return Err(Error::new(Kind::NotFound, message));
         }
@@ -235,7 +283,8 @@ pub fn warn_of_left_out(count: usize, kind: &str, reporter: &Reporter) {
 #[derive(Clone, Copy)]
 pub struct CurrentCluster {
     pub id: u64,
-    pub(super) revision: Option<i64>,
+    /// That of one member, which can be behind.
+    pub(super) position: Option<Position>,
 }
 
 impl Access<'_> {
@@ -247,17 +296,14 @@ impl Access<'_> {
 
 impl CurrentCluster {
     pub async fn ask(connection: &Connection) -> Result<Self> {
-        let (header, has_revision) = match client::status(connection).await {
+        let (header, position) = match client::status(connection).await {
             // Some versions allow the status only for root.
             Err(error) if error.kind() == Kind::Refused => {
-                (client::list_members(connection, false).await?.header, false)
+                (client::list_members(connection, false).await?.header, None)
             }
-            status => (status?.header, true),
+            status => status.map(|status| (status.header, Some(Position::from(&status))))?,
         };
-        let header = header.unwrap_or_default();
-        Ok(Self {
-            id: header.cluster_id,
-            revision: has_revision.then_some(header.revision),
-        })
+        let id = header.unwrap_or_default().cluster_id;
+        Ok(Self { id, position })
     }
 }

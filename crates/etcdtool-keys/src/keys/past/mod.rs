@@ -146,7 +146,8 @@ impl When {
                 if let Some(warning) = &at.warning {
                     access.warn(warning, purpose);
                 }
-                let known = Box::pin(time::resolve(at.seconds, backups, purpose, access)).await?;
+                let backups = backups.clone().at(Some(at));
+                let known = Box::pin(time::resolve(at.seconds, &backups, purpose, access)).await?;
                 return Box::pin(known.open(range, purpose, access)).await;
             }
             Self::Revision { revision, backups } => {

@@ -7,12 +7,12 @@ use super::Access;
 use super::backups::{AllBackups, BEFORE_RESTORE, Backups, CurrentCluster, OwnBackups};
 use super::time::BRIEFLY;
 use crate::backups::catalog::KnownTime;
-use crate::backups::changes::{Damage, Position, Target};
+use crate::backups::changes::{Damage, Selection, Target};
 use crate::backups::snapshot::{Snapshot, Verify};
 use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::shell_word;
-use crate::client::Connection;
 use crate::client::request::{GetRequest, KeyRange};
+use crate::client::{Connection, Position};
 use crate::keys::{KeyFile, KeySource, Purpose, count_keys};
 
 pub(super) struct Request<'a> {
@@ -78,7 +78,7 @@ impl Request<'_> {
         Target {
             revision: Some(self.revision),
             file: self.backups.file,
-            at: None,
+            ..Target::default()
         }
     }
 
@@ -164,7 +164,9 @@ impl Request<'_> {
         self.warn_of_other(others);
         if let Ok(current) = current {
             let other = known.and_then(|it| own.check_history(it, &current).err());
-            let is_earlier = current.revision.is_some_and(|it| it < self.revision);
+            let is_earlier = current
+                .position
+                .is_some_and(|it| it.revision < self.revision);
             if let Some(other) = other {
                 self.access.warn(other.message(), self.purpose);
             } else if is_earlier && self.backups.file.is_none() {
@@ -172,6 +174,7 @@ impl Request<'_> {
                 self.access.warn(&message, self.purpose);
             }
         }
+        all.name_histories(known, Selection::File, self.access.storage.reporter());
         Ok(KeyFile::new(snapshot, self.purpose).into())
     }
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::backups::{AllBackups, Backups, CurrentCluster};
 use super::{Access, When};
 use crate::backups::catalog::cluster_at;
-use crate::backups::changes::Target;
+use crate::backups::changes::{Selection, Target};
 use crate::base::error::Result;
 use crate::client::Connection;
 use crate::keys::Purpose;
@@ -44,11 +44,12 @@ pub(super) async fn resolve(
     purpose: Purpose,
     access: &Access<'_>,
 ) -> Result<When> {
-    let all = AllBackups::read(backups, Some(at), access)?;
+    let all = AllBackups::read_around(backups, at, access)?;
     let target = Target {
         at: Some(at),
         file: backups.file,
-        revision: None,
+        backup: backups.backup,
+        ..Target::default()
     };
     let backups = all.of(choose_cluster(&all, at, purpose, access).await?);
     let (connector, reporter) = (access.connector, access.storage.reporter());
@@ -61,6 +62,7 @@ pub(super) async fn resolve(
         Some(base) => base,
         None => backups.before(at, reporter)?,
     };
+    all.name_histories(Some(known), Selection::Time, reporter);
     let changed = route.map(|route| When::Changes(Arc::new(route)));
     let Some(when) = changed.or_else(|| known.snapshot.clone().map(When::snapshot)) else {
         let current = access.current_cluster().await?;

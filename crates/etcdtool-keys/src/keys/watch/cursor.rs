@@ -4,19 +4,19 @@ use std::path::{Path, PathBuf};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use etcd_client::proto::PbResponseHeader;
 use serde::{Deserialize, Serialize};
 
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files::{Draft, Locked};
 use crate::client::request::{EventKind, KeyRange};
+use crate::client::{Break, Continuity, Position};
 
 const FORMAT: &str = "etcdtool watch cursor 1";
 
 /// The content of the file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Position {
+pub(super) struct Cursor {
     format: String,
     /// In hex.
     cluster_id: String,
@@ -28,6 +28,9 @@ pub(super) struct Position {
     /// The latest raft term that was seen, or 0. The term restarts in a cluster that was restored from a snapshot.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub(super) raft_term: u64,
+    /// A lower bound of the raft index minus the revision, which also shows a restore that has raised the revision.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) min_surplus: Option<i64>,
     /// The first revision that has not been written out.
     pub(super) next_revision: i64,
 }
@@ -53,7 +56,7 @@ impl From<&[u8]> for Bytes {
     }
 }
 
-impl Position {
+impl Cursor {
     pub(super) fn new(cluster_id: u64, range: &KeyRange, next_revision: i64) -> Self {
         Self {
             format: FORMAT.to_owned(),
@@ -62,7 +65,17 @@ impl Position {
             range_end: range.end().map(Bytes::from),
             only: None,
             raft_term: 0,
+            min_surplus: None,
             next_revision,
+        }
+    }
+
+    fn position(&self) -> Position {
+        Position {
+            revision: self.next_revision - 1,
+            term: Some(self.raft_term),
+            min_surplus: self.min_surplus,
+            ..Position::default()
         }
     }
 }
@@ -71,7 +84,7 @@ impl Position {
 #[derive(Debug)]
 pub struct CursorFile {
     file: Locked,
-    saved: Option<Position>,
+    saved: Option<Cursor>,
 }
 
 impl CursorFile {
@@ -103,7 +116,7 @@ impl CursorFile {
         Ok(self)
     }
 
-    pub(super) fn save(&self, position: &Position) -> Result<()> {
+    pub(super) fn save(&self, position: &Cursor) -> Result<()> {
         let mut text = serde_json::to_vec(position).map_err(anyhow::Error::from)?;
         text.push(b'\n');
         self.file.save(&text).map_err(|error| {
@@ -118,28 +131,29 @@ impl CursorFile {
     /// another cluster, or if the cluster was restored and `resync` is not set.
     pub(super) fn resume(
         &mut self,
-        now: &PbResponseHeader,
+        now: &Position,
         resync: bool,
-    ) -> Result<Option<(Position, bool)>> {
+    ) -> Result<Option<(Cursor, bool)>> {
         let Some(position) = self.saved.take() else {
             return Ok(None);
         };
         let (next, term) = (position.next_revision, position.raft_term);
         let path = self.file.path();
-        if position.cluster_id != format!("{:x}", now.cluster_id) {
+        if position.cluster_id != format!("{:x}", now.cluster) {
             let of = &position.cluster_id;
-            let reason = format!("it is of cluster {of}, and this is {:x}", now.cluster_id);
+            let reason = format!("it is of cluster {of}, and this is {:x}", now.cluster);
             return Err(unusable(path, &reason));
         }
-        let reason = if next > now.revision + 1 {
-            format!("it is at revision {next}, the cluster at {}", now.revision)
-        } else if term > now.raft_term {
-            format!(
+        let reason = match now.continues(&position.position()) {
+            Continuity::Yes | Continuity::Unknown => return Ok(Some((position, false))),
+            Continuity::No(Break::Revision) => {
+                format!("it is at revision {next}, the cluster at {}", now.revision)
+            }
+            Continuity::No(Break::Term) => format!(
                 "it is at raft term {term}, the cluster at {}",
-                now.raft_term
-            )
-        } else {
-            return Ok(Some((position, false)));
+                now.term.unwrap_or(0)
+            ),
+            Continuity::No(_) => "the cluster's raft log has begun again".to_owned(),
         };
         if !resync {
             let reason = format!("{reason}: was the cluster restored from a snapshot?");
@@ -154,13 +168,13 @@ impl CursorFile {
     }
 }
 
-fn read(path: &Path, bytes: &[u8], range: &KeyRange) -> Result<Position> {
-    let position: Position = serde_json::from_slice(bytes)
+fn read(path: &Path, bytes: &[u8], range: &KeyRange) -> Result<Cursor> {
+    let position: Cursor = serde_json::from_slice(bytes)
         .map_err(|error| unusable(path, &format!("it is not a cursor file: {error}")))?;
     if position.format != FORMAT || position.next_revision < 1 {
         return Err(unusable(path, "this version does not support its format"));
     }
-    let expected = Position::new(0, range, 0);
+    let expected = Cursor::new(0, range, 0);
     if (&position.key, &position.range_end) != (&expected.key, &expected.range_end) {
         return Err(unusable(path, "it belongs to a watch of other keys"));
     }
@@ -186,7 +200,7 @@ mod tests {
         std::fs::write(&path, text).unwrap();
         let file = CursorFile::open(&path, &range).unwrap();
         let mut position = file.saved.clone().unwrap();
-        assert_eq!(position, Position::new(0xabc, &range, 12));
+        assert_eq!(position, Cursor::new(0xabc, &range, 12));
         position.raft_term = 7;
         file.save(&position).unwrap();
         drop(file);
@@ -199,7 +213,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("cursor");
         let range = KeyRange::single("a");
-        let position = serde_json::to_string(&Position::new(1, &range, 12)).unwrap();
+        let position = serde_json::to_string(&Cursor::new(1, &range, 12)).unwrap();
         for text in [
             "",
             "12",

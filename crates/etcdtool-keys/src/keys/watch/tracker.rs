@@ -1,12 +1,10 @@
 //! The position of a watch with `--cursor` or `--resync`, and the keys that exist there.
 
-use etcd_client::proto::PbResponseHeader;
-
-use super::cursor::{CursorFile, Position};
+use super::cursor::{Cursor, CursorFile};
 use super::known_keys::{self, Keys, KeysFile};
 use crate::base::error::{Error, Result, ServerError, Stage};
 use crate::client::request::{GetRequest, KeyRange, WatchRequest};
-use crate::client::{Connection, WatchResponse, watcher};
+use crate::client::{Connection, Position, WatchResponse};
 use crate::keys::{Scan, ScanOptions};
 
 pub struct Tracker {
@@ -16,13 +14,13 @@ pub struct Tracker {
     /// Whether to show progress notifications: the server sends them in any case, to move the cursor.
     pub shows_progress: bool,
     /// Where the cluster was at the start.
-    pub start: PbResponseHeader,
+    pub start: Position,
     /// Whether the cluster was restored to an earlier state, so that its whole history has to be reported.
     pub is_restored: bool,
     /// With `--resync`, the keys at the position; None if its revision was compacted before they were read.
     pub(super) keys: Option<Keys>,
     keys_file: Option<KeysFile>,
-    position: Position,
+    position: Cursor,
     cursor: Option<CursorFile>,
     is_saved: bool,
 }
@@ -36,7 +34,7 @@ impl Tracker {
         connection: &Connection,
     ) -> Result<Self> {
         let range = request.range.clone();
-        let start = watcher::now(&connection.with_command_timeout(), &range).await?;
+        let start = Position::ask_for(connection, &range).await?;
         let saved = cursor.as_mut().map(|cursor| cursor.resume(&start, resync));
         let (mut position, is_restored) = match saved.transpose()?.flatten() {
             Some(saved) => saved,
@@ -53,10 +51,10 @@ impl Tracker {
                     1.. => request.revision,
                     _ => next,
                 };
-                (Position::new(start.cluster_id, &range, first), false)
+                (Cursor::new(start.cluster, &range, first), false)
             }
         };
-        position.raft_term = start.raft_term;
+        (position.raft_term, position.min_surplus) = (start.term.unwrap_or(0), start.min_surplus);
         position.only = request.only;
         let next = position.next_revision;
         request.revision = next;
@@ -65,7 +63,7 @@ impl Tracker {
         let (mut keys, mut keys_file) = (None, None);
         if resync {
             if let Some(cursor) = &cursor {
-                let header = Position::new(start.cluster_id, &range, 1);
+                let header = Cursor::new(start.cluster, &range, 1);
                 let header = serde_json::to_string(&header).map_err(anyhow::Error::from)?;
                 let file = KeysFile::new(cursor.beside(".keys"), header);
                 keys = file.read(next);

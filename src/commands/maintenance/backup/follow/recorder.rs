@@ -13,12 +13,16 @@ use super::outbox::Outbox;
 use super::session::{Received, Session, may_lack_deletions};
 use super::{FIRST_PAUSE, Failures, Follower, PAUSE};
 use crate::backups::changes::follow::{
-    Action, Event, FollowOptions, FollowState, Now, WatchedRevision,
+    Action, Event, FollowOptions, FollowState, Now, PROBE_INTERVAL, TimedPosition, WatchedRevision,
 };
-use crate::backups::changes::{ChangeListing, Changes, Position};
+use crate::backups::changes::{ChangeListing, Changes};
 use crate::base::error::{Error, Result};
 use crate::base::files::Encoding;
-use crate::client::{Connection, auth_status, list_leases, missing_in_kine, time_to_live};
+use crate::client::request::KeyRange;
+use crate::client::{
+    Connection, HEALTH_KEY, Position, auth_status, list_leases, missing_in_kine, time_to_live,
+    watcher,
+};
 
 /// A lease is looked up soon, since it may be revoked.
 const LEASE_LOOKUPS: Duration = Duration::from_millis(100);
@@ -47,7 +51,6 @@ impl<'a> Recorder<'a> {
         results: UnboundedReceiver<Event>,
     ) -> Self {
         let options = FollowOptions {
-            interval: follower.args.interval,
             snapshot_interval: follower.args.snapshot_interval,
             check_interval: follower.args.interval * CHECK_INTERVALS,
             encoding,
@@ -166,6 +169,9 @@ impl<'a> Recorder<'a> {
         );
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         lookups.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        // Shorter intervals confirm the time often enough by themselves.
+        let (started, needs_probes) = (self.started, self.follower.args.interval > PROBE_INTERVAL);
+        let mut probes = Box::pin(stream::repeat(()).then(|()| probe(&cluster, started)));
         while !self.outbox.is_full() && !session.has_reconnected() {
             let has_unknown_leases = self.state.unknown_leases().next().is_some();
             tokio::select! {
@@ -176,6 +182,9 @@ impl<'a> Recorder<'a> {
                     Received::Compacted | Received::Reconnected => break,
                 },
                 _ = lookups.tick(), if has_unknown_leases => self.look_up_leases(&cluster).await?,
+                Some(probed) = probes.next(), if needs_probes => if let Some(probed) = probed {
+                    self.handle_with(probed, &cluster).await?;
+                },
                 Some(result) = self.results.recv() => {
                     self.has_many_leases = false;
                     self.handle(result)?;
@@ -185,13 +194,13 @@ impl<'a> Recorder<'a> {
                 _ = ticks.tick(), if !session.has_message() => if self.state.is_waiting() {
                     self.handle(Event::Stalled)?;
                 } else {
-                    let position = Position::ask(&cluster).await?;
+                    let asked = ask(&cluster).await?;
                     self.list_leases(&cluster).await?;
                     let users = users_of(&cluster).await;
-                    if session.has_reconnected() || !self.state.is_followed_by(&position) {
+                    if session.has_reconnected() || !self.state.is_followed_by(&asked.position) {
                         break;
                     }
-                    self.handle_with(Event::Asked(position, users), &cluster).await?;
+                    self.handle_with(Event::Asked(asked, users), &cluster).await?;
                 },
             }
         }
@@ -201,25 +210,26 @@ impl<'a> Recorder<'a> {
     /// Starts a session and the next file. None if the connection was lost meanwhile.
     async fn begin(&mut self, cluster: &Connection) -> Result<Option<Session>> {
         let reporter = self.follower.cx.reporter();
-        let mut position = Position::ask(cluster).await?;
+        let mut asked = ask(cluster).await?;
         if cluster.is_kine().await {
             return Err(missing_in_kine("saving a snapshot", None));
         }
-        if self.state.needs_listing(position.cluster) {
+        refuse_namespace(cluster, self.follower.cx.command_timeout()).await?;
+        if self.state.needs_listing(asked.position.cluster) {
             let location = self.follower.location()?;
             let listing =
                 Follower::in_folder(&location, |folder| ChangeListing::read(folder, true));
-            let changes = Changes::new(&listing.await?, &[], position.cluster);
+            let changes = Changes::new(&listing.await?, &[], asked.position.cluster);
             self.handle(Event::Listed(changes.last_file()))?;
             // Another follower may have been further than the first position.
-            position = Position::ask(cluster).await?;
+            asked = ask(cluster).await?;
         }
         let Some((session, start)) =
-            Session::start(cluster, &self.state, &position, reporter).await?
+            Session::start(cluster, &self.state, &asked.position, reporter).await?
         else {
             return Ok(None);
         };
-        self.handle(Event::Started(position, start))?;
+        self.handle(Event::Started(asked, start))?;
         reporter.status(&format!(
             "following after revision {}",
             self.state.revision()
@@ -233,16 +243,39 @@ impl<'a> Recorder<'a> {
         revisions: Vec<WatchedRevision>,
         cluster: &Connection,
     ) -> Result<bool> {
-        let timeout = self.follower.cx.command_timeout();
         for revision in revisions {
             let is_new = revision.number > self.state.revision();
-            if is_new && may_lack_deletions(&revision, cluster, timeout).await? {
+            if is_new && may_lack_deletions(&revision, cluster).await? {
                 return Ok(false);
             }
             self.handle_with(Event::Received(revision), cluster).await?;
         }
         Ok(true)
     }
+}
+
+async fn ask(cluster: &Connection) -> Result<TimedPosition> {
+    let time = Timestamp::now().as_millisecond();
+    let position = Position::ask(cluster).await?;
+    Ok(TimedPosition { time, position })
+}
+
+/// The next [`Event::Probed`]. A failure only makes times less exact.
+async fn probe(cluster: &Connection, started: Instant) -> Option<Event> {
+    sleep(PROBE_INTERVAL).await;
+    let (sent, key) = (started.elapsed(), KeyRange::single(HEALTH_KEY));
+    let now = watcher::now(&cluster.with_command_timeout(), &key).await;
+    Some(Event::Probed(now.ok()?.revision, sent))
+}
+
+/// A proxy removes its namespace from the keys of events, but not from those of a snapshot.
+async fn refuse_namespace(cluster: &Connection, timeout: Duration) -> Result<()> {
+    let cluster = cluster.with_command_timeout();
+    if !cluster.is_proxy(timeout).await || !cluster.has_namespace().await? {
+        return Ok(());
+    }
+    let message = "the endpoint is etcd's gRPC proxy with --namespace, whose changes have other keys than its snapshots";
+    Err(Error::usage(message).hint("connect to the members"))
 }
 
 /// The number for `ChangeFile::users`. etcd 3.4 does not have this call.

@@ -6,14 +6,13 @@ use std::time::Duration;
 
 use tokio::time::timeout;
 
-use crate::backups::changes::Position;
 use crate::backups::changes::follow::{FollowState, Start, WatchedRevision};
 use crate::base::Reporter;
 use crate::base::error::{Result, ServerError};
 use crate::client::request::{GetRequest, KeyRange, WatchRequest};
-use crate::client::watcher::{RetryPolicy, Watcher};
-use crate::client::{Connection, HEALTH_KEY, WatchResponse, refusal};
-use crate::keys::count_keys;
+use crate::client::watcher::{ProxyCare, RetryPolicy, Watcher};
+use crate::client::{Connection, HEALTH_KEY, Position, WatchResponse, refusal};
+use crate::keys::{ScanOptions, count_keys};
 
 /// The wait for the events of a saved revision. After a compaction at a deletion there are none.
 const VERIFICATION: Duration = Duration::from_secs(15);
@@ -48,10 +47,11 @@ impl Session {
         position: &Position,
         reporter: &Reporter,
     ) -> Result<Option<(Self, Start)>> {
-        let mut start = Start::Unrelated;
+        let resumed = state.resume_revision(position);
+        let mut start = resumed.err().unwrap_or(Start::Unrelated);
         // A cluster without any change sends nothing.
         let is_empty = position.revision == 1;
-        if let Some(revision) = state.resume_revision(position) {
+        if let Ok(revision) = resumed {
             let wait = (!is_empty).then_some(VERIFICATION);
             let session = Self::watch(cluster, revision, wait, reporter).await?;
             match &session.first {
@@ -64,6 +64,9 @@ impl Session {
                     }
                     // Each revision has events, unless a compaction has removed its deletions.
                     Some(first) if first.number > revision => start = Start::Compacted,
+                    Some(_) if is_compacted(revision - 1, cluster).await? => {
+                        start = Start::Compacted
+                    }
                     _ => {}
                 },
                 None if position.revision == revision => start = Start::Compacted,
@@ -71,7 +74,10 @@ impl Session {
             }
         }
         let wait = (!is_empty).then_some(FIRST_EVENTS);
-        let session = Self::watch(cluster, position.revision, wait, reporter).await?;
+        // The remaining events of a compacted revision would give it another mark.
+        let is_partial = start == Start::Compacted && resumed == Ok(position.revision);
+        let first = position.revision + i64::from(is_partial);
+        let session = Self::watch(cluster, first, wait, reporter).await?;
         Ok(Some((session, start)))
     }
 
@@ -85,6 +91,7 @@ impl Session {
         let reconnects = Arc::default();
         watcher.count_reconnects(Arc::clone(&reconnects));
         watcher.divide_revisions();
+        watcher.expect_proxy(ProxyCare::Resume);
         watcher.add(WatchRequest {
             range: KeyRange::prefix(""),
             revision,
@@ -168,16 +175,22 @@ impl Session {
 pub(super) async fn may_lack_deletions(
     revision: &WatchedRevision,
     cluster: &Connection,
-    timeout: Duration,
 ) -> Result<bool> {
-    if !revision.is_first_of_read {
-        return Ok(false);
-    }
+    Ok(revision.is_first_of_read && is_compacted(revision.number - 1, cluster).await?)
+}
+
+async fn is_compacted(revision: i64, cluster: &Connection) -> Result<bool> {
     let request = GetRequest {
-        revision: revision.number - 1,
+        revision,
         ..GetRequest::of(KeyRange::single(HEALTH_KEY))
     };
-    match count_keys(cluster.clone(), request, timeout).await {
+    match count_keys(
+        cluster.clone(),
+        request,
+        ScanOptions::relaxed(cluster).timeout,
+    )
+    .await
+    {
         Err(error) if error.is(ServerError::Compacted) => Ok(true),
         counted => counted.map(|_| false),
     }

@@ -2,6 +2,7 @@
 
 mod encoding;
 pub mod output;
+mod source;
 
 use std::time::Instant;
 
@@ -10,6 +11,7 @@ use etcd_client::proto::PbStatusResponse;
 
 pub use self::encoding::EncodingOptions;
 use self::output::SnapshotSaveOutput;
+pub(in crate::commands) use self::source::Source;
 use crate::backups::Address;
 use crate::backups::save::{self, Check, Destination, Encoded, Fetched, Spool};
 use crate::backups::store::Bucket;
@@ -18,7 +20,7 @@ use crate::base::files::{Encoding, Form, Target, is_stdout};
 use crate::base::golang::humanize;
 use crate::base::process::Signals;
 use crate::base::{Outcome, Suggestion, message};
-use crate::client::{self, Connection, Deadline, Endpoint};
+use crate::client::{Connection, Deadline, Endpoint};
 use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::keys::kubernetes::is_of_kubernetes;
 use crate::output::Printer;
@@ -112,7 +114,8 @@ async fn save(
         None => Destination::Local(args.overwrite.open(file).await?),
     };
     let start = Instant::now();
-    let (endpoint, status) = choose(cx).await?;
+    let source = Source::current(cx).await?;
+    let (endpoint, status) = (source.endpoint.clone(), source.status.clone());
     let fetched = match (&mut destination, encoding.form()) {
         (Destination::Local(Target::File(draft)), Form::PLAIN) => {
             let save =
@@ -130,6 +133,7 @@ async fn save(
         }
     };
     destination.finish().await?;
+    source.warn_if_old(cx);
     report(&endpoint, &status, &fetched, cx);
     if cx.reporter().is_for_people() && status.leader != 0 {
         mention_kubernetes(&endpoint, cx).await;
@@ -154,7 +158,8 @@ async fn write_to_stdout(encoding: &Encoding, cx: &Context, printer: &mut Printe
         return Err(Error::usage("a snapshot can't be written to a terminal")
             .hint("name a file, or redirect standard output"));
     }
-    let (endpoint, status) = choose(cx).await?;
+    let source = Source::current(cx).await?;
+    let (endpoint, status) = (source.endpoint.clone(), source.status.clone());
     let write = async |bytes: &[u8]| printer.piece(bytes);
     let fetched = match encoding.form() {
         Form::PLAIN => copy(&endpoint, cx, write).await?,
@@ -164,6 +169,7 @@ async fn write_to_stdout(encoding: &Encoding, cx: &Context, printer: &mut Printe
                 .fetched
         }
     };
+    source.warn_if_old(cx);
     report(&endpoint, &status, &fetched, cx);
     Ok(())
 }
@@ -215,31 +221,6 @@ pub(in crate::commands) async fn within_timeout<T>(
             ),
         )
     })
-}
-
-/// Chooses the best member at --endpoints.
-pub(in crate::commands) async fn choose(cx: &Context) -> Result<(Endpoint, PbStatusResponse)> {
-    let endpoints = &cx.settings().connection.endpoints;
-    let ask = async |connection: Connection| client::status(&connection).await;
-    let answers = cx
-        .connector()
-        .ask_each_within(cx.connector().fresh_deadline(), endpoints, ask)
-        .await;
-    client::check_one_cluster(client::headers(&answers))?;
-    let statuses = answers.iter().zip(endpoints);
-    let statuses =
-        statuses.filter_map(|((_, answer), endpoint)| Some((endpoint, answer.as_ref().ok()?)));
-    if let Some((endpoint, status)) = save::choose(statuses.map(|it| (it, it.1))) {
-        let member = client::MemberId::of(status);
-        if status.leader == 0 && member.is_some() {
-            cx.reporter()
-                .warn(&format!("{endpoint} has no leader: its data may be old"));
-        }
-        return Ok((endpoint.for_member(member), status.clone()));
-    }
-    let errors = answers.into_iter().filter_map(|(_, answer)| answer.err());
-    let error = errors.reduce(|error, other| error.because(&other));
-    Err(error.unwrap_or_else(|| Error::usage("there is no endpoint")))
 }
 
 /// Names the files without which a snapshot of Kubernetes restores no cluster.

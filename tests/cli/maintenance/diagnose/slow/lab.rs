@@ -14,7 +14,7 @@ use crate::support::{
 };
 
 /// Makes the members sync their disks, which those of other tests do not. etcd 3.4 always does.
-pub(super) fn syncs(version: &Version) -> &'static [&'static str] {
+pub(crate) fn syncs(version: &Version) -> &'static [&'static str] {
     if version.at_least(&[3, 5]) {
         &["--unsafe-no-fsync=false"]
     } else {
@@ -23,7 +23,7 @@ pub(super) fn syncs(version: &Version) -> &'static [&'static str] {
 }
 
 /// Each cause as `ID MEMBER`.
-pub(super) fn causes(diagnosed: &Finished) -> Vec<String> {
+pub(crate) fn causes(diagnosed: &Finished) -> Vec<String> {
     let document = diagnosed.json();
     check("diagnose", &document);
     let causes = document["causes"].as_array().unwrap().iter();
@@ -36,7 +36,7 @@ pub(super) fn causes(diagnosed: &Finished) -> Vec<String> {
 }
 
 /// Diagnoses an incident once. `run` runs a command line against its cluster.
-pub(super) fn diagnose(incident: &str, flags: &str, run: impl Fn(&str) -> Finished) -> Finished {
+pub(crate) fn diagnose(incident: &str, flags: &str, run: impl Fn(&str) -> Finished) -> Finished {
     let diagnosed = run(&format!("diagnose -o json {flags}"));
     if let Some(file) = recording(&format!("{incident}.json")) {
         run(&format!("health --save {} {flags}", file.display()));
@@ -45,7 +45,7 @@ pub(super) fn diagnose(incident: &str, flags: &str, run: impl Fn(&str) -> Finish
 }
 
 /// The first cause must be this `ID MEMBER`, and have the text.
-pub(super) fn expect_first(diagnosed: &Finished, cause: &str, text: &str) {
+pub(crate) fn expect_first(diagnosed: &Finished, cause: &str, text: &str) {
     let first = diagnosed.json()["causes"][0].to_string();
     let is_right = causes(diagnosed).first().is_some_and(|it| it == cause);
     assert!(
@@ -56,7 +56,7 @@ pub(super) fn expect_first(diagnosed: &Finished, cause: &str, text: &str) {
 
 /// What happens to a piece of data between two members.
 #[derive(Clone, Copy)]
-pub(super) enum Link {
+pub(crate) enum Link {
     Good,
     Cut,
     Delayed(Duration),
@@ -66,13 +66,13 @@ pub(super) enum Link {
 type Network = fn(usize, usize) -> Link;
 
 /// Members that reach each other through proxies. m1 leads, and the key `k` has the value `v`.
-pub(super) struct Lab {
-    pub(super) members: Members,
+pub(crate) struct Lab {
+    pub(crate) members: Members,
     network: Arc<RwLock<Network>>,
 }
 
 impl Lab {
-    pub(super) fn start(version: &Version, size: usize, flags: &[&str]) -> Self {
+    pub(crate) fn start(version: &Version, size: usize, flags: &[&str]) -> Self {
         let mut members = Members::planned(size);
         let network: Arc<RwLock<Network>> = Arc::new(RwLock::new(|_, _| Link::Good));
         let urls = Arc::new(RwLock::new(Vec::<String>::new()));
@@ -110,42 +110,42 @@ impl Lab {
         lab
     }
 
-    pub(super) fn set_network(&self, network: Network) {
+    pub(crate) fn set_network(&self, network: Network) {
         *self.network.write().unwrap() = network;
     }
 
-    pub(super) fn tool(&self, line: &str) -> Program {
+    pub(crate) fn tool(&self, line: &str) -> Program {
         self.members.tool(words(line))
     }
 
     /// Our program, pointed at one member.
-    pub(super) fn tool_at(&self, place: usize, line: &str) -> Program {
+    pub(crate) fn tool_at(&self, place: usize, line: &str) -> Program {
         self.tool(line)
             .env("ETCDTOOL_ENDPOINTS", &self.members.client_urls[place])
     }
 
     /// Repeats a command until it succeeds.
-    pub(super) fn succeed(&self, line: &str) {
+    pub(crate) fn succeed(&self, line: &str) {
         wait_for(line, || self.tool(line).run().code == 0);
     }
 
-    pub(super) fn diagnose(&self, incident: &str) -> Finished {
+    pub(crate) fn diagnose(&self, incident: &str) -> Finished {
         self.diagnose_with(incident, "")
     }
 
-    pub(super) fn diagnose_with(&self, incident: &str, flags: &str) -> Finished {
+    pub(crate) fn diagnose_with(&self, incident: &str, flags: &str) -> Finished {
         diagnose(incident, flags, |line| self.tool(line).run())
     }
 
     /// Waits until a metric of the member meets the condition.
-    pub(super) fn wait_for_metric(&self, place: usize, name: &str, condition: fn(f64) -> bool) {
+    pub(crate) fn wait_for_metric(&self, place: usize, name: &str, condition: fn(f64) -> bool) {
         wait_for(name, || {
             condition(metric(&self.members.client_urls[place], name))
         });
     }
 
     /// Waits until a counter of the member has grown by this amount within a second.
-    pub(super) fn wait_for_rate(&self, place: usize, name: &str, amount: f64) {
+    pub(crate) fn wait_for_rate(&self, place: usize, name: &str, amount: f64) {
         let read = || metric(&self.members.client_urls[place], name);
         wait_for(name, || {
             let (start, before) = (Instant::now(), read());
@@ -156,13 +156,13 @@ impl Lab {
         });
     }
 
-    pub(super) fn wait_until_reads_fail(&self, place: usize) {
+    pub(crate) fn wait_until_reads_fail(&self, place: usize) {
         let read = || self.tool_at(place, "get k --command-timeout 1s").run();
         wait_for("a failed read", || read().code != 0);
     }
 
     /// Runs the command of the first cause, and ends the fault. Then all members must work and have the same data.
-    pub(super) fn remedy<T>(&self, diagnosed: &Finished, fault: T) {
+    pub(crate) fn remedy<T>(&self, diagnosed: &Finished, fault: T) {
         let step = &diagnosed.json()["causes"][0]["remedy"]["now"][0];
         assert_eq!(step["is_command"], true, "{diagnosed}");
         self.succeed(
@@ -187,12 +187,12 @@ impl Lab {
         );
     }
 
-    pub(super) fn slow_disk(&self, place: usize, delay: &str) -> SlowDisk {
+    pub(crate) fn slow_disk(&self, place: usize, delay: &str) -> SlowDisk {
         SlowDisk::of(self.members.pid(place), delay)
     }
 
     /// Stops a member for 190 of 200 ms, as a CPU limit does.
-    pub(super) fn limit_cpu(&self, place: usize) -> Repeated {
+    pub(crate) fn limit_cpu(&self, place: usize) -> Repeated {
         let pid = Pid::from_raw(self.members.pid(place)).unwrap();
         Repeated::start(1, move || {
             for (signal, time) in [(Signal::STOP, 190), (Signal::CONT, 10)] {
@@ -211,13 +211,13 @@ impl Drop for Lab {
 }
 
 /// Threads that repeat a step until this is dropped.
-pub(super) struct Repeated {
+pub(crate) struct Repeated {
     is_over: Arc<AtomicBool>,
     threads: Vec<thread::JoinHandle<()>>,
 }
 
 impl Repeated {
-    pub(super) fn start(threads: usize, step: impl Fn() + Clone + Send + 'static) -> Self {
+    pub(crate) fn start(threads: usize, step: impl Fn() + Clone + Send + 'static) -> Self {
         let is_over = Arc::new(AtomicBool::new(false));
         let threads = (0..threads).map(|_| {
             let (is_over, step) = (Arc::clone(&is_over), step.clone());

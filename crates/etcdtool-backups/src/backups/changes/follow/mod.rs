@@ -6,6 +6,7 @@
 mod leases;
 mod snapshots;
 mod start;
+mod timing;
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -14,22 +15,21 @@ use self::leases::Leases;
 pub use self::snapshots::SavedSnapshot;
 use self::snapshots::Snapshots;
 pub use self::start::{Start, WatchedRevision};
+pub use self::timing::PROBE_INTERVAL;
+use self::timing::Timing;
 use super::content::{Batch, EncodedEvents, ReceivedRevision};
 use super::name::{ChangeFile, RECEIVED_LATE, UNCONFIRMED};
-use super::position::Position;
 use crate::base::error::{Error, Result};
 use crate::base::files::Encoding;
 use crate::base::time::date_and_time;
+use crate::client::Position;
 
 /// The size of the events from which on a file is stored before its time.
 const MAX_BATCH: usize = 4 << 20;
-/// In milliseconds. The watch is behind if its last confirmation is older than two intervals plus this time.
-const LATE: i64 = 2000;
 /// In milliseconds. After a smaller step back, files keep the last time until the clock has reached it again.
 const MAX_CLOCK_STEP: i64 = 1000;
 
 pub struct FollowOptions {
-    pub interval: Duration,
     pub snapshot_interval: Duration,
     /// The time between two [`Action::CheckChain`].
     pub check_interval: Duration,
@@ -44,15 +44,25 @@ pub struct Now {
     pub uptime: Duration,
 }
 
+/// A position, and when the request for it was sent.
+#[derive(Clone, Copy, Debug)]
+pub struct TimedPosition {
+    /// Unix milliseconds. No later revision was made before then.
+    pub time: i64,
+    pub position: Position,
+}
+
 pub enum Event {
     /// The store was listed, as [`FollowState::needs_listing`] demands: the result of `Changes::last_file`.
     Listed(Option<(ChangeFile, i64)>),
     /// A watch was started after this position.
-    Started(Position, Start),
+    Started(TimedPosition, Start),
     Received(WatchedRevision),
     /// An interval is over: a position that [`FollowState::is_followed_by`] accepts, and the [`ChangeFile::users`] if those are
     /// known.
-    Asked(Position, Option<u64>),
+    Asked(TimedPosition, Option<u64>),
+    /// The revision of a linearizable read, and the uptime before that. One is due in each [`PROBE_INTERVAL`].
+    Probed(i64, Duration),
     /// All leases of the cluster.
     ListedLeases(BTreeSet<i64>),
     /// Leases with their times to live in seconds; 0 or less for one that has ended.
@@ -87,7 +97,7 @@ pub enum Action {
 /// A position that the watch has to reach.
 #[derive(Clone, Copy)]
 struct Awaited {
-    position: Position,
+    asked: TimedPosition,
     /// The time of the answer. All revisions up to the position were made before then.
     answered: i64,
     /// A snapshot that was complete before the position was asked for.
@@ -116,6 +126,7 @@ pub struct FollowState {
     was_set_back: bool,
     /// Whether `batch` has a revision that was received late.
     has_late: bool,
+    timing: Timing,
     leases: Leases,
     snapshots: Snapshots,
     actions: Vec<Action>,
@@ -136,6 +147,7 @@ impl FollowState {
             order: 0,
             was_set_back: false,
             has_late: false,
+            timing: Timing::default(),
             leases: Leases::default(),
             snapshots: Snapshots::default(),
             actions: Vec::new(),
@@ -154,7 +166,7 @@ impl FollowState {
 
     /// False if the cluster has another history than the watch, which must then be started again.
     pub fn is_followed_by(&self, position: &Position) -> bool {
-        position.can_follow(&self.next)
+        !position.has_left(&self.next.position())
     }
 
     /// Whether a file since the last gap names a snapshot.
@@ -175,18 +187,18 @@ impl FollowState {
                 (self.time, self.order) = (tip.until, order);
                 self.begin_period(tip.last);
             }
-            Event::Started(position, start) => {
-                self.start(&position, start);
+            Event::Started(asked, start) => {
+                self.start(&asked, start);
                 self.check_clock(now)?;
             }
             Event::Received(revision) => {
                 self.check_clock(now)?;
                 self.receive(revision, now)?;
             }
-            Event::Asked(position, users) => {
+            Event::Asked(asked, users) => {
                 self.check_clock(now)?;
                 self.awaited = Some(Awaited {
-                    position,
+                    asked,
                     answered: now.time,
                     snapshot: self.snapshots.complete(),
                 });
@@ -205,6 +217,10 @@ impl FollowState {
                 let warning = "the saved changes cannot be restored: a file or their snapshot is missing or damaged; a new snapshot follows";
                 self.actions.push(Action::Warn(warning.to_owned()));
             }
+            Event::Probed(revision, sent) => {
+                self.check_clock(now)?;
+                self.timing.add(revision, sent, self.next.last);
+            }
             Event::ListedLeases(leases) => self.leases.list(leases),
             Event::LookedUp(ttls) => self.leases.found(ttls),
             Event::Saved(snapshot) => self.snapshots.finish(snapshot),
@@ -215,8 +231,8 @@ impl FollowState {
         Ok(std::mem::take(&mut self.actions))
     }
 
-    fn start(&mut self, position: &Position, start: Start) {
-        (self.unmarked, self.awaited) = (None, None);
+    fn start(&mut self, TimedPosition { time, position }: &TimedPosition, start: Start) {
+        (self.unmarked, self.awaited, self.timing) = (None, None, Timing::default());
         let revision = position.revision;
         self.made_before = revision;
         let tip = self.tip.unwrap_or_default();
@@ -226,14 +242,13 @@ impl FollowState {
             return;
         }
         // Without missing revisions, a parent would mean that the history is verified.
-        let is_compacted = start == Start::Compacted && revision > tip.last;
+        let is_linked = start != Start::Unrelated && revision > tip.last;
         if self.tip.is_some() {
-            let reason = if is_compacted {
-                "the changes since then were compacted"
-            } else if start == Start::Compacted {
-                "that revision was compacted, and cannot be verified"
-            } else {
-                "the cluster does not have the same revision, as after a restore"
+            let reason = match start {
+                Start::Compacted if is_linked => "the changes since then were compacted",
+                Start::Compacted => "that revision was compacted, and cannot be verified",
+                Start::Unmarked => "that revision had no events, and cannot be verified",
+                _ => "the cluster does not have the same revision, as after a restore",
             };
             let time = date_and_time(tip.until / 1000);
             self.actions.push(Action::Warn(format!(
@@ -241,18 +256,18 @@ impl FollowState {
                 tip.last
             )));
         }
-        if !is_compacted {
+        if !is_linked {
             // Only its time places a new history after the old one.
             self.time = self.time.max(self.order);
         }
         self.begin_period(revision);
         self.next = ChangeFile {
-            until: position.time,
+            until: *time,
             cluster: position.cluster,
             after: revision,
             last: revision,
-            parent: if is_compacted { tip.id } else { 0 },
-            surplus: position.surplus,
+            parent: if is_linked { tip.id } else { 0 },
+            surplus: position.min_surplus.unwrap_or(i64::MIN),
             ..ChangeFile::default()
         };
     }
@@ -276,6 +291,7 @@ impl FollowState {
             ..self.next
         })?;
         (self.time, self.was_set_back, self.awaited) = (now.time, true, None);
+        self.timing = Timing::default();
         // For earlier releases, and for readers that ignore the first file as one from the future, this is a gap.
         self.snapshots.begin_period(self.next.last);
         let [highest, now] = [highest, now.time].map(|time| date_and_time(time / 1000));
@@ -295,17 +311,18 @@ impl FollowState {
             }
             let awaited = self
                 .awaited
-                .filter(|awaited| number <= awaited.position.revision);
+                .filter(|awaited| number <= awaited.asked.position.revision);
             let time = awaited.map_or(now.time, |awaited| awaited.answered);
             self.time = self.time.max(time);
-            let is_behind =
-                self.time - self.next.until > 2 * self.options.interval.as_millis() as i64 + LATE;
-            let is_late = is_behind || self.was_set_back || number <= self.made_before;
+            let since = self.timing.made_since(number, now).max(self.next.until);
+            let is_late = timing::is_late(since, self.time)
+                || self.was_set_back
+                || number <= self.made_before;
             self.has_late |= is_late;
             let head = ReceivedRevision {
                 revision: number,
                 time: self.time,
-                late_since: if is_late { self.next.until } else { 0 },
+                late_since: if is_late { since } else { 0 },
                 events: Vec::new(),
             };
             self.leases.add(revision.leases);
@@ -317,7 +334,8 @@ impl FollowState {
     }
 
     fn seal_if_due(&mut self) -> Result<()> {
-        let reached = (self.awaited).filter(|awaited| awaited.position.revision <= self.next.last);
+        let reached =
+            (self.awaited).filter(|awaited| awaited.asked.position.revision <= self.next.last);
         if reached.is_none() && self.batch.size() < MAX_BATCH {
             return Ok(());
         }
@@ -326,20 +344,31 @@ impl FollowState {
             return Ok(());
         }
         match reached {
-            Some(awaited) => self.confirm(&awaited.position, awaited.snapshot),
+            Some(awaited) => self.confirm(&awaited.asked, awaited.snapshot),
             None => self.seal(),
         }
     }
 
     /// The watch has delivered all revisions that were made before the position, so the cluster had this history then.
-    fn confirm(&mut self, position: &Position, snapshot: Option<SavedSnapshot>) -> Result<()> {
+    fn confirm(
+        &mut self,
+        TimedPosition { time, position }: &TimedPosition,
+        snapshot: Option<SavedSnapshot>,
+    ) -> Result<()> {
         (self.awaited, self.was_set_back) = (None, false);
-        self.next.until = self.next.until.max(position.time);
-        self.next.surplus = self.next.surplus.max(position.surplus);
+        self.next.until = self.next.until.max(*time);
+        self.next.surplus = self
+            .next
+            .surplus
+            .max(position.min_surplus.unwrap_or(i64::MIN));
         self.next.users = self.snapshots.users();
         if let Some(saved) = snapshot
             && let Some(users) = self.snapshots.accept(&saved, position)
         {
+            // A file that names a snapshot has the users of that, and would hide newer ones.
+            if users != self.next.users {
+                self.seal()?;
+            }
             (self.next.snapshot, self.next.users) = (Some(saved.name), users);
         }
         // Also without revisions: only a file shows readers that nothing has changed.

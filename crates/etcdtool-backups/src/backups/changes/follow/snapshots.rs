@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::backups::catalog::BackupName;
-use crate::backups::changes::position::Position;
+use crate::client::Position;
 
 /// A complete snapshot.
 #[derive(Clone, Copy, Debug)]

@@ -2,7 +2,7 @@
 
 use super::FollowState;
 use crate::backups::changes::content::EncodedEvents;
-use crate::backups::changes::position::Position;
+use crate::client::Position;
 
 /// A revision as a watch of all keys has sent it.
 #[derive(Default)]
@@ -19,7 +19,9 @@ pub struct WatchedRevision {
 pub enum Start {
     Continued,
     Compacted,
-    /// The cluster has another history, or nothing shows that it has the same.
+    /// The position continues the last file, but that has no mark to compare.
+    Unmarked,
+    /// The cluster has another history, or there is no file.
     Unrelated,
 }
 
@@ -29,10 +31,13 @@ impl FollowState {
         self.tip.is_none_or(|tip| tip.cluster != cluster)
     }
 
-    /// The revision from which a watch can show that the cluster has the history of the last file.
-    pub fn resume_revision(&self, position: &Position) -> Option<i64> {
-        let tip = self.tip.filter(|tip| position.can_follow(tip))?;
-        (tip.mark != 0 || tip.last == 1).then_some(tip.last)
+    /// The revision from which a watch can show that the cluster has the history of the last file, or else the start without that.
+    pub fn resume_revision(&self, position: &Position) -> Result<i64, Start> {
+        match self.tip.filter(|tip| !position.has_left(&tip.position())) {
+            Some(tip) if tip.mark != 0 || tip.last == 1 => Ok(tip.last),
+            Some(_) => Err(Start::Unmarked),
+            None => Err(Start::Unrelated),
+        }
     }
 
     /// Whether a watch from the [`FollowState::resume_revision`] with this first revision has the history of the last file.

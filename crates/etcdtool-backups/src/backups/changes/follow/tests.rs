@@ -14,14 +14,16 @@ struct Follower {
     files: Vec<(ChangeFile, Content)>,
 }
 
-fn position(second: i64, revision: i64) -> Position {
-    Position {
-        time: second * 1000,
+fn position(second: i64, revision: i64) -> TimedPosition {
+    let position = Position {
         cluster: 1,
         revision,
-        surplus: 3,
+        term: Some(2),
+        min_surplus: Some(3),
         max_surplus: Some(3),
-    }
+    };
+    let time = second * 1000;
+    TimedPosition { time, position }
 }
 
 fn revision(number: i64, value: &[u8], lease: i64) -> WatchedRevision {
@@ -46,7 +48,6 @@ impl Follower {
     /// It has begun at second 100 and revision 2, and has saved a snapshot.
     fn started() -> Self {
         let state = FollowState::new(FollowOptions {
-            interval: Duration::from_secs(10),
             snapshot_interval: Duration::from_secs(3600),
             check_interval: Duration::from_secs(300),
             encoding: Encoding::default(),
@@ -114,10 +115,10 @@ impl Follower {
 #[test]
 fn time_is_confirmed_only_when_the_watch_has_reached_the_position() {
     let mut follower = Follower::started();
-    assert_eq!(follower.ask(111, 4), "");
+    assert_eq!(follower.ask(102, 4), "");
     assert_eq!(follower.receive(112, 3), "");
     assert_eq!(follower.handle(113, Event::Stalled), "101001 2..3");
-    assert_eq!(follower.receive(114, 4), "111000 3..4");
+    assert_eq!(follower.receive(114, 4), "102000 3..4");
 }
 
 #[test]
@@ -198,20 +199,20 @@ fn snapshot_is_due_by_the_uptime_and_after_a_change_of_users() {
     );
     follower.save(9005, 2, 2);
     let users = follower.files.iter().rev().map(|(file, _)| file.users);
-    assert_eq!(Vec::from_iter(users.take(5)), [5, 5, 0, 5, 0]);
+    assert_eq!(Vec::from_iter(users.take(6)), [5, 5, 0, 5, 5, 0]);
 }
 
 #[test]
 fn only_the_same_events_continue_the_last_file() {
     let state = Follower::started().state;
-    assert_eq!(state.resume_revision(&position(200, 9)), Some(2));
+    assert_eq!(state.resume_revision(&position(200, 9).position), Ok(2));
     assert!(state.is_continued_by(&revision(2, b"v", 0)));
     assert!(!state.is_continued_by(&revision(2, b"w", 0)));
     let restored = Position {
         max_surplus: Some(-5),
-        ..position(200, 9)
+        ..position(200, 9).position
     };
-    assert_eq!(state.resume_revision(&restored), None);
+    assert_eq!(state.resume_revision(&restored), Err(Start::Unrelated));
     assert!(!state.is_followed_by(&restored));
 }
 
@@ -223,6 +224,7 @@ fn gap_is_reported_and_needs_a_snapshot_from_after_it() {
             "the changes since then were compacted",
             true,
         ),
+        (Start::Unmarked, "cannot be verified", true),
         (Start::Unrelated, "as after a restore", false),
     ] {
         let mut follower = Follower::started();
@@ -267,6 +269,26 @@ fn late_revisions_have_a_file_of_their_own() {
     assert_eq!(follower.receive(109, 3), "101002 2..3; 105000 3..3");
     let late = follower.files[2].1.revisions().next().unwrap();
     assert_eq!((late.late_since, late.time), (101_000, 105_000));
+}
+
+#[test]
+fn revision_is_late_unless_a_probe_shows_that_it_is_new() {
+    for (probed, late_since) in [
+        (None, 101_000),
+        (Some((3, 108)), 101_000),
+        (Some((2, 105)), 105_000),
+        (Some((2, 108)), 0),
+    ] {
+        let mut follower = Follower::started();
+        if let Some((revision, second)) = probed {
+            follower.handle(108, Event::Probed(revision, Duration::from_secs(second)));
+        }
+        follower.uptime = Duration::from_secs(109);
+        follower.receive(109, 3);
+        follower.ask(110, 3);
+        let received = follower.files[2].1.revisions().next().unwrap();
+        assert_eq!(received.late_since, late_since, "{probed:?}");
+    }
 }
 
 #[test]

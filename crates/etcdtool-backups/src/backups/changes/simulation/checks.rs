@@ -1,20 +1,16 @@
-//! What must always be true, judged by the timeline of the cluster.
+//! What must always be true, judged by the record of the cluster.
 
 use std::time::Duration;
 
 use fastrand::Rng;
 
-use super::cluster::{Cluster, State};
-use super::follower::INTERVAL;
+use super::cluster::Cluster;
 use super::store::{Restored, Store, View};
-use crate::backups::catalog::{PrunePlan, RetentionPolicy};
 use crate::backups::changes::route::Target;
 use crate::base::error::{Kind, Result};
 
-/// In milliseconds. A change has the time of its receipt, and counts as late only beyond this delay.
-const PRECISION: i64 = 2 * INTERVAL + 2000;
-/// In milliseconds. A smaller step of the clock is not a jump.
-const CLOCK_STEP: i64 = 1000;
+/// Times on the command line are whole seconds, so the state of one can be that of any moment in the second before it.
+const SECOND: i64 = 1000;
 const MAX_LAG: i64 = 30;
 
 /// How often each result has occurred: a rule that always refuses must not pass.
@@ -26,6 +22,8 @@ pub(super) struct Outcomes {
     damaged: usize,
     good_statuses: usize,
     pub removed_files: usize,
+    /// Prunes that had to keep the last backup before a restore.
+    pub protected: usize,
 }
 
 impl Outcomes {
@@ -38,11 +36,18 @@ impl Outcomes {
             damaged: sum(|part| part.damaged),
             good_statuses: sum(|part| part.good_statuses),
             removed_files: sum(|part| part.removed_files),
+            protected: sum(|part| part.protected),
         }
     }
 
     pub(super) fn assert_varied(&self) {
-        let rare = [self.inexact, self.gaps, self.damaged, self.removed_files];
+        let rare = [
+            self.inexact,
+            self.gaps,
+            self.damaged,
+            self.removed_files,
+            self.protected,
+        ];
         assert!(rare.iter().all(|count| *count > 100), "{self:?}");
         assert!(
             self.exact > 5 * self.inexact && self.good_statuses > self.exact / 4,
@@ -61,14 +66,7 @@ pub(super) struct Checks<'a> {
     pub is_one_chain: bool,
 }
 
-/// What a prune must leave.
-pub(super) struct Restorable {
-    latest: Option<State>,
-    /// Seconds with an exact state.
-    seconds: Vec<i64>,
-}
-
-fn at(second: i64) -> Target {
+pub(super) fn at(second: i64) -> Target {
     Target {
         at: Some(second),
         ..Target::default()
@@ -107,7 +105,7 @@ impl Checks<'_> {
         match self.restore(at(second)) {
             Ok(restored) if restored.has_changes && !restored.is_inexact => {
                 outcomes.exact += 1;
-                self.check_exact(restored.state, second * 1000);
+                self.check_exact(&restored, second * 1000);
             }
             Ok(restored) => {
                 outcomes.inexact += usize::from(restored.is_inexact);
@@ -155,7 +153,7 @@ impl Checks<'_> {
             match self.restore(Target {
                 revision,
                 file,
-                at: None,
+                ..Target::default()
             }) {
                 Ok(restored) => assert_eq!(Some(restored.state.revision), revision),
                 Err(error) => assert_eq!(error.kind(), Kind::Unhealthy, "{error}"),
@@ -164,7 +162,7 @@ impl Checks<'_> {
     }
 
     /// No warning excuses a state that the cluster never had.
-    fn restore(&self, target: Target) -> Result<Restored> {
+    pub(super) fn restore(&self, target: Target) -> Result<Restored> {
         let restored = self.view.restore(target).inspect_err(|error| {
             let is_surprise = error.kind() == Kind::Unhealthy && !self.store.has_unknown_damage();
             assert!(!is_surprise, "{target:?} reads a file with known damage");
@@ -177,15 +175,27 @@ impl Checks<'_> {
     }
 
     /// The state is that of a moment at which the clock showed the time. If the files cover several such moments, it is that of each.
-    fn check_exact(&self, state: State, time: i64) {
+    fn check_exact(&self, restored: &Restored, time: i64) {
+        let (state, users) = (restored.state, restored.users);
+        // No follower notices a step of its clock that is below a second.
+        let slack = if self.truth.clock.errors.len() > 1 {
+            SECOND
+        } else {
+            0
+        };
         let is_true = |moment: i64| {
-            self.truth
-                .had(state, moment - PRECISION - CLOCK_STEP, moment + CLOCK_STEP)
+            let seen = || {
+                self.truth
+                    .between(moment - SECOND - slack, moment + slack)
+                    .chain(self.truth.waiting_at(moment))
+            };
+            seen().any(|seen| seen.state == state)
+                && seen().any(|seen| users.is_none_or(|users| users == seen.users))
         };
         let moments = self.truth.clock.moments(time);
         assert!(
             moments.into_iter().any(is_true),
-            "{state:?} is not the state at {time}"
+            "{restored:?} is not the state at {time}"
         );
         for file in self
             .store
@@ -248,72 +258,10 @@ impl Checks<'_> {
             .min();
         let is_recent = self
             .truth
-            .had(latest.state, oldest.unwrap() - PRECISION, i64::MAX);
+            .had(latest.state, oldest.unwrap() - SECOND, i64::MAX);
         assert!(
             is_recent || !latest.warnings.is_empty(),
             "the status is good, and the state is {latest:?}"
         );
-    }
-
-    pub(super) fn before_prune(&self, plan: &PrunePlan, policy: &RetentionPolicy) -> Restorable {
-        let state = |target| {
-            self.view
-                .restore(target)
-                .ok()
-                .map(|restored| restored.state)
-        };
-        let kept = plan
-            .backups
-            .iter()
-            .filter(|kept| kept.reasons.iter().any(|reason| reason == "last"));
-        let kept = Vec::from_iter(kept.map(|kept| Some(kept.backup.name)));
-        // From the first file that names a snapshot of the policy on, and within the limit for changes.
-        let names = self.store.files.iter().map(|file| file.name);
-        let named = names.clone().filter(|file| kept.contains(&file.snapshot));
-        let named = named.map(|file| file.until);
-        // The files of a second follower can begin some seconds later.
-        let first = if self.is_one_chain {
-            named.min()
-        } else {
-            named.max()
-        };
-        let newest = names.clone().map(|file| file.until).max().unwrap_or(0);
-        let limit = policy
-            .changes
-            .map(|limit| newest - limit.as_millis() as i64);
-        let has_true_times = self.truth.clock.errors.len() == 1;
-        let start = first
-            .filter(|_| has_true_times)
-            .map_or(i64::MAX, |first| first.max(limit.unwrap_or(0)));
-        let seconds = names
-            .map(|file| file.until / 1000)
-            .filter(|second| second * 1000 >= start);
-        let exact = |second| {
-            let restored = self.view.restore(at(second)).ok()?;
-            (restored.has_changes && !restored.is_inexact).then_some(second)
-        };
-        Restorable {
-            latest: state(Target::default()),
-            seconds: seconds.step_by(3).filter_map(exact).collect(),
-        }
-    }
-
-    pub(super) fn after_prune(&self, before: &Restorable) {
-        if let Some(state) = before.latest {
-            let latest = self
-                .restore(Target::default())
-                .expect("the prune has removed the latest state");
-            let mut timeline = self.truth.timeline.iter();
-            let (since, _) = timeline.find(|(_, had)| *had == state).unwrap();
-            assert!(
-                self.truth.had(latest.state, since + 1, i64::MAX),
-                "the prune has lost {state:?}"
-            );
-        }
-        for second in &before.seconds {
-            let restored = self.restore(at(*second));
-            let is_kept = restored.as_ref().is_ok_and(|restored| restored.has_changes);
-            assert!(is_kept, "the prune has lost {second}: {restored:?}");
-        }
     }
 }

@@ -1,9 +1,10 @@
-//! The truth of the simulation: a cluster, each state that it ever had, and a clock that can jump.
+//! The truth of the simulation: three members, a record of all that they have confirmed, and a clock that can jump.
+
+use fastrand::Rng;
 
 use crate::backups::changes::content::EncodedEvents;
 use crate::backups::changes::follow::WatchedRevision;
-use crate::backups::changes::position::Position;
-use crate::client::{Event, KeyValue};
+use crate::client::{Event, KeyValue, Position};
 
 /// The keys at a revision, as a hash of all writes that have led to them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,41 +64,124 @@ impl Clock {
     }
 }
 
+/// What a client has seen after a confirmed request, or after the start of other data.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Confirmed {
+    /// The true time.
+    pub time: i64,
+    /// The number of times that the data was replaced so far.
+    pub era: usize,
+    pub state: State,
+    /// The number of changes of the users.
+    pub users: u64,
+}
+
+/// How an era has begun.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Origin {
+    Empty,
+    Restore,
+    RaisedRestore,
+    /// The data of the era before has returned.
+    WayBack,
+}
+
+/// A data directory.
+#[derive(Clone)]
+struct Data {
+    id: u64,
+    /// Its states in their order, each with the write that has led to it.
+    past: Vec<(State, Option<Event>)>,
+    users: u64,
+    entries: i64,
+    term: u64,
+    compacted: i64,
+}
+
+impl Data {
+    fn empty(id: u64) -> Self {
+        Self {
+            id,
+            past: vec![(State::EMPTY, None)],
+            users: 1,
+            entries: 4,
+            term: 2,
+            compacted: 0,
+        }
+    }
+}
+
 pub(super) struct Cluster {
-    pub id: u64,
     pub clock: Clock,
-    /// The events from revision 2 on.
-    pub events: Vec<Event>,
-    raft_index: i64,
-    pub compacted: i64,
-    /// Each state with the true time at which it began.
-    pub timeline: Vec<(i64, State)>,
+    data: Data,
+    /// The data that the last restore has replaced.
+    set_aside: Option<Data>,
+    /// The highest ID so far.
+    pub last_id: u64,
+    /// For each member, by how many milliseconds it applies entries later.
+    pub lags: [i64; 3],
+    pub record: Vec<Confirmed>,
+    pub eras: Vec<Origin>,
 }
 
 impl Cluster {
     pub(super) fn new(real: i64) -> Self {
-        Self {
-            id: 1,
+        let mut cluster = Self {
             clock: Clock {
                 real,
                 errors: vec![(0, 0)],
             },
-            events: Vec::new(),
-            raft_index: 4,
-            compacted: 0,
-            timeline: vec![(0, State::EMPTY)],
-        }
+            data: Data::empty(1),
+            set_aside: None,
+            last_id: 1,
+            lags: [0; 3],
+            record: Vec::new(),
+            eras: vec![Origin::Empty],
+        };
+        cluster.confirm();
+        cluster.record[0].time = 0;
+        cluster
+    }
+
+    fn confirm(&mut self) {
+        self.record.push(Confirmed {
+            time: self.clock.real,
+            era: self.eras.len() - 1,
+            state: self.data.past.last().unwrap().0,
+            users: self.data.users,
+        });
+    }
+
+    pub(super) fn id(&self) -> u64 {
+        self.data.id
+    }
+
+    pub(super) fn compacted(&self) -> i64 {
+        self.data.compacted
+    }
+
+    pub(super) fn now(&self) -> Confirmed {
+        *self.record.last().unwrap()
     }
 
     pub(super) fn state(&self) -> State {
-        self.timeline.last().unwrap().1
+        self.now().state
+    }
+
+    /// What a member has applied.
+    pub(super) fn seen_by(&self, member: usize) -> Confirmed {
+        let time = self.clock.real - self.lags[member];
+        let present = self.record.iter().rev();
+        let mut present = present.take_while(|seen| seen.era == self.now().era);
+        let first = present.clone().last();
+        *present.find(|seen| seen.time <= time).or(first).unwrap()
     }
 
     /// Each write is unique.
     pub(super) fn write(&mut self, lease: i64) {
         let pair = KeyValue {
             key: "key".into(),
-            value: self.timeline.len().to_be_bytes().to_vec().into(),
+            value: self.record.len().to_be_bytes().to_vec().into(),
             mod_revision: self.state().revision + 1,
             lease,
             ..KeyValue::default()
@@ -106,53 +190,109 @@ impl Cluster {
             kv: Some(pair),
             ..Event::default()
         };
-        self.timeline
-            .push((self.clock.real, self.state().after(&event)));
-        self.events.push(event);
-        self.raft_index += 1;
+        let state = self.state().after(&event);
+        self.data.past.push((state, Some(event)));
+        self.data.entries += 1;
+        self.confirm();
+    }
+
+    pub(super) fn change_users(&mut self) {
+        self.data.users += 1;
+        self.data.entries += 1;
+        self.confirm();
+    }
+
+    pub(super) fn elect(&mut self) {
+        self.data.term += 1;
+        self.data.entries += 1;
+    }
+
+    /// The revision of one of its earlier states.
+    pub(super) fn any_revision(&self, rng: &mut Rng) -> i64 {
+        rng.choice(&self.data.past).unwrap().0.revision
     }
 
     pub(super) fn compact(&mut self, revision: i64) {
-        self.compacted = self.compacted.max(revision);
-        self.raft_index += 1;
+        self.data.compacted = self.data.compacted.max(revision);
+        self.data.entries += 1;
     }
 
-    /// Goes back to a revision. The raft log begins again.
-    pub(super) fn restore(&mut self, revision: i64, id: u64) {
-        self.events.truncate(revision as usize - 1);
-        let state = self.events.iter().fold(State::EMPTY, State::after);
-        self.timeline.push((self.clock.real, state));
-        (self.id, self.raft_index) = (id, 4);
-        self.compacted = self.compacted.min(revision);
+    /// Stops all members, and starts them with other data.
+    pub(super) fn replace(&mut self, origin: Origin, rng: &mut Rng) {
+        let mut data = Data::empty(self.data.id);
+        match origin {
+            Origin::Empty => {}
+            Origin::WayBack => {
+                let Some(old) = self.set_aside.take() else {
+                    return;
+                };
+                data = old;
+                (data.term, data.entries) = (data.term + 1, data.entries + 2);
+            }
+            Origin::Restore | Origin::RaisedRestore => {
+                data.past = self.data.past[..rng.usize(1..=self.data.past.len())].to_vec();
+                let (mut state, _) = *data.past.last().unwrap();
+                data.users = rng.u64(1..=self.data.users);
+                data.compacted = self.data.compacted.min(state.revision);
+                if origin == Origin::RaisedRestore {
+                    state.revision += 1_000_000 * self.eras.len() as i64;
+                    data.past.push((state, None));
+                    data.compacted = state.revision;
+                }
+                if rng.u8(..4) == 0 {
+                    self.last_id += 1;
+                    data.id = self.last_id;
+                }
+            }
+        }
+        let old = std::mem::replace(&mut self.data, data);
+        self.set_aside = (origin != Origin::WayBack).then_some(old);
+        self.eras.push(origin);
+        self.confirm();
     }
 
+    /// The result of a linearizable read between two status requests.
     pub(super) fn position(&self) -> Position {
         let revision = self.state().revision;
         Position {
-            time: self.clock.read(),
-            cluster: self.id,
+            cluster: self.data.id,
             revision,
-            surplus: self.raft_index - revision,
-            max_surplus: Some(self.raft_index - revision),
+            term: Some(self.data.term),
+            min_surplus: Some(self.data.entries - revision),
+            max_surplus: Some(self.data.entries - revision),
         }
     }
 
-    pub(super) fn watched(&self, number: i64) -> WatchedRevision {
-        let (event, mut events) = (&self.events[number as usize - 2], EncodedEvents::default());
+    /// None for a revision that a restore has made.
+    pub(super) fn watched(&self, number: i64) -> Option<WatchedRevision> {
+        let past = &self.data.past;
+        let place = past.binary_search_by_key(&number, |(state, _)| state.revision);
+        let (event, mut events) = (past[place.ok()?].1.as_ref()?, EncodedEvents::default());
         events.add(event);
         let lease = event.kv.as_ref().unwrap().lease;
-        WatchedRevision {
+        Some(WatchedRevision {
             number,
             events,
             leases: Vec::from_iter((lease != 0).then_some(lease)),
             is_first_of_read: false,
-        }
+        })
     }
 
-    /// Whether the cluster had the state at some time between two true times.
+    /// What clients could see between two true times.
+    pub(super) fn between(&self, from: i64, to: i64) -> impl Iterator<Item = &Confirmed> {
+        let first = self.record.partition_point(|seen| seen.time < from);
+        let later = self.record[first.saturating_sub(1)..].iter();
+        later.take_while(move |seen| seen.time <= to)
+    }
+
+    /// The data that was set aside at a true time, and has returned later.
+    pub(super) fn waiting_at(&self, time: i64) -> Option<&Confirmed> {
+        let era = self.between(time, time).last()?.era + 1;
+        let first = self.record.iter().find(|seen| seen.era == era)?;
+        (self.eras[era] == Origin::WayBack).then_some(first)
+    }
+
     pub(super) fn had(&self, state: State, from: i64, to: i64) -> bool {
-        let first = self.timeline.partition_point(|(start, _)| *start < from);
-        let states = self.timeline[first.saturating_sub(1)..].iter();
-        (states.take_while(|(start, _)| *start <= to)).any(|(_, had)| *had == state)
+        self.between(from, to).any(|seen| seen.state == state)
     }
 }

@@ -6,10 +6,12 @@ use std::time::Duration;
 use fastrand::Rng;
 
 use super::cluster::Cluster;
+use super::job::Job;
 use super::store::{Store, StoredFile};
 use crate::backups::catalog::BackupName;
 use crate::backups::changes::follow::{
-    Action, Event, FollowOptions, FollowState, Now, SavedSnapshot, Start,
+    Action, Event, FollowOptions, FollowState, Now, PROBE_INTERVAL, SavedSnapshot, Start,
+    TimedPosition,
 };
 use crate::backups::changes::{ChangeFile, Content};
 use crate::base::files::Encoding;
@@ -21,11 +23,15 @@ pub(super) struct Follower {
     state: FollowState,
     /// The next revision of its watch, if it has one.
     watch: Option<i64>,
+    /// The member that sends the events.
+    member: usize,
     /// The true time of the next question for the position.
     next_tick: i64,
+    next_probe: i64,
     /// For each time of a position, the value of [`StoredFile::confirmed`].
     asked: HashMap<i64, (i64, i64)>,
     requested_snapshot: Option<u64>,
+    job: Option<Job>,
     requested_check: Option<(u64, ChangeFile)>,
     pub outbox: VecDeque<StoredFile>,
 }
@@ -37,7 +43,6 @@ impl Follower {
 
     pub(super) fn with_snapshots_every(snapshot_interval: Duration) -> Self {
         let options = FollowOptions {
-            interval: Duration::from_millis(INTERVAL as u64),
             snapshot_interval,
             check_interval: Duration::from_secs(30),
             encoding: Encoding::default(),
@@ -45,7 +50,10 @@ impl Follower {
         Self {
             state: FollowState::new(options),
             watch: None,
+            member: 0,
             next_tick: 0,
+            next_probe: 0,
+            job: None,
             asked: HashMap::new(),
             requested_snapshot: None,
             requested_check: None,
@@ -95,44 +103,63 @@ impl Follower {
         self.handle(Event::Stalled, cluster);
     }
 
-    fn connect(&mut self, cluster: &Cluster, store: &Store) {
-        let position = cluster.position();
-        if self.state.needs_listing(cluster.id) {
+    /// The steps of `Session::start`.
+    fn connect(&mut self, cluster: &Cluster, store: &Store, rng: &mut Rng) {
+        let (position, time) = (cluster.position(), cluster.clock.read());
+        if self.state.needs_listing(cluster.id()) {
             if store.is_away {
                 return;
             }
-            let changes = store.view(cluster.id, position.time).changes;
+            let changes = store.view(cluster.id(), time).changes;
             self.handle(Event::Listed(changes.last_file()), cluster);
         }
-        let (start, first) = match self.state.resume_revision(&position) {
-            Some(first) if first < cluster.compacted => (Start::Compacted, position.revision),
-            Some(first)
-                if position.revision == 1
-                    || self.state.is_continued_by(&cluster.watched(first.max(2))) =>
-            {
-                (Start::Continued, first)
-            }
-            _ => (Start::Unrelated, position.revision),
+        let is_continued = |first: i64| {
+            let first = cluster.watched(first.max(2));
+            position.revision == 1 || first.is_some_and(|first| self.state.is_continued_by(&first))
         };
-        (self.watch, self.next_tick) = (Some(first.max(2)), 0);
-        self.handle(Event::Started(position, start), cluster);
-        self.receive(1, cluster);
+        let (start, first) = match self.state.resume_revision(&position) {
+            Ok(first) if first < cluster.compacted() => (Start::Compacted, position.revision),
+            Ok(first) if is_continued(first) => (Start::Continued, first),
+            other => (other.err().unwrap_or(Start::Unrelated), position.revision),
+        };
+        (self.watch, self.next_tick, self.member) = (Some(first.max(2)), 0, rng.usize(..3));
+        self.handle(
+            Event::Started(TimedPosition { time, position }, start),
+            cluster,
+        );
+        self.receive(first.max(2), cluster);
     }
 
-    fn receive(&mut self, limit: usize, cluster: &Cluster) {
-        for _ in 0..limit {
-            match self.watch {
-                Some(next) if next < cluster.compacted => self.disconnect(cluster),
-                Some(next) if next <= cluster.state().revision => {
-                    self.watch = Some(next + 1);
-                    self.handle(Event::Received(cluster.watched(next)), cluster);
-                }
-                _ => return,
+    fn receive(&mut self, last: i64, cluster: &Cluster) {
+        while let Some(next) = self
+            .watch
+            .filter(|next| *next <= last.min(cluster.state().revision))
+        {
+            if next < cluster.compacted() {
+                return self.disconnect(cluster);
+            }
+            self.watch = Some(next + 1);
+            if let Some(revision) = cluster.watched(next) {
+                self.handle(Event::Received(revision), cluster);
             }
         }
     }
 
-    /// Does some of its work. Returns a snapshot if a file that names it was stored.
+    /// Reads its watch, and asks the questions that are due.
+    pub(super) fn listen(&mut self, cluster: &Cluster) {
+        self.receive(cluster.seen_by(self.member).state.revision, cluster);
+        let real = cluster.clock.real;
+        if self.watch.is_some() && real >= self.next_probe {
+            self.next_probe = real + PROBE_INTERVAL.as_millis() as i64;
+            let sent = Duration::from_millis(real as u64);
+            self.handle(Event::Probed(cluster.state().revision, sent), cluster);
+        }
+        if self.watch.is_some() && real >= self.next_tick {
+            self.tick(cluster);
+        }
+    }
+
+    /// Does some of its slow work. Returns a snapshot if a file that names it was stored.
     pub(super) fn work(
         &mut self,
         cluster: &Cluster,
@@ -140,35 +167,27 @@ impl Follower {
         rng: &mut Rng,
     ) -> Option<BackupName> {
         if self.watch.is_none() {
-            self.connect(cluster, store);
+            self.connect(cluster, store, rng);
         }
-        self.receive(
-            if rng.u8(..5) == 0 {
-                rng.usize(..2)
-            } else {
-                usize::MAX
-            },
-            cluster,
-        );
         if let Some((period, file)) = self.requested_check.take()
             && !store.is_away
             && (store.view(file.cluster, cluster.clock.read()).changes).is_broken_at(file.id)
         {
             self.handle(Event::Broken { period }, cluster);
         }
-        if let Some(period) = self.requested_snapshot.take_if(|_| !store.is_away) {
-            let (name, revision) = (store.save(cluster), cluster.state().revision);
-            self.handle(
-                Event::Saved(SavedSnapshot {
-                    period,
-                    name,
-                    revision,
-                }),
-                cluster,
-            );
+        if self.requested_snapshot.is_some() && self.job.is_none() && !store.is_away {
+            self.job = Some(Job::begin(cluster, store, rng));
+        }
+        if let Some(job) = self.job.take_if(|job| job.is_due(cluster, store))
+            && job.finish(cluster, store)
+        {
+            let saved = SavedSnapshot {
+                period: self.requested_snapshot.take().unwrap(),
+                name: job.backup.name,
+                revision: job.backup.revision.unwrap(),
+            };
+            self.handle(Event::Saved(saved), cluster);
             self.next_tick = 0;
-        } else if self.watch.is_some() && cluster.clock.real >= self.next_tick {
-            self.tick(cluster);
         }
         let mut named = None;
         // A process can be killed before it has stored all files.
@@ -190,9 +209,12 @@ impl Follower {
         if self.state.is_waiting() {
             self.handle(Event::Stalled, cluster);
         } else if self.state.is_followed_by(&position) {
-            self.asked
-                .insert(position.time, (clock.real, clock.error()));
-            self.handle(Event::Asked(position, None), cluster);
+            let time = clock.read();
+            self.asked.insert(time, (clock.real, clock.error()));
+            self.handle(
+                Event::Asked(TimedPosition { time, position }, Some(cluster.now().users)),
+                cluster,
+            );
         } else {
             self.disconnect(cluster);
         }

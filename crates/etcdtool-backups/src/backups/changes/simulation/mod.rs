@@ -6,20 +6,24 @@
 mod checks;
 mod cluster;
 mod follower;
+mod job;
+mod retention;
 mod service;
 mod store;
 
 use fastrand::Rng;
 
 use self::checks::{Checks, Outcomes};
-use self::cluster::Cluster;
+use self::cluster::{Cluster, Origin};
 use self::follower::Follower;
+use self::job::Job;
 use self::store::{Store, StoredSnapshot, policy};
 use crate::backups::catalog::{BackupName, RetentionPolicy};
 use crate::backups::changes::ChangeFile;
 use crate::base::simulation::for_each_seed_in_parallel;
 
-const START: i64 = 1_800_000_000_000;
+/// In 2020, so that the real clock has no effect.
+const START: i64 = 1_600_000_000_000;
 const STEPS: usize = 30;
 /// In milliseconds.
 const CLOCK_ERRORS: [i64; 9] = [0, 0, 0, 500, -5_000, 40_000, -40_000, 300_000, 3_600_000];
@@ -27,7 +31,11 @@ const CLOCK_ERRORS: [i64; 9] = [0, 0, 0, 500, -5_000, 40_000, -40_000, 300_000, 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Fault {
     Compaction,
-    Restore,
+    Replaced(Origin),
+    Lag,
+    Stall,
+    Users,
+    Election,
     Kill,
     Disconnect,
     SecondFollower,
@@ -41,9 +49,18 @@ enum Fault {
 }
 
 #[rustfmt::skip]
-const FAULTS: [Fault; 12] = [
-    Fault::Compaction, Fault::Restore, Fault::Kill, Fault::Disconnect, Fault::SecondFollower, Fault::ClockJump,
-    Fault::StoreOutage, Fault::LostFile, Fault::DamagedFile, Fault::Expiry, Fault::OtherBackup, Fault::Prune,
+const FAULTS: [Fault; 19] = [
+    Fault::Replaced(Origin::Empty), Fault::Replaced(Origin::Restore), Fault::Replaced(Origin::RaisedRestore),
+    Fault::Replaced(Origin::WayBack), Fault::Compaction, Fault::Lag, Fault::Stall, Fault::Users, Fault::Election, Fault::Kill,
+    Fault::Disconnect, Fault::SecondFollower, Fault::ClockJump, Fault::StoreOutage, Fault::LostFile, Fault::DamagedFile,
+    Fault::Expiry, Fault::OtherBackup, Fault::Prune,
+];
+
+const HARM_TO_FILES: [Fault; 4] = [
+    Fault::LostFile,
+    Fault::DamagedFile,
+    Fault::Expiry,
+    Fault::ClockJump,
 ];
 
 struct World {
@@ -52,7 +69,9 @@ struct World {
     followers: [Option<Follower>; 2],
     /// For each follower, the true time up to which it does nothing.
     paused_until: [i64; 2],
-    /// The --keep options of the followers.
+    /// A run of `backup create` beside the followers.
+    job: Option<Job>,
+    /// The --keep options of all jobs.
     policy: Option<RetentionPolicy>,
     /// The faults so far.
     faults: Vec<Fault>,
@@ -65,6 +84,7 @@ impl World {
             store: Store::default(),
             followers: [Some(Follower::new()), None],
             paused_until: [0; 2],
+            job: None,
             policy: rng.bool().then(|| random_policy(rng)),
             faults: Vec::new(),
         }
@@ -82,44 +102,74 @@ impl World {
         }
     }
 
+    /// Lets some milliseconds pass, in which the followers read their watches.
+    fn pass(&mut self, time: i64, rng: &mut Rng) {
+        let end = self.cluster.clock.real + time;
+        while self.cluster.clock.real < end {
+            self.cluster.clock.real = end.min(self.cluster.clock.real + rng.i64(1..300));
+            for (follower, paused_until) in self.followers.iter_mut().zip(self.paused_until) {
+                if let Some(follower) = follower
+                    .as_mut()
+                    .filter(|_| self.cluster.clock.real >= paused_until)
+                {
+                    follower.listen(&self.cluster);
+                }
+            }
+        }
+    }
+
     fn step(&mut self, faults: &[Fault], outcomes: &mut Outcomes, rng: &mut Rng) {
         for _ in 0..rng.u8(..3) {
-            self.cluster.clock.real += rng.i64(1..3000);
+            self.pass(rng.i64(1..3000), rng);
             self.cluster.write(rng.i64(0..2));
         }
-        self.cluster.clock.real += rng.i64(1..3000);
+        self.pass(rng.i64(1..3000), rng);
         if rng.u8(..4) == 0
             && let Some(&fault) = rng.choice(faults)
         {
             self.faults.push(fault);
             self.inject(fault, outcomes, rng);
         }
+        let (cluster, store) = (&self.cluster, &mut self.store);
+        let job = self.job.take_if(|job| job.is_due(cluster, store));
+        let mut new = Vec::from_iter(
+            job.filter(|job| job.finish(cluster, store))
+                .map(|job| job.backup.name),
+        );
         for place in 0..2 {
-            self.cluster.clock.real += rng.i64(1..2000);
+            self.pass(rng.i64(1..2000), rng);
             if self.cluster.clock.real >= self.paused_until[place]
                 && let Some(follower) = &mut self.followers[place]
-                && let Some(named) = follower.work(&self.cluster, &mut self.store, rng)
-                && let Some(policy) = self.policy.clone()
             {
-                self.prune(&policy, Some(named), outcomes);
+                new.extend(follower.work(&self.cluster, &mut self.store, rng));
             }
+        }
+        for (name, policy) in new.into_iter().zip(self.policy.clone().into_iter().cycle()) {
+            self.prune(&policy, Some(name), outcomes);
         }
     }
 
     fn inject(&mut self, fault: Fault, outcomes: &mut Outcomes, rng: &mut Rng) {
         let (cluster, store) = (&mut self.cluster, &mut self.store);
-        let revision = rng.i64(1..=cluster.state().revision);
         let (file, snapshot) = (rng.choice(0..store.files.len()), rng.usize(..8));
         let pause = cluster.clock.real + rng.i64(0..60_000);
         match fault {
-            Fault::Compaction if rng.bool() => cluster.compact(revision),
+            Fault::Compaction if rng.bool() => cluster.compact(cluster.any_revision(rng)),
             Fault::Compaction => cluster.compact(cluster.state().revision),
-            Fault::Restore => {
+            Fault::Replaced(origin) => {
                 let followers = self.followers.iter_mut().flatten();
                 followers.for_each(|follower| follower.disconnect(cluster));
-                cluster.restore(revision, cluster.id + u64::from(rng.u8(..4) == 0));
+                cluster.replace(origin, rng);
                 self.paused_until[0] = pause;
+                // As the runbook advises.
+                if rng.bool() && !store.is_away {
+                    self.job = Some(Job::begin(cluster, store, rng));
+                }
             }
+            Fault::Lag => cluster.lags[rng.usize(1..3)] = rng.i64(0..2) * rng.i64(0..15_000),
+            Fault::Stall => self.paused_until[0] = cluster.clock.real + rng.i64(0..20_000),
+            Fault::Users => cluster.change_users(),
+            Fault::Election => cluster.elect(),
             Fault::Kill | Fault::Disconnect => {
                 let follower = self.followers[0].get_or_insert_with(Follower::new);
                 follower.disconnect(cluster);
@@ -146,7 +196,7 @@ impl World {
                     (Some(snapshot), _) if is_lost => {
                         snapshot.backup.problem = Some("the snapshot is missing".to_owned());
                     }
-                    (Some(snapshot), _) => snapshot.state = None,
+                    (Some(snapshot), _) => snapshot.is_damaged = true,
                     (None, Some(file)) if is_lost => drop(store.files.remove(file)),
                     (None, Some(file)) => store.files[file].content = None,
                     (None, None) => {}
@@ -163,7 +213,8 @@ impl World {
                     .snapshots
                     .retain(|name, _| name.time.as_millisecond() > time);
             }
-            Fault::OtherBackup => drop(store.save(cluster)),
+            Fault::OtherBackup if store.is_away => {}
+            Fault::OtherBackup => self.job = Some(Job::begin(cluster, store, rng)),
             Fault::Prune => self.prune(&random_policy(rng), None, outcomes),
         }
     }
@@ -174,13 +225,20 @@ impl World {
         new: Option<BackupName>,
         outcomes: &mut Outcomes,
     ) {
-        let cluster = new.map_or(self.cluster.id, |name| name.cluster);
+        let cluster = new.map_or(self.cluster.id(), |name| name.cluster);
         let checks = self.checks(cluster);
         let plan = match new {
             Some(new) => checks.view.prune_after(new, policy).ok(),
             None => Some(checks.view.prune(policy)),
         };
         let Some(plan) = plan else { return };
+        if self
+            .faults
+            .iter()
+            .all(|fault| !HARM_TO_FILES.contains(fault))
+        {
+            checks.check_last_backups(&plan, outcomes);
+        }
         let before = checks.before_prune(&plan, policy);
         self.store.remove(&plan);
         outcomes.removed_files += plan.changes.len();
@@ -221,10 +279,16 @@ impl Drop for World {
                 until - START
             );
         }
-        for (name, StoredSnapshot { backup, state }) in &self.store.snapshots {
+        for (
+            name,
+            StoredSnapshot {
+                backup, content, ..
+            },
+        ) in &self.store.snapshots
+        {
             let (time, history) = (name.time.as_millisecond() - START, backup.recorded_history);
             eprintln!(
-                "{time} {name} {state:?}, history {history}, {:?}",
+                "{time} {name} {content:?}, history {history}, {:?}",
                 backup.problem
             );
         }
@@ -240,11 +304,14 @@ fn restore_gives_the_true_state_or_names_the_gap() {
     let outcomes = for_each_seed_in_parallel(2000, |rng, outcomes| {
         // With few kinds of faults in a history, each kind meets itself and the others more often.
         let count = rng.usize(1..=5);
-        let faults = rng.choose_multiple(FAULTS, count);
+        let mut faults = rng.choose_multiple(FAULTS, count);
+        if faults.contains(&Fault::Replaced(Origin::WayBack)) {
+            faults.push(FAULTS[rng.usize(..3)]);
+        }
         let mut world = World::new(rng);
         for _ in 0..STEPS {
             world.step(&faults, outcomes, rng);
-            let cluster = rng.u64(1..=world.cluster.id);
+            let cluster = rng.u64(1..=world.cluster.last_id);
             world.checks(cluster).run(outcomes, rng);
         }
     });

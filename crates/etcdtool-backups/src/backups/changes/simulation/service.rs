@@ -6,6 +6,7 @@ use fastrand::Rng;
 
 use super::checks::Outcomes;
 use super::follower::{Follower, INTERVAL};
+use super::store::policy;
 use super::{Fault, World};
 use crate::backups::changes::{ChangeStatus, Target};
 use crate::base::simulation::for_each_seed;
@@ -30,12 +31,12 @@ impl World {
     /// Lets the follower work without new writes. The status must be good then, and a restore must have the last write.
     fn settle(&mut self, rng: &mut Rng) -> ChangeStatus {
         for _ in 0..100 {
-            self.cluster.clock.real += 1000;
+            self.pass(1000, rng);
             let follower = self.followers[0].as_mut().unwrap();
             follower.work(&self.cluster, &mut self.store, rng);
         }
         let now = self.cluster.clock.read();
-        let view = self.store.view(self.cluster.id, now);
+        let view = self.store.view(self.cluster.id(), now);
         let max_lag = Duration::from_millis(2 * INTERVAL as u64);
         let status = view.changes.status(now / 1000, Some(max_lag)).unwrap();
         assert!(status.is_ok, "{status:?}");
@@ -93,5 +94,18 @@ fn whole_chain_needs_no_further_snapshot() {
         let mut world = world(rng);
         world.settle(rng);
         assert_eq!(world.store.snapshots.len(), 1);
+    });
+}
+
+#[test]
+fn limit_for_changes_also_limits_the_files() {
+    for_each_seed(10, |rng| {
+        let mut world = World::new(rng);
+        world.followers[0] = Some(Follower::with_snapshots_every(Duration::from_secs(20)));
+        world.policy = Some(policy(1, Some(300)));
+        world.run(Duration::from_secs(1000), &[], rng);
+        let from = world.settle(rng).periods[0].from;
+        let age = (world.cluster.clock.real - from) / 1000;
+        assert!((300..600).contains(&age), "{age}");
     });
 }

@@ -1,11 +1,10 @@
 //! A location in memory, and the commands that read it. Only their reads and writes are simulated.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::time::Duration;
 
-use jiff::Timestamp;
-
-use super::cluster::{Cluster, State};
+use super::cluster::{Confirmed, State};
 use crate::backups::catalog::{
     Backup, BackupName, Catalog, Files, Location, PrunePlan, PruneStep, RetentionPolicy,
 };
@@ -16,7 +15,7 @@ use crate::backups::changes::{
 use crate::base::error::{Error, Kind, Result};
 
 /// In seconds, as for the names of backups.
-const FUTURE: i64 = 600;
+pub(super) const FUTURE: i64 = 600;
 
 pub(super) struct StoredFile {
     pub name: ChangeFile,
@@ -28,8 +27,8 @@ pub(super) struct StoredFile {
 
 pub(super) struct StoredSnapshot {
     pub backup: Backup,
-    /// None if it is damaged.
-    pub state: Option<State>,
+    pub content: Confirmed,
+    pub is_damaged: bool,
 }
 
 #[derive(Default)]
@@ -38,6 +37,10 @@ pub(super) struct Store {
     /// In the order of their arrival.
     pub files: Vec<StoredFile>,
     pub snapshots: BTreeMap<BackupName, StoredSnapshot>,
+    /// The names that jobs have taken.
+    pub reserved: BTreeSet<BackupName>,
+    /// All backups that were ever completed, with the true times of their jobs.
+    pub made: BTreeMap<BackupName, (Confirmed, Range<i64>)>,
 }
 
 /// What the commands read of one cluster.
@@ -51,6 +54,8 @@ pub(super) struct View<'a> {
 #[derive(Debug)]
 pub(super) struct Restored {
     pub state: State,
+    /// None if a warning says that they have changed since.
+    pub users: Option<u64>,
     /// False if a message says that the state is that of a snapshot.
     pub has_changes: bool,
     /// Whether a warning says that the state can be that of another time.
@@ -83,7 +88,7 @@ impl Store {
             files,
             time,
         };
-        let catalog = Catalog::new(&location, backups, Files::new());
+        let catalog = Catalog::new(&location, backups, Files::new()).with_restores_in(&listing);
         let changes = Changes::new(&listing, catalog.backups(), cluster);
         View {
             store: self,
@@ -91,50 +96,6 @@ impl Store {
             listing,
             changes,
         }
-    }
-
-    /// Saves the cluster's state, with the name and the history that `backup create` gives it.
-    pub(super) fn save(&mut self, cluster: &Cluster) -> BackupName {
-        let (now, state) = (cluster.clock.read(), cluster.state());
-        let own = self
-            .snapshots
-            .keys()
-            .filter(|name| name.cluster == cluster.id);
-        let last = own
-            .filter(|name| name.time.as_second() <= now / 1000 + FUTURE)
-            .max();
-        let time = Timestamp::from_second(now / 1000).unwrap();
-        let name = BackupName {
-            time,
-            cluster: cluster.id,
-        };
-        let mut name = last.map_or(name, |last| name.max(last.next()));
-        while self.snapshots.contains_key(&name) {
-            name = name.next();
-        }
-        let view = self.view(cluster.id, now);
-        let history = view.catalog.newest().map_or(0, |previous| {
-            let in_changes = view.changes.revision_since(previous.name);
-            let saved = previous.revision.max(in_changes);
-            previous.recorded_history + u32::from(Some(state.revision) < saved)
-        });
-        let backup = Backup {
-            name,
-            has_record: true,
-            revision: Some(state.revision),
-            recorded_history: history,
-            is_compared: true,
-            checked: Some(0),
-            ..Backup::default()
-        };
-        self.snapshots.insert(
-            name,
-            StoredSnapshot {
-                backup,
-                state: Some(state),
-            },
-        );
-        name
     }
 
     pub(super) fn remove(&mut self, plan: &PrunePlan) {
@@ -156,7 +117,7 @@ impl Store {
         for snapshot in self
             .snapshots
             .values_mut()
-            .filter(|snapshot| snapshot.state.is_none())
+            .filter(|snapshot| snapshot.is_damaged)
         {
             snapshot.backup.problem = Some("damaged".to_owned());
         }
@@ -166,59 +127,93 @@ impl Store {
     pub(super) fn has_unknown_damage(&self) -> bool {
         let (mut files, mut snapshots) = (self.files.iter(), self.snapshots.values());
         files.any(|file| file.content.is_none() && !file.name.is_damaged)
-            || snapshots
-                .any(|snapshot| snapshot.state.is_none() && snapshot.backup.problem.is_none())
+            || snapshots.any(|snapshot| snapshot.is_damaged && snapshot.backup.problem.is_none())
     }
 
     pub(super) fn file(&self, id: u64) -> Option<&StoredFile> {
         self.files.iter().find(|file| file.name.id == id)
     }
 
-    /// The steps of `Route::open`. The boolean is [`Restored::is_inexact`].
-    fn open(&self, route: &Route) -> Result<(State, bool)> {
-        let Some(mut state) = self.snapshots[&route.base.name].state else {
-            return self.open(route.detour.as_ref().ok_or_else(damaged)?);
+    fn read(&self, name: BackupName) -> Result<Restored> {
+        let StoredSnapshot {
+            content,
+            is_damaged,
+            ..
+        } = &self.snapshots[&name];
+        let restored = Restored {
+            state: content.state,
+            users: Some(content.users),
+            has_changes: false,
+            is_inexact: false,
+            warnings: Vec::new(),
         };
+        (!is_damaged).then_some(restored).ok_or_else(damaged)
+    }
+
+    /// The steps of `Route::open`.
+    fn open(&self, route: &Route) -> Result<Restored> {
+        let Ok(mut built) = self.read(route.base.name) else {
+            let built = self.open(route.detour.as_ref().ok_or_else(damaged)?)?;
+            return Ok(Restored {
+                users: None,
+                ..built
+            });
+        };
+        let warns_of = |topic| route.warnings.iter().any(|warning| warning.contains(topic));
+        (built.has_changes, built.is_inexact) = (true, warns_of("clock"));
+        built.users.take_if(|_| warns_of("users"));
         for file in &route.files {
             let content = self.file(file.id).unwrap().content.as_ref();
             for revision in content.ok_or_else(damaged)?.revisions() {
-                if revision.revision <= state.revision {
+                if revision.revision <= built.state.revision {
                     continue;
                 }
                 if route.is_beyond(&revision) {
-                    return match route.outage(&revision).map(|outage| outage.nearer) {
-                        Some(Some(nearer)) => Ok((self.open(&nearer)?.0, true)),
-                        outage => Ok((state, outage.is_some() || !route.warnings.is_empty())),
-                    };
+                    if let Some(outage) = route.outage(&revision) {
+                        built = outage
+                            .nearer
+                            .map_or(Ok(built), |nearer| self.open(&nearer))?;
+                        built.is_inexact = true;
+                    }
+                    return Ok(built);
                 }
-                assert_eq!(revision.revision, state.revision + 1);
-                state = revision.events.iter().fold(state, State::after);
+                assert_eq!(revision.revision, built.state.revision + 1);
+                built.state = revision.events.iter().fold(built.state, State::after);
             }
         }
-        Ok((state, !route.warnings.is_empty()))
+        Ok(built)
     }
 }
 
 impl View<'_> {
+    /// The result of `Catalog::recent`.
+    pub(super) fn recent(&self) -> Catalog {
+        let newest = self.catalog.newest().map(|backup| backup.name);
+        let recent = self
+            .catalog
+            .backups()
+            .iter()
+            .filter(|backup| Some(backup.name) >= newest);
+        Catalog::new(
+            self.catalog.location(),
+            recent.cloned().collect(),
+            Files::new(),
+        )
+    }
+
     /// The steps of `backup restore`.
     pub(super) fn restore(&self, target: Target) -> Result<Restored> {
         let chosen = ChosenBackup::of(&self.catalog, target.at)?;
         let chosen = chosen.ok_or_else(|| Error::new(Kind::NotFound, "no good backup"))?;
         let plan = chosen.plan(&self.changes, target)?;
-        let (state, is_inexact) = match &plan.route {
+        let restored = match &plan.route {
             Some(route) => self.store.open(route)?,
-            None => (
-                self.store.snapshots[&chosen.backup.name]
-                    .state
-                    .ok_or_else(damaged)?,
-                false,
-            ),
+            None => self.store.read(chosen.backup.name)?,
         };
+        let warnings = plan.warnings;
         Ok(Restored {
-            state,
-            has_changes: plan.route.is_some(),
-            is_inexact,
-            warnings: plan.warnings,
+            warnings,
+            ..restored
         })
     }
 
@@ -231,7 +226,7 @@ impl View<'_> {
                 PruneStep::Remove(plan) => return plan,
             };
             assert!(verified.insert(name));
-            if self.store.snapshots[&name].state.is_none() {
+            if self.store.snapshots[&name].is_damaged {
                 let backup = backups.iter_mut().find(|backup| backup.name == name);
                 backup.unwrap().problem = Some("damaged".to_owned());
             }

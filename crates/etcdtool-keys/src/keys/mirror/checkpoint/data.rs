@@ -1,9 +1,9 @@
 //! The content of a checkpoint.
 
-use etcd_client::proto::PbResponseHeader;
 use serde::{Deserialize, Serialize};
 
 use crate::base::golang::quote::{quote, unquote};
+use crate::client::Position;
 use crate::keys::PrefixRewrite;
 
 const FORMAT: &str = "etcdtool-mirror";
@@ -23,6 +23,9 @@ pub(in crate::keys::mirror) struct CheckpointData {
     /// The source's raft term, which shows whether the source was restored; 0 if unknown.
     #[serde(default)]
     source_term: u64,
+    /// A lower bound of its raft index minus its revision, which also shows a restore that has raised the revision.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    source_surplus: Option<i64>,
     /// The process that has written this. Together with `number` it makes every checkpoint unique.
     run: String,
     pub(super) number: u64,
@@ -35,6 +38,31 @@ pub(in crate::keys::mirror) struct CheckpointData {
 pub(super) struct DestinationState {
     pub(super) cluster: String,
     pub(super) revision: i64,
+    /// The same numbers as for the source.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    term: Option<u64>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    surplus: Option<i64>,
+}
+
+impl DestinationState {
+    pub(super) fn new(position: &Position) -> Self {
+        Self {
+            cluster: format!("{:x}", position.cluster),
+            revision: position.revision,
+            term: position.term,
+            surplus: position.min_surplus,
+        }
+    }
+
+    pub(super) fn position(&self) -> Position {
+        Position {
+            revision: self.revision,
+            term: self.term,
+            min_surplus: self.surplus,
+            ..Position::default()
+        }
+    }
 }
 
 /// Whether a value is a checkpoint of any version. `format` is always the first field.
@@ -55,6 +83,7 @@ impl CheckpointData {
             revision: 0,
             within: 0,
             source_term: 0,
+            source_surplus: None,
             run: format!("{:016x}", fastrand::u64(..)),
             number: 0,
             destination: None,
@@ -100,25 +129,21 @@ impl CheckpointData {
 
     pub(super) fn resume_from(&mut self, other: &Self) {
         (self.revision, self.within) = (other.revision, other.within);
-        self.source_term = other.source_term;
+        (self.source_term, self.source_surplus) = (other.source_term, other.source_surplus);
     }
 
-    /// Whether the source was restored from a snapshot after this checkpoint.
-    pub(in crate::keys::mirror) fn is_ahead_of(&self, source: &PbResponseHeader) -> bool {
-        source.revision < self.revision || source.raft_term < self.source_term
-    }
-
-    /// The minimum revision and raft term of the source.
-    pub(in crate::keys::mirror) fn source(&self) -> PbResponseHeader {
-        PbResponseHeader {
+    /// The source is at least this far, unless it was restored.
+    pub(in crate::keys::mirror) fn source(&self) -> Position {
+        Position {
             revision: self.revision,
-            raft_term: self.source_term,
-            ..PbResponseHeader::default()
+            term: Some(self.source_term),
+            min_surplus: self.source_surplus,
+            ..Position::default()
         }
     }
 
-    pub(super) fn set_source(&mut self, source: &PbResponseHeader) {
-        self.source_term = source.raft_term;
+    pub(super) fn set_source(&mut self, source: &Position) {
+        (self.source_term, self.source_surplus) = (source.term.unwrap_or(0), source.min_surplus);
     }
 }
 

@@ -4,8 +4,9 @@ mod data;
 mod file;
 
 use std::sync::Arc;
+use std::time::Duration;
 
-use etcd_client::proto::{PbRangeResponse, PbResponseHeader};
+use etcd_client::proto::PbRangeResponse;
 use ring::digest::{SHA256, digest};
 use tokio::time::Instant;
 
@@ -17,7 +18,7 @@ use crate::base::error::{Error, Kind, Result};
 use crate::base::{printable, to_hex};
 use crate::client::request::{Compare, GetRequest, KeyRange};
 use crate::client::watcher::RetryPolicy;
-use crate::client::{Batch, Connection, NESTED_OPERATIONS, OPERATIONS, Write};
+use crate::client::{Batch, Connection, NESTED_OPERATIONS, OPERATIONS, Position, Write};
 use crate::keys::retry::{can_retry, report_and_wait, retry_unreachable};
 use crate::keys::{PrefixRewrite, at_revision};
 
@@ -63,6 +64,12 @@ impl Cluster {
         });
         read.await
             .map_err(|error| error.about("reading the checkpoint"))
+    }
+
+    /// `keys` are some that the user may read.
+    pub(super) async fn position(&self, keys: &KeyRange) -> Result<Position> {
+        let ask = async || Position::ask_for(&self.connection, keys).await;
+        retry_unreachable(&self.connection, self.retry_policy, ask).await
     }
 
     /// Whether a mirror with this checkpoint has completed its first comparison.
@@ -141,11 +148,16 @@ enum Storage {
     /// is repeated. Each key must be unchanged since the last response; then a delayed transaction has no effect.
     File {
         file: Arc<CheckpointFile>,
-        cluster: String,
-        /// The destination's last known revision.
-        revision: i64,
+        /// Its revision is the last known one.
+        destination: Position,
+        keys: KeyRange,
+        /// The last search for a restore.
+        checked: Instant,
     },
 }
+
+/// The longest time for which a mirror with a file writes to a restored destination.
+const CHECK_INTERVAL: Duration = Duration::from_secs(5);
 
 /// The maximum number of attempts to take over from a running mirror, which writes its checkpoint all the time.
 const MAX_CLAIMS: usize = 100;
@@ -206,11 +218,10 @@ impl Checkpoint {
         mut data: CheckpointData,
         rewrite: &PrefixRewrite,
     ) -> Result<Self> {
-        // Any key that the user may read returns the header.
-        let keys = KeyRange::prefix(rewrite.to()).for_reading();
-        let response = destination.read(KeyRange::single(keys.key())).await?;
-        let header = response.header.unwrap_or_default();
-        let cluster = format!("{:x}", header.cluster_id);
+        let keys = KeyRange::prefix(rewrite.to());
+        let position = destination.position(&keys).await;
+        let position = position.map_err(|error| error.about("reading the checkpoint"))?;
+        let cluster = format!("{:x}", position.cluster);
         let mut is_destination_restored = false;
         if let Some(saved) = file.read()? {
             if !saved.has_same_mirror(&data) {
@@ -221,7 +232,7 @@ impl Checkpoint {
                 return Err(file.unusable("it belongs to a mirror to another destination"));
             };
             // A restored destination lacks changes, so all keys must be compared.
-            is_destination_restored = state.revision > header.revision;
+            is_destination_restored = position.has_left(&state.position());
             if !is_destination_restored {
                 data.resume_from(&saved);
             }
@@ -231,8 +242,9 @@ impl Checkpoint {
             data: data.clone(),
             storage: Storage::File {
                 file: Arc::clone(file),
-                cluster,
-                revision: header.revision,
+                destination: position,
+                keys,
+                checked: Instant::now(),
             },
             is_destination_restored,
         };
@@ -268,16 +280,16 @@ impl Checkpoint {
     }
 
     /// Saves the state of the source with the next checkpoint.
-    pub(super) fn set_source(&mut self, source: &PbResponseHeader) {
+    pub(super) fn set_source(&mut self, source: &Position) {
         self.data.set_source(source);
     }
 
     /// Makes every run with --prune fail until a run without --prune has compared all keys. The source's revision alone would not
     /// show for long that the source was restored.
     pub(super) async fn save_restored_source(&mut self) -> Result<()> {
-        self.data.set_source(&PbResponseHeader {
-            raft_term: u64::MAX,
-            ..PbResponseHeader::default()
+        self.data.set_source(&Position {
+            term: Some(u64::MAX),
+            ..Position::default()
         });
         self.save(self.data.revision).await
     }
@@ -331,8 +343,8 @@ impl Checkpoint {
                 Ok(answer) => {
                     let is_applied = match &mut self.storage {
                         // From now on, the keys must be unchanged since this response.
-                        Storage::File { revision, .. } => {
-                            *revision = answer.revision;
+                        Storage::File { .. } => {
+                            self.note_answer(answer.revision, has_reconnected).await?;
                             answer.succeeded
                         }
                         Storage::Key { mod_revision, .. } if answer.succeeded => {
@@ -364,15 +376,10 @@ impl Checkpoint {
             }
         }
         if let Storage::File {
-            file,
-            cluster,
-            revision,
+            file, destination, ..
         } = &self.storage
         {
-            data.destination = Some(DestinationState {
-                cluster: cluster.clone(),
-                revision: *revision,
-            });
+            data.destination = Some(DestinationState::new(destination));
             file.save(&data)?;
         }
         self.destination.stats.update(|stats| {
@@ -383,12 +390,39 @@ impl Checkpoint {
         Ok(Committed::Done)
     }
 
+    /// Takes the destination's revision after a write. Fails if the destination was restored, which only a key would show by itself.
+    async fn note_answer(&mut self, revision: i64, has_reconnected: bool) -> Result<()> {
+        let Storage::File {
+            destination,
+            keys,
+            checked,
+            ..
+        } = &mut self.storage
+        else {
+            return Ok(());
+        };
+        let mut now = Position {
+            revision,
+            ..Position::default()
+        };
+        if has_reconnected || checked.elapsed() >= CHECK_INTERVAL {
+            (now, *checked) = (self.destination.position(keys).await?, Instant::now());
+        }
+        if revision < destination.revision || now.has_left(destination) {
+            let message = "the destination lacks mirrored changes, probably because it was restored from a snapshot";
+            return Err(Error::new(Kind::ConditionNotMet, message)
+                .hint("start the mirror again, which compares all keys"));
+        }
+        destination.revision = revision;
+        Ok(())
+    }
+
     fn conditions(&self, writes: &[Write<'_>]) -> Vec<Compare> {
         match &self.storage {
             Storage::Key { .. } => self.guard(),
-            Storage::File { revision, .. } => writes
+            Storage::File { destination, .. } => writes
                 .iter()
-                .map(|write| Compare::unchanged_since(write.key(), *revision))
+                .map(|write| Compare::unchanged_since(write.key(), destination.revision))
                 .collect(),
         }
     }

@@ -9,7 +9,7 @@ use super::ContinuousMirror;
 use crate::base::error::{Error, Result};
 use crate::client::DELETE;
 use crate::client::request::{KeyRange, WatchRequest};
-use crate::client::watcher::{Message, Watcher};
+use crate::client::watcher::{Message, ProxyCare, Watcher};
 use crate::keys::mirror::checkpoint::{Checkpoint, Committed};
 use crate::keys::mirror::make_mirror::watch_ended;
 use crate::keys::mirror::queue::{Queue, QueuedChange, Transaction};
@@ -58,6 +58,7 @@ impl<'a> Following<'a> {
         let position = checkpoint.data();
         watcher.expect_cluster(&position.source());
         watcher.require_all_events();
+        watcher.expect_proxy(ProxyCare::Warn);
         watcher.add(WatchRequest {
             range: KeyRange::prefix(mirror.options.rewrite.from()),
             revision: position.revision.saturating_add(1),

@@ -5,7 +5,7 @@ mod following;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-use etcd_client::proto::{PbRangeResponse, PbResponseHeader};
+use etcd_client::proto::PbRangeResponse;
 use tokio::time::{Instant, sleep};
 
 use self::following::{Following, Gap};
@@ -16,7 +16,7 @@ use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::{Reporter, Suggestion, Unit, counted, message, printable};
 use crate::client::request::{GetRequest, KeyRange};
 use crate::client::watcher::RetryPolicy;
-use crate::client::{Connection, list_members};
+use crate::client::{Connection, Position, list_members};
 use crate::keys::PrefixRewrite;
 use crate::keys::bulk::{BulkOptions, BulkWriter};
 use crate::keys::retry::{RETRY_DELAY, can_retry, retry_unreachable};
@@ -75,7 +75,10 @@ impl ContinuousMirror {
                     match self.write_differences(&mut checkpoint).await? {
                         Some(differences) => break differences,
                         // With a new checkpoint, transactions that are still in flight have no effect.
-                        None => checkpoint = self.claim(source_cluster).await?,
+                        None => {
+                            checkpoint = self.claim(source_cluster).await?;
+                            self.check_source(&mut checkpoint).await?;
+                        }
                     }
                 };
                 // The differences are only those of the last attempt.
@@ -96,12 +99,14 @@ impl ContinuousMirror {
             }
             let following = Following::new(self, &mut checkpoint).await;
             match following.run().await? {
+                // A restore that raises the revision looks like a compaction.
+                Gap::Compacted if self.check_source(&mut checkpoint).await? => {}
                 Gap::Compacted => self
                     .reporter
                     .status("changes were compacted before they were mirrored: comparing all keys"),
                 Gap::SourceRestored => {
                     self.accept_restored_source(&mut checkpoint).await?;
-                    checkpoint.set_source(&self.source_header().await?);
+                    checkpoint.set_source(&self.source_position().await?);
                 }
             }
             checkpoint.save(0).await?;
@@ -120,16 +125,25 @@ impl ContinuousMirror {
             );
         }
         self.report_emptied_key().await?;
-        let source = self.source_header().await?;
-        if checkpoint.data().is_ahead_of(&source) {
-            self.accept_restored_source(&mut checkpoint).await?;
-            checkpoint.save(0).await?;
-        }
-        checkpoint.set_source(&source);
+        self.check_source(&mut checkpoint).await?;
         if self.options.prune && checkpoint.data().revision == 0 {
             self.refuse_empty_source().await?;
         }
         Ok(checkpoint)
+    }
+
+    /// Whether the source was restored since the checkpoint. All keys are compared next in that case.
+    async fn check_source(&self, checkpoint: &mut Checkpoint) -> Result<bool> {
+        let source = self.source_position().await?;
+        let is_restored = source.has_left(&checkpoint.data().source());
+        if is_restored {
+            self.accept_restored_source(checkpoint).await?;
+        }
+        checkpoint.set_source(&source);
+        if is_restored {
+            checkpoint.save(0).await?;
+        }
+        Ok(is_restored)
     }
 
     /// Whether an earlier run has completed the first comparison.
@@ -273,13 +287,14 @@ impl ContinuousMirror {
         ));
     }
 
-    async fn source_header(&self) -> Result<PbResponseHeader> {
+    async fn source_position(&self) -> Result<Position> {
         let keys = KeyRange::single(self.options.rewrite.from());
-        let header = self.count_source(keys).await?.header.unwrap_or_default();
+        let position = self.cluster(&self.source).position(&keys).await;
+        let position = position.map_err(|error| error.about("querying the source"))?;
         // A restored source has a lower revision.
         self.stats
-            .update(|stats| stats.source_revision = header.revision);
-        Ok(header)
+            .update(|stats| stats.source_revision = position.revision);
+        Ok(position)
     }
 
     async fn count_source(&self, keys: KeyRange) -> Result<PbRangeResponse> {

@@ -77,6 +77,13 @@ impl<'a> WrittenKeys<'a> {
         Ok(())
     }
 
+    /// The present state of a key, if the events end with another one.
+    pub fn set_current(&mut self, key: &[u8], current: Option<PbKeyValue>) {
+        if let Some(known) = self.keys.get_mut(key) {
+            known.later = Some(current);
+        }
+    }
+
     /// After the last event: fails if events are missing, or if the writes do not have the `expected` checksum.
     pub fn check(&self, compact_revision: i64, expected: Option<WriteChecksum>) -> Result<()> {
         if compact_revision >= self.revisions.first() {
@@ -95,7 +102,7 @@ impl<'a> WrittenKeys<'a> {
     fn compacted(&self) -> Error {
         let first = self.revisions.first();
         Error::failed(format!("the state before revision {first} is compacted")).hint(message!(
-            "`{}` with --from FILE restores missing keys from a snapshot",
+            "add --backups DIR if you have backups; `{}` with --from FILE restores missing keys from a snapshot",
             Suggestion::on_cluster("undelete")
         ))
     }

@@ -1,8 +1,9 @@
 //! Collects the facts for the choice of a history, and prints its warnings.
 
 use super::{ChosenHistory, Connected, Start, choose_cluster};
-use crate::backups::changes::Position;
+use crate::backups::changes::Selection;
 use crate::base::error::{Kind, Result};
+use crate::client::Position;
 use crate::keys::past::Access;
 use crate::keys::past::backups::{AllBackups, Backups};
 
@@ -35,6 +36,7 @@ impl ChosenHistory {
         chosen
             .lineage
             .warn(chosen.after, chosen.route.is_some(), reporter);
+        all.name_histories(chosen.own_times().next_back(), Selection::File, reporter);
         Ok(chosen)
     }
 }

@@ -1,12 +1,14 @@
 //! The history in a location that `history` and `kube log` show. A restored cluster reuses revisions, so they show one history at
 //! a time, and name the flags that select the others.
 
+mod database;
 mod find;
 
 use crate::backups::catalog::{KnownTime, cluster_at};
-use crate::backups::changes::{ChangeFile, Lineage, Position, Route, Target};
+use crate::backups::changes::{ChangeFile, Lineage, Route, Target};
 use crate::base::error::{Error, Result};
 use crate::base::time::date_and_time;
+use crate::client::Position;
 use crate::keys::past::backups::{AllBackups, CurrentCluster, OwnBackups};
 
 /// Where the shown changes begin.
@@ -47,10 +49,9 @@ struct Connected {
 }
 
 impl Connected {
-    /// The revision in the status is that of one member, which can be behind.
-    fn revision(&self) -> Option<i64> {
-        let exact = self.position.map(|position| position.revision);
-        exact.or(self.current.and_then(|current| current.revision))
+    fn position(&self) -> Option<&Position> {
+        let of_member = self.current.as_ref().and_then(|it| it.position.as_ref());
+        self.position.as_ref().or(of_member)
     }
 }
 
@@ -89,7 +90,7 @@ fn end_after(
 ) -> Option<End> {
     let timeline = &own.timeline;
     let known = timeline.last_before(Some(at)).map(|choice| choice.chosen);
-    let ended = known.filter(|known| timeline.is_before_restore(known, connected.revision()));
+    let ended = known.filter(|known| timeline.is_before_restore(known, connected.position()));
     let last_backup = ended.and_then(|known| timeline.end_of(known));
     let Some(route) = route else {
         return Some(End {
@@ -120,8 +121,14 @@ impl ChosenHistory {
         if other.is_some() {
             connected = Connected::default();
         }
-        let (at, revision) = (start.at, None);
-        let route = match at.map(|_| own.changes.route(Target { at, file, revision })) {
+        let (at, backup) = (start.at, own.named);
+        let target = Target {
+            at,
+            backup,
+            file,
+            ..Target::default()
+        };
+        let route = match at.map(|_| own.changes.route(target)) {
             Some(route) if start.selects => route?,
             route => route.and_then(|route| route.ok()?),
         };
@@ -151,7 +158,7 @@ impl ChosenHistory {
             (None, None) => other.map(|error| error.message().to_owned()),
         };
         let is_restored = |newest: &&KnownTime| {
-            end.is_none() && own.timeline.is_before_restore(newest, connected.revision())
+            end.is_none() && own.timeline.is_before_restore(newest, connected.position())
         };
         let before_restore = own.timeline.times().last().filter(is_restored);
         let before_restore = before_restore.map(|newest| newest.name.time.as_second());

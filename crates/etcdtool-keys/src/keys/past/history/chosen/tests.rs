@@ -3,6 +3,7 @@
 use super::*;
 use crate::backups::Address;
 use crate::backups::catalog::{Backup, Catalog, Files, Location};
+use crate::backups::changes::ChangeListing;
 use crate::base::error::Kind;
 use crate::keys::past::backups::Backups;
 
@@ -33,14 +34,18 @@ fn location(words: &str, cluster: Option<u64>) -> AllBackups {
         location: Address::File("b".into()),
         cluster,
         file: None,
+        backup: None,
     };
-    AllBackups::new(&flags, catalog).unwrap()
+    AllBackups::new(&flags, ChangeListing::of(&catalog).unwrap(), catalog).unwrap()
 }
 
 fn connected(id: u64, revision: i64) -> Connected {
-    let revision = Some(revision);
+    let position = Some(Position {
+        revision,
+        ..Position::default()
+    });
     Connected {
-        current: Some(CurrentCluster { id, revision }),
+        current: Some(CurrentCluster { id, position }),
         ..Connected::default()
     }
 }

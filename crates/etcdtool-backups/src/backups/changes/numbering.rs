@@ -1,0 +1,128 @@
+//! The restores that separate backups, as far as the cluster's position and the files of a follower show them.
+
+use std::collections::{BTreeSet, HashSet};
+
+use super::{ChangeFile, ChangeListing, Changes};
+use crate::backups::catalog::{Backup, BackupName, Catalog};
+use crate::client::{Break, Continuity, Position};
+
+const QUESTION: &str = "was the cluster restored or started empty";
+const CONSEQUENCE: &str = "Earlier backups are kept as those of another cluster";
+
+/// The history to which a new backup belongs.
+#[derive(Debug, PartialEq, Eq)]
+pub struct NextHistory {
+    pub number: u32,
+    /// Set if the history is a new one.
+    pub warning: Option<String>,
+}
+
+impl Catalog {
+    /// The last backup that shows where the cluster was.
+    pub fn last_known(&self) -> Option<&Backup> {
+        self.backups().iter().rfind(|it| is_known(it))
+    }
+
+    /// The catalog has the recent backups of one cluster. Both it and the changes were read before the position.
+    pub fn next_history(&self, changes: Option<&Changes>, now: &Position) -> NextHistory {
+        let last = self.last_known();
+        let (number, revision) = (last.map_or(0, |it| it.history), now.revision);
+        let known = self.backups().iter().rev();
+        let mut known = known.filter(|it| is_known(it) && it.history == number);
+        let by_backups = known.find_map(|backup| {
+            let (name, continuity) = (backup.name, now.continues(&backup.position()));
+            let sign = match continuity {
+                Continuity::No(Break::Revision) => {
+                    format!("the revision is {revision}, lower than in {name}")
+                }
+                Continuity::No(_) => format!("the raft log has begun again since {name}"),
+                Continuity::Yes | Continuity::Unknown => return None,
+            };
+            Some(format!(
+                "{sign}: {QUESTION}, or has another one the same ID? {CONSEQUENCE}"
+            ))
+        });
+        // A cluster that was restored from the last snapshot is behind only the changes after it.
+        let by_changes = || {
+            let since = last.or(self.backups().last())?.name;
+            let left = changes?
+                .files_since(since)
+                .filter(|file| now.has_left(&file.position()));
+            let sign = match left.map(|file| file.last).max()? {
+                saved if revision < saved => {
+                    format!("the revision is {revision}, and the saved changes reach {saved}")
+                }
+                saved => format!(
+                    "the raft log has begun again since revision {saved} of the saved changes"
+                ),
+            };
+            Some(format!("{sign}: {QUESTION}? {CONSEQUENCE}"))
+        };
+        let warning = by_backups.or_else(by_changes);
+        NextHistory {
+            number: number.saturating_add(warning.is_some().into()),
+            warning,
+        }
+    }
+
+    /// Also counts the restores that only a follower has noticed.
+    #[must_use]
+    pub fn with_restores_in(mut self, listing: &ChangeListing) -> Self {
+        listing.number_histories(self.backups_mut());
+        self
+    }
+}
+
+fn is_known(backup: &Backup) -> bool {
+    backup.problem.is_none() || backup.has_revision_with_problem()
+}
+
+impl Changes {
+    /// The files after a backup. Those of its own second can be from before it.
+    fn files_since(&self, backup: BackupName) -> impl Iterator<Item = ChangeFile> {
+        let files = self.nodes.iter().map(|node| node.file);
+        files.filter(move |file| file.until / 1000 > backup.time.as_second())
+    }
+}
+
+impl ChangeListing {
+    /// Raises the numbers after each restore that no position shows: a follower has found other events at its last revision.
+    /// The backups are sorted by name.
+    pub(crate) fn number_histories(&self, backups: &mut [Backup]) {
+        let parents = HashSet::<u64>::from_iter(self.files.iter().map(|file| file.parent));
+        for cluster in BTreeSet::from_iter(backups.iter().map(|it| it.name.cluster)) {
+            let files = self.files.iter().filter(|file| file.cluster == cluster);
+            let own = backups
+                .iter_mut()
+                .filter(|it| it.name.cluster == cluster && it.shows_history());
+            let mut own = Vec::from_iter(own);
+            for (last, first) in files.clone().zip(files.skip(1)) {
+                // Two followers that begin together have no common file either, but both continue.
+                if first.parent == 0 && !parents.contains(&last.id) && !first.resumes(last) {
+                    separate(&mut own, last, first);
+                }
+            }
+        }
+    }
+}
+
+/// Gives the backups after the `first` file of a history another number than those before the `last` one of the old history. The
+/// backups between the two can be of either, and get a number of their own.
+fn separate(backups: &mut [&mut Backup], last: &ChangeFile, first: &ChangeFile) {
+    let before = |second| backups.partition_point(|it| it.name.time.as_second() < second);
+    let new = before(first.until / 1000);
+    let unclear = before(last.until / 1000 + 1).min(new);
+    let old = unclear.checked_sub(1).and_then(|place| backups.get(place));
+    // Followers of earlier releases also began anew if they could not verify a revision.
+    let is_missed = old
+        .zip(backups.get(new))
+        .is_some_and(|(old, new)| old.history == new.history && new.raft.is_some());
+    for start in BTreeSet::from([unclear, new])
+        .into_iter()
+        .filter(|_| is_missed)
+    {
+        for backup in backups.iter_mut().skip(start) {
+            backup.history = backup.history.saturating_add(1);
+        }
+    }
+}

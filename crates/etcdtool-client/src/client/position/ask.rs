@@ -1,0 +1,49 @@
+//! Reads the position of a cluster.
+
+use etcd_client::proto::PbStatusResponse;
+
+use super::Position;
+use crate::base::error::{Kind, Result};
+use crate::client::request::KeyRange;
+use crate::client::{Connection, HEALTH_KEY, status, watcher};
+
+const MAX_MEMBERS: usize = 9;
+
+impl Position {
+    /// Needs a majority. The member that responds has applied all writes that were confirmed before the call.
+    pub async fn ask(connection: &Connection) -> Result<Self> {
+        Self::ask_for(connection, &KeyRange::single(HEALTH_KEY)).await
+    }
+
+    /// The same for a user who may read only this range.
+    pub async fn ask_for(connection: &Connection, range: &KeyRange) -> Result<Self> {
+        let connection = connection.with_command_timeout();
+        let before = raft_status(&connection).await?;
+        let now = watcher::now(&connection, range).await?;
+        let mut position = Self::from(&now);
+        let Some(before) = before else {
+            return Ok(position);
+        };
+        let surplus = |index: u64| index.cast_signed().saturating_sub(now.revision);
+        position.min_surplus = Some(surplus(before.raft_applied_index));
+        // A proxy passes each call to another member, which can be behind.
+        for _ in 0..MAX_MEMBERS {
+            let Some(after) = raft_status(&connection).await? else {
+                break;
+            };
+            if after.header.is_some_and(|it| it.member_id == now.member_id) {
+                position.max_surplus = Some(surplus(after.raft_index));
+                break;
+            }
+        }
+        Ok(position)
+    }
+}
+
+/// None if the server has no raft log, as kine, or refuses the request: some versions allow it only for root.
+async fn raft_status(connection: &Connection) -> Result<Option<PbStatusResponse>> {
+    match status(connection).await {
+        Err(error) if error.kind() == Kind::Unreachable => Err(error),
+        status => Ok(status.ok().filter(|it| it.raft_index > 0)),
+    }
+}

@@ -1,0 +1,148 @@
+//! Where a cluster stands, and whether it has stayed in one history.
+//!
+//! A restored cluster can keep its ID, and uses its revisions again. But three numbers never fall within one history:
+//!
+//! | number | falls after |
+//! |---|---|
+//! | the revision | a restore that does not raise it, until the cluster has caught up |
+//! | the raft term | each restore, if there was an election before |
+//! | the surplus: the raft index minus the revision | each restore, which counts entries from 1 again. An entry makes at most one revision |
+
+mod ask;
+
+use etcd_client::proto::{PbResponseHeader, PbStatusResponse};
+
+/// A field is none if the server or a file does not have it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Position {
+    /// 0 if it is unknown.
+    pub cluster: u64,
+    pub revision: i64,
+    pub term: Option<u64>,
+    /// The bounds of the surplus. The index and the revision are from different responses.
+    pub min_surplus: Option<i64>,
+    pub max_surplus: Option<i64>,
+}
+
+/// Whether a position continues an earlier one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Continuity {
+    /// No number has fallen. Only the keys themselves could show more.
+    Yes,
+    No(Break),
+    /// The surplus is missing, and the other numbers have not fallen.
+    Unknown,
+}
+
+/// The first sign of another history.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Break {
+    Cluster,
+    Revision,
+    Term,
+    Surplus,
+}
+
+impl Position {
+    /// `earlier` must have been known before this position was asked for.
+    pub fn continues(&self, earlier: &Self) -> Continuity {
+        let clusters = [self.cluster, earlier.cluster];
+        let sign = if !clusters.contains(&0) && self.cluster != earlier.cluster {
+            Break::Cluster
+        } else if self.revision < earlier.revision {
+            Break::Revision
+        } else if self.term.is_some() && self.term < earlier.term {
+            Break::Term
+        } else {
+            match self.max_surplus.zip(earlier.min_surplus) {
+                None => return Continuity::Unknown,
+                Some((now, then)) if now >= then => return Continuity::Yes,
+                Some(_) => Break::Surplus,
+            }
+        };
+        Continuity::No(sign)
+    }
+
+    /// Whether the cluster was certainly restored or replaced since `earlier`.
+    pub fn has_left(&self, earlier: &Self) -> bool {
+        matches!(self.continues(earlier), Continuity::No(_))
+    }
+
+    /// Adds a further position of the same history.
+    pub(crate) fn advance(&mut self, other: &Self) {
+        self.revision = self.revision.max(other.revision);
+        self.term = self.term.max(other.term);
+        self.min_surplus = self.min_surplus.max(other.min_surplus);
+    }
+}
+
+impl From<&PbResponseHeader> for Position {
+    fn from(header: &PbResponseHeader) -> Self {
+        Self {
+            cluster: header.cluster_id,
+            revision: header.revision,
+            term: Some(header.raft_term),
+            ..Self::default()
+        }
+    }
+}
+
+/// The position of one member, which can be behind the cluster.
+impl From<&PbStatusResponse> for Position {
+    fn from(status: &PbStatusResponse) -> Self {
+        let header = status.header.unwrap_or_default();
+        let index = Some(status.raft_index.cast_signed()).filter(|index| *index > 0);
+        Self {
+            max_surplus: index.map(|index| index.saturating_sub(header.revision)),
+            ..Self::from(&header)
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn at(revision: i64, term: u64, index: i64) -> Position {
+        Position {
+            cluster: 1,
+            revision,
+            term: Some(term),
+            min_surplus: Some(index - revision),
+            max_surplus: Some(index - revision),
+        }
+    }
+
+    #[test]
+    fn each_number_can_show_a_restore() {
+        let earlier = at(100, 3, 120);
+        for (later, expected) in [
+            (earlier, Continuity::Yes),
+            (at(150, 4, 171), Continuity::Yes),
+            (at(99, 3, 500), Continuity::No(Break::Revision)),
+            (at(150, 2, 500), Continuity::No(Break::Term)),
+            (at(1_000_100, 3, 5), Continuity::No(Break::Surplus)),
+            (
+                Position {
+                    cluster: 2,
+                    ..earlier
+                },
+                Continuity::No(Break::Cluster),
+            ),
+        ] {
+            assert_eq!(later.continues(&earlier), expected, "{later:?}");
+        }
+    }
+
+    #[test]
+    fn revision_alone_is_no_evidence_of_the_same_history() {
+        let known = at(100, 3, 120);
+        let only = |revision| Position {
+            revision,
+            ..Position::default()
+        };
+        assert_eq!(only(100).continues(&known), Continuity::Unknown);
+        assert_eq!(known.continues(&only(100)), Continuity::Unknown);
+        assert!(only(99).has_left(&known) && known.has_left(&only(101)));
+    }
+}

@@ -1,0 +1,86 @@
+//! The member that sends a snapshot. A member sends what it has applied, which can be seconds behind the cluster.
+
+use etcd_client::proto::PbStatusResponse;
+
+use crate::backups::save;
+use crate::base::error::{Error, Result};
+use crate::client::{self, Connection, Endpoint, MemberId, Position};
+use crate::settings::context::Context;
+
+pub(in crate::commands) struct Source {
+    pub endpoint: Endpoint,
+    pub status: PbStatusResponse,
+    /// The leader, if that is another one of the endpoints.
+    leader: Option<(Endpoint, PbStatusResponse)>,
+    /// Why the snapshot can lack confirmed writes.
+    doubt: Option<String>,
+}
+
+impl Source {
+    /// Fails if no endpoint responds, or if they are of several clusters.
+    pub(in crate::commands) async fn choose(cx: &Context) -> Result<Self> {
+        let (connector, endpoints) = (cx.connector(), &cx.settings().connection.endpoints);
+        let ask = async |connection: Connection| client::status(&connection).await;
+        let answers = connector
+            .ask_each_within(connector.fresh_deadline(), endpoints, ask)
+            .await;
+        client::check_one_cluster(client::headers(&answers))?;
+        let statuses = answers.iter().zip(endpoints);
+        let mut statuses =
+            statuses.filter_map(|((_, answer), endpoint)| Some((endpoint, answer.as_ref().ok()?)));
+        let Some((endpoint, status)) = save::choose(statuses.clone().map(|it| (it, it.1))) else {
+            let errors = answers.into_iter().filter_map(|(_, answer)| answer.err());
+            let error = errors.reduce(|error, other| error.because(&other));
+            return Err(error.unwrap_or_else(|| Error::usage("there is no endpoint")));
+        };
+        let member = MemberId::of(status);
+        if status.leader == 0 && member.is_some() {
+            cx.reporter()
+                .warn(&format!("{endpoint} has no leader: its data may be old"));
+        }
+        let leader = statuses.find(|(_, it)| {
+            MemberId::of(it) != member && it.header.is_some_and(|it| it.member_id == status.leader)
+        });
+        Ok(Self {
+            endpoint: endpoint.for_member(member),
+            status: status.clone(),
+            leader: leader
+                .map(|(endpoint, it)| (endpoint.for_member(MemberId::of(it)), it.clone())),
+            doubt: None,
+        })
+    }
+
+    /// A member with all writes that were confirmed so far, as far as the cluster has one.
+    pub(super) async fn current(cx: &Context) -> Result<Self> {
+        let mut source = Self::choose(cx).await?;
+        if source.status.leader != 0 {
+            // The snapshot is better than none.
+            let _ = source.catch_up(cx).await;
+        }
+        Ok(source)
+    }
+
+    /// Waits until the member has applied all writes that were confirmed so far. The leader replaces a member that does not.
+    pub(in crate::commands) async fn catch_up(&mut self, cx: &Context) -> Result<Position> {
+        let ask = async |endpoint: &Endpoint| {
+            Position::ask(&cx.connector().endless_connection_to(endpoint.clone())).await
+        };
+        let mut position = ask(&self.endpoint).await;
+        if let Some((leader, status)) = self.leader.take().filter(|_| position.is_err())
+            && let Ok(current) = ask(&leader).await
+        {
+            (self.endpoint, self.status, position) = (leader, status, Ok(current));
+        }
+        position.inspect_err(|error| self.doubt = Some(error.reason()))
+    }
+
+    /// Call it after the snapshot, whose own failure is the better message.
+    pub(in crate::commands) fn warn_if_old(&self, cx: &Context) {
+        if let Some(reason) = &self.doubt {
+            cx.reporter().warn_always(&format!(
+                "the snapshot can lack confirmed writes, because {} has not shown that it is up to date: {reason}",
+                self.endpoint
+            ));
+        }
+    }
+}

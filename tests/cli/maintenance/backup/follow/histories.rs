@@ -1,0 +1,176 @@
+//! Restores that keep the cluster ID, and the flags that select a backup or a history.
+
+use rustix::process::Signal;
+
+use super::Followed;
+use crate::maintenance::snapshot::Folder;
+use crate::recovery::assert_ends;
+use crate::support::{Cluster, Member, Running, newest, tool, versions, words};
+
+#[test]
+fn restore_that_raises_the_revision_keeps_the_last_backup_before_it() {
+    let mut it = Followed::start();
+    it.write("put config good");
+    it.run("snapshot save first.db").expect(0);
+    it.write("put order paid");
+    let needed = it.back_up("");
+    it.member.restore_raised(&it.folder.path("first.db"));
+    let unnoticed = it.run(&format!("get order --at {needed} --backups b"));
+    assert_ends(unnoticed, 0, &["is from before a restore"]);
+    assert_ends(
+        it.run("backup create b --keep-last 1"),
+        0,
+        &["the raft log has begun again"],
+    );
+    let newest = it.back_up("--keep-last 1");
+
+    let choice = format!("--at {needed} selects its last backup");
+    let read = it.run(&format!("get config --at {newest} --backups b"));
+    assert_ends(read, 0, &["reading history 2 of 2", &choice]);
+    assert_ends(it.run("backup restore b --data-dir r"), 0, &[&choice]);
+    assert_ends(
+        it.run("history config --backups b"),
+        0,
+        &["history 1 was saved from"],
+    );
+    assert_eq!(
+        it.value(&format!("order --at {needed} --backups b")),
+        "paid"
+    );
+}
+
+#[test]
+fn name_of_a_backup_selects_that_backup() {
+    let mut it = Followed::start();
+    let follower = it.follow("");
+    // The write and the backup are in one second, at whose start the key is missing.
+    it.next_second();
+    it.write("put release v1");
+    let first = it.back_up("");
+    it.wait_until_saved(it.write("put release v2"));
+    it.next_second();
+    follower.signal(Signal::TERM);
+    assert_eq!(it.value(&format!("release --at {first} --backups b")), "v1");
+    assert_eq!(it.restored("release", &format!("--at {first}")), "v1");
+    let since = it
+        .run(&format!("history release --at {first} --backups b"))
+        .expect(0);
+    assert!(
+        since.stdout_text().contains("v2") && !since.stdout_text().contains("v1"),
+        "{since}"
+    );
+
+    it.member.restart_as_other_cluster();
+    it.write("put release other");
+    let other = it.back_up("");
+    let reverted = it.run(&format!("revert release --at {first} --backups b"));
+    assert_ends(reverted, 0, &["the backups are of cluster"]);
+    assert_eq!(it.value("release"), "v1");
+    assert_eq!(it.restored("release", &format!("--at {other}")), "other");
+    let cluster = other.rsplit('-').next().unwrap();
+    let both = format!("get release --at {first} --backups b --cluster-id {cluster}");
+    assert_ends(it.run(&both), 2, &["is not a backup of cluster"]);
+    let missing = format!("get release --at etcd-20990101T000000Z-{cluster} --backups b");
+    assert_ends(it.run(&missing), 0, &["there is no such backup"]);
+}
+
+#[test]
+fn revert_takes_back_the_writes_that_the_backups_list() {
+    let mut it = Followed::start();
+    it.write("put app/config good");
+    it.write("put app/gone here");
+    let follower = it.follow("");
+    let first = it.write("put app/config mistake");
+    it.write("del app/gone");
+    let last = it.write("put app/busy mistake");
+    it.wait_until_saved(last);
+    follower.signal(Signal::TERM);
+    let later = it.write("put app/busy later");
+    it.run(&format!("compaction {later} --yes")).expect(0);
+
+    let line = format!("revert app/ --prefix --changes {first}-{last}");
+    assert_ends(it.run(&line), 1, &["--backups"]);
+    assert_ends(it.run(&format!("{line} --backups b")), 5, &["app/busy"]);
+    let values = ["config", "gone", "busy"].map(|key| it.value(&format!("app/{key}")));
+    assert_eq!(values, ["good", "here", "later"]);
+    it.run(&format!(
+        "revert app/ --prefix --changes {later} --backups b"
+    ))
+    .expect(4);
+
+    // Another cluster has other writes under these revisions.
+    it.member.restart_as_other_cluster();
+    while it.write("put app/order paid") < last {}
+    let other = it.run(&format!(
+        "revert app/ --prefix --changes {first} --backups b"
+    ));
+    assert_ends(other, 5, &["the backups are of cluster"]);
+    assert_eq!(
+        [it.value("app/order"), it.value("app/config")],
+        ["paid", ""]
+    );
+}
+
+#[test]
+fn revert_finds_the_writes_in_a_snapshot() {
+    let it = Followed::start();
+    it.write("put config good");
+    let mistake = it.write("put config mistake");
+    it.back_up("");
+    it.run(&format!("compaction {} --yes", it.write("put other 1")))
+        .expect(0);
+    it.run(&format!("revert config --changes {mistake} --backups b"))
+        .expect(0);
+    assert_eq!(it.value("config"), "good");
+}
+
+#[test]
+#[ignore = "slow: restarts followers with each version"]
+fn compacted_transaction_is_no_restore() {
+    for version in versions() {
+        let it = Followed {
+            member: Member::start(&version, &[]),
+            ..Followed::start()
+        };
+        it.write("put old 1");
+        let follower = it.follow("");
+        it.tool("txn")
+            .stdin("\nput new 1\ndel old\n\n\n")
+            .run()
+            .expect(0);
+        it.wait_until_saved(3);
+        follower.signal(Signal::TERM);
+        it.run("compaction 3 --physical --yes").expect(0);
+        let mut log = it.follow("").signal(Signal::TERM).2;
+        it.write("put later 1");
+        log += &it.follow("").signal(Signal::TERM).2;
+        log += it.run("history new --backups b").expect(0).stderr_text();
+        assert!(
+            !log.contains("restore") && !log.contains("reading history"),
+            "{version}: {log}"
+        );
+    }
+}
+
+#[test]
+fn follower_refuses_a_proxy_with_a_namespace() {
+    let (mut server, folder) = (Cluster::start(&newest(), 1, &[]), Folder::new());
+    let proxy = server.start_proxy(&newest(), &["--namespace=shop/"]);
+    let follow = tool(
+        &server,
+        words(&format!("backup follow . --endpoints {proxy}")),
+    );
+    assert_ends(
+        follow.in_folder(&folder.path("")).run(),
+        2,
+        &["--namespace"],
+    );
+    assert!(folder.names().is_empty());
+
+    let proxy = server.start_proxy(&newest(), &[]);
+    let follow = tool(
+        &server,
+        words(&format!("backup follow . --endpoints {proxy}")),
+    );
+    Running::start(follow.in_folder(&folder.path(""))).wait_for_stderr("saved etcd-");
+}

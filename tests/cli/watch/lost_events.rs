@@ -1,0 +1,168 @@
+//! Watches and mirrors after a restore that raises the revision, and behind a proxy that drops events.
+
+use rustix::process::Signal;
+
+use crate::maintenance::snapshot::Folder;
+use crate::recovery::assert_ends;
+use crate::support::{
+    Cluster, Finished, Member, Program, Running, count_keys, lines, newest, put, tool, wait_for,
+    words, write_revisions,
+};
+
+/// A member with a snapshot, and a write after that.
+struct Restorable {
+    member: Member,
+    folder: Folder,
+}
+
+impl Restorable {
+    fn start() -> Self {
+        let (member, folder) = (Member::start(&newest(), &[]), Folder::new());
+        let it = Self { member, folder };
+        for line in [
+            "put app/a old",
+            "snapshot save old.db",
+            "put app/a new",
+            "put app/lost 1",
+        ] {
+            it.run(line).expect(0);
+        }
+        it
+    }
+
+    fn tool(&self, line: &str) -> Program {
+        self.member
+            .tool(words(line))
+            .in_folder(&self.folder.path(""))
+    }
+
+    fn run(&self, line: &str) -> Finished {
+        self.tool(line).run()
+    }
+
+    fn restore(&mut self) {
+        self.member.restore_raised(&self.folder.path("old.db"));
+    }
+}
+
+#[test]
+fn watch_notices_a_restore_that_raises_the_revision() {
+    let mut it = Restorable::start();
+    let line = "watch app/ --prefix --cursor at";
+    let mut running = Running::start(it.tool(&format!("{line} --resync")));
+    wait_for("the keys", || it.folder.path("at.keys").exists());
+    it.run("put app/a newer").expect(0);
+    assert_eq!(lines(&mut running, 3)[2], "newer");
+    it.restore();
+    let (code, _, stderr) = running.end();
+    assert!(code == 1 && stderr.contains("has begun again"), "{stderr}");
+
+    assert_ends(it.run(line), 2, &["was the cluster restored"]);
+    let mut running = Running::start(it.tool(&format!("{line} --resync -o jsonl")));
+    let events = lines(&mut running, 3).concat();
+    assert!(
+        events.contains(r#""old""#) && events.contains("app/lost"),
+        "{events}"
+    );
+}
+
+#[test]
+fn mirror_deletes_no_key_that_a_raised_restore_has_lost() {
+    let (mut it, copy) = (Restorable::start(), Cluster::start(&newest(), 1, &[]));
+    let line = format!("mirror {} --prefix app/ --prune", copy.endpoint_list());
+    it.run(&format!("{line} --once")).expect(0);
+    it.restore();
+    assert_ends(
+        it.run(&format!("{line} --once")),
+        5,
+        &["--prune would delete"],
+    );
+    assert_eq!(count_keys(&copy, "app/"), 2);
+}
+
+#[test]
+fn running_mirror_deletes_no_key_that_a_raised_restore_has_lost() {
+    let (mut it, copy) = (Restorable::start(), Cluster::start(&newest(), 1, &[]));
+    let mirror = Running::start(it.tool(&format!(
+        "mirror {} --prefix app/ --prune",
+        copy.endpoint_list()
+    )));
+    wait_for("the copy", || count_keys(&copy, "app/") == 2);
+    it.run("put app/watched 1").expect(0);
+    wait_for("the watch", || count_keys(&copy, "app/") == 3);
+    it.restore();
+    let (code, _, stderr) = mirror.end();
+    assert_eq!((code, count_keys(&copy, "app/")), (5, 3), "{stderr}");
+}
+
+#[test]
+fn mirror_with_a_file_notices_a_raised_restore_of_its_destination() {
+    let (source, mut copy) = (Cluster::start(&newest(), 1, &[]), Restorable::start());
+    let line = format!(
+        "mirror {} --prefix m/ --checkpoint-file at",
+        copy.member.url
+    );
+    let folder = copy.folder.path("");
+    let mirror = || Running::start(tool(&source, words(&line)).in_folder(&folder));
+    let has =
+        |copy: &Restorable, key: &str| copy.run(&format!("get {key}")).stdout_text().contains(key);
+    put(&source, "m/1", "v");
+    let mut running = mirror();
+    running.wait_for_stderr("are copied");
+    running.signal(Signal::TERM);
+    copy.restore();
+    let mut running = mirror();
+    running.wait_for_stderr("the destination lacks mirrored changes");
+    wait_for("the key", || has(&copy, "m/1"));
+}
+
+#[test]
+#[ignore = "slow: thousands of revisions"]
+fn no_event_is_lost_behind_the_proxy_beside_another_client() {
+    let (mut source, copy) = (
+        Cluster::start(&newest(), 1, &[]),
+        Cluster::start(&newest(), 1, &[]),
+    );
+    let proxy = source.start_proxy(&newest(), &[]);
+    let start = |line: &str| {
+        Running::start(tool(
+            &source,
+            words(&format!("{line} --prefix app/ --endpoints {proxy}")),
+        ))
+    };
+    let watch = |flags: &str| {
+        Running::start(tool(
+            &source,
+            words(&format!(
+                "watch app/ --prefix -o jsonl --endpoints {proxy} {flags}"
+            )),
+        ))
+    };
+    let mut other = watch("--only delete");
+    other.wait_for_stderr("gRPC proxy");
+    let line = format!("mirror {}", copy.endpoint_list());
+    let mut mirror = start(&line);
+    mirror.wait_for_stderr("gRPC proxy");
+    mirror.signal(Signal::TERM);
+
+    let first = put(&source, "app/first", "1");
+    write_revisions(&source, "app/busy", 1500);
+    put(&source, "app/middle", "1");
+    tool(&source, ["del", "app/first"]).run().expect(0);
+    write_revisions(&source, "app/busy", 1100);
+    assert!(other.line().contains("app/first"));
+
+    assert_eq!(
+        lines(&mut watch(&format!("--rev {first}")), 2603).len(),
+        2603
+    );
+    assert!(
+        watch(&format!("--rev {first} --only delete"))
+            .line()
+            .contains("app/first")
+    );
+    let _mirror = start(&line);
+    wait_for("a key of the second batch", || {
+        count_keys(&copy, "app/middle") == 1
+    });
+}

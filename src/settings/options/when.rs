@@ -7,6 +7,7 @@ use clap::builder::{PathBufValueParser, Resettable, TypedValueParser};
 use clap::{ArgGroup, Args};
 
 use super::{member_id, revision};
+use crate::backups::catalog::BackupName;
 use crate::backups::snapshot::Snapshot;
 use crate::backups::{Address, Storage};
 use crate::base::error::Result;
@@ -30,23 +31,44 @@ pub fn file_id(text: &str) -> std::result::Result<u64, String> {
     u64::from_str_radix(text, 16).map_err(|_| "expected an ID in hex".to_owned())
 }
 
+#[derive(Clone, Copy, Debug)]
+enum LastFile {
+    Changes(u64),
+    Backup(BackupName),
+}
+
+fn last_file(text: &str) -> std::result::Result<LastFile, String> {
+    match BackupName::of_argument(text) {
+        Some(name) => Ok(LastFile::Backup(name)),
+        None => file_id(text)
+            .map(LastFile::Changes)
+            .map_err(|expected| expected + ", or the name of a backup"),
+    }
+}
+
 /// Selects one of the histories in `--backups`, which the command has, too.
 #[derive(Args, Clone, Debug)]
 pub struct HistoryOptions {
     /// Use the backups of the cluster with this ID, as a hint names it
     #[arg(long, value_name = "ID", value_parser = cluster_id, requires = "backups")]
     cluster_id: Option<u64>,
-    /// Use the changes up to the file with this ID, as a hint names it
-    #[arg(long, value_name = "ID", value_parser = file_id, requires = "backups")]
-    last_file: Option<u64>,
+    /// Use the history up to this file of changes or backup, as a hint names it
+    #[arg(long, value_name = "ID", value_parser = last_file, requires = "backups")]
+    last_file: Option<LastFile>,
 }
 
 impl HistoryOptions {
     pub fn of(&self, location: Option<&Address>) -> Option<Backups> {
+        let (file, last) = match self.last_file {
+            Some(LastFile::Changes(id)) => (Some(id), None),
+            Some(LastFile::Backup(name)) => (None, Some(name)),
+            None => (None, None),
+        };
         Some(Backups {
             location: location?.clone(),
             cluster: self.cluster_id,
-            file: self.last_file,
+            file,
+            last,
             backup: None,
         })
     }

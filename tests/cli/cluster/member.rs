@@ -2,6 +2,7 @@
 
 mod add;
 mod changes;
+mod join;
 mod promote;
 mod remove;
 mod replace;

@@ -1,4 +1,4 @@
-//! The runbooks, as they are printed, and their ways back. machines.sh has the three machines.
+//! The runbooks, as they are printed, and their ways back. machines.sh has the machines.
 
 use std::path::Path;
 use std::process::{Child, Stdio};
@@ -7,55 +7,83 @@ use regex::Regex;
 use tempfile::TempDir;
 
 use super::{COLUMNS, ERASED, scripts, section, shell};
-use crate::support::{Program, Terminal, newest, require_etcd, skip, spawn, wait_for};
+use crate::support::{
+    Authority, Program, Terminal, certificate, newest, require_etcd, skip, spawn, wait_for,
+};
 
-const NAMESPACES: [&str; 4] = ["-rnmpf", "--kill-child", "--mount-proc", "sh"];
+/// Only root can run etcd as another user. Any other user becomes root in a namespace of users.
+fn is_root() -> bool {
+    rustix::process::geteuid().is_root()
+}
+
+fn namespace_flags() -> [&'static str; 4] {
+    [
+        if is_root() { "-nmpf" } else { "-rnmpf" },
+        "--kill-child",
+        "--mount-proc",
+        "sh",
+    ]
+}
 
 struct Site {
     /// The members end with this process.
     namespaces: Child,
     folder: TempDir,
-    /// Commands that wait for a later step.
-    waiting: Vec<Terminal>,
 }
 
 impl Site {
     /// `incident` is a script with the functions of machines.sh.
     fn start(incident: &str) -> Self {
+        Self::start_in(tempfile::tempdir().unwrap(), incident)
+    }
+
+    fn start_with_tls(incident: &str) -> Self {
+        let folder = tempfile::tempdir().unwrap();
+        let names =
+            Vec::from_iter((1..=5).flat_map(|n| [format!("10.0.0.{n}"), format!("127.0.0.{n}")]));
+        let names = Vec::from_iter(names.iter().map(String::as_str));
+        Authority::new(&folder.path().join("tls"), "site").sign("member", &certificate(&names, ""));
+        Self::start_in(folder, incident)
+    }
+
+    fn start_in(folder: TempDir, incident: &str) -> Self {
         require_etcd(&[3, 7]);
-        let probe = NAMESPACES.into_iter().chain(["-c", "ip link set lo up"]);
+        let probe = namespace_flags()
+            .into_iter()
+            .chain(["-c", "ip link set lo up"]);
         if Program::new("unshare", probe).run().code != 0 {
             skip("needs namespaces and ip");
         }
-        let folder = tempfile::tempdir().unwrap();
         let namespaces = spawn(|command| {
             command
                 .arg("unshare")
-                .args(NAMESPACES)
+                .args(namespace_flags())
                 .args(["-c", "touch ready; while :; do sleep 1; done"])
                 .current_dir(folder.path())
                 .stdin(Stdio::null());
         });
         wait_for("the namespaces", || folder.path().join("ready").exists());
-        let site = Self {
-            namespaces,
-            folder,
-            waiting: Vec::new(),
-        };
+        let site = Self { namespaces, folder };
         site.run(incident);
         site
     }
 
     fn terminal(&self, script: &str) -> Terminal {
         let enter = format!(
-            r#"PATH=$ETCD:$PATH exec nsenter --target {0} --user --preserve-credentials --net --mount \
+            r#"PATH=$SITE/bin:$ETCD:$PATH exec nsenter --target {0} {1} --net --mount \
                 --pid=/proc/{0}/ns/pid_for_children bash -c 'cd "$SITE" && . "$0" && eval "$1"' "$MACHINES" "$SCRIPT""#,
-            self.namespaces.id()
+            self.namespaces.id(),
+            if is_root() {
+                ""
+            } else {
+                "--user --preserve-credentials"
+            }
         );
         let machines = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cli/manual/machines.sh");
         let program = shell(self.folder.path(), &enter)
             .env("ETCD", newest().program("etcd").parent().unwrap())
             .env("SITE", self.folder.path())
+            .env("SERVICE_USER", if is_root() { "4242" } else { "" })
             .env("MACHINES", machines)
             .env("SCRIPT", script);
         Terminal::start(program.with_columns(COLUMNS).env("NO_COLOR", "1"))
@@ -68,7 +96,7 @@ impl Site {
     }
 
     /// Runs the commands of the `console` blocks, and returns their output. Each line of the page must be in it.
-    fn follow(&mut self, text: &str) -> String {
+    fn follow(&self, text: &str) -> String {
         let prompt = Regex::new(r"(?m)^ *(m\d)?\$ ((?:.*\\\n)*.*)\n").unwrap();
         let blocks = text.split("```console\n").skip(1);
         let mut all = String::new();
@@ -87,18 +115,12 @@ impl Site {
         all
     }
 
-    fn type_in(&mut self, machine: &str, command: &str, shown: &str) -> String {
+    fn type_in(&self, machine: &str, command: &str, shown: &str) -> String {
         let mut terminal = self.terminal(&on(machine, command));
         let mut printed = String::new();
         if shown.contains("[y/N] y") {
             printed += &(terminal.wait_for("[y/N] ") + "[y/N] y\n");
             terminal.type_line("y");
-        }
-        let last = shown.lines().last().unwrap_or_default().trim();
-        if last.starts_with("waiting for ") {
-            printed += &(terminal.wait_for(last) + last);
-            self.waiting.push(terminal);
-            return printed;
         }
         let (rest, code) = terminal.end();
         assert_eq!(code, 0, "{command}\n{printed}{rest}");
@@ -114,7 +136,21 @@ impl Site {
         assert_eq!(lines.len(), machines.len());
         self.run("for m in m?; do on $m 'systemctl stop etcd'; done");
         for (machine, line) in machines.iter().zip(lines) {
-            self.run(&on(machine, &format!("{line} && systemctl start etcd")));
+            self.run(&on(
+                machine,
+                &format!("{line} && systemctl start --no-block etcd"),
+            ));
+        }
+    }
+
+    /// Each member serves local clients, and the service can open its files after a restart.
+    fn assert_joined(&self, machines: &[&str]) {
+        for machine in machines {
+            self.run(&on(machine, "systemctl restart etcd"));
+            let local = format!("$SCHEME://127.0.0.{}:2379", &machine[1..]);
+            self.run(&format!(
+                "etcdtool get shop/currency --wait-for-server 1m --endpoints {local}"
+            ));
         }
     }
 
@@ -159,22 +195,31 @@ const BACKUP: &str = "etcdtool snapshot save backup.db; etcdtool put shop/curren
 #[test]
 #[ignore = "timed: the verdicts depend on the speed of the members"]
 fn dead_member_is_replaced() {
-    let [find, set_aside, replace, start, check] = steps("maintenance", "Replace a dead member");
-    let mut site = Site::start("start_cluster; settle; crash m3");
-    site.follow(&(find + &set_aside));
-    site.run(&on("m3", &scripts(&set_aside)[0]));
-    site.run("settle");
-    site.follow(&[set_aside, replace, start].concat());
-    assert_eq!(site.waiting.remove(0).end().1, 0);
-    site.follow(&check);
+    let [find, replace, check] = steps("maintenance", "Replace a dead member");
+    let site = Site::start("start_cluster; settle; crash m3; chmod 640 m3/default/etcd");
+    let printed = site.follow(&[find, replace, check].concat());
+    site.assert_joined(&["m3"]);
+    assert_eq!(
+        site.run("stat -c %a m3/default/etcd{,.old} | xargs").trim(),
+        "640 640"
+    );
     site.run("crash m2");
     assert_eq!(site.value("shop/currency"), "EUR");
+
+    site.run(&on("m3", "systemctl stop etcd"));
+    for line in printed
+        .lines()
+        .filter(|line| line.starts_with("  cp ") || line.starts_with("  ls "))
+    {
+        site.run(&on("m3", line.trim()));
+    }
+    site.run("cmp m3/default/etcd{,.old} && test -d m3/data/default/member.old.undone -a ! -e m3/data/default/member.old");
 }
 
 #[test]
 #[ignore = "timed: the verdicts depend on the speed of the members"]
 fn one_member_is_restored() {
-    let mut site = Site::start(&format!("SIZE=1 start_cluster; {BACKUP}"));
+    let site = Site::start(&format!("SIZE=1 start_cluster; {BACKUP}"));
     let printed = site.follow(&section("restore", "One member"));
     assert_eq!(site.value("shop/currency"), "EUR");
     site.go_back(&["m1"], &printed);
@@ -185,7 +230,7 @@ fn one_member_is_restored() {
 #[ignore = "timed: the verdicts depend on the speed of the members"]
 fn three_members_are_restored() {
     let [check, stop, print, restore, start, _] = steps("restore", "Three members");
-    let mut site = Site::start(&format!("start_cluster; {BACKUP}"));
+    let site = Site::start(&format!("start_cluster; {BACKUP}"));
     site.follow(&[check, stop, print].concat());
     let machines = ["m1", "m2", "m3"];
     let on_each = machines.map(|name| {
@@ -202,32 +247,69 @@ fn three_members_are_restored() {
 #[ignore = "timed: the verdicts depend on the speed of the members"]
 fn cluster_continues_without_its_majority() {
     let [stop, compare, recover, start, add, check] = steps("restore", "The majority is lost");
-    let mut site = Site::start(
+    let site = Site::start(
         "start_cluster ETCD_BACKEND_BATCH_INTERVAL=1h; settle; crash m3
-        etcdtool put orders/1 paid; crash m1 m2; mv m2/data/member m2/lost
-        truncate --size 8192 m3/data/member/snap/db",
+        etcdtool put orders/1 paid; crash m1 m2; mv m2/data/default/member m2/lost
+        truncate --size 8192 m3/data/default/member/snap/db",
     );
     let printed = site.follow(&[stop.as_str(), &compare, &recover].concat());
     // With the disk of m2, the old cluster works again.
     site.go_back(&["m1"], &printed);
-    site.run("cp -a m2/lost m2/data/member; on m2 'systemctl start etcd'");
+    site.run("cp -a m2/lost m2/data/default/member; on m2 'systemctl start etcd'");
     assert_eq!(site.value("orders/1"), "paid");
     site.follow(&stop);
-    site.run("rm -r m2/data/member");
+    site.run("rm -r m2/data/default/member");
 
-    let without_data = Regex::new(r"(?s)m3\$ etcdtool member set-aside.*?member\.old\n").unwrap();
-    let add_m2 = without_data.replace(&add, "");
-    let add_m2 = add_m2.replace("m3", "m2").replace("10.0.0.3", "10.0.0.2");
-    site.follow(&[recover, start, add, add_m2, check].concat());
+    let runbook = [
+        stop,
+        compare,
+        recover.clone(),
+        start.clone(),
+        add.clone(),
+        check.clone(),
+    ]
+    .concat();
+    assert_eq!(runbook.matches("$ ").count(), 9);
+    site.follow(&[recover, start, add, check].concat());
+    site.assert_joined(&["m2", "m3"]);
     site.run("crash m1");
     assert_eq!(site.value("orders/1"), "paid");
 }
 
 #[test]
 #[ignore = "timed: the verdicts depend on the speed of the members"]
+fn five_members_with_tls_and_users_continue_by_the_printed_commands() {
+    // m2 has lost its log, m3 has started once on an empty disk, m4 has all its files, and m5 has none.
+    let site = Site::start_with_tls(
+        "SIZE=5 start_cluster ETCD_INITIAL_CLUSTER_STATE=new; settle; crash m3; rm -r m3/data/default
+        on m3 'systemctl start etcd'; crash m1 m2 m4 m5; rm -r m2/data/default/member/wal m5/data/default
+        test -e m3/data/default/member/snap/db",
+    );
+    let printed = site.type_in(
+        "m1",
+        "etcdtool member recover /var/lib/etcd/default --in-place",
+        "[y/N] y",
+    );
+    let step = Regex::new(r"# on (m\d): .*\n(.*)\r").unwrap();
+    let mut commands = Vec::from_iter(step.captures_iter(&printed).map(|it| it.extract::<2>().1));
+    assert_eq!(commands.len(), 5, "{printed}");
+    commands[1..].reverse();
+    for [machine, command] in commands {
+        site.type_in(
+            machine,
+            command,
+            if machine == "m1" { "" } else { "[y/N] y" },
+        );
+    }
+    site.run("etcdtool health --deep --wait 1m && test $(etcdtool member list -o plain | grep -c 10.0.0) = 5");
+    site.assert_joined(&["m2", "m5"]);
+}
+
+#[test]
+#[ignore = "timed: the verdicts depend on the speed of the members"]
 fn full_database_accepts_writes_again() {
     let [see, save, free, delete, _] = steps("troubleshooting", "The database is full");
-    let mut site = Site::start(
+    let site = Site::start(
         "start_cluster ETCD_QUOTA_BACKEND_BYTES=4194304
         while printf %0200000d 0 | etcdtool put jobs/state; do :; done; settle",
     );

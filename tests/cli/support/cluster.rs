@@ -11,8 +11,8 @@ use serde_json::Value;
 
 use super::ports::{free_ports, free_url};
 use super::runner::IS_TEST;
+use super::spawn;
 use super::versions::{Deployment, Version, deployments, every_version, newest, versions};
-use super::{spawn, tool};
 
 /// Makes members start an election only after 5 s without a leader.
 pub(crate) const SLOW_ELECTIONS: &str = "--etcd-arg=--election-timeout=5000";
@@ -116,28 +116,8 @@ impl Cluster {
 
     /// Starts `etcd grpc-proxy` in front of the members, and returns its URL.
     pub(crate) fn start_proxy(&mut self, version: &Version, flags: &[&str]) -> String {
-        let (members, url) = (self.endpoint_list(), free_url());
-        let proxy = spawn(|command| {
-            command
-                .arg(version.program("etcd"))
-                .args(["grpc-proxy", "start", "--endpoints", &members])
-                .args(["--listen-addr", url.trim_start_matches("http://")])
-                .args(["--advertise-client-url", &url])
-                .args(flags)
-                .env_clear()
-                .stdin(Stdio::null())
-                .stderr(Stdio::null());
-        });
+        let (url, proxy) = start_grpc_proxy(version, &self.endpoint_list(), flags);
         self.processes.get_mut().unwrap().push(proxy);
-        let ready = [
-            "get",
-            "ready",
-            "--wait-for-server",
-            "60s",
-            "--endpoints",
-            &url,
-        ];
-        tool(self, ready).run().expect(0);
         url
     }
 
@@ -285,4 +265,34 @@ impl Drop for User {
         usage.users -= 1;
         usage.since = Instant::now();
     }
+}
+
+/// Returns its URL and its process, once it responds.
+pub(crate) fn start_grpc_proxy(
+    version: &Version,
+    members: &str,
+    flags: &[&str],
+) -> (String, Child) {
+    let url = free_url();
+    let proxy = spawn(|command| {
+        command
+            .arg(version.program("etcd"))
+            .args(["grpc-proxy", "start", "--endpoints", members])
+            .args(["--listen-addr", url.trim_start_matches("http://")])
+            .args(["--advertise-client-url", &url])
+            .args(flags)
+            .env_clear()
+            .stdin(Stdio::null())
+            .stderr(Stdio::null());
+    });
+    let ready = [
+        "get",
+        "ready",
+        "--wait-for-server",
+        "60s",
+        "--endpoints",
+        &url,
+    ];
+    super::offline(ready).run().expect(0);
+    (url, proxy)
 }

@@ -1,12 +1,16 @@
 //! Watches and mirrors after a restore that raises the revision, and behind a proxy that drops events.
 
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+use std::sync::atomic::Ordering::SeqCst;
+
 use rustix::process::Signal;
 
 use crate::maintenance::snapshot::Folder;
 use crate::recovery::assert_ends;
 use crate::support::{
-    Cluster, Finished, Member, Program, Running, count_keys, lines, newest, put, tool, wait_for,
-    words, write_revisions,
+    Action, Cluster, Finished, Member, Program, Proxy, Running, count_keys, lines, newest, put,
+    start_grpc_proxy, tool, wait_for, words, write_revisions,
 };
 
 /// A member with a snapshot, and a write after that.
@@ -96,6 +100,37 @@ fn running_mirror_deletes_no_key_that_a_raised_restore_has_lost() {
 }
 
 #[test]
+fn first_comparison_deletes_no_key_that_a_raised_restore_has_lost() {
+    let (mut it, copy) = (Restorable::start(), Cluster::start(&newest(), 1, &[]));
+    put(&copy, "app/lost", "1");
+    // The response with the keys of the source waits for the restore, and is lost.
+    let (is_held, is_restored) = (
+        Arc::new(AtomicBool::new(false)),
+        Arc::new(AtomicBool::new(false)),
+    );
+    let flags = (Arc::clone(&is_held), Arc::clone(&is_restored));
+    let source = Proxy::filtering(&it.member.url, move |piece, _| {
+        if !String::from_utf8_lossy(piece).contains("app/lost") {
+            return Action::Forward;
+        }
+        flags.0.store(true, SeqCst);
+        wait_for("the restore", || flags.1.load(SeqCst));
+        Action::Disconnect
+    });
+    let line = format!(
+        "mirror {} --prefix app/ --prune --once --endpoints {}",
+        copy.endpoint_list(),
+        source.url()
+    );
+    let mirror = Running::start(it.tool(&line));
+    wait_for("the comparison", || is_held.load(SeqCst));
+    it.restore();
+    is_restored.store(true, SeqCst);
+    let (code, _, stderr) = mirror.end();
+    assert_eq!((code, count_keys(&copy, "app/lost")), (5, 1), "{stderr}");
+}
+
+#[test]
 fn mirror_with_a_file_notices_a_raised_restore_of_its_destination() {
     let (source, mut copy) = (Cluster::start(&newest(), 1, &[]), Restorable::start());
     let line = format!(
@@ -114,6 +149,70 @@ fn mirror_with_a_file_notices_a_raised_restore_of_its_destination() {
     let mut running = mirror();
     running.wait_for_stderr("the destination lacks mirrored changes");
     wait_for("the key", || has(&copy, "m/1"));
+}
+
+#[test]
+fn mirror_with_a_file_notices_a_destination_that_is_empty_again() {
+    let (source, mut copy) = (Cluster::start(&newest(), 1, &[]), Restorable::start());
+    copy.member.restart_empty();
+    let line = format!(
+        "mirror {} --prefix m/ --checkpoint-file at",
+        copy.member.url
+    );
+    let folder = copy.folder.path("");
+    let mirror = || Running::start(tool(&source, words(&line)).in_folder(&folder));
+    put(&source, "m/1", "v");
+    let mut running = mirror();
+    running.wait_for_stderr("are copied");
+    running.signal(Signal::TERM);
+    copy.member.restart_empty();
+    mirror().wait_for_stderr("the destination lacks mirrored changes");
+}
+
+#[test]
+#[ignore = "slow: waits for a regular check"]
+fn running_watch_and_mirror_save_the_present_surplus() {
+    let (it, copy) = (Restorable::start(), Cluster::start(&newest(), 1, &[]));
+    let _watch = Running::start(it.tool("watch app/ --prefix --cursor at"));
+    let _mirror = Running::start(it.tool(&format!(
+        "mirror {} --prefix app/ --checkpoint-file to",
+        copy.endpoint_list()
+    )));
+    wait_for("the start", || {
+        it.folder.path("at").exists() && count_keys(&copy, "app/") == 2
+    });
+    let surpluses = || {
+        [("at", "min_surplus"), ("to", "source_surplus")].map(|(file, field)| {
+            let saved: serde_json::Value =
+                serde_json::from_slice(&std::fs::read(it.folder.path(file)).unwrap()).unwrap();
+            saved[field].as_i64()
+        })
+    };
+    wait_for("the first checkpoint", || !surpluses().contains(&None));
+    let before = surpluses();
+    it.run("lease grant 600").expect(0);
+    wait_for("the surplus", || {
+        it.run("put app/a again").expect(0);
+        surpluses()
+            .iter()
+            .zip(before)
+            .all(|(now, before)| *now > before)
+    });
+}
+
+#[test]
+#[ignore = "slow: waits for a regular check"]
+fn watch_behind_the_proxy_notices_an_empty_start() {
+    let mut it = Restorable::start();
+    let (proxy, mut process) = start_grpc_proxy(&newest(), &it.member.url, &[]);
+    let mut watch = Running::start(it.tool(&format!(
+        "watch app/ --prefix --cursor at --endpoints {proxy}"
+    )));
+    watch.wait_for_stderr("gRPC proxy");
+    it.member.restart_empty();
+    let (code, _, stderr) = watch.end();
+    assert!(code == 1 && stderr.contains("was it restored"), "{stderr}");
+    process.kill().and_then(|()| process.wait()).unwrap();
 }
 
 #[test]

@@ -56,6 +56,11 @@ impl Stopped {
         self.folder.path().join("at")
     }
 
+    fn has_moved_on(&self) -> bool {
+        let text = std::fs::read_to_string(self.cursor()).unwrap();
+        !text.contains(&format!(":{}}}", self.next))
+    }
+
     fn keys(&self) -> PathBuf {
         self.folder.path().join("at.keys")
     }
@@ -165,9 +170,7 @@ fn resync_marks_synthetic_events_in_every_format() {
     again();
     let mut document = stopped.watch(&server, "-o json");
     let mut text = lines(&mut document, 2).join("\n");
-    wait_for("the end of the list", || {
-        std::fs::read(stopped.cursor()).unwrap() != saved
-    });
+    wait_for("the end of the list", || stopped.has_moved_on());
     text += &document.signal(Signal::TERM).1;
     let document: Value = serde_json::from_str(&text).unwrap();
     assert_eq!(document[0]["gap"]["from_revision"], from);
@@ -182,9 +185,7 @@ fn resync_marks_synthetic_events_in_every_format() {
     );
     again();
     let yaml = stopped.watch(&server, "-o yaml");
-    wait_for("the end of the list", || {
-        std::fs::read(stopped.cursor()).unwrap() != saved
-    });
+    wait_for("the end of the list", || stopped.has_moved_on());
     let text = yaml.signal(Signal::TERM).1;
     assert!(text.contains(&format!("from_revision: {from}")), "{text}");
     assert_eq!(text.matches("synthetic: true").count(), 2, "{text}");

@@ -98,6 +98,7 @@ pub use login::secret::Secret;
 pub use login::{Login, token_cache};
 pub use member_id::MemberId;
 pub use minor::{Minor, Release};
+pub use peer_port::PeerPort;
 pub use ping::{PingReport, StepOutcome, StepReport, TlsReport, Trust, ping};
 pub use position::{Break, Continuity, Position};
 pub use protected::ProtectedContexts;

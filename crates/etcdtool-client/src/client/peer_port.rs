@@ -11,7 +11,30 @@ use super::{Certificate, Connection, tls};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::no_response_within;
 
+/// What a peer port shows about its member.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum PeerPort {
+    Responds,
+    /// The machine runs, and nothing listens.
+    Closed,
+    /// With the reason. A lost machine is silent, and so are a frozen process and a firewall.
+    Silent(String),
+}
+
 impl Connection {
+    /// The state of the first endpoint.
+    pub async fn peer_port(&self) -> PeerPort {
+        match self.socket(&mut Trace::default()).await {
+            Err(error) if error.message() == socket::REFUSED => PeerPort::Closed,
+            Err(error) => PeerPort::Silent(error.message().to_owned()),
+            Ok(_) => match self.probe().await {
+                Some(Some(_)) => PeerPort::Responds,
+                Some(None) => PeerPort::Silent(no_response_within(self.deadline.allowed())),
+                None => PeerPort::Closed,
+            },
+        }
+    }
+
     /// Whether anything accepts connections at the first endpoint, with its scheme.
     pub async fn is_listening(&self) -> bool {
         let (Ok(endpoint), Some(uses_tls)) = (self.first_endpoint(), self.probe().await) else {

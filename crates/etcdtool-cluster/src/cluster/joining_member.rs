@@ -80,6 +80,17 @@ impl EnvironmentFile {
     }
 }
 
+/// The value of --initial-cluster for a new member with this name and these peer URLs.
+pub fn initial_cluster(others: &[PbMember], name: &str, urls: &[String]) -> String {
+    let others = others
+        .iter()
+        .map(|it| (it.name.as_str(), it.peer_ur_ls.as_slice()));
+    let members = others.chain([(name, urls)]);
+    let members =
+        members.flat_map(|(name, urls)| urls.iter().map(move |url| format!("{name}={url}")));
+    Vec::from_iter(members).join(",")
+}
+
 impl JoiningMember {
     /// A member whose client URLs have the hosts of its peer URLs, and the scheme and port of `model`, the client URL of
     /// another member.
@@ -131,13 +142,12 @@ impl JoiningMember {
         );
         let peer = peer.unwrap_or_else(|| listen_urls(&self.peer_urls));
         let client = client.unwrap_or_else(|| listen_urls(&self.own_client_urls(others)));
-        let others = others.iter().map(|it| (&it.name, &it.peer_ur_ls));
-        let members = others.chain([(&self.name, &self.peer_urls)]);
-        let members =
-            members.flat_map(|(name, urls)| urls.iter().map(move |url| format!("{name}={url}")));
         let variables = [
             (NAME, self.name.clone()),
-            (MEMBERS, members.collect::<Vec<_>>().join(",")),
+            (
+                MEMBERS,
+                initial_cluster(others, &self.name, &self.peer_urls),
+            ),
             ("ETCD_INITIAL_CLUSTER_STATE", "existing".to_owned()),
             (PEER_URLS, self.peer_urls.join(",")),
             (LISTEN_PEER_URLS, peer),

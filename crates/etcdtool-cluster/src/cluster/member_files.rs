@@ -125,6 +125,17 @@ impl MemberFiles {
         self.data_dir.join("member/snap/db")
     }
 
+    /// The revision of the database; 0 if that cannot be read.
+    pub fn revision(&self) -> i64 {
+        let read = || {
+            Backend::parse(&MappedFile::open(self.database()).ok()?)
+                .ok()?
+                .revision()
+                .ok()
+        };
+        read().unwrap_or(0)
+    }
+
     /// The directory of the write-ahead log.
     pub fn wal(&self) -> PathBuf {
         let inside = || self.data_dir.join("member/wal");
@@ -250,7 +261,17 @@ pub(super) fn read_members(
     } else {
         in_log().filter(|it| !it.is_empty()).or_else(in_database)
     };
-    members.unwrap_or_default()
+    let (mut members, stored) = (
+        members.unwrap_or_default(),
+        in_database().unwrap_or_default(),
+    );
+    // Until the first start after a restore, only the database has the names.
+    for member in members.iter_mut().filter(|it| it.name.is_empty()) {
+        if let Some(stored) = stored.iter().find(|it| it.id == member.id) {
+            member.name.clone_from(&stored.name);
+        }
+    }
+    members
 }
 
 /// Each file of the log begins with the IDs, so they are found in a damaged log, too.

@@ -11,6 +11,7 @@ pub mod downgrade;
 pub mod health;
 pub mod history;
 pub mod in_place;
+pub mod join;
 pub mod joining_member;
 pub mod load;
 pub mod logs;

@@ -4,10 +4,10 @@ use std::path::{Path, PathBuf};
 
 use super::causes::safety::{self, Obstacle};
 use super::member_files::{History, MemberFiles, State};
-use crate::base::message;
+use crate::base::{message, shell_bytes};
 
 /// The files do not show the flags of the next start. The first member of kubeadm lists only itself.
-const EMPTY_CLUSTER: &str = "without its data, the member can found an empty cluster: before it starts, give it --initial-cluster-state existing and all members in --initial-cluster";
+pub const EMPTY_CLUSTER: &str = "without its data, the member can found an empty cluster: before it starts, give it --initial-cluster-state existing and all members in --initial-cluster";
 const NO_WAL: &str = "the data directory has no write-ahead log: if the member has --wal-dir, that directory must be moved, too, or the member starts on its old log";
 
 #[derive(Debug, PartialEq, Eq)]
@@ -66,6 +66,28 @@ pub fn plan(
 }
 
 impl Plan {
+    /// A line for a Unix shell that brings all directories back. It deletes nothing, and a second run changes nothing.
+    pub fn undo(&self, database: &Path) -> String {
+        let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
+        let (aside, database) = (
+            Vec::from_iter(self.moves.iter().map(|it| word(&it.to))),
+            word(database),
+        );
+        let mut commands = vec![
+            format!("ls -d {} >/dev/null", aside.join(" ")),
+            format!(
+                "{{ [ ! -e {database} ] || flock -n {database} true || ! echo 'stop etcd first'; }}"
+            ),
+        ];
+        for Move { from, to } in &self.moves {
+            let (from, to) = (word(from), word(to));
+            commands.push(format!(
+                "{{ [ ! -e {from} ] || mv {from} {to}.undone; }} && mv {to} {from}"
+            ));
+        }
+        commands.join(" && ")
+    }
+
     /// The moves that undo the first `done` ones, after the next one has failed: etcd must not start on a part of its files.
     pub fn rollback(&self, done: usize) -> impl Iterator<Item = Move> {
         let done = self.moves.iter().take(done).rev();
@@ -77,7 +99,7 @@ impl Plan {
 }
 
 /// `PATH.old`, `PATH.old2` and so on.
-pub(super) fn free_name(path: &Path, exists: impl Fn(&Path) -> bool) -> PathBuf {
+pub fn free_name(path: &Path, exists: impl Fn(&Path) -> bool) -> PathBuf {
     let numbered = |number: u32| {
         let mut name = path.as_os_str().to_owned();
         name.push(".old");

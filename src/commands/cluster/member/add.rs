@@ -14,7 +14,7 @@ use super::waiting::{Waiting, is_unsettled};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::golang::quote::quote;
 use crate::base::{Outcome, Suggestion, message, printable, unix_word};
-use crate::client::{Connection, list_members};
+use crate::client::{Connection, check_one_cluster, headers, list_members, status};
 use crate::cluster::plan::{Plan, name_conflict};
 use crate::cluster::{Survey, naming, peer_urls};
 use crate::commands::shared::lost_response;
@@ -153,6 +153,18 @@ async fn show_if_listed(
         && let Ok(list) = list_members(&cx.connection().with_command_timeout(), false).await
         && let Some(existing) = find(urls, list.header, list.members)
     {
+        // Without a quorum, this can be an old member that has returned after a recovery.
+        let (connector, ask) = (cx.connector(), async |connection: Connection| {
+            status(&connection).await
+        });
+        let answers = connector
+            .ask_each_within(
+                connector.fresh_deadline(),
+                &connector.settings().endpoints,
+                ask,
+            )
+            .await;
+        check_one_cluster(headers(&answers))?;
         return show_existing(args, existing, cx, printer);
     }
     Err(error)

@@ -52,6 +52,14 @@ impl ChangeOptions {
         self
     }
 
+    pub(super) fn guard(self) -> GuardOptions {
+        self.guard
+    }
+
+    pub(super) fn is_forced(self) -> bool {
+        self.force
+    }
+
     pub(super) fn is_dry_run(self) -> bool {
         self.guard.dry_run
     }

@@ -88,12 +88,7 @@ fn parse_id(text: &str) -> Result<String> {
 pub(super) async fn run(args: &SetAsideArgs, cx: &Context) -> Result<SetAsideOutput> {
     let id = &parse_id(&args.member)?;
     let mut files = MemberFiles::read(&args.data_dir, args.wal_dir.as_deref())?;
-    safety::check_directory(&files, id).map_err(refusal)?;
-    let seen = health::collect(&Scope::default(), cx.connector()).await?;
-    safety::check_member(&files, id, &seen, time::now()).map_err(refusal)?;
-    let cluster_id = seen.cluster_id.as_deref().unwrap_or_default();
-    files.history = Box::pin(history::compare(&files, cluster_id, &cx.connection())).await;
-    let exists = |path: &Path| path.symlink_metadata().is_ok();
+    compare(&mut files, id, cx).await?;
     let plan = set_aside::plan(&files, args.force, exists).map_err(refusal)?;
     if let Some(doubt) = &plan.doubt {
         cx.reporter().warn_always(doubt);
@@ -108,13 +103,7 @@ pub(super) async fn run(args: &SetAsideArgs, cx: &Context) -> Result<SetAsideOut
                 shown(&files.data_dir)
             ))?;
         }
-        // A supervisor can have started etcd meanwhile.
-        if MappedFile::open(files.database()).is_ok_and(|database| database.is_in_use()) {
-            let message = format!("etcd has started on {}", shown(&files.data_dir));
-            let error = Error::new(Kind::ConditionNotMet, message);
-            return Err(error.hint("stop it, so that nothing restarts it"));
-        }
-        rename_all(&plan)?;
+        move_aside(&plan, &files, cx)?;
     }
     let moved = plan.moves.iter().map(|Move { from, to }| Moved {
         from: shown(from),
@@ -127,7 +116,37 @@ pub(super) async fn run(args: &SetAsideArgs, cx: &Context) -> Result<SetAsideOut
     })
 }
 
-fn refusal(obstacle: Obstacle) -> Error {
+/// Checks that the cluster works without the member `id`, and compares the files with it.
+pub(super) async fn compare(files: &mut MemberFiles, id: &str, cx: &Context) -> Result<()> {
+    safety::check_directory(files, id).map_err(refusal)?;
+    let seen = health::collect(&Scope::default(), cx.connector()).await?;
+    safety::check_member(files, id, &seen, time::now()).map_err(refusal)?;
+    let cluster_id = seen.cluster_id.as_deref().unwrap_or_default();
+    files.history = Box::pin(history::compare(files, cluster_id, &cx.connection())).await;
+    Ok(())
+}
+
+pub(super) fn exists(path: &Path) -> bool {
+    path.symlink_metadata().is_ok()
+}
+
+/// Also prints the way back.
+pub(super) fn move_aside(plan: &Plan, files: &MemberFiles, cx: &Context) -> Result<()> {
+    // A supervisor can have started etcd meanwhile.
+    if MappedFile::open(files.database()).is_ok_and(|database| database.is_in_use()) {
+        let message = format!("etcd has started on {}", shown(&files.data_dir));
+        let error = Error::new(Kind::ConditionNotMet, message);
+        return Err(error.hint("stop it, so that nothing restarts it"));
+    }
+    rename_all(plan)?;
+    cx.reporter()
+        .status("to get the old data back, stop etcd, and run:");
+    cx.reporter()
+        .status_verbatim(&format!("  {}", plan.undo(&files.database())));
+    Ok(())
+}
+
+pub(super) fn refusal(obstacle: Obstacle) -> Error {
     let message = format!("nothing was moved: {}", obstacle.reason);
     Error::new(Kind::ConditionNotMet, message).hint(obstacle.next)
 }
@@ -161,7 +180,7 @@ fn rename_all(plan: &Plan) -> Result<()> {
     Ok(())
 }
 
-fn shown(path: &Path) -> String {
+pub(super) fn shown(path: &Path) -> String {
     printable(path.as_os_str().as_encoded_bytes()).into_owned()
 }
 

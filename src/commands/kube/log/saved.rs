@@ -27,7 +27,7 @@ impl Saved {
         let chosen = Box::pin(ChosenHistory::find(backups, start, &cx.access())).await?;
         let (own, reporter) = (&chosen.backups, cx.reporter());
         let mut snapshots = Vec::from_iter(chosen.own_times().filter_map(|it| it.snapshot.clone()));
-        if backups.file.is_some() {
+        if backups.has_end() {
             return Ok(Self { chosen, snapshots });
         }
         let found = own.catalog.snapshots(own.cluster, &cx.storage());

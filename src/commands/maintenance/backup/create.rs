@@ -267,12 +267,16 @@ async fn back_up(
     }
     let previous = recent.as_ref().and_then(Catalog::newest);
     let (history, position) = place_in_history(args, recent.as_ref(), &mut source, cx).await?;
+    let keys_hash = match position.filter(|_| location.is_some()) {
+        Some(position) => source.hash(position.revision, cx).await,
+        None => None,
+    };
     let mut record = match (&args.pipe, location) {
         (Some(command), _) => pipe(command, name, &source, cx).await?,
         (None, Some(location)) => store(location, (name, history), &source, encoding, cx).await?,
         (None, None) => return Err(Error::usage("the directory is missing")),
     };
-    record.history = history;
+    (record.history, record.keys_hash) = (history, keys_hash);
     source.warn_if_old(cx);
     if let Some(position) = &position {
         record.set_position(position);
@@ -345,7 +349,15 @@ async fn place_in_history(
         changes.filter(|_| position.is_some()),
         position.unwrap_or(of_member),
     );
-    let next = recent.map(|it| it.next_history(changes.as_ref(), &now));
+    // Versions of etcd differ in the deletions that they hash.
+    let last = recent
+        .and_then(Catalog::last_known)
+        .filter(|it| it.etcd_version.as_ref() == Some(&source.status.version));
+    let hash = match last.and_then(|it| it.keys_hash) {
+        Some(earlier) => source.hash(earlier.revision, cx).await,
+        None => None,
+    };
+    let next = recent.map(|it| it.next_history(changes.as_ref(), &now, hash));
     if let Some(warning) = next.as_ref().and_then(|it| it.warning.as_ref()) {
         cx.reporter().warn_always(warning);
     }

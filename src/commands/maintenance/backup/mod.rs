@@ -59,7 +59,7 @@ pub struct SelectionArgs {
 impl SelectionArgs {
     /// The selected backups. Without any, a note names the snapshots of other programs.
     fn catalog(&self, cx: &Context) -> Result<Catalog> {
-        self.catalog_until(None, cx)
+        Ok(self.all_until(None, cx)?.of_cluster(self.cluster))
     }
 
     /// The snapshot, if the location ends with the name of one backup of the selected cluster.
@@ -81,8 +81,8 @@ impl SelectionArgs {
         Some(backup.snapshot(&location, &cx.storage()))
     }
 
-    /// Like [`SelectionArgs::catalog`], if only the backups up to a time are needed.
-    fn catalog_until(&self, time: Option<i64>, cx: &Context) -> Result<Catalog> {
+    /// The backups of all clusters. Only the selected ones up to a time are needed.
+    fn all_until(&self, time: Option<i64>, cx: &Context) -> Result<Catalog> {
         let is_needed = |name: BackupName| {
             name.is_until(time) && self.cluster.is_none_or(|id| id == name.cluster)
         };
@@ -91,7 +91,7 @@ impl SelectionArgs {
         if catalog.backups().is_empty() {
             mention_foreign(&catalog, cx);
         }
-        Ok(catalog.of_cluster(self.cluster))
+        Ok(catalog)
     }
 }
 

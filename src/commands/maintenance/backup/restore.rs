@@ -98,7 +98,7 @@ pub(super) async fn run(
         return restore(&snapshot, None, &args.options, cx, printer).await;
     }
     args.confirm_time(cx)?;
-    let catalog = args.selection.catalog_until(args.at(), cx)?;
+    let catalog = args.selection.all_until(args.at(), cx)?;
     let named = args.at.as_ref().and_then(BackupName::of_time);
     let cluster = catalog.selected_cluster(args.selection.cluster, named)?;
     let listing = ChangeListing::of(&catalog)?;

@@ -1,11 +1,14 @@
 //! What a backup needs of the member that sends its snapshot.
 
-use crate::backups::catalog::{BackupName, BackupRecord};
+use crate::backups::catalog::{BackupName, BackupRecord, KeysHash};
 use crate::backups::save::{Check, Fetched};
 use crate::base::error::Result;
 use crate::base::files::Encoding;
 use crate::commands::maintenance::snapshot::save::{Source, encode};
 use crate::settings::context::Context;
+
+/// In bytes. The member applies no writes while it reads its database for a hash, so a larger one is not asked.
+const MAX_HASHED: i64 = 128 << 20;
 
 impl Source {
     pub(super) fn record(
@@ -21,6 +24,21 @@ impl Source {
             revision,
             fetched,
         )
+    }
+
+    /// None if the revision is compacted, or the database is too large.
+    pub(super) async fn hash(&self, revision: i64, cx: &Context) -> Option<KeysHash> {
+        if self.status.db_size_in_use > MAX_HASHED {
+            return None;
+        }
+        let member = cx.connector().endless_connection_to(self.endpoint.clone());
+        let client = member.with_command_timeout().client().await.ok()?;
+        let hashed = client.maintenance_client().hash_kv(revision).await.ok()?.0;
+        Some(KeysHash {
+            revision,
+            compact_revision: hashed.compact_revision,
+            short_hash: hashed.hash as u16,
+        })
     }
 
     /// Checks the pages of a snapshot while they pass to `write`.

@@ -203,7 +203,11 @@ impl<'a> Watches<'a> {
     /// Saves the cursors, never before the events up to them are written.
     fn save(&mut self) -> Result<()> {
         self.flush()?;
-        self.trackers.iter_mut().try_for_each(Tracker::save)
+        for tracker in &mut self.trackers {
+            tracker.note_surplus(self.watcher.min_surplus());
+            tracker.save()?;
+        }
+        Ok(())
     }
 
     /// Waits for the next message or command and handles it. Cancel-safe without a tracker.

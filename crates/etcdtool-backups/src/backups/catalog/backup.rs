@@ -8,7 +8,7 @@ use etcd_files::{Backend, MappedFile};
 
 use super::location::{Files, Found, Location};
 use super::name::BackupName;
-use super::record::{BackupRecord, RaftPosition};
+use super::record::{BackupRecord, KeysHash, RaftPosition};
 use crate::backups::Storage;
 use crate::backups::save::Stored;
 use crate::backups::snapshot::Snapshot;
@@ -44,6 +44,7 @@ pub struct Backup {
     pub has_record: bool,
     pub revision: Option<i64>,
     pub raft: Option<RaftPosition>,
+    pub keys_hash: Option<KeysHash>,
     /// Size of the snapshot's file in bytes.
     pub size: Option<u64>,
     pub etcd_version: Option<String>,
@@ -75,8 +76,16 @@ impl Backup {
 
     /// Where the cluster was, as far as that is recorded.
     pub(crate) fn position(&self) -> Position {
-        let raft = self.raft.unwrap_or_default();
-        raft.at(self.name.cluster, self.revision.unwrap_or_default())
+        let revision = self.revision.unwrap_or_default();
+        let mut position = self
+            .raft
+            .unwrap_or_default()
+            .at(self.name.cluster, revision);
+        // No index is below 0, so a raised revision also shows after a backup of an earlier release.
+        position.min_surplus = position
+            .min_surplus
+            .or(self.revision.map(i64::saturating_neg));
+        position
     }
 
     /// Its snapshot. A download with another size is then an error of the store, such as a maintenance page, and no damage.
@@ -98,7 +107,7 @@ impl Backup {
     }
 
     /// Whether it has a problem, but its revision is known: it can be the last backup before a restore.
-    pub fn has_revision_with_problem(&self) -> bool {
+    pub(crate) fn has_revision_with_problem(&self) -> bool {
         self.problem.is_some() && self.shows_history() || self.remnant == Some(Remnant::Snapshot)
     }
 
@@ -219,6 +228,7 @@ impl Backup {
             recipients: record.recipients().to_vec(),
             revision: Some(record.revision),
             raft: record.raft,
+            keys_hash: record.keys_hash,
             size: Some(record.file_size()),
             etcd_version: Some(record.etcd_version),
             history: record.history,

@@ -44,7 +44,10 @@ fn begins_history(backup: &Backup, last: &Backup, ends: &[Position]) -> bool {
     let ran_together = backup.is_compared && distance <= OVERLAP && !before.has_left(&now);
     // The data from before a restore is usually ahead of the restored cluster in all numbers. Its start needs an election.
     let is_taken_back = ends.iter().any(|end| {
-        before.has_left(end) && now.continues(end) == Continuity::Yes && now.term > end.term
+        before.has_left(end)
+            && now.continues(end) == Continuity::Yes
+            && end.term.is_some()
+            && now.term > end.term
     });
     backup.recorded_history > last.recorded_history
         || now.has_left(&before) && !ran_together

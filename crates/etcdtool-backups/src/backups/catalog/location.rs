@@ -181,9 +181,8 @@ impl Location {
             Self::Directory(directory) => {
                 let path = directory.join(file);
                 let mut draft = Draft::beside(&path)?;
-                if let Ok(old) = path.metadata() {
-                    keep_access(&draft.handle()?, &old);
-                }
+                // After a check by root, the user who makes the backups must still be able to read the JSON file.
+                draft.keep_access_of(&path);
                 draft.write(&bytes)?;
                 draft.finish()
             }
@@ -236,17 +235,6 @@ pub(super) enum Found<T> {
     Missing,
     /// With the reason.
     Unreadable(String),
-}
-
-/// Gives a file the owner and the permissions of the one that it replaces, as far as that is allowed: after a check by root, the
-/// user who makes the backups must still be able to read the JSON file.
-fn keep_access(file: &File, old: &fs::Metadata) {
-    #[cfg(unix)]
-    {
-        use std::os::unix::fs::{MetadataExt, fchown};
-        let _ = fchown(file, Some(old.uid()), Some(old.gid()));
-    }
-    let _ = file.set_permissions(old.permissions());
 }
 
 fn sha256(mut input: impl Read) -> io::Result<String> {

@@ -21,7 +21,7 @@ use self::histories::number_histories;
 pub use self::location::{Files, Location};
 pub use self::name::BackupName;
 pub use self::prune::{PrunePlan, PruneStep};
-pub use self::record::{BackupRecord, RaftPosition};
+pub use self::record::{BackupRecord, KeysHash, RaftPosition};
 pub use self::retention::{Kept, RetentionPolicy};
 pub use self::timeline::{ClusterSpan, KnownTime, Timeline, cluster_at};
 pub use self::verification::Verdict;
@@ -143,6 +143,13 @@ impl Catalog {
 
     pub(crate) fn has_file(&self, file: &str) -> bool {
         self.files.contains_key(file)
+    }
+
+    /// Leaves out the later backups.
+    pub fn end_with(&mut self, last: BackupName) {
+        self.backups.retain(|it| it.name <= last);
+        self.files
+            .retain(|file, _| BackupName::of_file(file).is_none_or(|name| name <= last));
     }
 
     /// Leaves out the backups of other clusters, if one is named.

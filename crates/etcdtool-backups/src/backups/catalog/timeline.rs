@@ -128,10 +128,12 @@ impl Timeline {
         })
     }
 
-    /// The backups up to a Unix second.
+    /// The backups up to a Unix second, and up to a history: the next one can begin in the same second.
     #[must_use]
-    pub fn until(&self, second: i64) -> Self {
-        let times = self.0.iter().filter(|it| it.name.is_until(Some(second)));
+    pub fn until(&self, second: i64, history: Option<u32>) -> Self {
+        let times = self.0.iter().filter(|it| {
+            it.name.is_until(Some(second)) && history.is_none_or(|last| it.history <= last)
+        });
         Self(times.cloned().collect())
     }
 

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use super::{ChangeFile, ChangeListing, Changes, Lineage, Node, Route};
-use crate::backups::catalog::ClusterSpan;
+use crate::backups::catalog::{BackupName, ClusterSpan};
 use crate::base::time::date_and_time;
 use crate::client::Position;
 
@@ -11,6 +11,12 @@ impl ChangeListing {
     /// The cluster of the file with this ID.
     pub fn cluster_of(&self, id: u64) -> Option<u64> {
         Some(self.files.iter().find(|it| it.id == id)?.cluster)
+    }
+
+    /// Leaves out the files from the second of a backup on.
+    pub fn end_with(&mut self, last: BackupName) {
+        self.files
+            .retain(|it| it.until < last.time.as_millisecond());
     }
 
     /// The clusters that have files, in the order of their first ones.
@@ -101,12 +107,14 @@ impl Changes {
             Some((last.file, self.is_restored_between(last, first)))
         });
         let snapshots = nodes.iter().filter_map(|it| self.snapshot_of(it));
+        let history = snapshots.clone().next_back().map(|it| it.history);
         let snapshots = snapshots
             .filter_map(|it| Some((it.revision?, self.folder.backups().address_of(&it.file()))));
         Lineage {
             folder: self.folder.clone(),
             files: nodes.iter().map(|it| it.file).collect(),
             snapshots: snapshots.collect(),
+            history,
             left_out,
             skipped: 0,
         }

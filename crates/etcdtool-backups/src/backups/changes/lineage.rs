@@ -34,6 +34,8 @@ pub struct Lineage {
     pub(super) files: Vec<ChangeFile>,
     /// The snapshots that the files continue, with their revisions.
     pub(super) snapshots: Vec<(i64, Address)>,
+    /// The number of the history of the last one.
+    pub history: Option<u32>,
     /// The last file before `files`, and whether the names show a restore after it.
     pub(super) left_out: Option<(ChangeFile, bool)>,
     /// The files up to this revision are not read.

@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashSet};
 
 use super::{ChangeFile, ChangeListing, Changes};
-use crate::backups::catalog::{Backup, BackupName, Catalog};
+use crate::backups::catalog::{Backup, BackupName, Catalog, KeysHash};
 use crate::client::{Break, Continuity, Position};
 
 const QUESTION: &str = "was the cluster restored or started empty";
@@ -23,8 +23,14 @@ impl Catalog {
         self.backups().iter().rfind(|it| is_known(it))
     }
 
-    /// The catalog has the recent backups of one cluster. Both it and the changes were read before the position.
-    pub fn next_history(&self, changes: Option<&Changes>, now: &Position) -> NextHistory {
+    /// The catalog has the recent backups of one cluster. Both it and the changes were read before the position. `hash`
+    /// is the cluster's for the revision in the [`Backup::keys_hash`] of the last known backup.
+    pub fn next_history(
+        &self,
+        changes: Option<&Changes>,
+        now: &Position,
+        hash: Option<KeysHash>,
+    ) -> NextHistory {
         let last = self.last_known();
         let (number, revision) = (last.map_or(0, |it| it.history), now.revision);
         let known = self.backups().iter().rev();
@@ -58,7 +64,12 @@ impl Catalog {
             };
             Some(format!("{sign}: {QUESTION}? {CONSEQUENCE}"))
         };
-        let warning = by_backups.or_else(by_changes);
+        let by_keys = || {
+            let (name, then, now) = (last?.name, last?.keys_hash?, hash?);
+            let differs = now.compact_revision == then.compact_revision && now != then;
+            differs.then(|| format!("the cluster has other keys at revision {} than {name}: {QUESTION}? {CONSEQUENCE}", then.revision))
+        };
+        let warning = by_backups.or_else(by_changes).or_else(by_keys);
         NextHistory {
             number: number.saturating_add(warning.is_some().into()),
             warning,

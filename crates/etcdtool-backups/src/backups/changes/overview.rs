@@ -2,7 +2,6 @@
 
 use super::{ChangeListing, Changes};
 use crate::backups::catalog::{Backup, BackupName, Catalog};
-use crate::base::shell_word;
 use crate::base::time::date_and_time;
 
 /// The number of other histories that are named.
@@ -13,7 +12,7 @@ const MAX_NAMED: usize = 5;
 pub enum Selection {
     /// `--at`.
     Time,
-    /// `--last-file`, or else `--from`.
+    /// `--last-file`.
     File,
     /// `--last-file` with `--cluster-id`, or else `--at`.
     Restore,
@@ -87,13 +86,7 @@ impl Catalog {
                 "--cluster-id {:x} --last-file {:016x} selects its last state",
                 file.cluster, file.id
             ),
-            (Selection::File, None) if !last.is_piped => {
-                let snapshot = self.location().address_of(&last.file()).to_string();
-                format!(
-                    "--from {} instead of --backups reads its last backup",
-                    shell_word(&snapshot)
-                )
-            }
+            (Selection::File, None) => format!("--last-file {} selects it", last.name),
             _ => format!("--at {} selects its last backup", last.name),
         };
         format!(

@@ -443,7 +443,7 @@ fn new_backup_is_compared_with_the_changes_since_the_last_one() {
         let now = at_revision(revision, surplus, 2);
         location
             .catalog
-            .next_history(Some(&location.changes()), &now)
+            .next_history(Some(&location.changes()), &now, None)
             .number
     });
     assert_eq!(numbers, [1, 0, 1]);
@@ -509,6 +509,34 @@ fn restore_that_only_a_follower_has_noticed_protects_the_last_backup_before_it()
         backup.raft = Some(RaftPosition::default());
     }
     assert_eq!(location.pruned(1, None), (vec![2000], vec![3]));
+}
+
+#[test]
+fn raised_revision_shows_after_a_backup_of_an_earlier_release() {
+    let catalog = stored(&["1<0 100 5..5 +"]).catalog;
+    let numbers = [(9, -5), (1005, -1000)].map(|(revision, surplus)| {
+        catalog
+            .next_history(None, &at_revision(revision, surplus, 2), None)
+            .number
+    });
+    assert_eq!(numbers, [0, 1]);
+}
+
+#[test]
+fn history_of_a_file_lacks_the_next_one_of_its_second() {
+    let mut location = stored(&["1<0 100 5..5 +", "2<1 110.1 5..9", "3<0 110.5 1..1 +"]);
+    location.catalog.backups_mut()[1].history = 1;
+    let changes = location.changes();
+    let lineage = changes.lineage(changes.file(2));
+    assert_eq!(
+        location
+            .catalog
+            .timeline(1)
+            .until(110, lineage.history)
+            .times()
+            .len(),
+        1
+    );
 }
 
 #[test]

@@ -76,6 +76,17 @@ impl Draft {
         self
     }
 
+    /// Gives it the owner and the permissions of an existing file, as far as that is allowed.
+    pub fn keep_access_of(&self, other: &Path) {
+        let Ok(old) = other.metadata() else { return };
+        #[cfg(unix)]
+        {
+            use std::os::unix::fs::{MetadataExt, fchown};
+            let _ = fchown(&self.file, Some(old.uid()), Some(old.gid()));
+        }
+        let _ = self.file.set_permissions(old.permissions());
+    }
+
     pub fn write(&mut self, bytes: &[u8]) -> Result<()> {
         let written = self.file.write_all(bytes);
         written.map_err(|error| self.unwritten(&error))

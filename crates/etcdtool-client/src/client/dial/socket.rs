@@ -95,6 +95,8 @@ async fn tunnel(
     })
 }
 
+pub(in crate::client) const REFUSED: &str = "connection refused, nothing listens there";
+
 async fn tcp(
     host: &str,
     port: u16,
@@ -145,7 +147,7 @@ fn connect_error(error: std::io::Error) -> DialError {
     use std::io::ErrorKind as Kind;
     let failed = |message: &str| DialError::new(Stage::Connect, message);
     match error.kind() {
-        Kind::ConnectionRefused => failed("connection refused, nothing listens there"),
+        Kind::ConnectionRefused => failed(REFUSED),
         Kind::NotFound => failed("no such socket"),
         Kind::HostUnreachable | Kind::NetworkUnreachable => {
             failed("no route to host").hint(NO_ROUTE)

@@ -69,7 +69,7 @@ impl Position {
     }
 
     /// Adds a further position of the same history.
-    pub(crate) fn advance(&mut self, other: &Self) {
+    pub fn advance(&mut self, other: &Self) {
         self.revision = self.revision.max(other.revision);
         self.term = self.term.max(other.term);
         self.min_surplus = self.min_surplus.max(other.min_surplus);

@@ -7,7 +7,10 @@
 //!
 //! A cluster that was restored from a snapshot has other changes under the revisions that were seen.
 
+use std::time::Duration;
+
 use etcd_client::proto::PbResponseHeader;
+use tokio::time::{Instant, timeout};
 
 use super::{Watch, WatchNumber, Watcher, current_state, reconnect};
 use crate::base::error::{Kind, Result};
@@ -17,6 +20,10 @@ use crate::client::{CallError, Position, WatchResponse, status, version_numbers}
 /// Some patches of older versions send deletions too. Treating them as older costs a comparison of all keys. After an
 /// upgrade, a deletion that the older version left out is still missed.
 const DELETIONS_SENT_SINCE: [u32; 2] = [3, 6];
+
+const CHECK_INTERVAL: Duration = Duration::from_secs(5);
+/// Events wait during a check.
+const CHECK_TIMEOUT: Duration = Duration::from_secs(1);
 
 pub(super) struct AtCompaction {
     pub(super) watch: WatchNumber,
@@ -71,7 +78,9 @@ impl Watcher {
         let may_be_raised = self.loss.is_some() && self.furthest.min_surplus.is_some();
         self.is_behind |=
             self.policy.is_native() && (may_be_raised || position.has_left(&self.furthest));
-        self.furthest.advance(&position);
+        if !self.is_behind {
+            self.furthest.advance(&position);
+        }
     }
 
     /// Finds out whether the whole cluster is behind, or only this member.
@@ -89,23 +98,51 @@ impl Watcher {
         self.compare(&now)
     }
 
-    /// Fails if the cluster has another history than the events so far. A watch behind a proxy notices a restore only as a
-    /// compaction, so its caller has to ask then.
+    /// Fails if the cluster has another history than the events so far. A restore that raises the revision can look like a
+    /// compaction, so a caller that continues after one has to ask.
     pub async fn check_history(&mut self, range: &KeyRange) -> Result<()> {
-        // The caller's next request reports a failure, or waits.
-        match Box::pin(Position::ask_for(&self.connection, range)).await {
-            Ok(now) => Ok(self.compare(&now)?),
-            Err(_) => Ok(()),
+        Ok(self.check_briefly(range).await?)
+    }
+
+    /// The time of the next regular check. It keeps the surplus up to date, and a proxy hides a restore by reconnecting itself.
+    pub(super) fn next_check(&self) -> Option<Instant> {
+        let is_needed = self.furthest.min_surplus.is_some() || self.is_proxy == Some(true);
+        is_needed.then(|| self.checked + CHECK_INTERVAL)
+    }
+
+    pub(super) async fn check_if_due(&mut self) -> std::result::Result<(), CallError> {
+        let watch = self.watches.iter().flatten().next();
+        match watch.filter(|_| self.next_check().is_some_and(|due| due <= Instant::now())) {
+            Some(watch) => self.check_briefly(&watch.request.range.clone()).await,
+            None => Ok(()),
         }
+    }
+
+    /// The stream itself shows whether the member has failed.
+    async fn check_briefly(&mut self, range: &KeyRange) -> std::result::Result<(), CallError> {
+        let now = timeout(
+            CHECK_TIMEOUT,
+            Box::pin(Position::ask_for(&self.connection, range)),
+        )
+        .await;
+        self.checked = Instant::now();
+        now.ok()
+            .and_then(Result::ok)
+            .map_or(Ok(()), |now| self.compare(&now))
     }
 
     fn compare(&mut self, now: &Position) -> std::result::Result<(), CallError> {
         self.is_rolled_back = now.has_left(&self.furthest);
         if self.is_rolled_back {
-            Err(reconnect::rolled_back(self.furthest.revision, now.revision))
-        } else {
-            Ok(())
+            return Err(reconnect::rolled_back(self.furthest.revision, now.revision));
         }
+        self.furthest.advance(now);
+        Ok(())
+    }
+
+    /// The highest lower bound of the surplus so far, for a caller that saves its position.
+    pub fn min_surplus(&self) -> Option<i64> {
+        self.furthest.min_surplus
     }
 }
 

@@ -52,6 +52,8 @@ pub struct Watcher {
     /// Whether the member is behind that state: it lags, or the cluster was restored from a snapshot.
     is_behind: bool,
     is_rolled_back: bool,
+    /// The last regular comparison with that state.
+    checked: Instant,
     is_kine: bool,
     /// What to do behind etcd's gRPC proxy (`proxy.rs`).
     proxy_care: ProxyCare,
@@ -115,6 +117,7 @@ impl Watcher {
             furthest: Position::default(),
             is_behind: false,
             is_rolled_back: false,
+            checked: Instant::now(),
             is_kine: false,
             proxy_care: ProxyCare::None,
             is_proxy: None,
@@ -253,18 +256,29 @@ impl Watcher {
         self.next_of_stream().await
     }
 
-    /// Waits for a response, and requests progress meanwhile.
+    /// Waits for a response. Meanwhile, it requests progress and checks the history.
     async fn next_of_stream(&mut self) -> std::result::Result<Option<WatchResponse>, CallError> {
-        while let Some(stream) = &mut self.stream {
-            let Some(polling) = self.polling.as_ref().filter(|_| !self.is_kine) else {
+        loop {
+            self.check_if_due().await?;
+            let poll = self
+                .polling
+                .as_ref()
+                .filter(|_| !self.is_kine)
+                .map(|it| it.due);
+            let due = poll.into_iter().chain(self.next_check()).min();
+            let Some(stream) = &mut self.stream else {
+                return Ok(None);
+            };
+            let Some(due) = due else {
                 return stream.next().await;
             };
-            if let Ok(response) = timeout_at(polling.due, stream.next()).await {
+            if let Ok(response) = timeout_at(due, stream.next()).await {
                 return response;
             }
-            Box::pin(self.poll_progress()).await;
+            if poll == Some(due) {
+                Box::pin(self.poll_progress()).await;
+            }
         }
-        Ok(None)
     }
 
     /// The first unconfirmed watch, and its request.

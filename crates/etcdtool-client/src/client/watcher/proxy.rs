@@ -3,7 +3,7 @@
 //! A member sends past events in batches of 1,000 revisions, each with its current revision in the header. The proxy takes that
 //! revision for the position of the watch, merges the watch with one of another client, and drops the further batches. So the
 //! watcher begins again after each batch that can have a successor. It cannot notice the rare case that the proxy has first
-//! merged its watch with one that is behind.
+//! merged its watch with one that is behind, nor a watch that the proxy fails to resume.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use super::message::revision;
 use super::{Message, Watcher};
 
 /// Events wait while the server is asked.
-const TIMEOUT: Duration = Duration::from_secs(1);
+const TIMEOUT: Duration = Duration::from_secs(3);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProxyCare {
@@ -38,7 +38,7 @@ impl Watcher {
         if is_proxy && std::mem::replace(&mut self.proxy_care, ProxyCare::Resume) == ProxyCare::Warn
         {
             self.reporter.warn(
-                "the endpoint is etcd's gRPC proxy, which can drop events while another client of the same keys is more than 1,000 revisions behind: connect to the members",
+                "the endpoint is etcd's gRPC proxy, which can drop events without an error: connect to the members",
             );
         }
         // With a filter, the proxy would hide a batch.

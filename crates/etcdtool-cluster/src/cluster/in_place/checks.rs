@@ -90,12 +90,40 @@ pub(super) fn check_unused(layout: &Layout) -> io::Result<()> {
 }
 
 /// Fails with `WouldBlock` if etcd has locked the database.
-pub(super) fn check_stopped(database: &Path) -> io::Result<()> {
+fn check_stopped(database: &Path) -> io::Result<()> {
     match File::open(database) {
         Ok(file) if is_locked(&file) => Err(io::ErrorKind::WouldBlock.into()),
         Err(error) if error.kind() == io::ErrorKind::PermissionDenied => Err(error),
         _ => Ok(()),
     }
+}
+
+/// Like [`check_stopped`], and also if a process has opened the database for writing. An etcd that is stalled before it has the lock would
+/// later serve that file, wherever it was moved.
+pub(super) fn check_unopened(database: &Path) -> io::Result<()> {
+    #[cfg(target_os = "linux")]
+    if let Ok(wanted) = database.metadata() {
+        use std::os::unix::fs::MetadataExt;
+
+        let processes = subdirectories(Path::new("/proc")).into_iter();
+        let mut descriptors = processes.flat_map(|process| subdirectories(&process.join("fd")));
+        // The link has the permissions with which the file was opened. Its text is compared first, since a hanging mount
+        // would block the request for the file itself.
+        let is_writer = |link: PathBuf| {
+            link.read_link()
+                .is_ok_and(|it| it.file_name() == database.file_name())
+                && link
+                    .symlink_metadata()
+                    .is_ok_and(|it| it.mode() & 0o200 != 0)
+                && link
+                    .metadata()
+                    .is_ok_and(|it| (it.dev(), it.ino()) == (wanted.dev(), wanted.ino()))
+        };
+        if descriptors.any(is_writer) {
+            return Err(io::ErrorKind::WouldBlock.into());
+        }
+    }
+    check_stopped(database)
 }
 
 fn is_locked(file: &File) -> bool {

@@ -14,7 +14,7 @@ use std::time::Duration;
 use etcd_files::{Backend, LogContent, MappedFile, Member, NewCluster};
 
 pub use self::checks::member_below;
-use self::checks::{check_layout, check_stopped, check_unused};
+use self::checks::{check_layout, check_unopened, check_unused};
 use self::plan::Layout;
 pub use self::plan::OldData;
 use self::swap::exists;
@@ -160,7 +160,7 @@ impl InPlace {
         let plan = swap::prepare(&self.layout).map_err(|it| refusal(data_dir, &it))?;
         let check = |database: &Path| {
             std::thread::sleep(LOCK_RETRY);
-            check_stopped(database)
+            check_unopened(database)
         };
         let Err(error) = swap::run(&plan, &mut swap::rename, check) else {
             return Ok(plan.old);

@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use etcd_files::{
-    Action, Backend, FileError, LogContent, LogEntry, MappedFile, Member, Operation, Request,
+    Action, Alarm, Backend, FileError, LogContent, LogEntry, MappedFile, Member, Operation, Request,
 };
 use sha2::{Digest, Sha256};
 
-use super::survivor::{CHECKSUM_DIGITS, LoggedRequest, Survivor, TermStart};
+use super::survivor::{CHECKSUM_DIGITS, KnownAlarm, LoggedRequest, Survivor, TermStart};
 use crate::backups::snapshot::{Snapshot, Verify, summarize};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Reporter, Suggestion, message, printable, to_hex};
@@ -31,6 +31,8 @@ pub struct SurvivorFiles {
     pub version: Option<Minor>,
     /// The first entry with a write that the database lacks.
     pub first_logged_write: Option<u64>,
+    /// Whether the log changes members after the database, so that `members` can lack one.
+    pub has_logged_members: bool,
 }
 
 /// What the database shows.
@@ -43,6 +45,7 @@ struct Applied {
     members: Vec<Member>,
     /// The IDs in the database, which can have earlier members, too.
     ids: Vec<u64>,
+    alarms: Vec<Alarm>,
 }
 
 impl SurvivorFiles {
@@ -101,7 +104,19 @@ impl SurvivorFiles {
         };
         survivor.terms.dedup_by_key(|start| start.term);
         let first_logged_write = add_writes(&mut survivor, &log).map_err(|it| no_log(&it))?;
+        let (mut alarms, mut has_logged_members) = (applied.alarms, false);
+        let read = log.entries_after(applied.index, |entry| {
+            has_logged_members |= entry.changed_member.is_some_and(|id| id != log.member);
+            match Request::decode(entry.request).map(|it| it.action) {
+                Some(Action::RaiseAlarm(alarm)) if !alarms.contains(&alarm) => alarms.push(alarm),
+                Some(Action::DisarmAlarm(alarm)) => alarms.retain(|it| *it != alarm),
+                _ => {}
+            }
+        });
+        read.map_err(|it| no_log(&it))?;
+        survivor.alarms = alarms.iter().map(known_alarm).collect();
         Ok(Self {
+            has_logged_members,
             survivor,
             database,
             log,
@@ -118,6 +133,18 @@ impl SurvivorFiles {
 
     pub fn others(&self) -> impl Iterator<Item = &Member> {
         self.members.iter().filter(|it| it.id != self.log.member)
+    }
+}
+
+fn known_alarm(alarm: &Alarm) -> KnownAlarm {
+    let name = if alarm.kind == 2 {
+        "CORRUPT"
+    } else {
+        "NOSPACE"
+    };
+    KnownAlarm {
+        member_id: format!("{:x}", alarm.member),
+        alarm: name.to_owned(),
     }
 }
 
@@ -156,6 +183,7 @@ fn read_database(
             revision: backend.revision()?,
             keys,
             version,
+            alarms: backend.alarms()?,
             members: read_members(Some(backend), data_dir, wal),
             ids: backend.members()?.iter().map(|it| it.id).collect(),
         })

@@ -44,12 +44,24 @@ pub struct Survivor {
     pub terms: Vec<TermStart>,
     /// Why the end of the write-ahead log cannot be read; null if it is intact.
     pub damage: Option<String>,
+    /// The alarms of all members, as far as the files show them.
+    #[serde(default)]
+    pub alarms: Vec<KnownAlarm>,
     /// Number of writes that are only in the write-ahead log.
     pub logged_writes: u64,
     /// Number of those that are not known to be committed.
     pub uncommitted_writes: u64,
     /// The first 1,000 of the writes that are not known to be committed.
     pub uncommitted: Vec<LoggedRequest>,
+}
+
+/// An alarm in the files of a survivor.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct KnownAlarm {
+    /// ID of the member that it is for, in hex.
+    pub member_id: String,
+    /// `NOSPACE` or `CORRUPT`.
+    pub alarm: String,
 }
 
 /// An entry of the write-ahead log with its term.
@@ -74,6 +86,12 @@ impl Survivor {
     pub fn label(&self) -> String {
         let label = format!("{} ({})", self.name, self.id);
         printable(label.trim_start().as_bytes()).into_owned()
+    }
+
+    /// Whether the files of any survivor show that etcd has found wrong data in this member.
+    pub fn is_corrupt(&self, all: &[Self]) -> bool {
+        let mut alarms = all.iter().flat_map(|survivor| &survivor.alarms);
+        alarms.any(|it| it.member_id == self.id && it.alarm == "CORRUPT")
     }
 
     /// Whether the log has each entry that `other` has recorded as committed.
@@ -136,7 +154,8 @@ pub fn are_quorum(survivors: &[Survivor]) -> bool {
 /// The survivor with the most of the cluster's history; of equal ones, the first.
 ///
 /// That is raft's rule for a candidate: the highest term, and then the longest log. A later term can also belong to a leader
-/// whose entries were dropped, so a survivor must first have all entries that any of them has recorded as committed.
+/// whose entries were dropped, so a survivor must first have all entries that any of them has recorded as committed. A member
+/// with the alarm CORRUPT comes last.
 pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
     let mut pairs = survivors.iter().zip(survivors.iter().skip(1));
     if let Some((one, other)) = pairs.find(|(one, other)| one.cluster_id != other.cluster_id) {
@@ -161,6 +180,7 @@ pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
     let rank = |survivor: &&Survivor| {
         let has_commits = survivors.iter().all(|other| survivor.has_commits_of(other));
         (
+            !survivor.is_corrupt(survivors),
             has_commits,
             survivor.term,
             survivor.last_index,

@@ -20,11 +20,18 @@ pub struct Backups {
     pub cluster: Option<u64>,
     /// The ID of the last file of changes.
     pub file: Option<u64>,
+    /// The last backup, if `--last-file` names that instead.
+    pub last: Option<BackupName>,
     /// The backup that `--at` names.
     pub backup: Option<BackupName>,
 }
 
 impl Backups {
+    /// Whether `--last-file` selects a history. The cluster's own changes are left out then.
+    pub fn has_end(&self) -> bool {
+        self.file.is_some() || self.last.is_some()
+    }
+
     /// Adds the backup whose name was given as the time.
     #[must_use]
     pub fn at(self, time: Option<&TypedTime>) -> Self {
@@ -38,6 +45,8 @@ pub struct AllBackups {
     location: Address,
     pub catalog: Catalog,
     listing: ChangeListing,
+    /// The catalog and the listing with the files after `--last-file`.
+    whole: Option<(Catalog, ChangeListing)>,
     /// The cluster that the flags select.
     pub named: Option<u64>,
     pub spans: Vec<ClusterSpan>,
@@ -73,7 +82,7 @@ impl AllBackups {
 
     /// The same if only the state of that time is needed.
     pub(super) fn read_around(backups: &Backups, at: i64, access: &Access<'_>) -> Result<Self> {
-        if backups.file.or(backups.cluster).is_some() {
+        if backups.has_end() || backups.cluster.is_some() {
             return Self::read(backups, Some(at), access);
         }
         let catalog = read_catalog(backups, Some(at), access)?;
@@ -88,7 +97,17 @@ impl AllBackups {
             backup: backups.backup,
             catalog: catalog.with_restores_in(&listing),
             listing,
+            whole: None,
         };
+        if let Some(last) = backups.last {
+            if all.catalog.unusable(last).is_some() {
+                return Err(all.lacks(&format!("good backup {last}")));
+            }
+            all.named = all.catalog.selected_cluster(all.named, Some(last))?;
+            all.whole = Some((all.catalog.clone(), all.listing.clone()));
+            all.catalog.end_with(last);
+            all.listing.end_with(last);
+        }
         if let Some(file) = backups.file {
             let named = all.listing.cluster_of(file);
             if named.is_none() || all.named.is_some() && all.named != named {
@@ -107,9 +126,13 @@ impl AllBackups {
         selection: Selection,
         reporter: &Reporter,
     ) {
-        let lines =
-            self.catalog
-                .describe_histories(&self.listing, read.map(|it| it.name), selection);
+        let (catalog, listing) = self
+            .whole
+            .as_ref()
+            .map_or((&self.catalog, &self.listing), |(catalog, listing)| {
+                (catalog, listing)
+            });
+        let lines = catalog.describe_histories(listing, read.map(|it| it.name), selection);
         lines.iter().for_each(|line| reporter.status(line));
     }
 

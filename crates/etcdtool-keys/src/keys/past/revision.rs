@@ -26,13 +26,12 @@ pub(super) struct Request<'a> {
 impl Request<'_> {
     /// A source that has the revision.
     pub(super) async fn open(&self) -> Result<KeySource> {
-        let (Backups { cluster, file, .. }, connector) = (self.backups, self.access.connector);
+        let connector = self.access.connector;
         let connection = connector.endless_connection().with_command_timeout();
-        let failure = match cluster.or(*file) {
-            None => self.probe(connection, false).await,
-            Some(_) => return self.open_saved(self.ask_briefly().await).await,
-        };
-        let Some(failure) = failure else {
+        if self.backups.cluster.is_some() || self.backups.has_end() {
+            return self.open_saved(self.ask_briefly().await).await;
+        }
+        let Some(failure) = self.probe(connection, false).await else {
             if let Err(error) = self.name_other_histories().await {
                 let message = format!("reading the cluster only: {}", error.message());
                 self.access.warn(&message, self.purpose);

@@ -34,6 +34,22 @@ async fn choose_cluster(
     if Some(chosen) != id {
         all.warn_of_others(chosen, access.storage.reporter());
     }
+    // The cluster was restored under another ID, and has gone back to its old data later.
+    let own = all.catalog.timeline(chosen);
+    let last = own
+        .last_before(Some(at))
+        .map_or(i64::MAX, |it| it.chosen.name.time.as_second());
+    let is_later = |cluster| {
+        all.spans
+            .iter()
+            .any(|it| it.cluster == cluster && cluster != chosen && (last..=at).contains(&it.first))
+    };
+    if let Some(choices) = all.choices(is_later) {
+        access.warn(
+            &format!("another cluster can have run in place of this one at that time: {choices}"),
+            purpose,
+        );
+    }
     Ok(chosen)
 }
 

@@ -111,6 +111,13 @@ impl Tracker {
         }
     }
 
+    /// Adds a later lower bound of the surplus in the same history.
+    pub fn note_surplus(&mut self, surplus: Option<i64>) {
+        if surplus > self.position.min_surplus && !self.is_restored {
+            (self.position.min_surplus, self.is_saved) = (surplus, false);
+        }
+    }
+
     /// Continues after `revision`, with the keys that existed then.
     pub(super) fn resume_after(&mut self, revision: i64, keys: Keys) -> Result<()> {
         self.keys = Some(keys);

@@ -138,7 +138,8 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
         return Ok(output);
     }
     check_best(&output.survivors)?;
-    let is_alone = files.own().is_some() && files.others().next().is_none();
+    let is_alone =
+        files.own().is_some() && files.others().next().is_none() && !files.has_logged_members;
     if args.in_place && !args.force && is_alone && files.survivor.damage.is_none() {
         let message = format!(
             "{} is the only member, and needs no recovery; nothing was changed",
@@ -148,6 +149,9 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
             "start it as it is. After a recovery, `{}` has the steps that add the other members; --force gives it a new cluster ID anyway",
             Suggestion::local("help lost-majority")
         )));
+    }
+    if files.survivor.is_corrupt(&output.survivors) {
+        reporter.warn_always("etcd has raised the alarm CORRUPT for this member, so its values can be wrong: prefer another survivor, or a backup");
     }
     warn_of_v2_keys(old, reporter);
     if let Some(doubt) = in_place.as_ref().and_then(|it| it.doubt.as_ref()) {
@@ -245,6 +249,10 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
                     "with the flags for TLS and log-in, the command checks whether it has a quorum. If it has none, stop it, and compare it as a survivor; --ignore-endpoints with that URL is for a server that is no old member",
                 ));
             }
+            Sighting::Silent(name, reason) => cx.reporter().warn_always(&format!(
+                "{} may be running ({reason}): make sure that its machine is lost, or that etcd is stopped there",
+                printable(name.as_bytes())
+            )),
             Sighting::Member(endpoint, reason) | Sighting::Server(endpoint, reason) => cx.reporter().warn_always(&format!(
                 "a server responds at {endpoint} ({reason}): if it is an old member, stop it first, and compare it as a survivor"
             )),

@@ -54,8 +54,13 @@ pub(super) struct Recovered {
     pub old_data: Option<OldDataView>,
     /// What to know before the members are started.
     pub notes: Vec<String>,
-    /// The commands to run, in their order.
+    /// The commands to run, in their order. They start etcd by hand.
     pub steps: Vec<Step>,
+    /// The same with the usual settings of each member, and `member replace`. A terminal shows these.
+    pub service_steps: Vec<Step>,
+    /// The notes that only `steps` need.
+    #[serde(skip)]
+    pub manual_notes: Vec<String>,
 }
 
 impl MemberRecoverOutput {
@@ -81,7 +86,7 @@ impl MemberRecoverOutput {
     }
 
     /// The lines about one survivor. `end` is the last entry that is kept, if that is decided.
-    fn describe(survivor: &Survivor, end: Option<u64>) -> Vec<String> {
+    fn describe(&self, survivor: &Survivor, end: Option<u64>) -> Vec<String> {
         let Survivor {
             term,
             last_index,
@@ -106,6 +111,18 @@ impl MemberRecoverOutput {
                 .damage
                 .iter()
                 .map(|it| format!("  the end of the write-ahead log is lost: {it}")),
+        );
+        if survivor.is_corrupt(&self.survivors) {
+            lines.push(
+                "  etcd has raised the alarm CORRUPT for it: its values can be wrong".to_owned(),
+            );
+        }
+        let others = survivor
+            .alarms
+            .iter()
+            .filter(|it| it.member_id != survivor.id || it.alarm != "CORRUPT");
+        lines.extend(
+            others.map(|it| format!("  alarm {} for the member {}", it.alarm, it.member_id)),
         );
         let writes = |count| counted(count, "write", "writes");
         if survivor.logged_writes > 0 {
@@ -151,7 +168,7 @@ impl Output for MemberRecoverOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let mark = if self.dry_run { "" } else { "# " };
         for (place, survivor) in self.survivors.iter().enumerate() {
-            for line in Self::describe(survivor, self.until_index.filter(|_| place == 0)) {
+            for line in self.describe(survivor, self.until_index.filter(|_| place == 0)) {
                 writeln!(out, "{mark}{}", printable(line.as_bytes()))?;
             }
         }
@@ -175,19 +192,26 @@ impl Output for MemberRecoverOutput {
             out,
             "# {data_dir} has the new cluster {cluster_id}: {keys}, revision {last_revision} raised to {revision}"
         )?;
-        for note in &recovered.notes {
+        let is_shown =
+            |note: &&String| !out.is_for_people() || !recovered.manual_notes.contains(note);
+        for note in Vec::from_iter(recovered.notes.iter().filter(is_shown)) {
             writeln!(out, "# Note: {}", printable(note.as_bytes()))?;
         }
         recovered
             .old_data
             .iter()
             .try_for_each(|old| old.write(out))?;
+        let steps = if out.is_for_people() {
+            &recovered.service_steps
+        } else {
+            &recovered.steps
+        };
         for Step {
             member,
             purpose,
             command,
             ..
-        } in &recovered.steps
+        } in steps
         {
             writeln!(
                 out,

@@ -13,7 +13,7 @@ use crate::base::process::Signals;
 use crate::base::{Message, Reporter, Suggestion, message, printable};
 use crate::cluster::in_place::InPlace;
 use crate::cluster::new_members::is_loopback;
-use crate::cluster::recovery::{self, Directories, SurvivorFiles};
+use crate::cluster::recovery::{self, Directories, Owner, Site, SurvivorFiles};
 use crate::commands::maintenance::snapshot::check::boot::{START_TIMEOUT, check_version};
 use crate::commands::maintenance::snapshot::replay::etcd::Etcd;
 use crate::commands::maintenance::snapshot::restore::bump::Bump;
@@ -24,6 +24,9 @@ use crate::playground::Spec;
 use crate::settings::context::Context;
 
 const WHERE_TO_GET_ETCD: &str = "--etcd PATH names it. If etcd runs in a container, `find /var/lib/containerd /var/lib/containers /var/lib/docker -type f -name etcd` shows the program; otherwise unpack a release from https://github.com/etcd-io/etcd/releases";
+
+const TLS_FLAGS: &str =
+    "add the TLS flags of the old members to each etcd command, such as --peer-cert-file";
 
 /// Where the new data is written.
 pub(super) enum Target {
@@ -89,8 +92,27 @@ pub(super) async fn run(
         wal_dir,
     };
     let flags = cx.connection_flags();
-    let steps = recovery::steps((&member, directories), (files.own(), old), &named, flags);
+    let site = Site {
+        new: (&member, directories),
+        old: (files.own(), old),
+        others: &named,
+        flags,
+    };
+    let owner = Owner::of(old.data_dir);
+    let (steps, service_steps) = (
+        site.steps(owner.as_ref()),
+        site.service_steps(recovery::settings_file()),
+    );
     let mut notes = notes(&content, files.own().unwrap_or(&member), &named, &unnamed);
+    let mut manual_notes = Vec::from_iter(owner.map(|owner| format!("the etcd commands run as {}, the owner of the old data, so that a service can open their files", owner.user)));
+    notes.extend(manual_notes.iter().cloned().map(Message::from));
+    // Without a service, the survivor is started by hand in both lists.
+    manual_notes.extend(
+        service_steps
+            .iter()
+            .all(|it| !it.command.starts_with("etcd "))
+            .then(|| TLS_FLAGS.to_owned()),
+    );
     if data_dir != old.data_dir {
         notes.push(
             "the old data is unchanged: etcd needs the new --data-dir, and no --wal-dir".into(),
@@ -140,6 +162,8 @@ pub(super) async fn run(
         old_data: old_data.as_ref().map(OldDataView::of),
         notes: notes.iter().map(|note| note.render(flags)).collect(),
         steps,
+        service_steps,
+        manual_notes,
     })
 }
 
@@ -193,10 +217,7 @@ fn notes(content: &Content, member: &Member, named: &[Member], unnamed: &[Member
     }
     notes.extend(content.quota_note.clone());
     if has_tls {
-        notes.push(
-            "add the TLS flags of the old members to each etcd command, such as --peer-cert-file"
-                .into(),
-        );
+        notes.push(TLS_FLAGS.into());
     }
     if content.has_alarms {
         let list = Suggestion::on_cluster("alarm list");

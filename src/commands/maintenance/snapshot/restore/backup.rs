@@ -23,6 +23,8 @@ const KUBERNETES: &[u8; 10] = b"/registry/";
 
 pub(super) struct Backup {
     pub(super) summary: Summary,
+    /// The last revisions, if they have left no record: old versions compact a deletion at the very last revision.
+    pub(super) compacted_revisions: u64,
     /// If it is true, the revision is raised by default.
     pub(super) is_kubernetes: bool,
     pub(super) members: Vec<Member>,
@@ -80,8 +82,12 @@ impl Backup {
                 })
             });
             is_checked.store(true, Ordering::Relaxed);
+            let mut summary = summary?;
+            let compacted_revisions = (backend.compact_revision()? - summary.revision).max(0);
+            summary.revision += compacted_revisions;
             Ok(Self {
-                summary: summary?,
+                summary,
+                compacted_revisions: compacted_revisions.unsigned_abs(),
                 is_kubernetes,
                 members: backend.members()?,
                 early_copy: early_copy.join().ok().flatten(),

@@ -118,6 +118,7 @@ const DEFAULT_NAME: &str = "default";
 const DEFAULT_URL: &str = "http://localhost:2380";
 const NO_OLD_DATA: &str = "the directory had no data of a member: check that etcd has it as --data-dir or ETCD_DATA_DIR, because etcd starts an empty cluster in another one. If etcd runs with --wal-dir, repeat the command with it";
 const NO_OLD_NAME: &str = "the old files do not show the name of the member, so it has the default one: --name and --initial-advertise-peer-urls set others";
+const NOT_RAISED: &str = "note: the revision is not raised, so the watch of a client that has seen a later one misses writes without an error: restart all clients, or add --bump-revision 1000000000";
 const TOKEN_START: &str = "restored-";
 
 pub(super) async fn run(
@@ -184,6 +185,9 @@ pub(in crate::commands) async fn restore(
     let cluster = cluster.ok_or_else(|| Error::usage("a peer URL is listed twice"))?;
     if bump.kind == BumpKind::Rising && cluster.members().len() > 1 {
         reporter.warn_always(RUN_ONCE);
+    }
+    if bump.revisions == 0 {
+        reporter.status(NOT_RAISED);
     }
     let revision = backup.summary.revision;
     let revision = revision.checked_add_unsigned(bump.revisions);
@@ -270,7 +274,11 @@ pub(in crate::commands) async fn restore(
             into: args.into.clone(),
             in_place,
             cluster,
-            bump: bump.revisions,
+            // The files count it from their last record.
+            bump: match bump.revisions {
+                0 => 0,
+                revisions => revisions.saturating_add(backup.compacted_revisions),
+            },
         };
         let old = cancellable(move |is_cancelled| job.run(is_cancelled)).await?;
         if args.in_place && old.is_none() {

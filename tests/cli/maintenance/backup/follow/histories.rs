@@ -1,11 +1,12 @@
 //! Restores that keep the cluster ID, and the flags that select a backup or a history.
 
+use etcdtool::internal::base::time;
 use rustix::process::Signal;
 
 use super::Followed;
 use crate::maintenance::snapshot::Folder;
 use crate::recovery::assert_ends;
-use crate::support::{Cluster, Member, Running, newest, tool, versions, words};
+use crate::support::{Cluster, Member, Running, newest, tool, versions, wait_for, words};
 
 #[test]
 fn restore_that_raises_the_revision_keeps_the_last_backup_before_it() {
@@ -37,6 +38,45 @@ fn restore_that_raises_the_revision_keeps_the_last_backup_before_it() {
         it.value(&format!("order --at {needed} --backups b")),
         "paid"
     );
+}
+
+#[test]
+fn cluster_that_has_passed_all_numbers_is_noticed_by_its_keys() {
+    let mut it = Followed::start();
+    it.write("put config good");
+    it.write("put config lost");
+    let needed = it.back_up("");
+    it.member.restart_empty();
+    for _ in 0..3 {
+        it.write("put other 1");
+    }
+    assert_ends(
+        it.run("backup create b --keep-last 1"),
+        0,
+        &["has other keys at revision 3"],
+    );
+    assert_ends(it.run("backup create b --keep-last 1"), 0, &[]);
+
+    let flag = format!("--last-file {needed}");
+    assert_ends(
+        it.run("history config --backups b"),
+        0,
+        &[&format!("{flag} selects it")],
+    );
+    let earlier = it.run(&format!("history config --backups b {flag}"));
+    assert!(earlier.stdout_text().contains("lost"), "{earlier}");
+    assert_ends(earlier, 0, &["reading history 1 of 2"]);
+    assert_eq!(
+        it.value(&format!("config --rev 2 --backups b {flag}")),
+        "good"
+    );
+    it.write("put config lost");
+    let reverted = it
+        .run(&format!(
+            "revert config --changes 3 --backups b {flag} --dry-run"
+        ))
+        .expect(0);
+    assert!(reverted.stdout_text().contains("config"), "{reverted}");
 }
 
 #[test]
@@ -108,6 +148,26 @@ fn revert_takes_back_the_writes_that_the_backups_list() {
     assert_eq!(
         [it.value("app/order"), it.value("app/config")],
         ["paid", ""]
+    );
+}
+
+#[test]
+#[ignore = "slow: waits for whole seconds"]
+fn time_of_another_cluster_between_two_backups_is_named() {
+    let (it, other) = (Followed::start(), Member::start(&newest(), &[]));
+    let second = |name: &str| time::parse(name).unwrap();
+    let first = second(&it.back_up(""));
+    wait_for("the next second", || time::now() > first);
+    let between = second(&it.back_up(&format!("--endpoints {}", other.url)));
+    assert_ends(
+        it.run(&format!("get k --at @{between} --backups b")),
+        0,
+        &["another cluster can have run"],
+    );
+    assert!(
+        !it.run(&format!("get k --at @{first} --backups b"))
+            .stderr_text()
+            .contains("can have run")
     );
 }
 

@@ -43,7 +43,7 @@ impl Job {
         let (position, content) = (cluster.position(), cluster.now());
         let history = view
             .recent()
-            .next_history(Some(&view.changes), &position)
+            .next_history(Some(&view.changes), &position, None)
             .number;
         Self {
             backup: Backup {

@@ -84,8 +84,7 @@ pub fn check_member(
         let reason = format!("the member {id} responds");
         return obstacle(&reason, "check that the directory is not a copy");
     }
-    let down = members.iter().filter(|it| !it.is_up());
-    if files.ids.is_none() && !down.map(|it| it.id.as_str()).eq([id]) {
+    if files.ids.is_none() && members.iter().any(|it| !it.is_up() && it.id != id) {
         return obstacle(
             &format!("the files have no member ID, and {id} is not the only member that is down"),
             "start the other members",

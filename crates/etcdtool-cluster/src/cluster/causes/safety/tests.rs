@@ -127,10 +127,11 @@ fn files_without_an_id_must_be_those_of_the_only_member_that_is_down() {
         ids: None,
         ..files()
     };
-    assert_eq!(objection(&files, &cluster("uud")), "");
-    for states in ["uudud", "uu"] {
-        assert!(objection(&files, &cluster(states)).contains("no member ID"));
+    // The second cluster has left the member out.
+    for states in ["uud", "uu"] {
+        assert_eq!(objection(&files, &cluster(states)), "");
     }
+    assert!(objection(&files, &cluster("uudud")).contains("no member ID"));
 }
 
 #[test]

@@ -25,7 +25,7 @@ pub(in crate::keys::mirror) struct CheckpointData {
     source_term: u64,
     /// A lower bound of its raft index minus its revision, which also shows a restore that has raised the revision.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    source_surplus: Option<i64>,
+    pub(super) source_surplus: Option<i64>,
     /// The process that has written this. Together with `number` it makes every checkpoint unique.
     run: String,
     pub(super) number: u64,

@@ -284,6 +284,11 @@ impl Checkpoint {
         self.data.set_source(source);
     }
 
+    /// The same for a later lower bound of its surplus.
+    pub(super) fn note_source_surplus(&mut self, surplus: Option<i64>) {
+        self.data.source_surplus = self.data.source_surplus.max(surplus);
+    }
+
     /// Makes every run with --prune fail until a run without --prune has compared all keys. The source's revision alone would not
     /// show for long that the source was restored.
     pub(super) async fn save_restored_source(&mut self) -> Result<()> {
@@ -344,7 +349,8 @@ impl Checkpoint {
                     let is_applied = match &mut self.storage {
                         // From now on, the keys must be unchanged since this response.
                         Storage::File { .. } => {
-                            self.note_answer(answer.revision, has_reconnected).await?;
+                            self.note_destination(Some(answer.revision), has_reconnected)
+                                .await?;
                             answer.succeeded
                         }
                         Storage::Key { mod_revision, .. } if answer.succeeded => {
@@ -375,6 +381,10 @@ impl Checkpoint {
                 }
             }
         }
+        if writes.is_empty() {
+            // A comparison can have written keys.
+            self.note_destination(None, true).await?;
+        }
         if let Storage::File {
             file, destination, ..
         } = &self.storage
@@ -390,8 +400,9 @@ impl Checkpoint {
         Ok(Committed::Done)
     }
 
-    /// Takes the destination's revision after a write. Fails if the destination was restored, which only a key would show by itself.
-    async fn note_answer(&mut self, revision: i64, has_reconnected: bool) -> Result<()> {
+    /// Takes the destination's revision after a write, or asks for it. Fails if the destination was restored, which only a
+    /// checkpoint in a key would show by itself.
+    async fn note_destination(&mut self, written: Option<i64>, must_ask: bool) -> Result<()> {
         let Storage::File {
             destination,
             keys,
@@ -402,18 +413,19 @@ impl Checkpoint {
             return Ok(());
         };
         let mut now = Position {
-            revision,
+            revision: written.unwrap_or_default(),
             ..Position::default()
         };
-        if has_reconnected || checked.elapsed() >= CHECK_INTERVAL {
+        if must_ask || checked.elapsed() >= CHECK_INTERVAL {
             (now, *checked) = (self.destination.position(keys).await?, Instant::now());
         }
-        if revision < destination.revision || now.has_left(destination) {
+        now.revision = written.unwrap_or(now.revision);
+        if now.has_left(destination) {
             let message = "the destination lacks mirrored changes, probably because it was restored from a snapshot";
             return Err(Error::new(Kind::ConditionNotMet, message)
                 .hint("start the mirror again, which compares all keys"));
         }
-        destination.revision = revision;
+        destination.advance(&now);
         Ok(())
     }
 

@@ -94,6 +94,8 @@ impl<'a> Following<'a> {
             stats.behind_since = None;
         });
         loop {
+            self.checkpoint
+                .note_source_surplus(self.watcher.min_surplus());
             let within = self.checkpoint.data().within;
             let next = self.queue.next(self.max_changes, self.max_bytes, within);
             let messages = match next {

@@ -64,7 +64,9 @@ impl ContinuousMirror {
     /// Mirrors until an error occurs, or until the first comparison is complete.
     pub async fn run(&self) -> Result<Differences> {
         let source_cluster = self.source_cluster().await?;
-        let mut checkpoint = self.resume(source_cluster).await?;
+        // A checkpoint has no position of the source until a comparison is complete.
+        let mut source = Position::default();
+        let mut checkpoint = self.resume(source_cluster, &mut source).await?;
         self.warn_of_reverse_mirror().await?;
         // Only a comparison finds keys that the source lacks.
         let mut must_compare = self.options.once || self.options.prune;
@@ -77,7 +79,7 @@ impl ContinuousMirror {
                         // With a new checkpoint, transactions that are still in flight have no effect.
                         None => {
                             checkpoint = self.claim(source_cluster).await?;
-                            self.check_source(&mut checkpoint).await?;
+                            self.check_source(&mut checkpoint, &mut source).await?;
                         }
                     }
                 };
@@ -100,13 +102,14 @@ impl ContinuousMirror {
             let following = Following::new(self, &mut checkpoint).await;
             match following.run().await? {
                 // A restore that raises the revision looks like a compaction.
-                Gap::Compacted if self.check_source(&mut checkpoint).await? => {}
+                Gap::Compacted if self.check_source(&mut checkpoint, &mut source).await? => {}
                 Gap::Compacted => self
                     .reporter
                     .status("changes were compacted before they were mirrored: comparing all keys"),
                 Gap::SourceRestored => {
                     self.accept_restored_source(&mut checkpoint).await?;
-                    checkpoint.set_source(&self.source_position().await?);
+                    source = self.source_position().await?;
+                    checkpoint.set_source(&source);
                 }
             }
             checkpoint.save(0).await?;
@@ -114,7 +117,7 @@ impl ContinuousMirror {
     }
 
     /// Claims the checkpoint, and checks that both clusters can continue from it.
-    async fn resume(&self, source_cluster: u64) -> Result<Checkpoint> {
+    async fn resume(&self, source_cluster: u64, source: &mut Position) -> Result<Checkpoint> {
         if self.options.prune {
             self.refuse_other_source(source_cluster).await?;
         }
@@ -125,17 +128,18 @@ impl ContinuousMirror {
             );
         }
         self.report_emptied_key().await?;
-        self.check_source(&mut checkpoint).await?;
+        self.check_source(&mut checkpoint, source).await?;
         if self.options.prune && checkpoint.data().revision == 0 {
             self.refuse_empty_source().await?;
         }
         Ok(checkpoint)
     }
 
-    /// Whether the source was restored since the checkpoint. All keys are compared next in that case.
-    async fn check_source(&self, checkpoint: &mut Checkpoint) -> Result<bool> {
+    /// Whether the source was restored since the checkpoint or the `last` check. All keys are compared next in that case.
+    async fn check_source(&self, checkpoint: &mut Checkpoint, last: &mut Position) -> Result<bool> {
         let source = self.source_position().await?;
-        let is_restored = source.has_left(&checkpoint.data().source());
+        let is_restored = source.has_left(&checkpoint.data().source()) || source.has_left(last);
+        *last = source;
         if is_restored {
             self.accept_restored_source(checkpoint).await?;
         }

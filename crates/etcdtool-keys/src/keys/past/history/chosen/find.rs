@@ -11,9 +11,9 @@ impl ChosenHistory {
     pub async fn find(backups: &Backups, start: Start, access: &Access<'_>) -> Result<Self> {
         let reporter = access.storage.reporter();
         let all = AllBackups::read(backups, start.at, access)?;
-        let connected = match backups.file {
-            Some(_) => Connected::default(),
-            None => match ask(access).await {
+        let connected = match backups.has_end() {
+            true => Connected::default(),
+            false => match ask(access).await {
                 Err(error) if error.kind() == Kind::Unreachable && !all.spans.is_empty() => {
                     Connected {
                         failure: Some(error),

@@ -143,8 +143,9 @@ impl ChosenHistory {
         };
         let lineage = match &end {
             Some(end) => {
-                own.timeline = own.timeline.until(end.second);
-                own.changes.lineage(end.last_file)
+                let lineage = own.changes.lineage(end.last_file);
+                own.timeline = own.timeline.until(end.second, lineage.history);
+                lineage
             }
             None => own.changes.present_lineage(connected.position.as_ref()),
         };

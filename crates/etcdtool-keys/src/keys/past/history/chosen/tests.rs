@@ -34,6 +34,7 @@ fn location(words: &str, cluster: Option<u64>) -> AllBackups {
         location: Address::File("b".into()),
         cluster,
         file: None,
+        last: None,
         backup: None,
     };
     AllBackups::new(&flags, ChangeListing::of(&catalog).unwrap(), catalog).unwrap()

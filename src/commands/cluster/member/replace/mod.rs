@@ -1,8 +1,13 @@
 //! `member replace`: removes a dead member and adds a new one, which gets a vote once it has caught up.
 //!
 //! Each run continues from the state of the cluster. Between the removal and the addition, the cluster has neither member:
-//! then the environment file shows that the old one was removed by an earlier run.
+//! then the environment file shows that the old one was removed by an earlier run. On the member's own machine, `local.rs` needs
+//! no such file.
 
+mod local;
+mod settings_file;
+
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -30,13 +35,15 @@ use crate::settings::options::{Candidates, not_negative};
 const EXAMPLES: &str = "\
 Examples:
   etcdtool member replace m3 --dry-run
-  etcdtool member replace m3                   # at the same address
+  # On its machine, also after 'member recover'
+  etcdtool member replace m3 --data-dir /var/lib/etcd/default \\
+    --settings /etc/default/etcd -- systemctl start etcd
+  # From anywhere; m3.env then has the variables for the start
+  etcdtool member replace m3
   etcdtool member replace m3 --peer-urls http://10.0.0.4:2380
-
-It removes the member, adds a learner with the same name, writes the environment variables for
-starting it, waits until it has started and caught up, and promotes it. It can be interrupted at
-any time: the same command continues.
-
+It removes the member, adds a learner with the same name, waits until that has started and caught
+up, and promotes it. With --data-dir, it also sets the old data aside, after the checks of 'member
+set-aside'. It can be interrupted at any time: the same command continues.
 Exit code 5 if the member still responds, if the cluster would lose its quorum, or if etcd could
 refuse the new member: because of another learner or, in older versions, of another voter that is
 down.";
@@ -48,8 +55,8 @@ const CONTINUE: &str = "run the same command again to continue";
 #[command(after_help = EXAMPLES)]
 pub struct ReplaceArgs {
     /// Dead member (name, or ID in hex)
-    #[arg(value_name = "ID|NAME", add = Candidates::Members)]
-    member: String,
+    #[arg(value_name = "ID|NAME", add = Candidates::Members, required_unless_present = "start")]
+    member: Option<String>,
     /// Peer URLs of the new member, separated by commas [default: the old ones]
     #[arg(long, value_name = "URLS")]
     peer_urls: Option<String>,
@@ -59,8 +66,65 @@ pub struct ReplaceArgs {
     /// Wait at most DURATION for the new member [default: no limit]
     #[arg(long, value_name = "DURATION", num_args = 0..=1, value_parser = not_negative)]
     wait: Option<Duration>,
+    /// Data directory of the member on this machine, which is set aside
+    #[arg(long, value_name = "DIR", conflicts_with = "env", value_hint = clap::ValueHint::DirPath)]
+    data_dir: Option<PathBuf>,
+
+    /// Directory of its write-ahead log, if that is not in --data-dir
+    #[arg(long, value_name = "DIR", requires = "data_dir", value_hint = clap::ValueHint::DirPath)]
+    wal_dir: Option<PathBuf>,
+
+    /// File with its settings, in which those for joining are changed
+    ///
+    /// A copy of the file is kept. If the file has flags, as a manifest does, the command shows the lines to change.
+    #[arg(long, value_name = "FILE", requires = "data_dir")]
+    settings: Option<PathBuf>,
+
+    /// Command that starts etcd with these settings
+    #[arg(last = true, value_name = "START")]
+    start: Vec<OsString>,
+
     #[command(flatten)]
     change: ChangeOptions,
+}
+
+impl ReplaceArgs {
+    /// The member, and the command that starts it. A name that looks like a flag stands alone after `--`.
+    fn operands(&self) -> Result<(&str, &[OsString])> {
+        match (&self.member, self.start.as_slice()) {
+            (Some(_), [_, ..]) if self.settings.is_none() => Err(Error::usage(
+                "a command after -- needs --data-dir and --settings",
+            )
+            .hint("with its old settings, the member can found an empty cluster")),
+            (Some(member), start) => Ok((member, start)),
+            (None, [member]) if let Some(member) = member.to_str() => Ok((member, &[])),
+            (None, _) => Err(Error::usage("the member is missing").hint("name it before --")),
+        }
+    }
+
+    /// Waits for the learner, and promotes it.
+    async fn promote(
+        &self,
+        new: &PbMember,
+        cx: &Context,
+        printer: &mut Printer,
+    ) -> Result<Outcome> {
+        let is_dry_run = self.change.is_dry_run();
+        let promote = PromoteArgs {
+            member: format!("{:x}", new.id),
+            wait: (!is_dry_run).then_some(self.wait),
+            is_added: true,
+            change: self.change.confirmed(),
+        };
+        let promoted = promote::run(&promote, cx, printer).await;
+        promoted.map_err(|error| {
+            if is_dry_run {
+                error
+            } else {
+                error.hint(CONTINUE)
+            }
+        })
+    }
 }
 
 /// The two members, as far as they are in the cluster.
@@ -82,7 +146,8 @@ pub(super) async fn run(
         .map(peer_urls::parse)
         .transpose()?;
     args.change.check_format::<MemberChangeOutput>(printer)?;
-    if args.member.contains("://") {
+    let (member, start) = args.operands()?;
+    if member.contains("://") {
         // The argument also names the new member and its file.
         let error = Error::usage("the member to replace cannot be given by its peer URL");
         return Err(error.hint(message!(
@@ -90,8 +155,19 @@ pub(super) async fn run(
             Suggestion::on_cluster("member list")
         )));
     }
+    if let Some(data_dir) = &args.data_dir {
+        return Box::pin(local::run(
+            args,
+            (member, given),
+            data_dir,
+            start,
+            cx,
+            printer,
+        ))
+        .await;
+    }
     let is_dry_run = args.change.is_dry_run();
-    let default = || PathBuf::from(format!("{}.env", args.member));
+    let default = || PathBuf::from(format!("{member}.env"));
     let path = args.env.clone().unwrap_or_else(default);
     let earlier = path.exists().then(|| EnvironmentFile::read(&path));
     let earlier = earlier.transpose()?.flatten();
@@ -110,11 +186,11 @@ pub(super) async fn run(
     let earlier = earlier.and_then(|file| member_in(file, &path, &survey, cx));
     let urls = match given {
         Some(urls) => urls,
-        None => default_urls(&survey, &args.member, earlier.as_ref())?,
+        None => default_urls(&survey, member, earlier.as_ref())?,
     };
     let other_urls = earlier.as_ref().map(|it| it.peer_urls.join(","));
     let earlier = earlier.filter(|it| it.peer_urls == urls);
-    let progress = Progress::find(&survey, args, &urls, earlier.as_ref());
+    let progress = Progress::find(&survey, member, &urls, earlier.as_ref());
     let Progress { old, new, others } = progress.map_err(|error| match &other_urls {
         Some(urls) if error.kind() == Kind::NotFound => {
             let path = path.display();
@@ -134,7 +210,7 @@ pub(super) async fn run(
     let mut joining = earlier
         .clone()
         .filter(is_complete)
-        .unwrap_or_else(|| successor(old.as_ref(), &others, &args.member, &urls));
+        .unwrap_or_else(|| successor(old.as_ref(), &others, member, &urls));
     if let Some(earlier) = earlier {
         joining.keep_listen_urls(earlier);
     }
@@ -179,20 +255,7 @@ pub(super) async fn run(
     if !is_started && !is_dry_run {
         explain_start(&path, &urls, cx);
     }
-    let promote = PromoteArgs {
-        member: format!("{:x}", new.id),
-        wait: (!is_dry_run).then_some(args.wait),
-        is_added: true,
-        change: args.change.confirmed(),
-    };
-    let promoted = promote::run(&promote, cx, printer).await;
-    promoted.map_err(|error| {
-        if is_dry_run {
-            error
-        } else {
-            error.hint(CONTINUE)
-        }
-    })
+    args.promote(&new, cx, printer).await
 }
 
 /// The member in the file of an earlier run, unless that run was in another cluster.
@@ -249,24 +312,24 @@ fn default_urls(
 impl Progress {
     fn find(
         survey: &Survey,
-        args: &ReplaceArgs,
+        member: &str,
         urls: &[String],
         earlier: Option<&JoiningMember>,
     ) -> Result<Self> {
-        let name = earlier.map_or(&args.member, |it| &it.name);
+        let name = earlier.map_or(member, |it| &it.name);
         // A dead member at these URLs is the old one, unless an earlier run has added it.
         let new = survey.members.iter().find(|it| {
             let is_added = if it.member.is_learner {
                 earlier.is_some() || it.member.name.is_empty() || it.is_healthy()
             } else {
-                earlier.is_some() && it.member.name == *name && it.is_healthy()
+                earlier.is_some() && it.member.name == name && it.is_healthy()
             };
             is_added && is_at(&it.member, urls)
         });
         let new = new.map(|it| it.member.clone());
         let mut others: Vec<_> = survey.members.iter().map(|it| it.member.clone()).collect();
         others.retain(|it| Some(it.id) != new.as_ref().map(|new| new.id));
-        let old = match naming::find(&others, &args.member) {
+        let old = match naming::find(&others, member) {
             Ok(old) => Some(old.clone()),
             Err(error) if error.kind() == Kind::NotFound => {
                 if new.is_some() || earlier.is_some() {
@@ -348,6 +411,9 @@ fn explain_start(path: &Path, urls: &[String], cx: &Context) {
         ),
     ];
     cx.reporter().status(&Message::join(lines, "\n"));
+    cx.reporter().status(
+        "its ETCD_LISTEN_CLIENT_URLS replaces other listeners, such as 127.0.0.1; on the member's machine, --data-dir and --settings keep them",
+    );
     cx.reporter()
         .status("after an interruption, run the same command again in this directory");
 }

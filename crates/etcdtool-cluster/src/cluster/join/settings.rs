@@ -1,0 +1,248 @@
+//! The settings of a member in a file, and their changes for a start that joins a cluster.
+//!
+//! A file of variables is rewritten line by line, so that all else stays. In any other file, such as a manifest, a unit or etcd's
+//! own YAML, the settings are only found.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use regex::Regex;
+
+use crate::base::error::{Error, Kind, Result};
+use crate::base::{printable, unix_word};
+
+const MEMBERS: &str = "initial-cluster";
+const STATE: &str = "initial-cluster-state";
+const NAME: &str = "name";
+const PEER_URLS: &str = "initial-advertise-peer-urls";
+/// etcd refuses them beside --initial-cluster, or leaves the cluster.
+const OBSTACLES: [&str; 5] = [
+    "discovery",
+    "discovery-srv",
+    "discovery-endpoints",
+    "discovery-token",
+    "force-new-cluster",
+];
+
+#[derive(Clone, Debug, Default)]
+pub struct Settings {
+    /// With their ends.
+    lines: Vec<String>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct Change {
+    flag: &'static str,
+    /// None removes the setting.
+    value: Option<String>,
+}
+
+/// Where a setting has its value.
+struct Place {
+    line: usize,
+    value: Range<usize>,
+}
+
+fn variable(flag: &str) -> String {
+    format!("ETCD_{}", flag.to_uppercase().replace('-', "_"))
+}
+
+fn is_comment(line: &str) -> bool {
+    line.trim().is_empty() || line.trim_start().starts_with(['#', ';'])
+}
+
+/// The name of the variable that a line sets.
+fn assignment(line: &str) -> Option<&str> {
+    let (left, value) = line.split_once('=')?;
+    let name = left.trim().trim_start_matches("export ").trim_start();
+    let is_name = !name.is_empty()
+        && name
+            .bytes()
+            .all(|it| it.is_ascii_alphanumeric() || it == b'_');
+    // A value that continues in the next line has an open quote, or ends with a backslash.
+    (is_name && shlex::split(value.trim_end()).is_some()).then_some(name)
+}
+
+impl Settings {
+    pub fn new(text: &str) -> Self {
+        let lines = text.split_inclusive('\n').map(str::to_owned).collect();
+        Self { lines }
+    }
+
+    fn used_lines(&self) -> impl Iterator<Item = (usize, &String)> {
+        self.lines
+            .iter()
+            .enumerate()
+            .filter(|(_, line)| !is_comment(line))
+    }
+
+    /// Whether the file has only variables, and nothing in it overrides them.
+    pub fn is_editable(&self) -> bool {
+        let flags = [
+            MEMBERS,
+            NAME,
+            PEER_URLS,
+            "discovery",
+            "force-new-cluster",
+            "config-file",
+        ];
+        let has_flag = |line: &str| flags.iter().any(|flag| line.contains(&format!("--{flag}")));
+        let mut lines = self.used_lines();
+        lines.all(|(_, line)| assignment(line).is_some() && !has_flag(line))
+            && self.value("config-file").is_none()
+    }
+
+    /// The last one counts.
+    fn place(&self, flag: &str) -> Option<Place> {
+        let variable = variable(flag);
+        let name = format!(r#"--{flag}(?:=|[ \t]+|\r?$)|\b{variable}[ \t]*=[ \t]*|^{flag}:[ \t]*"#);
+        let pattern = Regex::new(&format!(r#"(?m)(?:{name})["']?([^\s"']*)"#)).ok()?;
+        let places = self.used_lines().filter_map(|(line, text)| {
+            let value = pattern.captures_iter(text).last()?.get(1)?.range();
+            Some(Place { line, value })
+        });
+        places.last()
+    }
+
+    fn text_at(&self, place: &Place) -> Option<&str> {
+        self.lines.get(place.line)?.get(place.value.clone())
+    }
+
+    /// None also for an empty value, and for one that a shell or systemd completes.
+    pub fn value(&self, flag: &str) -> Option<&str> {
+        let value = self.text_at(&self.place(flag)?)?;
+        Some(value).filter(|it| !it.is_empty() && !it.contains(['$', '%', '`']))
+    }
+
+    pub fn peer_urls(&self) -> Option<Vec<String>> {
+        Some(
+            self.value(PEER_URLS)?
+                .split(',')
+                .map(str::to_owned)
+                .collect(),
+        )
+    }
+
+    fn members(&self) -> impl Iterator<Item = (&str, &str)> {
+        let members = self.value(MEMBERS).unwrap_or_default().split(',');
+        members.filter_map(|member| member.split_once('='))
+    }
+
+    /// The peer URLs of all members in the settings.
+    pub fn member_urls(&self) -> Vec<String> {
+        self.members().map(|(_, url)| url.to_owned()).collect()
+    }
+
+    /// Fails if the settings are those of another member.
+    pub fn check_member(&self, name: &str, urls: &[String]) -> Result<()> {
+        let own_urls = self
+            .peer_urls()
+            .filter(|own| BTreeSet::from_iter(own) != BTreeSet::from_iter(urls));
+        let (own, given) = match (self.value(NAME).filter(|own| *own != name), own_urls) {
+            (Some(own), _) => (own.to_owned(), name.to_owned()),
+            (None, Some(own)) => (own.join(","), urls.join(",")),
+            (None, None) => return Ok(()),
+        };
+        let [own, given] = [own, given].map(|text| printable(text.as_bytes()).into_owned());
+        let message = format!("the settings are for {own}, not for {given}; nothing was changed");
+        Err(Error::new(Kind::ConditionNotMet, message)
+            .hint("run the command on the machine of that member, or correct its settings first"))
+    }
+
+    /// `members` is the value of --initial-cluster.
+    pub fn changes(&self, name: &str, urls: &[String], members: &str) -> Vec<Change> {
+        let mut wanted = vec![
+            (MEMBERS, members.to_owned()),
+            (STATE, "existing".to_owned()),
+        ];
+        // Settings that list the member have its name and URLs elsewhere, as Debian's unit has the name.
+        if !self
+            .members()
+            .any(|(own, url)| own == name && urls.iter().any(|it| it == url))
+        {
+            let own = [(NAME, name.to_owned()), (PEER_URLS, urls.join(","))].into_iter();
+            wanted.extend(own.filter(|(flag, _)| self.place(flag).is_none()));
+        }
+        let parts = |text: &str| BTreeSet::from_iter(text.split(',').map(str::to_owned));
+        wanted.retain(|(flag, value)| {
+            self.value(flag)
+                .is_none_or(|own| parts(own) != parts(value))
+        });
+        let is_set = |flag: &&str| {
+            let place = self.place(flag);
+            let value = place.as_ref().and_then(|place| self.text_at(place));
+            let is_switch = place
+                .as_ref()
+                .and_then(|it| self.lines.get(it.line))
+                .is_some_and(|it| it.contains("--force-new-cluster"));
+            value.is_some_and(|it| it != "false" && (!it.is_empty() || is_switch))
+        };
+        let removed = OBSTACLES
+            .into_iter()
+            .filter(is_set)
+            .map(|flag| (flag, None));
+        let set = wanted.into_iter().map(|(flag, value)| (flag, Some(value)));
+        set.chain(removed)
+            .map(|(flag, value)| Change { flag, value })
+            .collect()
+    }
+
+    /// The text of an editable file after the changes.
+    pub fn edited(&self, changes: &[Change]) -> String {
+        let mut lines = self.lines.clone();
+        let end = if lines.first().is_some_and(|line| line.ends_with("\r\n")) {
+            "\r\n"
+        } else {
+            "\n"
+        };
+        if let Some(last) = lines.last_mut().filter(|line| !line.ends_with('\n')) {
+            last.push_str(end);
+        }
+        let exports = self
+            .used_lines()
+            .any(|(_, line)| line.trim_start().starts_with("export "));
+        for Change { flag, value } in changes {
+            let name = variable(flag);
+            let is_own = |line: &&mut String| !is_comment(line) && assignment(line) == Some(&name);
+            let Some(value) = value else {
+                lines
+                    .iter_mut()
+                    .filter(is_own)
+                    .for_each(|line| line.insert_str(0, "# "));
+                continue;
+            };
+            let new = format!(
+                "{}{name}={}{end}",
+                if exports { "export " } else { "" },
+                unix_word(value)
+            );
+            match lines.iter_mut().rfind(is_own) {
+                Some(line) => *line = new,
+                None => lines.push(new),
+            }
+        }
+        lines.concat()
+    }
+
+    /// What a person has to do for a change.
+    pub fn instruction(&self, Change { flag, value }: &Change) -> String {
+        let place = self.place(flag);
+        let line = place.as_ref().and_then(|place| self.lines.get(place.line));
+        match (place.zip(line), value) {
+            (Some((place, line)), Some(value)) => {
+                let mut line = line.clone();
+                line.replace_range(place.value, value);
+                format!("change line {} to: {}", place.line + 1, line.trim())
+            }
+            (Some((place, _)), None) => format!("remove {flag} in line {}", place.line + 1),
+            (None, value) => format!("add --{flag}={}", value.as_deref().unwrap_or_default()),
+        }
+    }
+}
+
+impl Change {
+    /// The name of its variable.
+    pub fn variable(&self) -> String {
+        variable(self.flag)
+    }
+}

@@ -1,0 +1,191 @@
+use etcd_files::Member;
+use fastrand::Rng;
+
+use super::*;
+use crate::base::simulation::for_each_seed;
+use crate::cluster::member_files::{Disk, History, Ids};
+
+const MEMBERS: &str = "m1=http://a:2380,m3=http://c:2380";
+
+fn urls(host: &str) -> Vec<String> {
+    vec![format!("http://{host}:2380")]
+}
+
+fn changes(settings: &Settings) -> Vec<Change> {
+    settings.changes("m3", &urls("c"), MEMBERS)
+}
+
+#[test]
+fn only_the_variables_for_joining_change() {
+    let kept = "# ETCD_NAME=old\nETCD_LISTEN_CLIENT_URLS='http://c:2379,http://127.0.0.1:2379'\n";
+    let text = format!(
+        "{kept}ETCD_INITIAL_CLUSTER=\"m3=http://c:2380\"\nETCD_FORCE_NEW_CLUSTER=true\nETCD_DISCOVERY=\nOTHER=1"
+    );
+    for end in ["\n", "\r\n"] {
+        let settings = Settings::new(&text.replace('\n', end));
+        let edited = settings.edited(&changes(&settings));
+        let expected = format!(
+            "{kept}ETCD_INITIAL_CLUSTER={MEMBERS}\n# ETCD_FORCE_NEW_CLUSTER=true\nETCD_DISCOVERY=\nOTHER=1\nETCD_INITIAL_CLUSTER_STATE=existing\n"
+        );
+        assert!(settings.is_editable());
+        assert_eq!(edited, expected.replace('\n', end));
+        assert!(changes(&Settings::new(&edited)).is_empty());
+    }
+}
+
+#[test]
+fn settings_without_the_member_get_its_name_and_urls() {
+    let settings = Settings::new("export ETCD_DISCOVERY_SRV=example.org\n");
+    let edited = settings.edited(&changes(&settings));
+    assert!(
+        edited.starts_with("# export ETCD_DISCOVERY_SRV")
+            && edited.contains("\nexport ETCD_NAME=m3\n"),
+        "{edited}"
+    );
+    assert_eq!(Settings::new(&edited).peer_urls(), Some(urls("c")));
+}
+
+#[test]
+fn flags_are_found_and_not_edited() {
+    let manifest = "metadata:\n  name: etcd\n    - --initial-cluster=m3=http://c:2380\n    - --name=m3\n    - --force-new-cluster\n";
+    let settings = Settings::new(manifest);
+    assert_eq!(
+        Vec::from_iter(changes(&settings).iter().map(|it| settings.instruction(it))),
+        [
+            &format!("change line 3 to: - --initial-cluster={MEMBERS}"),
+            "add --initial-cluster-state=existing",
+            "remove force-new-cluster in line 5"
+        ]
+    );
+    assert!(
+        settings.check_member("m3", &urls("c")).is_ok()
+            && settings.check_member("m2", &urls("c")).is_err()
+    );
+    for text in [
+        manifest,
+        "DAEMON_ARGS='--name m3'",
+        "ETCD_CONFIG_FILE=/etc/etcd.yml",
+        "A=\"two\nlines\"",
+        "[Service]\nUser=etcd",
+        "name: m3",
+    ] {
+        assert!(!Settings::new(text).is_editable(), "{text}");
+    }
+}
+
+/// What the directory really is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Truth {
+    OfDeadMember,
+    OfNewLearner,
+    OfOtherMember,
+    BeforeRecovery,
+    OfStranger,
+}
+
+fn member(id: u64, name: &str, host: &str, is_learner: bool) -> PbMember {
+    PbMember {
+        id,
+        name: name.to_owned(),
+        peer_ur_ls: urls(host),
+        is_learner,
+        ..PbMember::default()
+    }
+}
+
+/// The files of the member with this ID in a cluster, which can have lost their log or their list of members.
+fn files(cluster: u64, id: u64, members: &[PbMember], rng: &mut Rng) -> MemberFiles {
+    let members = members.iter().map(|it| Member {
+        id: it.id,
+        name: it.name.clone(),
+        peer_urls: it.peer_ur_ls.clone(),
+        client_urls: Vec::new(),
+        is_learner: it.is_learner,
+    });
+    let mut files = MemberFiles {
+        data_dir: "/data".into(),
+        wal_dir: None,
+        ids: Some(Ids {
+            member: id,
+            cluster,
+        }),
+        members: members.collect(),
+        applied_index: 50,
+        state: State::Sound,
+        disk: Disk::default(),
+        alarms: Vec::new(),
+        history: History::default(),
+        stray_path: None,
+    };
+    match rng.u8(..4) {
+        0 => (files.ids, files.state) = (None, State::NoWalDir),
+        1 => (files.members, files.state) = (Vec::new(), State::DatabaseDamaged(String::new())),
+        _ => {}
+    }
+    files
+}
+
+#[test]
+fn files_move_without_a_comparison_only_after_a_recovery() {
+    let mut confirmed = 0;
+    for_each_seed(2000, |rng| {
+        let all = [
+            Truth::OfDeadMember,
+            Truth::OfNewLearner,
+            Truth::OfOtherMember,
+            Truth::BeforeRecovery,
+            Truth::OfStranger,
+        ];
+        let truth = rng.choice(all).unwrap();
+        let mut members = vec![member(1, "m1", "a", false), member(2, "m2", "b", false)];
+        match truth {
+            Truth::OfDeadMember => members.push(member(3, "m3", "c", false)),
+            Truth::OfNewLearner => members.push(member(3, "m3", "c", true)),
+            _ if rng.bool() => members.push(member(3, "", "c", true)),
+            _ => {}
+        }
+        let files = match truth {
+            Truth::OfDeadMember | Truth::OfNewLearner => files(7, 3, &members, rng),
+            Truth::OfOtherMember => files(7, 2, &members, rng),
+            Truth::BeforeRecovery => files(
+                6,
+                13,
+                &[member(11, "m1", "a", false), member(13, "m3", "c", false)],
+                rng,
+            ),
+            Truth::OfStranger => files(
+                5,
+                23,
+                &[member(21, "m1", "x", false), member(23, "m3", "c", false)],
+                rng,
+            ),
+        };
+        let facts = Facts {
+            name: "m3",
+            urls: &urls("c"),
+            cluster_id: 7,
+            revision: rng.i64(1..100),
+            members: &members,
+            files: Some(&files),
+            own_revision: 20,
+            configured_urls: Vec::new(),
+        };
+        let Ok(Join { old, data, .. }) = facts.plan() else {
+            return assert_eq!(truth, Truth::OfOtherMember);
+        };
+        assert!(
+            old.as_ref().is_none_or(|old| old.id == 3),
+            "{truth:?} removes {old:?}"
+        );
+        match data {
+            OldData::Stays => assert!(truth == Truth::OfNewLearner && old.is_none()),
+            OldData::OfEarlierCluster => {
+                assert!(truth == Truth::BeforeRecovery && facts.revision >= 20)
+            }
+            OldData::OfMember(_) => assert!(truth != Truth::OfOtherMember || files.ids.is_none()),
+            OldData::Blank => panic!("{truth:?} has writes"),
+        }
+        confirmed += usize::from(data == OldData::OfEarlierCluster);
+    });
+    assert!(confirmed > 100);
+}

@@ -1,0 +1,307 @@
+//! `member replace --data-dir`: the member joins again on its own machine.
+//!
+//! The settings change first, so that a start at any moment cannot found an empty cluster. The files and the members show how far
+//! an earlier run has come.
+
+use std::ffi::OsString;
+use std::path::Path;
+use std::process::Stdio;
+
+use etcd_client::proto::PbMember;
+
+use super::super::change::endpoints_without;
+use super::super::set_aside::{compare, exists, move_aside, refusal, shown};
+use super::super::waiting::Waiting;
+use super::settings_file::SettingsFile;
+use super::{CONTINUE, ReplaceArgs, replace};
+use crate::base::error::{Error, Kind, Result, system_reason};
+use crate::base::{Outcome, Suggestion, message, printable, process};
+use crate::client::list_members;
+use crate::cluster::causes::safety;
+use crate::cluster::in_place::member_below;
+use crate::cluster::join::{Facts, Join, OldData};
+use crate::cluster::joining_member::initial_cluster;
+use crate::cluster::member_files::{History, MemberFiles, State};
+use crate::cluster::plan::Plan;
+use crate::cluster::{Survey, naming, set_aside};
+use crate::output::Printer;
+use crate::settings::context::Context;
+
+const EARLIER_CLUSTER: &str = "the files are of the cluster before a recovery or a restore, and were not compared: they can have writes that this cluster lacks";
+
+pub(super) async fn run(
+    args: &ReplaceArgs,
+    (name, given_urls): (&str, Option<Vec<String>>),
+    data_dir: &Path,
+    start: &[OsString],
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    process::check_command(start)?;
+    let mut file = args
+        .settings
+        .as_deref()
+        .map(SettingsFile::read)
+        .transpose()?
+        .unwrap_or_default();
+    let mut files = read_files(data_dir, args.wal_dir.as_deref(), &file)?;
+    let survey = Survey::before_change(cx.connector(), cx.connector().fresh_deadline()).await?;
+    let members = Vec::from_iter(survey.members.iter().map(|it| it.member.clone()));
+    let urls = peer_urls(
+        name,
+        given_urls.or(file.settings.peer_urls()),
+        &survey,
+        files.as_ref(),
+    )?;
+    file.settings.check_member(name, &urls)?;
+    let revisions = survey
+        .answers()
+        .filter_map(|(_, status)| Some(status.header?.revision));
+    let facts = Facts {
+        name,
+        urls: &urls,
+        cluster_id: survey.header.unwrap_or_default().cluster_id,
+        revision: revisions.max().unwrap_or(0),
+        members: &members,
+        files: files.as_ref(),
+        own_revision: files.as_ref().map_or(0, MemberFiles::revision),
+        configured_urls: file.settings.member_urls(),
+    };
+    let Join { old, new, data } = facts.plan()?;
+    let is_running = files.as_ref().is_some_and(|it| it.state == State::InUse);
+    if let Some(new) = new
+        .as_ref()
+        .filter(|_| is_running && data == OldData::Stays)
+    {
+        cx.reporter()
+            .status(&format!("etcd runs on {} already", shown(data_dir)));
+        return args.promote(new, cx, printer).await;
+    }
+    let aside = match &mut files {
+        Some(files) => plan_moves(args, files, &data, file.is_editable(), cx).await?,
+        None => None,
+    };
+    let is_other = |it: &PbMember| {
+        ![&old, &new]
+            .iter()
+            .any(|own| own.as_ref().is_some_and(|own| own.id == it.id))
+    };
+    let others = Vec::from_iter(members.into_iter().filter(is_other));
+    let changes = file
+        .settings
+        .changes(name, &urls, &initial_cluster(&others, name, &urls));
+    let moves = aside.iter().flat_map(|plan| &plan.moves);
+    let mut steps =
+        Vec::from_iter(moves.map(|it| format!("move {} to {}", shown(&it.from), shown(&it.to))));
+    steps.extend(file.describe(&changes));
+
+    let endpoints = endpoints_without(old.as_ref().map_or(0, |old| old.id), &survey, cx);
+    let plan = match (&old, &new) {
+        (_, Some(_)) => None,
+        (Some(old), None) => Some(Plan::replace(survey, old.clone(), &urls)),
+        (None, None) => Some(Plan::add(survey, name, &urls, true)),
+    };
+    if !confirm(args, plan.as_ref(), &steps, cx, printer)? {
+        return match &new {
+            Some(new) => args.promote(new, cx, printer).await,
+            None => Ok(Outcome::DONE),
+        };
+    }
+    file.apply(changes, cx)?;
+    if let Some((plan, files)) = aside.as_ref().zip(files.as_ref()) {
+        move_aside(plan, files, cx)?;
+    }
+    let connection = cx
+        .connector()
+        .connection_to(endpoints, cx.connector().fresh_deadline());
+    let joined = async {
+        let mut waiting = Waiting::new(Some(args.wait));
+        let new = match new {
+            Some(new) => new,
+            None => replace(old.as_ref(), &others, &urls, &connection, &mut waiting, cx).await?,
+        };
+        // Another member can have joined meanwhile, and etcd demands the exact list.
+        let mut others = list_members(&connection.with_command_timeout(), true)
+            .await?
+            .members;
+        others.retain(|it| it.id != new.id && old.as_ref().is_none_or(|old| old.id != it.id));
+        Ok::<_, Error>((new, initial_cluster(&others, name, &urls)))
+    };
+    let (new, all) = joined.await.map_err(|error| error.hint(CONTINUE))?;
+    let left = file.apply(file.settings.changes(name, &urls, &all), cx)?;
+    if !left.is_empty() {
+        file.instruct(&left, cx);
+    } else if let Some((program, arguments)) = start.split_first() {
+        // The command can be etcd itself, which does not end.
+        return tokio::select! {
+            error = failure_of(program, arguments) => Err(error),
+            promoted = args.promote(&new, cx, printer) => promoted,
+        };
+    } else {
+        cx.reporter().line("start etcd now");
+    }
+    args.promote(&new, cx, printer).await
+}
+
+/// None if the directories have no data. Fails if they are not those of the settings.
+fn read_files(
+    data_dir: &Path,
+    wal_dir: Option<&Path>,
+    file: &SettingsFile,
+) -> Result<Option<MemberFiles>> {
+    // The paths in a manifest are those of its container.
+    let configured = |flag| {
+        file.settings
+            .value(flag)
+            .map(Path::new)
+            .filter(|it| file.is_editable() && it.is_absolute())
+    };
+    let real = |path: &Path| {
+        path.canonicalize()
+            .or_else(|_| std::path::absolute(path))
+            .ok()
+    };
+    for (flag, given) in [("data-dir", Some(data_dir)), ("wal-dir", wal_dir)] {
+        if let Some((own, given)) = configured(flag)
+            .zip(given)
+            .filter(|(own, given)| real(own) != real(given))
+        {
+            let message = format!(
+                "--{flag} is {}, but the settings have {}",
+                shown(given),
+                shown(own)
+            );
+            return Err(Error::usage(message));
+        }
+    }
+    if let Some(error) = member_below(data_dir) {
+        return Err(error);
+    }
+    let wal_dir = wal_dir.or(configured("wal-dir")).filter(|it| exists(it));
+    let has_log = wal_dir.is_some_and(|it| it.read_dir().is_ok_and(|mut it| it.next().is_some()));
+    // etcd creates the last directory of the path.
+    if !exists(data_dir)
+        && !has_log
+        && real(data_dir).is_some_and(|it| it.parent().is_some_and(Path::is_dir))
+    {
+        return Ok(None);
+    }
+    let files = MemberFiles::read(data_dir, wal_dir)?;
+    let is_empty = files.ids.is_none()
+        && !matches!(files.state, State::Unreadable(_))
+        && !exists(&files.data_dir.join("member"));
+    Ok((!is_empty).then_some(files))
+}
+
+/// The given ones, or else those that the cluster or the old files have for the name.
+fn peer_urls(
+    name: &str,
+    given: Option<Vec<String>>,
+    survey: &Survey,
+    files: Option<&MemberFiles>,
+) -> Result<Vec<String>> {
+    let listed = survey.find(name).map(|it| &it.member);
+    if let Some(member) = listed.as_ref().ok().filter(|it| it.name != name) {
+        let message = format!(
+            "with --data-dir, give the name of the member, not the ID of {}",
+            naming::name(member)
+        );
+        return Err(Error::usage(message));
+    }
+    let stored = files.and_then(|files| files.members.iter().find(|it| it.name == name));
+    match (given, listed, stored) {
+        (Some(urls), ..) => Ok(urls),
+        (None, Ok(member), _) => Ok(member.peer_ur_ls.clone()),
+        (None, Err(_), Some(member)) => Ok(member.peer_urls.clone()),
+        (None, Err(error), None) => {
+            Err(error
+                .hint("check the name; a member that the cluster does not list needs --peer-urls"))
+        }
+    }
+}
+
+/// None if the files stay.
+async fn plan_moves(
+    args: &ReplaceArgs,
+    files: &mut MemberFiles,
+    data: &OldData,
+    is_configured: bool,
+    cx: &Context,
+) -> Result<Option<set_aside::Plan>> {
+    let (guard, is_forced) = (args.change.guard(), args.change.is_forced());
+    let id = format!("{:x}", files.ids.map_or(0, |ids| ids.member));
+    match data {
+        OldData::Stays => return Ok(None),
+        OldData::OfMember(id) => compare(files, &format!("{id:x}"), cx).await?,
+        OldData::Blank => files.history = History::Shared(String::new()),
+        OldData::OfEarlierCluster => {
+            files.history = History::Incomplete(EARLIER_CLUSTER.to_owned())
+        }
+    }
+    safety::check_directory(files, &id).map_err(refusal)?;
+    let is_confirmed = guard.yes || guard.dry_run || is_forced || cx.must_ask(guard);
+    if *data == OldData::OfEarlierCluster && !is_confirmed {
+        let error = Error::new(
+            Kind::ConditionNotMet,
+            format!("nothing was moved: {EARLIER_CLUSTER}"),
+        );
+        return Err(error.hint("--yes moves them aside"));
+    }
+    let mut plan = set_aside::plan(files, is_forced, exists).map_err(refusal)?;
+    plan.moves.retain(|it| exists(&it.from));
+    plan.warnings
+        .retain(|it| !is_configured || *it != set_aside::EMPTY_CLUSTER);
+    plan.doubt
+        .iter()
+        .for_each(|doubt| cx.reporter().warn_always(doubt));
+    plan.warnings
+        .iter()
+        .for_each(|warning| cx.reporter().warn(*warning));
+    Ok(Some(plan))
+}
+
+/// One question for the `steps` on this machine and the change of the cluster, if that is still due. False for a dry run.
+fn confirm(
+    args: &ReplaceArgs,
+    plan: Option<&Plan>,
+    steps: &[String],
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<bool> {
+    let guard = args.change.guard();
+    let asks = !guard.dry_run && cx.must_ask(guard);
+    for step in steps {
+        if asks || guard.dry_run {
+            cx.reporter().line(step);
+        } else {
+            cx.reporter().status(step);
+        }
+    }
+    match plan {
+        Some(plan) => Ok(args.change.confirm(plan, cx, printer)?.is_some()),
+        None if asks && !steps.is_empty() => cx
+            .agree("Continue the replacement with these steps?")
+            .map(|()| true),
+        None => Ok(!guard.dry_run),
+    }
+}
+
+/// Runs the command that starts etcd, and ends only if that fails. The process is never killed.
+async fn failure_of(program: &OsString, arguments: &[OsString]) -> Error {
+    let mut command = process::command(program, arguments);
+    // Standard output has the result of this command.
+    command
+        .kill_on_drop(false)
+        .stdin(Stdio::null())
+        .stdout(std::io::stderr());
+    let reason = match command.status().await {
+        Ok(status) if status.success() => return std::future::pending().await,
+        Ok(status) => format!("exit code {}", process::exit_code(status)),
+        Err(error) => system_reason(&error),
+    };
+    let program = printable(program.as_encoded_bytes());
+    Error::failed(format!("{program} has not started etcd: {reason}")).hint(message!(
+        "`{}` explains the log output of etcd; after the correction, {CONTINUE}",
+        Suggestion::on_cluster("diagnose --log FILE")
+    ))
+}

@@ -1,0 +1,107 @@
+//! The file of `--settings`.
+
+use std::fs::File;
+use std::path::{Path, PathBuf};
+
+use super::super::set_aside::{exists, shown};
+use crate::base::error::{Error, Result, system_reason};
+use crate::base::files::{Draft, SMALL, read_at_most};
+use crate::base::shell_bytes;
+use crate::cluster::join::{Change, Settings};
+use crate::cluster::set_aside::free_name;
+use crate::settings::context::Context;
+
+/// Without the flag, it has no path and no settings.
+#[derive(Default)]
+pub(super) struct SettingsFile {
+    path: Option<PathBuf>,
+    /// The content, if this command can change it.
+    editable: Option<String>,
+    pub settings: Settings,
+    has_copy: bool,
+}
+
+impl SettingsFile {
+    pub(super) fn read(path: &Path) -> Result<Self> {
+        let bytes = File::open(path).and_then(|file| read_at_most(SMALL, file));
+        let bytes = bytes.map_err(|error| {
+            Error::usage(format!("cannot read {}", shown(path))).local_cause(system_reason(&error))
+        })?;
+        let settings = Settings::new(&String::from_utf8_lossy(&bytes));
+        Ok(Self {
+            path: Some(path.to_owned()),
+            editable: String::from_utf8(bytes)
+                .ok()
+                .filter(|_| settings.is_editable()),
+            settings,
+            has_copy: false,
+        })
+    }
+
+    pub(super) fn is_editable(&self) -> bool {
+        self.editable.is_some()
+    }
+
+    /// A line for the plan, if the file is going to be written.
+    pub(super) fn describe(&self, changes: &[Change]) -> Option<String> {
+        let path = self
+            .path
+            .as_ref()
+            .filter(|_| self.is_editable() && !changes.is_empty())?;
+        let names = Vec::from_iter(changes.iter().map(Change::variable));
+        Some(format!("change {} in {}", names.join(", "), shown(path)))
+    }
+
+    /// Returns the changes that are left to a person. The first write keeps a copy, and prints the way back.
+    pub(super) fn apply(&mut self, changes: Vec<Change>, cx: &Context) -> Result<Vec<Change>> {
+        let (Some(path), Some(old), false) = (&self.path, &self.editable, changes.is_empty())
+        else {
+            return Ok(changes);
+        };
+        if !std::fs::read(path).is_ok_and(|now| now == old.as_bytes()) {
+            return Err(
+                Error::failed(format!("{} has changed meanwhile", shown(path)))
+                    .hint(super::CONTINUE),
+            );
+        }
+        let write = |mut draft: Draft, text: &str| {
+            draft.keep_access_of(path);
+            draft.write(text.as_bytes())?;
+            draft.finish()
+        };
+        if !std::mem::replace(&mut self.has_copy, true) {
+            let copy = free_name(path, exists);
+            write(Draft::instead_of(&copy)?.without_replacing(), old)?;
+            let word = |path: &Path| {
+                shell_bytes(
+                    std::path::absolute(path)
+                        .unwrap_or_default()
+                        .as_os_str()
+                        .as_encoded_bytes(),
+                )
+            };
+            cx.reporter().status("to get the old settings back, run:");
+            cx.reporter()
+                .status_verbatim(&format!("  cp -p {} {}", word(&copy), word(path)));
+        }
+        let new = self.settings.edited(&changes);
+        write(Draft::beside(path)?, &new)?;
+        (self.settings, self.editable) = (Settings::new(&new), Some(new));
+        Ok(Vec::new())
+    }
+
+    /// Also with --quiet: the command waits for these changes.
+    pub(super) fn instruct(&self, changes: &[Change], cx: &Context) {
+        let place = self
+            .path
+            .as_deref()
+            .map_or("its settings".to_owned(), shown);
+        cx.reporter().line(&format!(
+            "make these changes in {place}, and then start etcd:"
+        ));
+        for change in changes {
+            cx.reporter()
+                .verbatim(&format!("  {}", self.settings.instruction(change)));
+        }
+    }
+}

@@ -440,6 +440,7 @@ const READS_NO_SAVED_TEXT: &[(&str, &str)] = &[
     ("client/dial/dns.rs", "the resolver's settings"),
     ("client/login/token_cache/", "its own files"),
     ("cluster/member_files.rs", "a write-ahead log"),
+    ("cluster/recovery/machine.rs", "the system's users and groups"),
     ("cluster/upgrade/processes.rs", "/proc"),
     ("commands/kv/edit/", "a value, which keeps its bytes"),
     ("commands/kv/put/mod.rs", "a value, which keeps its bytes"),

@@ -52,7 +52,7 @@ pub struct HistoryOptions {
     /// Use the backups of the cluster with this ID, as a hint names it
     #[arg(long, value_name = "ID", value_parser = cluster_id, requires = "backups")]
     cluster_id: Option<u64>,
-    /// Use the history up to this file of changes or backup, as a hint names it
+    /// Use the history up to this file, as a hint names it
     #[arg(long, value_name = "ID", value_parser = last_file, requires = "backups")]
     last_file: Option<LastFile>,
 }
@@ -110,7 +110,7 @@ pub struct TimeOptions {
     /// Read the last state before TIME, in UTC by default
     ///
     /// TIME is like 10m, '2 hours ago', 14:02, 'yesterday 14:00' or '2027-01-31 12:00'. For another zone than UTC, write
-    /// '14:02 local' or 14:02+01:00. The name of a backup selects that backup.
+    /// '14:02 local' or 14:02+01:00. A backup's name selects it.
     #[arg(long, value_name = "TIME", value_parser = TypedTime::parse, requires = "backups")]
     pub at: Option<TypedTime>,
     /// Directory or bucket with backups, for --at and --rev

@@ -117,6 +117,7 @@ fn wait_takes_a_duration_or_none_in_every_command() {
     for (path, command) in all {
         let start = match path.as_str() {
             "elect" => "elect name proposal".to_owned(),
+            "member replace" => "member replace m3".to_owned(),
             _ => completed(&path, &command, 0),
         };
         let limited = meaning(&format!("{start} --wait 2m -q"));

@@ -33,7 +33,7 @@ systemctl() { # start|stop|restart [--no-block] etcd
         echo $! >"$MACHINE/pid"
     ) || return
     # Type=notify
-    [[ $2 == --no-block ]] || until grep -q 'serving client traffic' "$MACHINE/log"; do
+    [[ $2 == --no-block ]] || until grep -q 'ready to serve client requests' "$MACHINE/log"; do
         ! flock --nonblock "$MACHINE/pid" true && sleep 0.1 || { tail -3 "$MACHINE/log"; return 1; }
     done
 }

@@ -102,6 +102,19 @@ impl Member {
         self.restart_empty();
     }
 
+    /// Stops the member, exchanges its data directory with another one or with none, and starts it.
+    pub(crate) fn exchange_data(&mut self, other: &Path) {
+        self.end(Signal::KILL);
+        let (data, aside) = (self.folder.join("data"), self.folder.join("aside"));
+        std::fs::rename(&data, &aside).unwrap();
+        if other.exists() {
+            std::fs::rename(other, &data).unwrap();
+        }
+        std::fs::rename(&aside, other).unwrap();
+        self.restart();
+        self.wait_until_ready();
+    }
+
     /// Replaces the data with a snapshot, at a much higher revision and with the same cluster ID.
     pub(crate) fn restore_raised(&mut self, snapshot: &Path) {
         self.end(Signal::KILL);

@@ -71,6 +71,35 @@ fn watch_notices_a_restore_that_raises_the_revision() {
 }
 
 #[test]
+fn watch_and_mirror_notice_the_way_back_to_data_that_is_ahead() {
+    let (mut it, copy) = (Restorable::start(), Cluster::start(&newest(), 1, &[]));
+    for _ in 0..20 {
+        it.run("lease grant 1000").expect(0);
+    }
+    let old = it.folder.path("old");
+    it.member.exchange_data(&old);
+    it.run("put app/a 1").expect(0);
+    let watch = "watch app/ --prefix --cursor at --resync";
+    let mut watch = Running::start(it.tool(watch));
+    let line = format!("mirror {} --prefix app/ --prune", copy.endpoint_list());
+    let mirror = Running::start(it.tool(&line));
+    wait_for("the start", || {
+        count_keys(&copy, "app/") == 1 && it.folder.path("at.keys").exists()
+    });
+    it.run("put app/order paid").expect(0);
+    assert_eq!(lines(&mut watch, 3)[2], "paid");
+    wait_for("the mirror", || count_keys(&copy, "app/order") == 1);
+    it.member.exchange_data(&old);
+    let (code, _, stderr) = watch.end();
+    assert!(
+        code == 1 && stderr.contains("has other keys at revision 3"),
+        "{stderr}"
+    );
+    let (code, _, stderr) = mirror.end();
+    assert_eq!((code, count_keys(&copy, "app/order")), (5, 1), "{stderr}");
+}
+
+#[test]
 fn mirror_deletes_no_key_that_a_raised_restore_has_lost() {
     let (mut it, copy) = (Restorable::start(), Cluster::start(&newest(), 1, &[]));
     let line = format!("mirror {} --prefix app/ --prune", copy.endpoint_list());

@@ -275,7 +275,7 @@ pub(super) fn read_members(
 }
 
 /// Each file of the log begins with the IDs, so they are found in a damaged log, too.
-pub(super) fn read_ids(wal: &Path) -> Option<Ids> {
+pub fn read_ids(wal: &Path) -> Option<Ids> {
     let mut files =
         paths(wal).filter(|it| it.extension().is_some_and(|it| it == "wal") && it.is_file());
     files.find_map(|path| {

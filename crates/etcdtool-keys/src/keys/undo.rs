@@ -27,7 +27,8 @@ pub async fn find_undo(
     if last > current {
         let message = format!("revision {last} does not exist: the current one is {current}");
         let kind = expected.map_or(Kind::NotFound, |_| Kind::ConditionNotMet);
-        return Err(Error::new(kind, message).hint("check the cluster"));
+        return Err(Error::new(kind, message)
+            .hint("is this the right cluster, and was it not restored since?"));
     }
     let mut keys = WrittenKeys::new(revisions);
     while let Some(events) = history.next().await? {

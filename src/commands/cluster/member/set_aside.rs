@@ -138,12 +138,18 @@ pub(super) fn move_aside(plan: &Plan, files: &MemberFiles, cx: &Context) -> Resu
         let error = Error::new(Kind::ConditionNotMet, message);
         return Err(error.hint("stop it, so that nothing restarts it"));
     }
-    rename_all(plan)?;
-    cx.reporter()
-        .status("to get the old data back, stop etcd, and run:");
-    cx.reporter()
-        .status_verbatim(&format!("  {}", plan.undo(&files.database())));
-    Ok(())
+    // Before the first rename, since the run after an interruption knows only the rest. An old log alone would break the member.
+    if plan
+        .moves
+        .first()
+        .is_some_and(|it| files.database().starts_with(&it.from))
+    {
+        cx.reporter()
+            .status("to get the old data back, stop etcd, and run:");
+        cx.reporter()
+            .status_verbatim(&format!("  {}", plan.undo(&files.database())));
+    }
+    rename_all(plan)
 }
 
 pub(super) fn refusal(obstacle: Obstacle) -> Error {

@@ -266,17 +266,28 @@ async fn back_up(
         cx.reporter().warn_always(&problems);
     }
     let previous = recent.as_ref().and_then(Catalog::newest);
-    let (history, position) = place_in_history(args, recent.as_ref(), &mut source, cx).await?;
-    let keys_hash = match position.filter(|_| location.is_some()) {
-        Some(position) => source.hash(position.revision, cx).await,
-        None => None,
-    };
+    let (changes, position) = place_in_history(args, recent.as_ref(), &mut source, cx).await?;
+    let now = position.unwrap_or(Position {
+        revision: source.status.header.unwrap_or_default().revision,
+        ..Position::default()
+    });
+    let next_history = |hash| Some(recent.as_ref()?.next_history(changes.as_ref(), &now, hash));
+    let history = next_history(None).map_or(0, |it| it.number);
     let mut record = match (&args.pipe, location) {
         (Some(command), _) => pipe(command, name, &source, cx).await?,
         (None, Some(location)) => store(location, (name, history), &source, encoding, cx).await?,
         (None, None) => return Err(Error::usage("the directory is missing")),
     };
-    (record.history, record.keys_hash) = (history, keys_hash);
+    // Only after the pages are checked: a member that hashes a damaged page crashes.
+    if let Some(next) = next_history(source.hash_as_in(recent.as_ref(), cx).await) {
+        record.history = next.number;
+        if let Some(warning) = &next.warning {
+            cx.reporter().warn_always(warning);
+        }
+        if position.is_some() {
+            record.keys_hash = source.hash(now.revision, cx).await;
+        }
+    }
     source.warn_if_old(cx);
     if let Some(position) = &position {
         record.set_position(position);
@@ -307,13 +318,13 @@ async fn back_up(
     Ok((name, record))
 }
 
-/// Lets the member catch up. Returns the number of the backup's history, and the position if the cluster has confirmed one.
+/// Lets the member catch up. Returns the saved changes and the position, if the cluster has confirmed one.
 async fn place_in_history(
     args: &CreateArgs,
     recent: Option<&Catalog>,
     source: &mut Source,
     cx: &Context,
-) -> Result<(u32, Option<Position>)> {
+) -> Result<(Option<Changes>, Option<Position>)> {
     let header = source.status.header.unwrap_or_default();
     let changes = match recent.filter(|it| !it.backups().is_empty()).cloned() {
         // A listing that fails must not prevent the next backup.
@@ -341,27 +352,7 @@ async fn place_in_history(
             None
         }
     };
-    let of_member = Position {
-        revision: header.revision,
-        ..Position::default()
-    };
-    let (changes, now) = (
-        changes.filter(|_| position.is_some()),
-        position.unwrap_or(of_member),
-    );
-    // Versions of etcd differ in the deletions that they hash.
-    let last = recent
-        .and_then(Catalog::last_known)
-        .filter(|it| it.etcd_version.as_ref() == Some(&source.status.version));
-    let hash = match last.and_then(|it| it.keys_hash) {
-        Some(earlier) => source.hash(earlier.revision, cx).await,
-        None => None,
-    };
-    let next = recent.map(|it| it.next_history(changes.as_ref(), &now, hash));
-    if let Some(warning) = next.as_ref().and_then(|it| it.warning.as_ref()) {
-        cx.reporter().warn_always(warning);
-    }
-    Ok((next.map_or(0, |it| it.number), position))
+    Ok((changes.filter(|_| position.is_some()), position))
 }
 
 async fn store(

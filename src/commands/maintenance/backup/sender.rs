@@ -1,6 +1,6 @@
 //! What a backup needs of the member that sends its snapshot.
 
-use crate::backups::catalog::{BackupName, BackupRecord, KeysHash};
+use crate::backups::catalog::{BackupName, BackupRecord, Catalog, KeysHash};
 use crate::backups::save::{Check, Fetched};
 use crate::base::error::Result;
 use crate::base::files::Encoding;
@@ -39,6 +39,17 @@ impl Source {
             compact_revision: hashed.compact_revision,
             short_hash: hashed.hash as u16,
         })
+    }
+
+    /// The hash for the revision of the last backup. Versions of etcd differ in the deletions that they hash.
+    pub(super) async fn hash_as_in(
+        &self,
+        recent: Option<&Catalog>,
+        cx: &Context,
+    ) -> Option<KeysHash> {
+        let last = recent?.last_known();
+        let last = last.filter(|it| it.etcd_version.as_ref() == Some(&self.status.version))?;
+        self.hash(last.keys_hash?.revision, cx).await
     }
 
     /// Checks the pages of a snapshot while they pass to `write`.

@@ -2,8 +2,12 @@
 
 use std::fs;
 
+use rustix::process::Signal;
+
 use crate::recovery::assert_ends;
-use crate::support::{Finished, Members, Program, Running, newest, wait_for, words};
+use crate::support::{
+    Finished, Members, Program, Running, free_url, newest, signal, wait_for, words,
+};
 
 /// Three members, of which m3 is dead.
 struct Site(Members);
@@ -40,6 +44,11 @@ fn wrong_machine_changes_nothing() {
     site.write("of-m2", "ETCD_NAME=m2\n");
     site.write("elsewhere", "ETCD_DATA_DIR=/var/lib/other\n");
     site.write("own", "ETCD_NAME=m3\n");
+    site.write("with-log", "name: m3\nwal-dir: /var/lib/wal\n");
+    site.write(
+        "stranger",
+        "ETCD_NAME=m4\nETCD_INITIAL_CLUSTER=p1=http://127.0.0.1:1,m4=http://127.0.0.1:2\n",
+    );
     for (flags, code, text) in [
         ("m3 --data-dir m2", 5, "m2"),
         ("m2 --data-dir m3", 5, "belongs to m3"),
@@ -54,6 +63,18 @@ fn wrong_machine_changes_nothing() {
             "the settings have /var/lib/other",
         ),
         ("m3 --data-dir .", 2, "is no data directory"),
+        ("m3 --data-dir m3 --settings with-log", 2, "--wal-dir"),
+        (
+            "m4 --data-dir m4 --settings stranger --peer-urls http://127.0.0.1:2",
+            5,
+            "none of the members",
+        ),
+        ("m3 --data-dir typo --dry-run", 0, "typo has no data"),
+        (
+            "--data-dir m3 --settings own -- true",
+            2,
+            "the member is missing",
+        ),
         ("m4 --data-dir m4", 4, "--peer-urls"),
         (
             "m3 --data-dir m3 -- true",
@@ -89,7 +110,7 @@ fn same_command_continues_after_a_failed_start() {
     assert_ends(
         site.run(&format!("{line} -- false")),
         1,
-        &["added learner", "has not started etcd"],
+        &["added learner", "the start command has failed"],
     );
     let mut second = Running::start(site.tool(&format!("{line} -- touch started")));
     wait_for("the start", || site.has("started"));
@@ -97,7 +118,15 @@ fn same_command_continues_after_a_failed_start() {
         .start_one(2, &newest(), &["--initial-cluster-state=existing"]);
     assert!(second.line().contains("promoted"));
     assert!(site.has("m3/member.old") && !site.has("m3/member.old2") && !site.has("own.old2"));
-    assert_ends(site.run(&format!("{line} -- false")), 0, &["already"]);
+    wait_for("a healthy voter", || {
+        site.run(&format!("{line} -- false")).code == 0
+    });
+    signal(site.0.pid(2), Signal::STOP);
+    assert_ends(
+        site.run(&format!("{line} -- false")),
+        5,
+        &["etcd is running"],
+    );
 }
 
 #[test]
@@ -109,17 +138,39 @@ fn flags_are_left_to_a_person() {
         site.0.peer_urls[2]
     );
     site.write("etcd.yaml", &manifest);
-    let mut waiting = Running::start(
-        site.tool("member replace m3 --data-dir m3 --settings etcd.yaml -- touch started"),
+    let line = "member replace m3 --data-dir m3 --settings etcd.yaml";
+    let texts = [
+        "in line 4 with --initial-cluster=m",
+        "add --initial-cluster-state=existing",
+    ];
+    let refused = assert_ends(site.run(line), 5, &texts);
+    assert!(!site.has("m3/member.old"));
+    let settings = refused
+        .stderr_text()
+        .split_whitespace()
+        .filter(|it| it.starts_with("--initial-"));
+    site.write(
+        "etcd.yaml",
+        &settings.fold(manifest, |text, setting| format!("{text}- {setting}\n")),
     );
-    waiting.wait_for_stderr("change line 4 to: - --initial-cluster=m");
-    waiting.wait_for_stderr("add --initial-cluster-state=existing");
+    let mut waiting = Running::start(site.tool(line));
+    waiting.wait_for_stderr("start etcd now");
     site.0
         .start_one(2, &newest(), &["--initial-cluster-state=existing"]);
     assert_eq!(waiting.end().0, 0);
-    assert!(!site.has("started"));
-    assert_eq!(
-        fs::read_to_string(site.0.folder().join("etcd.yaml")).unwrap(),
-        manifest
-    );
+}
+
+#[test]
+#[ignore = "slow: etcd adds a member only 5 s after a change"]
+fn start_with_other_data_is_an_error() {
+    let mut site = Site::start();
+    let mut waiting = Running::start(site.tool("member replace m3 --data-dir typo"));
+    waiting.wait_for_stderr("and then start etcd");
+    let other = format!("member replace m4 --data-dir m4 --peer-urls {}", free_url());
+    assert_ends(site.run(&other), 5, &["is still a learner"]);
+    fs::remove_dir_all(site.0.folder().join("m3")).unwrap();
+    let alone = format!("--initial-cluster=m3={}", site.0.peer_urls[2]);
+    site.0.start_one(2, &newest(), &[&alone]);
+    let (code, _, stderr) = waiting.end();
+    assert!(code == 5 && stderr.contains("stop etcd now"), "{stderr}");
 }

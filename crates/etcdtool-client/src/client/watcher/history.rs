@@ -12,7 +12,7 @@ use std::time::Duration;
 use etcd_client::proto::PbResponseHeader;
 use tokio::time::{Instant, timeout};
 
-use super::{Watch, WatchNumber, Watcher, current_state, reconnect};
+use super::{Message, Watch, WatchNumber, Watcher, Witness, current_state, reconnect};
 use crate::base::error::{Kind, Result};
 use crate::client::request::KeyRange;
 use crate::client::{CallError, Position, WatchResponse, status, version_numbers};
@@ -95,7 +95,28 @@ impl Watcher {
             now = exact.map_err(|_| reconnect::ended())?;
         }
         self.is_behind = false;
-        self.compare(&now)
+        self.compare(&now)?;
+        if let Some(witness) = &self.witness
+            && Box::pin(witness.is_missing_in(&self.connection)).await
+        {
+            self.is_rolled_back = true;
+            let reason = format!(
+                "the cluster has other keys at revision {} than before",
+                witness.revision
+            );
+            return Err(reconnect::other_history(reason));
+        }
+        Ok(())
+    }
+
+    /// Only for a watch that gets all events, and that is checked after a lost connection.
+    pub(super) fn keep_witness(&mut self, message: &Message) {
+        let is_whole = self
+            .watch(message.watch)
+            .is_some_and(|it| it.request.only.is_none());
+        if is_whole && self.furthest.min_surplus.is_some() {
+            self.witness = Witness::of(&message.response).or(self.witness.take());
+        }
     }
 
     /// Fails if the cluster has another history than the events so far. A restore that raises the revision can look like a

@@ -9,6 +9,7 @@ mod progress;
 mod proxy;
 mod reconnect;
 mod response;
+mod witness;
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -25,6 +26,7 @@ pub use self::policy::RetryPolicy;
 use self::progress::Polling;
 pub use self::proxy::ProxyCare;
 use self::reconnect::Loss;
+use self::witness::Witness;
 use super::raw::MAX_FRAGMENT;
 use super::request::{KeyRange, WatchRequest};
 use super::{
@@ -52,6 +54,7 @@ pub struct Watcher {
     /// Whether the member is behind that state: it lags, or the cluster was restored from a snapshot.
     is_behind: bool,
     is_rolled_back: bool,
+    witness: Option<Witness>,
     /// The last regular comparison with that state.
     checked: Instant,
     is_kine: bool,
@@ -117,6 +120,7 @@ impl Watcher {
             furthest: Position::default(),
             is_behind: false,
             is_rolled_back: false,
+            witness: None,
             checked: Instant::now(),
             is_kine: false,
             proxy_care: ProxyCare::None,

@@ -68,6 +68,7 @@ impl Watcher {
         } else if let Some(message) = watch.new_events(number, response)
             && !(hides_progress && message.response.events.is_empty())
         {
+            self.keep_witness(&message);
             self.deliver(message);
         }
         Ok(())

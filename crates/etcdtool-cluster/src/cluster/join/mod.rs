@@ -26,6 +26,7 @@ pub struct Facts<'a> {
     pub own_revision: i64,
     /// The peer URLs of the cluster that the settings describe.
     pub configured_urls: Vec<String>,
+    pub is_forced: bool,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -82,6 +83,23 @@ impl Facts<'_> {
             .iter()
             .filter(|it| ![old, new].contains(&Some(it)));
         peer_urls::check_unused(self.urls, others)?;
+        // Without old files, only the settings show a wrong cluster.
+        let mut configured = self
+            .configured_urls
+            .iter()
+            .filter(|url| !self.urls.contains(url))
+            .peekable();
+        let is_current = |url: &String| self.members.iter().any(|it| it.peer_ur_ls.contains(url));
+        if at_urls.is_none()
+            && configured.peek().is_some()
+            && !configured.any(is_current)
+            && !self.is_forced
+        {
+            let message =
+                "the cluster has none of the members in the settings; nothing was changed";
+            return Err(Error::new(Kind::ConditionNotMet, message)
+                .hint("check --endpoints; if all members have moved, add --force"));
+        }
         let data = self
             .files
             .map(|files| self.judge(files, old, new))

@@ -98,6 +98,7 @@ impl Settings {
         let name = format!(r#"--{flag}(?:=|[ \t]+|\r?$)|\b{variable}[ \t]*=[ \t]*|^{flag}:[ \t]*"#);
         let pattern = Regex::new(&format!(r#"(?m)(?:{name})["']?([^\s"']*)"#)).ok()?;
         let places = self.used_lines().filter_map(|(line, text)| {
+            let text = text.split(" #").next()?.split("\t#").next()?;
             let value = pattern.captures_iter(text).last()?.get(1)?.range();
             Some(Place { line, value })
         });
@@ -133,20 +134,40 @@ impl Settings {
         self.members().map(|(_, url)| url.to_owned()).collect()
     }
 
-    /// Fails if the settings are those of another member.
+    /// Fails unless these are the settings of this member, as far as they show that.
     pub fn check_member(&self, name: &str, urls: &[String]) -> Result<()> {
-        let own_urls = self
-            .peer_urls()
-            .filter(|own| BTreeSet::from_iter(own) != BTreeSet::from_iter(urls));
-        let (own, given) = match (self.value(NAME).filter(|own| *own != name), own_urls) {
-            (Some(own), _) => (own.to_owned(), name.to_owned()),
-            (None, Some(own)) => (own.join(","), urls.join(",")),
-            (None, None) => return Ok(()),
+        let refuse = |reason: String, hint: &str| {
+            let message = format!("{}; nothing was changed", printable(reason.as_bytes()));
+            Err(Error::new(Kind::ConditionNotMet, message).hint(hint))
         };
-        let [own, given] = [own, given].map(|text| printable(text.as_bytes()).into_owned());
-        let message = format!("the settings are for {own}, not for {given}; nothing was changed");
-        Err(Error::new(Kind::ConditionNotMet, message)
-            .hint("run the command on the machine of that member, or correct its settings first"))
+        if let Some(file) = self.value("config-file") {
+            return refuse(
+                format!("etcd ignores all other settings beside {file}"),
+                "name that file in --settings",
+            );
+        }
+        let listed = self
+            .members()
+            .find(|(_, url)| urls.iter().any(|it| it == url));
+        let (own_name, own_urls) = (
+            self.value(NAME).or(listed.map(|(name, _)| name)),
+            self.peer_urls(),
+        );
+        let (own, given) = match (own_name, own_urls) {
+            (Some(own), _) if own != name => (own.to_owned(), name.to_owned()),
+            (_, Some(own)) if BTreeSet::from_iter(&own) != BTreeSet::from_iter(urls) => {
+                (own.join(","), urls.join(","))
+            }
+            (None, None) => {
+                return refuse(
+                    format!("the settings have neither the name nor the peer URLs of {name}"),
+                    "name the file that etcd reads",
+                );
+            }
+            _ => return Ok(()),
+        };
+        let hint = "run the command on the machine of that member, or correct its settings first";
+        refuse(format!("the settings are for {own}, not for {given}"), hint)
     }
 
     /// `members` is the value of --initial-cluster.
@@ -224,18 +245,29 @@ impl Settings {
         lines.concat()
     }
 
-    /// What a person has to do for a change.
+    /// What a person has to do for a change, in the syntax of the file.
     pub fn instruction(&self, Change { flag, value }: &Change) -> String {
-        let place = self.place(flag);
-        let line = place.as_ref().and_then(|place| self.lines.get(place.line));
-        match (place.zip(line), value) {
-            (Some((place, line)), Some(value)) => {
-                let mut line = line.clone();
-                line.replace_range(place.value, value);
-                format!("change line {} to: {}", place.line + 1, line.trim())
-            }
-            (Some((place, _)), None) => format!("remove {flag} in line {}", place.line + 1),
-            (None, value) => format!("add --{flag}={}", value.as_deref().unwrap_or_default()),
+        let has = |is_match: fn(&str) -> bool| self.used_lines().any(|(_, line)| is_match(line));
+        let line = self.place(flag).map(|place| place.line + 1);
+        let Some(value) = value else {
+            return format!("remove {flag} in line {}", line.unwrap_or_default());
+        };
+        let setting = if has(|line| {
+            ["name:", "initial-", "data-dir:"]
+                .iter()
+                .any(|it| line.starts_with(it))
+        }) {
+            format!("{flag}: {value}")
+        } else if has(|line| line.contains("--initial-") || line.contains("--name"))
+            || !has(|line| line.contains("ETCD_"))
+        {
+            format!("--{flag}={value}")
+        } else {
+            format!("{}={value}", variable(flag))
+        };
+        match line {
+            Some(line) => format!("replace the setting in line {line} with {setting}"),
+            None => format!("add {setting}"),
         }
     }
 }

@@ -52,7 +52,7 @@ fn flags_are_found_and_not_edited() {
     assert_eq!(
         Vec::from_iter(changes(&settings).iter().map(|it| settings.instruction(it))),
         [
-            &format!("change line 3 to: - --initial-cluster={MEMBERS}"),
+            &format!("replace the setting in line 3 with --initial-cluster={MEMBERS}"),
             "add --initial-cluster-state=existing",
             "remove force-new-cluster in line 5"
         ]
@@ -70,6 +70,48 @@ fn flags_are_found_and_not_edited() {
         "name: m3",
     ] {
         assert!(!Settings::new(text).is_editable(), "{text}");
+    }
+}
+
+#[test]
+fn instructions_have_the_syntax_of_the_file() {
+    for (text, expected) in [
+        (
+            "name: m3\ninitial-cluster:\n",
+            "add initial-cluster-state: existing",
+        ),
+        (
+            "[member]\nETCD_NAME=m3\n",
+            "add ETCD_INITIAL_CLUSTER_STATE=existing",
+        ),
+        (
+            "ETCD_INITIAL_CLUSTER_STATE=new  # or ETCD_INITIAL_CLUSTER_STATE=existing",
+            "replace the setting in line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
+        ),
+    ] {
+        let settings = Settings::new(text);
+        assert_eq!(settings.instruction(&changes(&settings)[1]), expected);
+    }
+}
+
+#[test]
+fn settings_that_may_not_be_those_of_the_member_are_refused() {
+    for (text, expected) in [
+        ("LANG=C", "neither the name"),
+        (
+            "ETCD_NAME=m3\nDAEMON_ARGS='--config-file /etc/etcd.yml'",
+            "beside /etc/etcd.yml",
+        ),
+        ("ETCD_INITIAL_CLUSTER=m2=http://c:2380", "are for m2"),
+        (
+            "ETCD_NAME=m3\nETCD_INITIAL_ADVERTISE_PEER_URLS=http://b:2380",
+            "are for http://b:2380",
+        ),
+    ] {
+        let error = Settings::new(text)
+            .check_member("m3", &urls("c"))
+            .unwrap_err();
+        assert!(error.message().contains(expected), "{error}");
     }
 }
 
@@ -169,6 +211,7 @@ fn files_move_without_a_comparison_only_after_a_recovery() {
             files: Some(&files),
             own_revision: 20,
             configured_urls: Vec::new(),
+            is_forced: false,
         };
         let Ok(Join { old, data, .. }) = facts.plan() else {
             return assert_eq!(truth, Truth::OfOtherMember);

@@ -110,11 +110,11 @@ impl Site<'_> {
     }
 
     /// One command for each machine. `settings` is the file of variables on this one, if its etcd is a service.
-    pub fn service_steps(&self, settings: Option<&Path>) -> Vec<Step> {
+    pub fn service_steps(&self, settings: Option<&Path>, owner: Option<&Owner>) -> Vec<Step> {
         let mut steps = if settings.is_some() && self.is_in_place() {
             vec![Step::new(self.new.0, "start it", START_SERVICE.to_owned())]
         } else {
-            self.start_by_hand(None).into()
+            self.start_by_hand(owner).into()
         };
         for (member, data_dir, wal_dir) in self.others() {
             let replace = self.on_new("member replace").arg(&member.name);

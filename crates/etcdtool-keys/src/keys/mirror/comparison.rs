@@ -9,7 +9,7 @@ use super::{CHECKPOINT_PREFIX, SharedStats, source_error, write_error};
 use crate::base::Progress;
 use crate::base::error::{Error, Result};
 use crate::client::request::{Compare, GetRequest, KeyRange};
-use crate::client::{Connection, Pair, Write};
+use crate::client::{Connection, Pair, Position, Write};
 use crate::keys::bulk::{BulkWriter, Entry, WriteResult};
 use crate::keys::{PrefixRewrite, ScanOptions, SortedKeys};
 
@@ -70,9 +70,31 @@ impl Comparison<'_> {
     /// Compares all keys. With `bulk`, the differences are written.
     pub(super) async fn run(
         &self,
+        bulk: Option<&mut BulkWriter<WriteSize>>,
+    ) -> Result<Differences> {
+        self.compare(self.open().await?, bulk).await
+    }
+
+    /// The same, unless the source has left the history of `known`. The first read outlasts a restart, so only a check after it
+    /// shows whose keys it has.
+    pub(super) async fn run_in(
+        &self,
+        known: &Position,
+        bulk: &mut BulkWriter<WriteSize>,
+    ) -> Result<Option<Differences>> {
+        let keys = self.open().await?;
+        let now = Position::ask_for(self.source, &KeyRange::single(self.rewrite.from())).await;
+        if now.map_err(source_error)?.has_left(known) {
+            return Ok(None);
+        }
+        self.compare(keys, Some(bulk)).await.map(Some)
+    }
+
+    async fn compare(
+        &self,
+        mut keys: BothKeys,
         mut bulk: Option<&mut BulkWriter<WriteSize>>,
     ) -> Result<Differences> {
-        let mut keys = self.open().await?;
         let revision = keys.source.revision();
         self.stats.see_source(revision);
         let mut differences = Differences {

@@ -121,9 +121,10 @@ impl MemberRecoverOutput {
             .alarms
             .iter()
             .filter(|it| it.member_id != survivor.id || it.alarm != "CORRUPT");
-        lines.extend(
-            others.map(|it| format!("  alarm {} for the member {}", it.alarm, it.member_id)),
-        );
+        lines.extend(others.map(|it| match (&*it.alarm, &*it.member_id) {
+            ("CORRUPT", "0") => "  alarm CORRUPT for an unknown member: compare the values of the survivors first".to_owned(),
+            (alarm, id) => format!("  alarm {alarm} for the member {id}"),
+        }));
         let writes = |count| counted(count, "write", "writes");
         if survivor.logged_writes > 0 {
             lines.push(format!(

@@ -101,18 +101,15 @@ pub(super) async fn run(
     let owner = Owner::of(old.data_dir);
     let (steps, service_steps) = (
         site.steps(owner.as_ref()),
-        site.service_steps(recovery::settings_file()),
+        site.service_steps(recovery::settings_file(), owner.as_ref()),
     );
     let mut notes = notes(&content, files.own().unwrap_or(&member), &named, &unnamed);
     let mut manual_notes = Vec::from_iter(owner.map(|owner| format!("the etcd commands run as {}, the owner of the old data, so that a service can open their files", owner.user)));
     notes.extend(manual_notes.iter().cloned().map(Message::from));
-    // Without a service, the survivor is started by hand in both lists.
-    manual_notes.extend(
-        service_steps
-            .iter()
-            .all(|it| !it.command.starts_with("etcd "))
-            .then(|| TLS_FLAGS.to_owned()),
-    );
+    manual_notes.push(TLS_FLAGS.to_owned());
+    if service_steps.iter().any(|step| step.starts_etcd) {
+        manual_notes.clear();
+    }
     if data_dir != old.data_dir {
         notes.push(
             "the old data is unchanged: etcd needs the new --data-dir, and no --wal-dir".into(),

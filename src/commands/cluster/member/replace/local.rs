@@ -4,8 +4,7 @@
 //! an earlier run has come.
 
 use std::ffi::OsString;
-use std::path::Path;
-use std::process::Stdio;
+use std::path::{Path, PathBuf};
 
 use etcd_client::proto::PbMember;
 
@@ -13,12 +12,12 @@ use super::super::change::endpoints_without;
 use super::super::set_aside::{compare, exists, move_aside, refusal, shown};
 use super::super::waiting::Waiting;
 use super::settings_file::SettingsFile;
-use super::{CONTINUE, ReplaceArgs, replace};
-use crate::base::error::{Error, Kind, Result, system_reason};
+use super::{CONTINUE, ReplaceArgs, replace, start};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, Suggestion, message, printable, process};
 use crate::client::list_members;
 use crate::cluster::causes::safety;
-use crate::cluster::in_place::member_below;
+use crate::cluster::in_place::{member_below, running};
 use crate::cluster::join::{Facts, Join, OldData};
 use crate::cluster::joining_member::initial_cluster;
 use crate::cluster::member_files::{History, MemberFiles, State};
@@ -44,7 +43,8 @@ pub(super) async fn run(
         .map(SettingsFile::read)
         .transpose()?
         .unwrap_or_default();
-    let mut files = read_files(data_dir, args.wal_dir.as_deref(), &file)?;
+    let wal_dir = check_directories(data_dir, args.wal_dir.as_deref(), &file)?;
+    let mut files = read_files(data_dir, wal_dir.as_deref())?;
     let survey = Survey::before_change(cx.connector(), cx.connector().fresh_deadline()).await?;
     let members = Vec::from_iter(survey.members.iter().map(|it| it.member.clone()));
     let urls = peer_urls(
@@ -53,7 +53,9 @@ pub(super) async fn run(
         &survey,
         files.as_ref(),
     )?;
-    file.settings.check_member(name, &urls)?;
+    if args.settings.is_some() {
+        file.settings.check_member(name, &urls)?;
+    }
     let revisions = survey
         .answers()
         .filter_map(|(_, status)| Some(status.header?.revision));
@@ -66,6 +68,7 @@ pub(super) async fn run(
         files: files.as_ref(),
         own_revision: files.as_ref().map_or(0, MemberFiles::revision),
         configured_urls: file.settings.member_urls(),
+        is_forced: args.change.is_forced(),
     };
     let Join { old, new, data } = facts.plan()?;
     let is_running = files.as_ref().is_some_and(|it| it.state == State::InUse);
@@ -73,14 +76,13 @@ pub(super) async fn run(
         .as_ref()
         .filter(|_| is_running && data == OldData::Stays)
     {
-        cx.reporter()
-            .status(&format!("etcd runs on {} already", shown(data_dir)));
+        check_running(new, &survey, data_dir)?;
+        cx.reporter().status(&format!(
+            "etcd runs on {} already: nothing is replaced",
+            shown(data_dir)
+        ));
         return args.promote(new, cx, printer).await;
     }
-    let aside = match &mut files {
-        Some(files) => plan_moves(args, files, &data, file.is_editable(), cx).await?,
-        None => None,
-    };
     let is_other = |it: &PbMember| {
         ![&old, &new]
             .iter()
@@ -90,6 +92,20 @@ pub(super) async fn run(
     let changes = file
         .settings
         .changes(name, &urls, &initial_cluster(&others, name, &urls));
+    if old.is_none() && new.is_none() && !args.change.is_forced() {
+        check_no_learner(&others)?;
+    }
+    if files.is_none() && new.is_none() {
+        cx.reporter().warn_always(&format!(
+            "{} has no data: check that etcd has it as its data directory",
+            shown(data_dir)
+        ));
+    }
+    let aside = match &mut files {
+        Some(files) => plan_moves(args, files, &data, args.settings.is_some(), cx).await?,
+        None => None,
+    };
+    file.check_changed(&changes, cx)?;
     let moves = aside.iter().flat_map(|plan| &plan.moves);
     let mut steps =
         Vec::from_iter(moves.map(|it| format!("move {} to {}", shown(&it.from), shown(&it.to))));
@@ -130,25 +146,57 @@ pub(super) async fn run(
     let (new, all) = joined.await.map_err(|error| error.hint(CONTINUE))?;
     let left = file.apply(file.settings.changes(name, &urls, &all), cx)?;
     if !left.is_empty() {
-        file.instruct(&left, cx);
-    } else if let Some((program, arguments)) = start.split_first() {
-        // The command can be etcd itself, which does not end.
-        return tokio::select! {
-            error = failure_of(program, arguments) => Err(error),
-            promoted = args.promote(&new, cx, printer) => promoted,
-        };
-    } else {
+        file.instruct(&left, ", and then start etcd", cx);
+    } else if start.is_empty() {
         cx.reporter().line("start etcd now");
     }
-    args.promote(&new, cx, printer).await
+    let start = if left.is_empty() { start } else { &[] };
+    let wal = wal_dir.unwrap_or_else(|| data_dir.join("member/wal"));
+    tokio::select! {
+        error = start::failure_of(start) => Err(error),
+        error = start::other_member(&new, &wal, cx) => Err(error),
+        promoted = args.promote(&new, cx, printer) => promoted,
+    }
 }
 
-/// None if the directories have no data. Fails if they are not those of the settings.
-fn read_files(
+/// etcd runs on the files of the member, as after an earlier run. That is a success only if the member works.
+fn check_running(member: &PbMember, survey: &Survey, data_dir: &Path) -> Result<()> {
+    let is_healthy = survey
+        .members
+        .iter()
+        .any(|it| it.member.id == member.id && it.is_healthy());
+    let is_corrupt = survey
+        .alarms()
+        .iter()
+        .any(|it| it.name == "CORRUPT" && [0, member.id].contains(&it.member));
+    if member.is_learner || is_healthy && !is_corrupt {
+        return Ok(());
+    }
+    Err(running(data_dir))
+}
+
+/// etcd accepts one learner at a time by default.
+fn check_no_learner(others: &[PbMember]) -> Result<()> {
+    let Some(learner) = others.iter().find(|it| it.is_learner) else {
+        return Ok(());
+    };
+    let urls = learner.peer_ur_ls.join(",");
+    let message = format!(
+        "the member at {} is still a learner; nothing was changed",
+        printable(urls.as_bytes())
+    );
+    Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
+        "let it finish joining, or remove it with `{}`; --force is for a cluster that allows more learners",
+        Suggestion::on_cluster("member remove").arg(format!("{:x}", learner.id))
+    )))
+}
+
+/// The directory of the write-ahead log, if that is a separate one. Fails if the directories are not those of the settings.
+fn check_directories(
     data_dir: &Path,
     wal_dir: Option<&Path>,
     file: &SettingsFile,
-) -> Result<Option<MemberFiles>> {
+) -> Result<Option<PathBuf>> {
     // The paths in a manifest are those of its container.
     let configured = |flag| {
         file.settings
@@ -174,22 +222,38 @@ fn read_files(
             return Err(Error::usage(message));
         }
     }
+    match (
+        wal_dir.or(configured("wal-dir")),
+        file.settings.value("wal-dir"),
+    ) {
+        (None, Some(own)) => Err(Error::usage(format!(
+            "the settings have the wal-dir {}",
+            printable(own.as_bytes())
+        ))
+        .hint("give its path on this machine as --wal-dir")),
+        (wal_dir, _) => Ok(wal_dir.map(Path::to_owned)),
+    }
+}
+
+/// None if the directories are known to have no data.
+fn read_files(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Option<MemberFiles>> {
     if let Some(error) = member_below(data_dir) {
         return Err(error);
     }
-    let wal_dir = wal_dir.or(configured("wal-dir")).filter(|it| exists(it));
-    let has_log = wal_dir.is_some_and(|it| it.read_dir().is_ok_and(|mut it| it.next().is_some()));
+    let is_missing = |path: &Path| matches!(path.try_exists(), Ok(false));
+    let wal_dir = wal_dir.filter(|it| !is_missing(it));
+    let has_log =
+        wal_dir.is_some_and(|it| it.read_dir().map_or(true, |mut it| it.next().is_some()));
     // etcd creates the last directory of the path.
-    if !exists(data_dir)
-        && !has_log
-        && real(data_dir).is_some_and(|it| it.parent().is_some_and(Path::is_dir))
-    {
+    let has_parent =
+        std::path::absolute(data_dir).is_ok_and(|it| it.parent().is_some_and(Path::is_dir));
+    if is_missing(data_dir) && has_parent && !has_log {
         return Ok(None);
     }
     let files = MemberFiles::read(data_dir, wal_dir)?;
     let is_empty = files.ids.is_none()
         && !matches!(files.state, State::Unreadable(_))
-        && !exists(&files.data_dir.join("member"));
+        && is_missing(&files.data_dir.join("member"));
     Ok((!is_empty).then_some(files))
 }
 
@@ -270,7 +334,8 @@ fn confirm(
 ) -> Result<bool> {
     let guard = args.change.guard();
     let asks = !guard.dry_run && cx.must_ask(guard);
-    for step in steps {
+    let is_refused = plan.is_some_and(|plan| plan.refusal().is_some()) && !args.change.is_forced();
+    for step in steps.iter().filter(|_| !is_refused) {
         if asks || guard.dry_run {
             cx.reporter().line(step);
         } else {
@@ -284,24 +349,4 @@ fn confirm(
             .map(|()| true),
         None => Ok(!guard.dry_run),
     }
-}
-
-/// Runs the command that starts etcd, and ends only if that fails. The process is never killed.
-async fn failure_of(program: &OsString, arguments: &[OsString]) -> Error {
-    let mut command = process::command(program, arguments);
-    // Standard output has the result of this command.
-    command
-        .kill_on_drop(false)
-        .stdin(Stdio::null())
-        .stdout(std::io::stderr());
-    let reason = match command.status().await {
-        Ok(status) if status.success() => return std::future::pending().await,
-        Ok(status) => format!("exit code {}", process::exit_code(status)),
-        Err(error) => system_reason(&error),
-    };
-    let program = printable(program.as_encoded_bytes());
-    Error::failed(format!("{program} has not started etcd: {reason}")).hint(message!(
-        "`{}` explains the log output of etcd; after the correction, {CONTINUE}",
-        Suggestion::on_cluster("diagnose --log FILE")
-    ))
 }

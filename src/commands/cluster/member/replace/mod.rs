@@ -6,6 +6,7 @@
 
 mod local;
 mod settings_file;
+mod start;
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -76,7 +77,7 @@ pub struct ReplaceArgs {
 
     /// File with its settings, in which those for joining are changed
     ///
-    /// A copy of the file is kept. If the file has flags, as a manifest does, the command shows the lines to change.
+    /// A copy of the file is kept. If the file has flags, as a manifest does, the command shows the lines to change first.
     #[arg(long, value_name = "FILE", requires = "data_dir")]
     settings: Option<PathBuf>,
 
@@ -97,7 +98,9 @@ impl ReplaceArgs {
             )
             .hint("with its old settings, the member can found an empty cluster")),
             (Some(member), start) => Ok((member, start)),
-            (None, [member]) if let Some(member) = member.to_str() => Ok((member, &[])),
+            (None, [member]) if let (Some(member), None) = (member.to_str(), &self.data_dir) => {
+                Ok((member, &[]))
+            }
             (None, _) => Err(Error::usage("the member is missing").hint("name it before --")),
         }
     }

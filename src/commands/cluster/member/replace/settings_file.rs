@@ -1,11 +1,10 @@
 //! The file of `--settings`.
 
-use std::fs::File;
 use std::path::{Path, PathBuf};
 
 use super::super::set_aside::{exists, shown};
-use crate::base::error::{Error, Result, system_reason};
-use crate::base::files::{Draft, SMALL, read_at_most};
+use crate::base::error::{Error, Kind, Result};
+use crate::base::files::{Draft, SavedFile};
 use crate::base::shell_bytes;
 use crate::cluster::join::{Change, Settings};
 use crate::cluster::set_aside::free_name;
@@ -15,7 +14,7 @@ use crate::settings::context::Context;
 #[derive(Default)]
 pub(super) struct SettingsFile {
     path: Option<PathBuf>,
-    /// The content, if this command can change it.
+    /// The content, if this command can change it: not in another encoding than plain UTF-8.
     editable: Option<String>,
     pub settings: Settings,
     has_copy: bool,
@@ -23,16 +22,12 @@ pub(super) struct SettingsFile {
 
 impl SettingsFile {
     pub(super) fn read(path: &Path) -> Result<Self> {
-        let bytes = File::open(path).and_then(|file| read_at_most(SMALL, file));
-        let bytes = bytes.map_err(|error| {
-            Error::usage(format!("cannot read {}", shown(path))).local_cause(system_reason(&error))
-        })?;
-        let settings = Settings::new(&String::from_utf8_lossy(&bytes));
+        let file = SavedFile::open(path)?;
+        let settings = Settings::new(&file.lossy_text());
         Ok(Self {
             path: Some(path.to_owned()),
-            editable: String::from_utf8(bytes)
-                .ok()
-                .filter(|_| settings.is_editable()),
+            editable: Some(file.lossy_text())
+                .filter(|text| text.as_bytes() == file.bytes() && settings.is_editable()),
             settings,
             has_copy: false,
         })
@@ -58,7 +53,7 @@ impl SettingsFile {
         else {
             return Ok(changes);
         };
-        if !std::fs::read(path).is_ok_and(|now| now == old.as_bytes()) {
+        if !SavedFile::open(path).is_ok_and(|now| now.bytes() == old.as_bytes()) {
             return Err(
                 Error::failed(format!("{} has changed meanwhile", shown(path)))
                     .hint(super::CONTINUE),
@@ -80,7 +75,8 @@ impl SettingsFile {
                         .as_encoded_bytes(),
                 )
             };
-            cx.reporter().status("to get the old settings back, run:");
+            cx.reporter()
+                .status("to take back this change of the settings, run:");
             cx.reporter()
                 .status_verbatim(&format!("  cp -p {} {}", word(&copy), word(path)));
         }
@@ -90,15 +86,32 @@ impl SettingsFile {
         Ok(Vec::new())
     }
 
-    /// Also with --quiet: the command waits for these changes.
-    pub(super) fn instruct(&self, changes: &[Change], cx: &Context) {
+    /// Fails if a person has to change the file. Until then, a start without the old data could found an empty cluster.
+    pub(super) fn check_changed(&self, changes: &[Change], cx: &Context) -> Result<()> {
+        let Some(path) = self
+            .path
+            .as_ref()
+            .filter(|_| !self.is_editable() && !changes.is_empty())
+        else {
+            return Ok(());
+        };
+        self.instruct(changes, "", cx);
+        let message = format!(
+            "{} is no plain file of variables, and needs these changes first; nothing was changed",
+            shown(path)
+        );
+        Err(Error::new(Kind::ConditionNotMet, message)
+            .hint("make them, and run the same command again"))
+    }
+
+    /// Also with --quiet: nothing continues without these changes.
+    pub(super) fn instruct(&self, changes: &[Change], then: &str, cx: &Context) {
         let place = self
             .path
             .as_deref()
             .map_or("its settings".to_owned(), shown);
-        cx.reporter().line(&format!(
-            "make these changes in {place}, and then start etcd:"
-        ));
+        cx.reporter()
+            .line(&format!("make these changes in {place}{then}:"));
         for change in changes {
             cx.reporter()
                 .verbatim(&format!("  {}", self.settings.instruction(change)));

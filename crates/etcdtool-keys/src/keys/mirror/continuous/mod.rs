@@ -74,7 +74,7 @@ impl ContinuousMirror {
             if std::mem::take(&mut must_compare) || checkpoint.data().revision == 0 {
                 let earlier_deletes = self.stats.get().deletes;
                 let differences = loop {
-                    match self.write_differences(&mut checkpoint).await? {
+                    match self.write_differences(&mut checkpoint, &source).await? {
                         Some(differences) => break differences,
                         // With a new checkpoint, transactions that are still in flight have no effect.
                         None => {
@@ -328,7 +328,11 @@ impl ContinuousMirror {
     }
 
     /// Compares both clusters and writes the differences. Returns none if that must be repeated.
-    async fn write_differences(&self, checkpoint: &mut Checkpoint) -> Result<Option<Differences>> {
+    async fn write_differences(
+        &self,
+        checkpoint: &mut Checkpoint,
+        source: &Position,
+    ) -> Result<Option<Differences>> {
         let start = Instant::now();
         self.stats.update(|stats| {
             stats.phase = Phase::Comparing;
@@ -362,7 +366,7 @@ impl ContinuousMirror {
             is_conditional: checkpoint.is_in_file(),
             ..self.comparison(delete, "mirroring keys")
         };
-        let compared = comparison.run(Some(&mut bulk)).await;
+        let compared = comparison.run_in(source, &mut bulk).await;
         if compared.is_err() {
             if checkpoint.is_in_file() {
                 let _ = bulk.finish().await;
@@ -370,12 +374,13 @@ impl ContinuousMirror {
             comparison.count_after_error(&mut bulk);
         }
         let differences = match compared {
-            Ok(differences) if differences.unmet > 0 => {
+            Ok(None) => return Ok(None),
+            Ok(Some(differences)) if differences.unmet > 0 => {
                 let message = "comparing again: keys at the destination have changed meanwhile";
                 self.reporter.detail(message);
                 return Ok(None);
             }
-            Ok(differences) => differences,
+            Ok(Some(differences)) => differences,
             // The keys that this mirror has written are unknown now.
             Err(error) if error.is(ServerError::Compacted) && revision > 0 => {
                 checkpoint.save(0).await?;

@@ -30,7 +30,7 @@ impl ChosenHistory {
         let chosen = Self::choose(own, backups.file, start, connected)?;
         if let Some(reason) = &chosen.why_alone {
             reporter.warn_always(&format!(
-                "showing only the changes in the backups: {reason}"
+                "reading only the changes in the backups: {reason}"
             ));
         }
         chosen

@@ -80,7 +80,7 @@ struct RequestLine {
 #[derive(Debug, Subcommand)]
 pub(crate) enum Request {
     Put(PutArgs),
-    Get(GetArgs),
+    Get(Box<GetArgs>),
     Del(DelArgs),
 }
 

@@ -59,10 +59,7 @@ impl Catalog {
         };
         let unnamed = others.len().saturating_sub(MAX_NAMED);
         let named = others.iter().skip(unnamed).map(|(span, number)| {
-            format!(
-                "history {number} {}",
-                self.choice(listing, *span, selection)
-            )
+            format!("history {number} {}", self.choice(listing, span, selection))
         });
         let more =
             (unnamed > 0).then(|| "'backup list' shows the backups of the earlier ones".to_owned());

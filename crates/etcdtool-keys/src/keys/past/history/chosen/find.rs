@@ -11,9 +11,10 @@ impl ChosenHistory {
     pub async fn find(backups: &Backups, start: Start, access: &Access<'_>) -> Result<Self> {
         let reporter = access.storage.reporter();
         let all = AllBackups::read(backups, start.at, access)?;
-        let connected = match backups.has_end() {
-            true => Connected::default(),
-            false => match ask(access).await {
+        let connected = if backups.has_end() {
+            Connected::default()
+        } else {
+            match ask(access).await {
                 Err(error) if error.kind() == Kind::Unreachable && !all.spans.is_empty() => {
                     Connected {
                         failure: Some(error),
@@ -21,7 +22,7 @@ impl ChosenHistory {
                     }
                 }
                 connected => connected?,
-            },
+            }
         };
         let (own, names_others) = choose_cluster(&all, start, &connected)?;
         if names_others {

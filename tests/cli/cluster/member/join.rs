@@ -44,6 +44,8 @@ fn wrong_machine_changes_nothing() {
     site.write("of-m2", "ETCD_NAME=m2\n");
     site.write("elsewhere", "ETCD_DATA_DIR=/var/lib/other\n");
     site.write("own", "ETCD_NAME=m3\n");
+    let real = site.0.folder().join("m3");
+    site.write("yaml", &format!("name: m3\ndata-dir: {}\n", real.display()));
     site.write("with-log", "name: m3\nwal-dir: /var/lib/wal\n");
     site.write(
         "stranger",
@@ -61,6 +63,11 @@ fn wrong_machine_changes_nothing() {
             "m3 --data-dir m3 --settings elsewhere",
             2,
             "the settings have /var/lib/other",
+        ),
+        (
+            "m3 --data-dir typo --settings yaml",
+            2,
+            "the settings have /",
         ),
         ("m3 --data-dir .", 2, "is no data directory"),
         ("m3 --data-dir m3 --settings with-log", 2, "--wal-dir"),
@@ -113,7 +120,8 @@ fn same_command_continues_after_a_failed_start() {
         &["added learner", "the start command has failed"],
     );
     let mut second = Running::start(site.tool(&format!("{line} -- touch started")));
-    wait_for("the start", || site.has("started"));
+    second.wait_for_stderr("but etcd is not running");
+    assert!(site.has("started"));
     site.0
         .start_one(2, &newest(), &["--initial-cluster-state=existing"]);
     assert!(second.line().contains("promoted"));
@@ -173,4 +181,13 @@ fn start_with_other_data_is_an_error() {
     site.0.start_one(2, &newest(), &[&alone]);
     let (code, _, stderr) = waiting.end();
     assert!(code == 5 && stderr.contains("stop etcd now"), "{stderr}");
+    let local = format!(
+        "member replace m3 --data-dir m3 --endpoints {}",
+        site.0.client_urls[2]
+    );
+    wait_for("the refusal", || {
+        site.run(&local)
+            .stderr_text()
+            .contains("as the only member")
+    });
 }

@@ -83,7 +83,9 @@ impl Facts<'_> {
             .iter()
             .filter(|it| ![old, new].contains(&Some(it)));
         peer_urls::check_unused(self.urls, others)?;
-        // Without old files, only the settings show a wrong cluster.
+        // The settings have the members at the time of the member's first start, and its files the later ones.
+        let stored = self.files.iter().flat_map(|it| &it.members);
+        let stored = Vec::from_iter(stored.flat_map(|it| &it.peer_urls));
         let mut configured = self
             .configured_urls
             .iter()
@@ -92,13 +94,13 @@ impl Facts<'_> {
         let is_current = |url: &String| self.members.iter().any(|it| it.peer_ur_ls.contains(url));
         if at_urls.is_none()
             && configured.peek().is_some()
-            && !configured.any(is_current)
+            && !configured.chain(stored).any(is_current)
             && !self.is_forced
         {
             let message =
                 "the cluster has none of the members in the settings; nothing was changed";
             return Err(Error::new(Kind::ConditionNotMet, message)
-                .hint("check --endpoints; if all members have moved, add --force"));
+                .hint("check --endpoints; if they are right, add a current member to initial-cluster in the settings"));
         }
         let data = self
             .files

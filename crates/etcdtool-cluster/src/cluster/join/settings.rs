@@ -15,6 +15,7 @@ const MEMBERS: &str = "initial-cluster";
 const STATE: &str = "initial-cluster-state";
 const NAME: &str = "name";
 const PEER_URLS: &str = "initial-advertise-peer-urls";
+const IN_UNIT: &str = "Environment=";
 /// etcd refuses them beside --initial-cluster, or leaves the cluster.
 const OBSTACLES: [&str; 5] = [
     "discovery",
@@ -41,6 +42,16 @@ pub struct Change {
 struct Place {
     line: usize,
     value: Range<usize>,
+    syntax: Syntax,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Syntax {
+    Flag,
+    Variable,
+    /// As Compose has them.
+    VariableInYaml,
+    Yaml,
 }
 
 fn variable(flag: &str) -> String {
@@ -78,31 +89,49 @@ impl Settings {
 
     /// Whether the file has only variables, and nothing in it overrides them.
     pub fn is_editable(&self) -> bool {
-        let flags = [
-            MEMBERS,
-            NAME,
-            PEER_URLS,
-            "discovery",
-            "force-new-cluster",
-            "config-file",
-        ];
-        let has_flag = |line: &str| flags.iter().any(|flag| line.contains(&format!("--{flag}")));
-        let mut lines = self.used_lines();
-        lines.all(|(_, line)| assignment(line).is_some() && !has_flag(line))
+        let mut changed = [MEMBERS, STATE].into_iter().chain(OBSTACLES);
+        self.used_lines()
+            .all(|(_, line)| assignment(line).is_some())
+            && !changed.any(|flag| self.places(flag).iter().any(|it| it.syntax == Syntax::Flag))
             && self.value("config-file").is_none()
+    }
+
+    fn places(&self, flag: &str) -> Vec<Place> {
+        let variable = variable(flag);
+        // etcd takes a flag with one dash, too.
+        let forms = [
+            (
+                Syntax::Flag,
+                format!(r#"(?:^|[^\w-])--?{flag}(?:=|["',\s]+|$)"#),
+            ),
+            (Syntax::Variable, format!(r"\b{variable}[ \t]*=[ \t]*")),
+            (Syntax::VariableInYaml, format!(r"^[ \t]*{variable}:[ \t]*")),
+            (Syntax::Yaml, format!(r"^{flag}:[ \t]*")),
+        ];
+        let mut places = Vec::new();
+        for (syntax, name) in forms {
+            let pattern = Regex::new(&format!(r#"{name}["']?([^\s"']*)"#)).ok();
+            places.extend(self.used_lines().filter_map(|(line, text)| {
+                let text = text.split(" #").next()?.split("\t#").next()?;
+                let value = pattern
+                    .as_ref()?
+                    .captures_iter(text)
+                    .last()?
+                    .get(1)?
+                    .range();
+                Some(Place {
+                    line,
+                    value,
+                    syntax,
+                })
+            }));
+        }
+        places
     }
 
     /// The last one counts.
     fn place(&self, flag: &str) -> Option<Place> {
-        let variable = variable(flag);
-        let name = format!(r#"--{flag}(?:=|[ \t]+|\r?$)|\b{variable}[ \t]*=[ \t]*|^{flag}:[ \t]*"#);
-        let pattern = Regex::new(&format!(r#"(?m)(?:{name})["']?([^\s"']*)"#)).ok()?;
-        let places = self.used_lines().filter_map(|(line, text)| {
-            let text = text.split(" #").next()?.split("\t#").next()?;
-            let value = pattern.captures_iter(text).last()?.get(1)?.range();
-            Some(Place { line, value })
-        });
-        places.last()
+        self.places(flag).into_iter().max_by_key(|it| it.line)
     }
 
     fn text_at(&self, place: &Place) -> Option<&str> {
@@ -161,7 +190,7 @@ impl Settings {
             (None, None) => {
                 return refuse(
                     format!("the settings have neither the name nor the peer URLs of {name}"),
-                    "name the file that etcd reads",
+                    "name the file that etcd reads. If this is that file, leave out --settings and the start: the command then prints the settings",
                 );
             }
             _ => return Ok(()),
@@ -190,13 +219,10 @@ impl Settings {
                 .is_none_or(|own| parts(own) != parts(value))
         });
         let is_set = |flag: &&str| {
-            let place = self.place(flag);
-            let value = place.as_ref().and_then(|place| self.text_at(place));
-            let is_switch = place
-                .as_ref()
-                .and_then(|it| self.lines.get(it.line))
-                .is_some_and(|it| it.contains("--force-new-cluster"));
-            value.is_some_and(|it| it != "false" && (!it.is_empty() || is_switch))
+            self.place(flag).is_some_and(|place| {
+                let value = self.text_at(&place).unwrap_or_default();
+                value != "false" && (!value.is_empty() || place.syntax == Syntax::Flag)
+            })
         };
         let removed = OBSTACLES
             .into_iter()
@@ -245,28 +271,27 @@ impl Settings {
         lines.concat()
     }
 
-    /// What a person has to do for a change, in the syntax of the file.
+    /// What a person has to do for a change, in the syntax of that setting or else of the most similar one.
     pub fn instruction(&self, Change { flag, value }: &Change) -> String {
-        let has = |is_match: fn(&str) -> bool| self.used_lines().any(|(_, line)| is_match(line));
         let line = self.place(flag).map(|place| place.line + 1);
         let Some(value) = value else {
             return format!("remove {flag} in line {}", line.unwrap_or_default());
         };
-        let setting = if has(|line| {
-            ["name:", "initial-", "data-dir:"]
-                .iter()
-                .any(|it| line.starts_with(it))
-        }) {
-            format!("{flag}: {value}")
-        } else if has(|line| line.contains("--initial-") || line.contains("--name"))
-            || !has(|line| line.contains("ETCD_"))
-        {
-            format!("--{flag}={value}")
-        } else {
-            format!("{}={value}", variable(flag))
+        let model = [flag, MEMBERS, STATE, PEER_URLS, NAME]
+            .into_iter()
+            .find_map(|it| self.place(it));
+        let setting = match model.as_ref().map_or(Syntax::Flag, |it| it.syntax) {
+            Syntax::Flag => format!("--{flag}={value}"),
+            Syntax::Variable => format!("{}={value}", variable(flag)),
+            Syntax::VariableInYaml => format!("{}: {value}", variable(flag)),
+            Syntax::Yaml => format!("{flag}: {value}"),
         };
+        let model = model.and_then(|it| self.lines.get(it.line));
         match line {
             Some(line) => format!("replace the setting in line {line} with {setting}"),
+            None if model.is_some_and(|it| it.starts_with(IN_UNIT)) => {
+                format!("add {IN_UNIT}{setting}")
+            }
             None => format!("add {setting}"),
         }
     }

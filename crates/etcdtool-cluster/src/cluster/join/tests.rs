@@ -63,7 +63,7 @@ fn flags_are_found_and_not_edited() {
     );
     for text in [
         manifest,
-        "DAEMON_ARGS='--name m3'",
+        "DAEMON_ARGS='--initial-cluster-state new'",
         "ETCD_CONFIG_FILE=/etc/etcd.yml",
         "A=\"two\nlines\"",
         "[Service]\nUser=etcd",
@@ -74,11 +74,78 @@ fn flags_are_found_and_not_edited() {
 }
 
 #[test]
+fn force_new_cluster_is_found_in_each_form() {
+    for (text, is_set) in [
+        ("DAEMON_ARGS=\"--force-new-cluster\"", true),
+        ("DAEMON_ARGS='-force-new-cluster'\n", true),
+        ("DAEMON_ARGS=--force-new-cluster", true),
+        ("  - \"--force-new-cluster\"\r\n", true),
+        (
+            "command: [\"etcd\", \"--force-new-cluster\", \"--name\", \"m3\"]",
+            true,
+        ),
+        ("etcd --force-new-cluster --name m3", true),
+        ("  - --force-new-cluster=false", false),
+        ("  - --force-new-cluster-bump-amount=0", false),
+    ] {
+        let settings = Settings::new(text);
+        let is_removed = changes(&settings)
+            .iter()
+            .any(|it| settings.instruction(it).starts_with("remove"));
+        assert_eq!(
+            (is_removed, settings.is_editable()),
+            (is_set, false),
+            "{text}"
+        );
+    }
+    assert!(Settings::new("DAEMON_ARGS=--initial-cluster-token=a").is_editable());
+}
+
+#[test]
+fn files_show_a_survivor_that_joined_after_the_settings_were_written() {
+    let members = [member(2, "m2", "b", false)];
+    let before = [member(12, "m2", "b", false), member(13, "m3", "c", false)];
+    let mut rng = Rng::with_seed(1);
+    let mut all = std::iter::repeat_with(|| files(6, 13, &before, &mut rng));
+    let files = all.find(|it| it.state == State::Sound).unwrap();
+    for files in [Some(&files), None] {
+        let facts = Facts {
+            name: "m3",
+            urls: &urls("c"),
+            cluster_id: 7,
+            revision: 20,
+            members: &members,
+            files,
+            own_revision: 20,
+            configured_urls: [urls("a"), urls("c")].concat(),
+            is_forced: false,
+        };
+        assert_eq!(facts.plan().is_ok(), files.is_some());
+    }
+}
+
+#[test]
 fn instructions_have_the_syntax_of_the_file() {
     for (text, expected) in [
         (
             "name: m3\ninitial-cluster:\n",
             "add initial-cluster-state: existing",
+        ),
+        (
+            "ETCD_INITIAL_CLUSTER_STATE=new\nDAEMON_ARGS='--initial-cluster-token=a --name m3'",
+            "replace the setting in line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
+        ),
+        (
+            "[Service]\nEnvironment=\"ETCD_NAME=m3\"",
+            "add Environment=ETCD_INITIAL_CLUSTER_STATE=existing",
+        ),
+        (
+            "  environment:\n    ETCD_NAME: m3",
+            "add ETCD_INITIAL_CLUSTER_STATE: existing",
+        ),
+        (
+            "ExecStart=etcd -name m3",
+            "add --initial-cluster-state=existing",
         ),
         (
             "[member]\nETCD_NAME=m3\n",

@@ -153,7 +153,7 @@ pub(super) async fn run(
     let start = if left.is_empty() { start } else { &[] };
     let wal = wal_dir.unwrap_or_else(|| data_dir.join("member/wal"));
     tokio::select! {
-        error = start::failure_of(start) => Err(error),
+        error = start::failure_of(start, &new, cx) => Err(error),
         error = start::other_member(&new, &wal, cx) => Err(error),
         promoted = args.promote(&new, cx, printer) => promoted,
     }
@@ -161,6 +161,14 @@ pub(super) async fn run(
 
 /// etcd runs on the files of the member, as after an earlier run. That is a success only if the member works.
 fn check_running(member: &PbMember, survey: &Survey, data_dir: &Path) -> Result<()> {
+    if survey.members.len() == 1 {
+        let message = format!(
+            "etcd runs on {} as the only member of its cluster; nothing was changed",
+            shown(data_dir)
+        );
+        return Err(Error::new(Kind::ConditionNotMet, message)
+            .hint("if it was meant to join, stop etcd now, and repeat the command with the --endpoints of the other members"));
+    }
     let is_healthy = survey
         .members
         .iter()
@@ -197,12 +205,14 @@ fn check_directories(
     wal_dir: Option<&Path>,
     file: &SettingsFile,
 ) -> Result<Option<PathBuf>> {
-    // The paths in a manifest are those of its container.
+    // The paths in a manifest are those of its container, unless the data is found there.
+    let has_data = |path: &Path| exists(&path.join("member"));
+    let is_local = |path: &Path| file.is_editable() || has_data(path) && !has_data(data_dir);
     let configured = |flag| {
         file.settings
             .value(flag)
             .map(Path::new)
-            .filter(|it| file.is_editable() && it.is_absolute())
+            .filter(|it| it.is_absolute() && is_local(it))
     };
     let real = |path: &Path| {
         path.canonicalize()

@@ -129,13 +129,17 @@ impl Settings {
         places
     }
 
-    /// The last one counts.
+    /// The last one counts. etcd refuses a flag beside its variable, so such a flag is that of another program, such as Docker.
     fn place(&self, flag: &str) -> Option<Place> {
-        self.places(flag).into_iter().max_by_key(|it| it.line)
+        self.places(flag)
+            .into_iter()
+            .max_by_key(|it| (it.syntax != Syntax::Flag, it.line))
     }
 
     fn text_at(&self, place: &Place) -> Option<&str> {
-        self.lines.get(place.line)?.get(place.value.clone())
+        let text = self.lines.get(place.line)?.get(place.value.clone())?;
+        // As in a YAML list without quotes.
+        Some(text.trim_end_matches([',', ']']))
     }
 
     /// None also for an empty value, and for one that a shell or systemd completes.

@@ -182,6 +182,17 @@ fn settings_that_may_not_be_those_of_the_member_are_refused() {
     }
 }
 
+#[test]
+fn name_is_found_in_the_settings_of_containers() {
+    for text in [
+        "Environment=ETCD_NAME=m3\nExecStart=docker run --name etcd",
+        "command: [etcd, --name=m3, --debug]",
+        "command: [etcd, --name, m3]",
+    ] {
+        assert_eq!(Settings::new(text).value("name"), Some("m3"), "{text}");
+    }
+}
+
 /// What the directory really is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Truth {

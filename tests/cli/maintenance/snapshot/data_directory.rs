@@ -124,7 +124,8 @@ fn healthy_directories_pass() {
         etcd.signal(Signal::TERM);
         assert_eq!(data.check(0)["missing_entries"], 0);
         let restored = data.snapshot("restore", "--skip-hash-check").expect(0);
-        assert_eq!(restored.stderr_text(), "");
+        let is_usual = |line: &str| line.starts_with("note: the revision is not raised");
+        assert!(restored.stderr_text().lines().all(is_usual), "{restored}");
 
         let etcd = data.start();
         data.put(50..55);

@@ -1,4 +1,4 @@
-//! The rules of `member replace` on the member's own machine: who is replaced, what its old files are, and which settings change.
+//! The rules of `member replace` on the member's own machine: which member is replaced, what its old files are, and which settings change.
 
 mod settings;
 #[cfg(test)]

@@ -4,7 +4,6 @@
 //! own YAML, the settings are only found.
 
 use std::collections::BTreeSet;
-use std::ops::Range;
 
 use regex::Regex;
 
@@ -15,14 +14,16 @@ const MEMBERS: &str = "initial-cluster";
 const STATE: &str = "initial-cluster-state";
 const NAME: &str = "name";
 const PEER_URLS: &str = "initial-advertise-peer-urls";
-const IN_UNIT: &str = "Environment=";
+const FORCE: &str = "force-new-cluster";
+/// The words before a variable in a unit, and in `docker run`.
+const INTRODUCTIONS: [&str; 4] = ["Environment=", "-e ", "--env ", "--env="];
 /// etcd refuses them beside --initial-cluster, or leaves the cluster.
 const OBSTACLES: [&str; 5] = [
     "discovery",
     "discovery-srv",
     "discovery-endpoints",
     "discovery-token",
-    "force-new-cluster",
+    FORCE,
 ];
 
 #[derive(Clone, Debug, Default)]
@@ -39,9 +40,11 @@ pub struct Change {
 }
 
 /// Where a setting has its value.
-struct Place {
+struct Place<'a> {
     line: usize,
-    value: Range<usize>,
+    /// The line of the value, if that is a later one.
+    second_line: Option<usize>,
+    value: &'a str,
     syntax: Syntax,
 }
 
@@ -51,6 +54,8 @@ enum Syntax {
     Variable,
     /// As Compose has them.
     VariableInYaml,
+    /// As the `env` of a pod has them, with the value in the next line or in braces.
+    NamedVariable,
     Yaml,
 }
 
@@ -72,6 +77,34 @@ fn assignment(line: &str) -> Option<&str> {
             .all(|it| it.is_ascii_alphanumeric() || it == b'_');
     // A value that continues in the next line has an open quote, or ends with a backslash.
     (is_name && shlex::split(value.trim_end()).is_some()).then_some(name)
+}
+
+fn without_comment(line: &str) -> &str {
+    let before = |line, mark| str::split(line, mark).next().unwrap_or_default();
+    before(before(line, " #"), "\t#")
+}
+
+/// The first word, without the quotes and the punctuation of a list around it.
+fn first_word(text: &str) -> &str {
+    let text = text.trim_start_matches(['"', '\'']);
+    let mut words = text.split(|c: char| c.is_whitespace() || c == '"' || c == '\'');
+    words
+        .next()
+        .unwrap_or_default()
+        .trim_end_matches([',', ']', '}', '\\'])
+}
+
+impl Place<'_> {
+    fn is_set(&self) -> bool {
+        self.value != "false" && (!self.value.is_empty() || self.syntax == Syntax::Flag)
+    }
+
+    fn lines(&self) -> String {
+        match self.second_line {
+            Some(second) => format!("lines {} and {}", self.line + 1, second + 1),
+            None => format!("line {}", self.line + 1),
+        }
+    }
 }
 
 impl Settings {
@@ -96,7 +129,7 @@ impl Settings {
             && self.value("config-file").is_none()
     }
 
-    fn places(&self, flag: &str) -> Vec<Place> {
+    fn places(&self, flag: &str) -> Vec<Place<'_>> {
         let variable = variable(flag);
         // etcd takes a flag with one dash, too.
         let forms = [
@@ -106,22 +139,28 @@ impl Settings {
             ),
             (Syntax::Variable, format!(r"\b{variable}[ \t]*=[ \t]*")),
             (Syntax::VariableInYaml, format!(r"^[ \t]*{variable}:[ \t]*")),
+            (
+                Syntax::NamedVariable,
+                format!(r#"\bname:[ \t]*["']?{variable}["']?(?:\s*$|,\s*value:\s*)"#),
+            ),
             (Syntax::Yaml, format!(r"^{flag}:[ \t]*")),
         ];
         let mut places = Vec::new();
         for (syntax, name) in forms {
-            let pattern = Regex::new(&format!(r#"{name}["']?([^\s"']*)"#)).ok();
+            let pattern = Regex::new(&name).ok();
             places.extend(self.used_lines().filter_map(|(line, text)| {
-                let text = text.split(" #").next()?.split("\t#").next()?;
-                let value = pattern
-                    .as_ref()?
-                    .captures_iter(text)
-                    .last()?
-                    .get(1)?
-                    .range();
+                let text = without_comment(text);
+                let name = pattern.as_ref()?.find_iter(text).last()?;
+                let value = first_word(text.get(name.end()..)?);
+                let may_continue =
+                    value.is_empty() && flag != FORCE && !name.as_str().contains('=');
+                let later = may_continue
+                    .then(|| self.value_after(line, syntax))
+                    .flatten();
                 Some(Place {
                     line,
-                    value,
+                    second_line: later.map(|(line, _)| line),
+                    value: later.map_or(value, |(_, value)| value),
                     syntax,
                 })
             }));
@@ -129,23 +168,29 @@ impl Settings {
         places
     }
 
+    /// The value of a setting whose own line has none.
+    fn value_after(&self, line: usize, syntax: Syntax) -> Option<(usize, &str)> {
+        let (line, text) = self.used_lines().find(|(later, _)| *later > line)?;
+        let text = without_comment(text).trim_start();
+        let text = match syntax {
+            Syntax::Flag => text.strip_prefix("- ").unwrap_or(text),
+            Syntax::NamedVariable => text.strip_prefix("value:")?,
+            _ => return None,
+        };
+        let value = first_word(text.trim_start());
+        (!value.starts_with('-')).then_some((line, value))
+    }
+
     /// The last one counts. etcd refuses a flag beside its variable, so such a flag is that of another program, such as Docker.
-    fn place(&self, flag: &str) -> Option<Place> {
+    fn place(&self, flag: &str) -> Option<Place<'_>> {
         self.places(flag)
             .into_iter()
             .max_by_key(|it| (it.syntax != Syntax::Flag, it.line))
     }
 
-    fn text_at(&self, place: &Place) -> Option<&str> {
-        let text = self.lines.get(place.line)?.get(place.value.clone())?;
-        // As in a YAML list without quotes.
-        Some(text.trim_end_matches([',', ']']))
-    }
-
     /// None also for an empty value, and for one that a shell or systemd completes.
     pub fn value(&self, flag: &str) -> Option<&str> {
-        let value = self.text_at(&self.place(flag)?)?;
-        Some(value).filter(|it| !it.is_empty() && !it.contains(['$', '%', '`']))
+        Some(self.place(flag)?.value).filter(|it| !it.is_empty() && !it.contains(['$', '%', '`']))
     }
 
     pub fn peer_urls(&self) -> Option<Vec<String>> {
@@ -222,15 +267,10 @@ impl Settings {
             self.value(flag)
                 .is_none_or(|own| parts(own) != parts(value))
         });
-        let is_set = |flag: &&str| {
-            self.place(flag).is_some_and(|place| {
-                let value = self.text_at(&place).unwrap_or_default();
-                value != "false" && (!value.is_empty() || place.syntax == Syntax::Flag)
-            })
-        };
+        // Older versions of etcd take a flag beside its variable, so each place counts.
         let removed = OBSTACLES
             .into_iter()
-            .filter(is_set)
+            .filter(|flag| self.places(flag).iter().any(Place::is_set))
             .map(|flag| (flag, None));
         let set = wanted.into_iter().map(|(flag, value)| (flag, Some(value)));
         set.chain(removed)
@@ -277,9 +317,16 @@ impl Settings {
 
     /// What a person has to do for a change, in the syntax of that setting or else of the most similar one.
     pub fn instruction(&self, Change { flag, value }: &Change) -> String {
-        let line = self.place(flag).map(|place| place.line + 1);
         let Some(value) = value else {
-            return format!("remove {flag} in line {}", line.unwrap_or_default());
+            let places = self.places(flag);
+            let lines = places
+                .iter()
+                .filter(|place| place.is_set())
+                .map(Place::lines);
+            return format!(
+                "remove {flag} in {}",
+                Vec::from_iter(lines).join(" and in ")
+            );
         };
         let model = [flag, MEMBERS, STATE, PEER_URLS, NAME]
             .into_iter()
@@ -288,16 +335,20 @@ impl Settings {
             Syntax::Flag => format!("--{flag}={value}"),
             Syntax::Variable => format!("{}={value}", variable(flag)),
             Syntax::VariableInYaml => format!("{}: {value}", variable(flag)),
+            Syntax::NamedVariable => format!("{{name: {}, value: \"{value}\"}}", variable(flag)),
             Syntax::Yaml => format!("{flag}: {value}"),
         };
-        let model = model.and_then(|it| self.lines.get(it.line));
-        match line {
-            Some(line) => format!("replace the setting in line {line} with {setting}"),
-            None if model.is_some_and(|it| it.starts_with(IN_UNIT)) => {
-                format!("add {IN_UNIT}{setting}")
-            }
-            None => format!("add {setting}"),
+        if let Some(place) = self.place(flag) {
+            return format!("replace the setting in {} with {setting}", place.lines());
         }
+        let model = model.filter(|place| place.syntax == Syntax::Variable);
+        let model = model.and_then(|place| self.lines.get(place.line));
+        let is_before_variable = |words: &&str| {
+            let forms = ["", "\"", "'"].map(|quote| format!("{words}{quote}ETCD_"));
+            model.is_some_and(|line| forms.iter().any(|form| line.contains(form)))
+        };
+        let introduction = INTRODUCTIONS.into_iter().find(is_before_variable);
+        format!("add {}{setting}", introduction.unwrap_or_default())
     }
 }
 

@@ -85,6 +85,11 @@ fn force_new_cluster_is_found_in_each_form() {
             true,
         ),
         ("etcd --force-new-cluster --name m3", true),
+        (
+            "ETCD_FORCE_NEW_CLUSTER=false\nDAEMON_ARGS=--force-new-cluster",
+            true,
+        ),
+        ("  - name: ETCD_FORCE_NEW_CLUSTER\n    value: 'true'", true),
         ("  - --force-new-cluster=false", false),
         ("  - --force-new-cluster-bump-amount=0", false),
     ] {
@@ -309,4 +314,49 @@ fn files_move_without_a_comparison_only_after_a_recovery() {
         confirmed += usize::from(data == OldData::OfEarlierCluster);
     });
     assert!(confirmed > 100);
+}
+
+#[test]
+fn instructions_follow_the_form_of_the_settings() {
+    let old = "m3=http://c:2380";
+    for (text, replacement, addition) in [
+        (
+            format!("- --name\n- m3\n- --initial-cluster\n- \"{old}\"\n- --debug\n"),
+            format!("lines 3 and 4 with --initial-cluster={MEMBERS}"),
+            "--initial-cluster-state=existing",
+        ),
+        (
+            format!("etcd --name \\\n  m3 \\\n  --initial-cluster \\\n  {old}\n"),
+            format!("lines 3 and 4 with --initial-cluster={MEMBERS}"),
+            "--initial-cluster-state=existing",
+        ),
+        (
+            format!(
+                "- {{name: ETCD_NAME, value: m3}}\n- name: ETCD_INITIAL_CLUSTER\n  value: {old}\n"
+            ),
+            format!("lines 2 and 3 with {{name: ETCD_INITIAL_CLUSTER, value: \"{MEMBERS}\"}}"),
+            "{name: ETCD_INITIAL_CLUSTER_STATE, value: \"existing\"}",
+        ),
+        (
+            format!(
+                "docker run --name etcd -e ETCD_NAME=m3 \\\n -e ETCD_INITIAL_CLUSTER={old} image\n"
+            ),
+            format!("line 2 with ETCD_INITIAL_CLUSTER={MEMBERS}"),
+            "-e ETCD_INITIAL_CLUSTER_STATE=existing",
+        ),
+    ] {
+        let settings = Settings::new(&text);
+        assert_eq!(settings.value("name"), Some("m3"), "{text}");
+        assert_eq!(
+            Vec::from_iter(
+                changes(&settings)
+                    .iter()
+                    .map(|change| settings.instruction(change))
+            ),
+            [
+                format!("replace the setting in {replacement}"),
+                format!("add {addition}")
+            ]
+        );
+    }
 }

@@ -110,7 +110,7 @@ impl Connection {
     ) -> std::result::Result<OpenSession, Failure> {
         let turn = self.shared.turns.get(endpoint.as_str());
         let _turn = match turn {
-            Some(turn) => Some(turn.lock().await),
+            Some(turn) => self.deadline.limit(turn.lock()).await,
             None => None,
         };
         let live = match self.open_session(&[endpoint.as_str().to_owned()].into()) {

@@ -1,5 +1,6 @@
 //! `backup follow`, and the commands that use its changes.
 
+mod connection;
 mod faults;
 mod histories;
 mod listing;

@@ -15,6 +15,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use clap::Args;
+use tokio::sync::Notify;
 use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
 use tokio::time::{sleep, timeout};
 
@@ -49,6 +50,8 @@ It runs until a signal, and waits for an unreachable cluster or store without a 
 'backup restore' and all commands with --at have any second of the periods that 'backup status'
 shows. A start, a gap and a change of users each begin with a snapshot.";
 
+/// The time for the cluster to confirm the last changes after a signal.
+const LAST_POSITION: Duration = Duration::from_secs(2);
 /// The time to store the last changes after a signal.
 const LAST_WRITES: Duration = Duration::from_secs(10);
 const FIRST_PAUSE: Duration = Duration::from_millis(250);
@@ -90,6 +93,8 @@ struct Follower<'a> {
     jobs: UnboundedSender<Job>,
     /// Whether a snapshot and a file that names it were stored.
     has_worked: Cell<bool>,
+    /// Tells the recorder of a signal.
+    stop: Notify,
     metrics: Arc<Metrics>,
 }
 
@@ -109,19 +114,26 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
             cx,
             jobs,
             has_worked,
+            stop: Notify::new(),
             metrics: Arc::new(Metrics::new()),
         },
         Outbox::default(),
     );
     let mut recorder = Recorder::new(&follower, &outbox, encoding, results);
     let mut storing = Box::pin(outbox.store_all(&follower, location));
+    let mut recording = Box::pin(recorder.run());
     let signal = tokio::select! {
-        error = Box::pin(recorder.run()) => return Err(error),
+        ended = &mut recording => return ended.map(|()| Outcome::DONE),
         error = Box::pin(run_jobs(&follower, waiting, report)) => return Err(error),
         never = follower.serve(server) => match never {},
         error = &mut storing => return Err(error),
         signal = signals.next() => signal,
     };
+    // Without a last position, the states of the last interval would count as a gap.
+    follower.stop.notify_one();
+    if let Ok(Err(error)) = timeout(LAST_POSITION, recording).await {
+        cx.reporter().warn_always(&error.to_string());
+    }
     recorder.handle(Event::Stalled)?;
     tokio::select! {
         _ = timeout(LAST_WRITES, outbox.emptied()) => {}

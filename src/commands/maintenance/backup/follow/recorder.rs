@@ -1,10 +1,11 @@
 //! Watches the cluster for a [`FollowState`], and performs its actions.
 
+use std::convert::Infallible;
 use std::time::Duration;
 
 use futures_util::{StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
-use tokio::sync::mpsc::UnboundedReceiver;
+use tokio::sync::mpsc::{Receiver, Sender, UnboundedReceiver, channel};
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep};
 
 use super::jobs::Job;
@@ -40,6 +41,8 @@ pub(super) struct Recorder<'a> {
     results: UnboundedReceiver<Event>,
     state: FollowState,
     has_many_leases: bool,
+    /// Whether a position was asked for after a signal.
+    has_last_position: bool,
     started: Instant,
 }
 
@@ -60,26 +63,22 @@ impl<'a> Recorder<'a> {
             outbox,
             results,
             has_many_leases: false,
+            has_last_position: false,
             state: FollowState::new(options),
             started: Instant::now(),
         }
     }
 
-    /// Ends only with an error that a retry cannot help.
-    pub(super) async fn run(&mut self) -> Error {
+    /// Ends with an error that a retry cannot help, or once all changes before a signal are confirmed.
+    pub(super) async fn run(&mut self) -> Result<()> {
         let mut failures = Failures::new(Work::Watch, PAUSE, self.follower);
         loop {
             let ended = self.follow(&mut failures).await;
-            if let Err(error) = self.handle(Event::Stalled) {
-                return error;
-            }
+            self.handle(Event::Stalled)?;
             match ended {
+                _ if self.has_last_position => return Ok(()),
                 Ok(()) => sleep(FIRST_PAUSE).await,
-                Err(error) => {
-                    if let Err(error) = failures.pause_after(error).await {
-                        return error;
-                    }
-                }
+                Err(error) => failures.pause_after(error).await?,
             }
             // A watch that is not read is work for its member.
             if self.outbox.is_full() {
@@ -159,48 +158,68 @@ impl<'a> Recorder<'a> {
         // A restore gives the cluster another ID.
         cx.connector().forget_cluster();
         let cluster = cx.endless_connection();
-        let Some(mut session) = Box::pin(self.begin(&cluster)).await? else {
+        let Some(session) = Box::pin(self.begin(&cluster)).await? else {
             return Ok(());
         };
         failures.end();
+        // Shorter intervals confirm the time often enough by themselves.
+        let (started, needs_probes) = (self.started, self.follower.args.interval > PROBE_INTERVAL);
+        let (sender, probes) = channel(1);
+        // A probe that is connecting makes all other requests wait, so it must go on while they do.
+        tokio::select! {
+            never = Box::pin(probe(&cluster, started, sender)), if needs_probes => match never {},
+            ended = Box::pin(self.record(session, &cluster, probes)) => ended,
+        }
+    }
+
+    async fn record(
+        &mut self,
+        mut session: Session,
+        cluster: &Connection,
+        mut probes: Receiver<Event>,
+    ) -> Result<()> {
         let (mut ticks, mut lookups) = (
             interval(self.follower.args.interval),
             interval(LEASE_LOOKUPS),
         );
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         lookups.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        // Shorter intervals confirm the time often enough by themselves.
-        let (started, needs_probes) = (self.started, self.follower.args.interval > PROBE_INTERVAL);
-        let mut probes = Box::pin(stream::repeat(()).then(|()| probe(&cluster, started)));
-        while !self.outbox.is_full() && !session.has_reconnected() {
+        let mut is_stopping = false;
+        while !self.outbox.is_full()
+            && !session.has_reconnected()
+            && (!self.has_last_position || self.state.is_waiting())
+        {
             let has_unknown_leases = self.state.unknown_leases().next().is_some();
             tokio::select! {
                 received = session.next() => match received? {
-                    Received::Revisions(revisions) => if !self.receive(revisions, &cluster).await? {
+                    Received::Revisions(revisions) => if !self.receive(revisions, cluster).await? {
                         break;
                     },
                     Received::Compacted | Received::Reconnected => break,
                 },
-                _ = lookups.tick(), if has_unknown_leases => self.look_up_leases(&cluster).await?,
-                Some(probed) = probes.next(), if needs_probes => if let Some(probed) = probed {
-                    self.handle_with(probed, &cluster).await?;
-                },
+                _ = lookups.tick(), if has_unknown_leases => self.look_up_leases(cluster).await?,
+                Some(probed) = probes.recv() => self.handle_with(probed, cluster).await?,
                 Some(result) = self.results.recv() => {
                     self.has_many_leases = false;
                     self.handle(result)?;
+                    ticks.reset_immediately();
+                }
+                () = self.follower.stop.notified(), if !self.state.is_waiting() => {
+                    is_stopping = true;
                     ticks.reset_immediately();
                 }
                 // The first file needs the mark from the first message.
                 _ = ticks.tick(), if !session.has_message() => if self.state.is_waiting() {
                     self.handle(Event::Stalled)?;
                 } else {
-                    let asked = ask(&cluster).await?;
-                    self.list_leases(&cluster).await?;
-                    let users = users_of(&cluster).await;
+                    let asked = ask(cluster).await?;
+                    self.list_leases(cluster).await?;
+                    let users = users_of(cluster).await;
                     if session.has_reconnected() || !self.state.is_followed_by(&asked.position) {
                         break;
                     }
-                    self.handle_with(Event::Asked(asked, users), &cluster).await?;
+                    self.has_last_position = is_stopping;
+                    self.handle_with(Event::Asked(asked, users), cluster).await?;
                 },
             }
         }
@@ -260,12 +279,16 @@ async fn ask(cluster: &Connection) -> Result<TimedPosition> {
     Ok(TimedPosition { time, position })
 }
 
-/// The next [`Event::Probed`]. A failure only makes times less exact.
-async fn probe(cluster: &Connection, started: Instant) -> Option<Event> {
-    sleep(PROBE_INTERVAL).await;
-    let (sent, key) = (started.elapsed(), KeyRange::single(HEALTH_KEY));
-    let now = watcher::now(&cluster.with_command_timeout(), &key).await;
-    Some(Event::Probed(now.ok()?.revision, sent))
+/// Sends an [`Event::Probed`] in each interval. A failure only makes times less exact.
+async fn probe(cluster: &Connection, started: Instant, probes: Sender<Event>) -> Infallible {
+    loop {
+        sleep(PROBE_INTERVAL).await;
+        let (sent, key) = (started.elapsed(), KeyRange::single(HEALTH_KEY));
+        if let Ok(now) = watcher::now(&cluster.with_command_timeout(), &key).await {
+            // The receiver outlives this loop.
+            let _ = probes.send(Event::Probed(now.revision, sent)).await;
+        }
+    }
 }
 
 /// A proxy removes its namespace from the keys of events, but not from those of a snapshot.

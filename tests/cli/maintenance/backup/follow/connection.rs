@@ -1,0 +1,51 @@
+//! A follower whose connection ends: by a fault, or by a signal.
+
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+use std::sync::atomic::Ordering::SeqCst;
+use std::time::Duration;
+
+use etcdtool::internal::base::time;
+use rustix::process::Signal;
+
+use super::Followed;
+use crate::support::{Action, Proxy, Running, wait_for};
+
+#[test]
+fn follower_continues_after_a_new_connection_that_takes_longer_than_its_interval() {
+    let it = Followed::start();
+    let (cuts, is_slow) = (
+        Arc::new(AtomicBool::new(false)),
+        Arc::new(AtomicBool::new(false)),
+    );
+    let (must_cut, must_wait) = (Arc::clone(&cuts), Arc::clone(&is_slow));
+    let proxy = Proxy::filtering(&it.member.url, move |_, before| {
+        if must_cut.swap(false, SeqCst) {
+            must_wait.store(true, SeqCst);
+            return Action::Disconnect;
+        }
+        if before == 0 && must_wait.load(SeqCst) {
+            // This time is the subject of the test: a probe and the end of an interval fall into it.
+            std::thread::sleep(Duration::from_millis(1200));
+        }
+        Action::Forward
+    });
+    let follow = it.tool("backup follow b --interval 700ms");
+    let _follower = Running::start(follow.env("ETCDTOOL_ENDPOINTS", proxy.endpoint()));
+    wait_for("a snapshot", || it.newest_snapshot().is_some());
+    cuts.store(true, SeqCst);
+    wait_for("the cut", || is_slow.load(SeqCst));
+    it.wait_until_saved(it.write("put k 1"));
+}
+
+#[test]
+fn states_up_to_a_signal_can_be_read() {
+    let it = Followed::start();
+    let follower = Running::start(it.tool("backup follow b --interval 1m"));
+    wait_for("a snapshot", || it.newest_snapshot().is_some());
+    it.write("put k 1");
+    let second = time::now() + 1;
+    wait_for("the next second", || time::now() >= second);
+    assert_eq!(follower.signal(Signal::TERM).0, 143);
+    assert_eq!(it.value(&format!("k --at @{second} --backups b")), "1");
+}

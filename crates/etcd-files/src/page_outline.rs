@@ -55,6 +55,9 @@ impl Format {
     }
 }
 
+/// Gets each record of a leaf.
+pub(crate) type Observer<'a> = &'a mut dyn FnMut(&Record<'_>);
+
 /// Limits for the work and the memory. Free pages and values can look like any number of pages that overlap.
 #[derive(Default)]
 pub(crate) struct Budget {
@@ -105,7 +108,11 @@ pub(crate) struct Buckets {
 
 impl Outline {
     /// Returns none for a leaf with values that exceeds the budget.
-    pub(crate) fn of(page: &Page<'_>, budget: &mut Budget) -> Result<Option<Self>, Damage> {
+    pub(crate) fn of(
+        page: &Page<'_>,
+        budget: &mut Budget,
+        see: Observer<'_>,
+    ) -> Result<Option<Self>, Damage> {
         if page.kind() == PageKind::Branch {
             return Self::of_branch(page, budget).map(Some);
         }
@@ -114,9 +121,9 @@ impl Outline {
             .ok()
             .filter(|_| !page.is_empty())
         {
-            return Ok(Some(Self::Buckets(Buckets::of(&leaf, budget)?.into())));
+            return Ok(Some(Self::Buckets(Buckets::of(&leaf, budget, see)?.into())));
         }
-        Ok(Values::of(&page.leaf(EntryKind::Value)?, budget)?.map(Self::Values))
+        Ok(Values::of(&page.leaf(EntryKind::Value)?, budget, see)?.map(Self::Values))
     }
 
     /// The header of a later page is an element with an empty key, and so ends the loop. No element is thus read twice.
@@ -174,7 +181,7 @@ fn key_range(leaf: &Leaf<'_>) -> Result<Option<[Prefix; 2]>, Damage> {
 
 impl Values {
     /// Returns none if the leaf exceeds the budget.
-    fn of(leaf: &Leaf<'_>, budget: &mut Budget) -> Result<Option<Self>, Damage> {
+    fn of(leaf: &Leaf<'_>, budget: &mut Budget, see: Observer<'_>) -> Result<Option<Self>, Damage> {
         if !spend_on(leaf, budget) {
             return Ok(None);
         }
@@ -182,7 +189,7 @@ impl Values {
         let mut wrong_formats = 0;
         for (index, name) in KNOWN_BUCKETS.into_iter().enumerate() {
             let has_format = leaf.entries().all(|(key, value)| match name {
-                b"key" => Record::decode(key, value).is_some(),
+                b"key" => Record::decode(key, value).inspect(&mut *see).is_some(),
                 _ => value.len() > MAX_DECODED_VALUE || is_decodable(name, key, value),
             });
             wrong_formats |= u8::from(!has_format) << index;
@@ -225,7 +232,7 @@ impl Values {
 }
 
 impl Buckets {
-    fn of(leaf: &Leaf<'_>, budget: &mut Budget) -> Result<Self, Damage> {
+    fn of(leaf: &Leaf<'_>, budget: &mut Budget, see: Observer<'_>) -> Result<Self, Damage> {
         // bbolt's inline buckets are so small that the budget of a single page covers them.
         let too_large = || Damage::of_page(leaf.page(), "a bucket can't be decoded");
         if !spend_on(leaf, budget) {
@@ -242,7 +249,7 @@ impl Buckets {
             match Root::parse(leaf.page(), value)? {
                 Root::Page(root) => buckets.roots.push((Format::of(name), page_number(root))),
                 Root::Inline(page) => {
-                    let values = Values::of(&page.leaf(EntryKind::Value)?, budget)?;
+                    let values = Values::of(&page.leaf(EntryKind::Value)?, budget, see)?;
                     let revision = values
                         .ok_or_else(too_large)?
                         .check(page.id, Format::of(name))?;

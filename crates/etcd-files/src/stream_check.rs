@@ -8,9 +8,9 @@ use std::collections::BTreeSet;
 use crate::database::{MAX_DEPTH, check_free_list};
 use crate::meta::{Meta, NO_FREELIST};
 use crate::page_layout::{elements, positions};
-use crate::page_outline::{Budget, Format, Outline, PREFIX, Values};
+use crate::page_outline::{Budget, Format, Observer, Outline, PREFIX, Values};
 use crate::tree::{OUT_OF_ORDER, Order};
-use crate::{Damage, Database, Page, PageKind, PageSet};
+use crate::{Damage, Database, Page, PageKind, PageSet, Record};
 
 /// The number of bytes of a page that are buffered at most. With etcd's default limit for requests, pages have up to 6 MiB.
 const MAX_BUFFERED: u64 = 32 << 20;
@@ -46,7 +46,9 @@ pub struct StreamCheck {
 
 impl StreamCheck {
     /// Adds the next bytes of the snapshot. The pieces may have any size.
-    pub fn add(&mut self, bytes: &[u8]) {
+    ///
+    /// `see` gets the records in no order. Those of free pages come, too, and can be repeated or compacted.
+    pub fn add(&mut self, bytes: &[u8], mut see: impl FnMut(&Record<'_>)) {
         for piece in bytes.chunks(64 << 10) {
             self.buffer.extend_from_slice(piece);
             if self.pages.is_some() || self.buffer.len() as u64 >= Database::HEAD {
@@ -54,7 +56,7 @@ impl StreamCheck {
                 let unread = self.buffer.get(self.consumed..).unwrap_or_default();
                 self.consumed += pages
                     .as_mut()
-                    .map_or(unread.len(), |pages| pages.read(unread));
+                    .map_or(unread.len(), |pages| pages.read(unread, &mut see));
             }
             // Moving the rest after each piece would take quadratic time.
             if self.consumed >= self.buffer.len() / 2 {
@@ -63,10 +65,13 @@ impl StreamCheck {
         }
     }
 
-    /// Checks the tree. Returns the current revision, or damage.
-    pub fn finish(self) -> Result<i64, Damage> {
+    /// Checks the tree. Returns the current revision, or damage. `see` gets the remaining records.
+    pub fn finish(self, mut see: impl FnMut(&Record<'_>)) -> Result<i64, Damage> {
         let mut pages = self.pages.unwrap_or_else(|| Pages::new(&self.buffer))?;
-        pages.read(self.buffer.get(self.consumed..).unwrap_or_default());
+        pages.read(
+            self.buffer.get(self.consumed..).unwrap_or_default(),
+            &mut see,
+        );
         pages.check()
     }
 }
@@ -111,10 +116,10 @@ impl Pages {
     }
 
     /// Reads the complete pages at the beginning of `bytes`. Returns the number of bytes that are no longer needed.
-    fn read(&mut self, bytes: &[u8]) -> usize {
+    fn read(&mut self, bytes: &[u8], see: Observer<'_>) -> usize {
         let mut rest = bytes;
         while self.next < self.meta.page_count {
-            if self.read_page(rest).is_none() {
+            if self.read_page(rest, see).is_none() {
                 return bytes.len() - rest.len();
             }
             self.next += 1;
@@ -124,7 +129,7 @@ impl Pages {
     }
 
     /// Reads the next page. Returns none, and changes nothing, if more bytes are needed.
-    fn read_page(&mut self, bytes: &[u8]) -> Option<()> {
+    fn read_page(&mut self, bytes: &[u8], see: Observer<'_>) -> Option<()> {
         let (id, page_size) = (self.next, self.meta.page_size as u64);
         let pages_left = self.meta.page_count - id;
         // An awaited key may continue on the next page.
@@ -135,7 +140,7 @@ impl Pages {
                 Err(Damage::of_page(id, "the page is cut off"))
             } else {
                 let bytes = bytes.get(..(span * page_size).min(MAX_BUFFERED) as usize)?;
-                Page::parse_start(id, bytes).and_then(|page| self.outline(&page))
+                Page::parse_start(id, bytes).and_then(|page| self.outline(&page, see))
             };
             self.outlines.push(OutlinedPage {
                 id: id as u32,
@@ -157,14 +162,14 @@ impl Pages {
         Some(())
     }
 
-    fn outline(&mut self, page: &Page<'_>) -> Result<Outline, Damage> {
+    fn outline(&mut self, page: &Page<'_>, see: Observer<'_>) -> Result<Outline, Damage> {
         let page_size = self.meta.page_size as u64;
         let is_partial = page.span * page_size > MAX_BUFFERED;
         if page.id == self.meta.freelist && page.kind() == PageKind::Freelist {
             let free = page.free_pages().map(Iterator::collect);
             self.free = free.or(is_partial.then(Vec::new));
         }
-        match Outline::of(page, &mut self.budget) {
+        match Outline::of(page, &mut self.budget, see) {
             Ok(Some(outline)) => return Ok(outline),
             Err(damage) if !is_partial || page.kind() != PageKind::Leaf => return Err(damage),
             // The leaf is too large. Its last key is still needed, because that key may be the current revision.

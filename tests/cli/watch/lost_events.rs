@@ -100,6 +100,44 @@ fn watch_and_mirror_notice_the_way_back_to_data_that_is_ahead() {
 }
 
 #[test]
+fn stopped_watch_and_mirror_notice_the_way_back_also_after_a_compaction() {
+    let (mut it, copy) = (Restorable::start(), Cluster::start(&newest(), 1, &[]));
+    for _ in 0..40 {
+        it.run("lease grant 1000").expect(0);
+    }
+    for _ in 0..5 {
+        it.run("put other 1").expect(0);
+    }
+    it.run("compact 9 --yes").expect(0);
+    let old = it.folder.path("old");
+    it.member.exchange_data(&old);
+    for line in [
+        "put other 1",
+        "put other 1",
+        "put app/order paid",
+        "put app/a 1",
+    ] {
+        it.run(line).expect(0);
+    }
+    let watch = "watch app/ --prefix --cursor at --rev 2";
+    let mut running = Running::start(it.tool(watch));
+    assert_eq!(lines(&mut running, 6)[2], "paid");
+    running.signal(Signal::TERM);
+    let mirror = format!("mirror {} --prefix app/ --once", copy.endpoint_list());
+    it.run(&mirror).expect(0);
+
+    it.member.exchange_data(&old);
+    assert_ends(it.run(watch), 2, &["has other keys at revision 5"]);
+    let mut running = Running::start(it.tool(&format!("{watch} --resync -o jsonl")));
+    assert!(lines(&mut running, 3).concat().contains("app/lost"));
+    let pruning = format!("{mirror} --prune");
+    assert_ends(it.run(&pruning), 5, &["--prune would delete"]);
+    assert_eq!(count_keys(&copy, "app/order"), 1);
+    assert_ends(it.run(&mirror), 0, &["comparing all keys"]);
+    it.run(&pruning).expect(0);
+}
+
+#[test]
 fn mirror_deletes_no_key_that_a_raised_restore_has_lost() {
     let (mut it, copy) = (Restorable::start(), Cluster::start(&newest(), 1, &[]));
     let line = format!("mirror {} --prefix app/ --prune", copy.endpoint_list());

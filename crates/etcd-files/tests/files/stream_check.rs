@@ -16,9 +16,9 @@ fn check_stream(mut file: &[u8], random: &mut Rng) -> Result<i64, Damage> {
     let largest = random.choice([100, PAGE, 5000, 1 << 20]).unwrap();
     while !file.is_empty() {
         let size = random.usize(0..=largest).min(file.len());
-        check.add(file.split_off(..size).unwrap());
+        check.add(file.split_off(..size).unwrap(), |_| {});
     }
-    check.finish()
+    check.finish(|_| {})
 }
 
 /// One page that has its own number, and any length in its header.

@@ -100,7 +100,7 @@ pub use member_id::MemberId;
 pub use minor::{Minor, Release};
 pub use peer_port::PeerPort;
 pub use ping::{PingReport, StepOutcome, StepReport, TlsReport, Trust, ping};
-pub use position::{Break, Continuity, Position};
+pub use position::{Break, Continuity, Position, Witness};
 pub use protected::ProtectedContexts;
 pub use protection::Protection;
 pub use raw::*;

@@ -13,7 +13,7 @@ use super::pipe::pipe;
 use super::prune::{KeepOptions, remove};
 use super::reserved_name::ReservedName;
 use crate::backups::Address;
-use crate::backups::catalog::{BackupName, BackupRecord, Catalog, Location};
+use crate::backups::catalog::{BackupName, BackupRecord, Catalog, LastWrites, Location, Samples};
 use crate::backups::changes::{ChangeListing, Changes};
 use crate::backups::save::{self, Destination};
 use crate::backups::snapshot::{damage_of, summarize};
@@ -271,23 +271,40 @@ async fn back_up(
         revision: source.status.header.unwrap_or_default().revision,
         ..Position::default()
     });
-    let next_history = |hash| Some(recent.as_ref()?.next_history(changes.as_ref(), &now, hash));
+    let next_history = |writes: Option<&LastWrites>| {
+        Some(
+            recent
+                .as_ref()?
+                .next_history(changes.as_ref(), &now, writes),
+        )
+    };
     let history = next_history(None).map_or(0, |it| it.number);
+    let earlier = recent.as_ref().and_then(Catalog::last_writes);
+    let mut samples = Samples {
+        own: LastWrites::up_to(now.revision),
+        earlier: earlier.map(|(_, writes)| LastWrites::up_to(writes.revision())),
+    };
     let mut record = match (&args.pipe, location) {
-        (Some(command), _) => pipe(command, name, &source, cx).await?,
-        (None, Some(location)) => store(location, (name, history), &source, encoding, cx).await?,
+        (Some(command), _) => pipe(command, name, &source, &mut samples, cx).await?,
+        (None, Some(location)) => {
+            store(
+                location,
+                (name, history),
+                &source,
+                (encoding, &mut samples),
+                cx,
+            )
+            .await?
+        }
         (None, None) => return Err(Error::usage("the directory is missing")),
     };
-    // Only after the pages are checked: a member that hashes a damaged page crashes.
-    if let Some(next) = next_history(source.hash_as_in(recent.as_ref(), cx).await) {
+    if let Some(next) = next_history(samples.earlier.as_ref()) {
         record.history = next.number;
         if let Some(warning) = &next.warning {
             cx.reporter().warn_always(warning);
         }
-        if position.is_some() {
-            record.keys_hash = source.hash(now.revision, cx).await;
-        }
     }
+    record.last_writes = Some(samples.own);
     source.warn_if_old(cx);
     if let Some(position) = &position {
         record.set_position(position);
@@ -359,7 +376,7 @@ async fn store(
     location: &Location,
     (name, history): (BackupName, u32),
     source: &Source,
-    encoding: &Encoding,
+    (encoding, samples): (&Encoding, &mut Samples),
     cx: &Context,
 ) -> Result<BackupRecord> {
     let form = encoding.form();
@@ -368,11 +385,11 @@ async fn store(
     let mut destination = location.create(&file, history, revision).await?;
     let record = match (&mut destination, form) {
         (Destination::Local(Target::File(draft)), Form::PLAIN) => {
-            save(draft, name, source, cx).await?
+            save(draft, name, source, samples, cx).await?
         }
         (destination, _) => {
             let write = async |bytes: &[u8]| destination.write(bytes).await;
-            source.send(name, encoding, cx, write).await?
+            source.send(name, (encoding, samples), cx, write).await?
         }
     };
     destination.finish().await?;
@@ -404,29 +421,38 @@ fn remove_old(
     Ok(plan.removed().map(|backup| backup.name).collect())
 }
 
-/// Saves and checks a snapshot. The caller finishes the file.
+/// Saves and checks a snapshot, and fills the samples. The caller finishes the file.
 async fn save(
     draft: &Draft,
     name: BackupName,
     source: &Source,
+    samples: &mut Samples,
     cx: &Context,
 ) -> Result<BackupRecord> {
     let save = async |connection: Connection| save::save(&connection, cx.reporter(), draft).await;
     let fetched = within_timeout(&source.endpoint, cx, save).await?;
     let (unfinished, reporter) = (draft.handle()?, cx.reporter().clone());
+    let mut filled = samples.clone();
     // The checksum has been verified.
     let inspected = tokio::task::spawn_blocking(move || {
         let file = MappedFile::of(unfinished)?;
         let backend = Backend::parse(&file);
         let content = backend.map_err(etcd_files::Error::from);
-        let content = content.and_then(|it| Ok((summarize(&it, &reporter)?, it.revision()?)));
+        let content = content.and_then(|backend| {
+            let summary = summarize(&backend, &reporter)?;
+            for record in backend.records() {
+                filled.add(&record?);
+            }
+            Ok((summary, backend.revision()?, filled))
+        });
         file.check_complete()?;
         damage_of(content)
     });
     let inspected = inspected.await.map_err(anyhow::Error::from)?;
     let content = inspected.map_err(anyhow::Error::from)?;
     let content = content.map_err(|damage| save::damaged_database(&source.endpoint, &damage));
-    let (summary, revision) = content?;
+    let (summary, revision);
+    (summary, revision, *samples) = content?;
     let mut record = source.record(name, &fetched, revision);
     record.keys = Some(summary.latest.len());
     Ok(record)

@@ -6,7 +6,7 @@ use std::process::Stdio;
 use tokio::io::AsyncWriteExt;
 use tokio::process::{Child, ChildStdin};
 
-use crate::backups::catalog::{BackupName, BackupRecord};
+use crate::backups::catalog::{BackupName, BackupRecord, Samples};
 use crate::base::error::{Error, Result, system_reason};
 use crate::base::files::Encoding;
 use crate::base::process;
@@ -26,12 +26,15 @@ pub(super) async fn pipe(
     command: &str,
     name: BackupName,
     source: &Source,
+    samples: &mut Samples,
     cx: &Context,
 ) -> Result<BackupRecord> {
     let revision = source.status.header.unwrap_or_default().revision;
     let mut receiver = Receiver::start(command, name, revision, cx)?;
     let write = async |piece: &[u8]| receiver.write(piece).await;
-    let mut record = source.send(name, &Encoding::default(), cx, write).await?;
+    let mut record = source
+        .send(name, (&Encoding::default(), samples), cx, write)
+        .await?;
     receiver.finish().await?;
     record.piped = true;
     Ok(record)

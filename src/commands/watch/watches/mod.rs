@@ -135,6 +135,7 @@ impl<'a> Watches<'a> {
     /// Tracks the position of the next watch. Either all watches are tracked, or none.
     pub(super) fn track(&mut self, tracker: Tracker) {
         self.watcher.expect_cluster(&tracker.start);
+        self.watcher.expect_write(tracker.last_write());
         self.watcher.require_all_events();
         if tracker.is_restored {
             let missing = Missing { from: 1, oldest: 0 };
@@ -204,7 +205,7 @@ impl<'a> Watches<'a> {
     fn save(&mut self) -> Result<()> {
         self.flush()?;
         for tracker in &mut self.trackers {
-            tracker.note_surplus(self.watcher.min_surplus());
+            tracker.note_history(&self.watcher);
             tracker.save()?;
         }
         Ok(())

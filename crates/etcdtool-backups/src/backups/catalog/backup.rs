@@ -6,9 +6,10 @@ use std::time::Duration;
 
 use etcd_files::{Backend, MappedFile};
 
+use super::last_writes::LastWrites;
 use super::location::{Files, Found, Location};
 use super::name::BackupName;
-use super::record::{BackupRecord, KeysHash, RaftPosition};
+use super::record::{BackupRecord, RaftPosition};
 use crate::backups::Storage;
 use crate::backups::save::Stored;
 use crate::backups::snapshot::Snapshot;
@@ -44,7 +45,7 @@ pub struct Backup {
     pub has_record: bool,
     pub revision: Option<i64>,
     pub raft: Option<RaftPosition>,
-    pub keys_hash: Option<KeysHash>,
+    pub last_writes: Option<LastWrites>,
     /// Size of the snapshot's file in bytes.
     pub size: Option<u64>,
     pub etcd_version: Option<String>,
@@ -228,7 +229,7 @@ impl Backup {
             recipients: record.recipients().to_vec(),
             revision: Some(record.revision),
             raft: record.raft,
-            keys_hash: record.keys_hash,
+            last_writes: record.last_writes.clone(),
             size: Some(record.file_size()),
             etcd_version: Some(record.etcd_version),
             history: record.history,

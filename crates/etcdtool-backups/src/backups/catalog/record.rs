@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::BackupName;
+use super::{BackupName, LastWrites};
 use crate::backups::save::{Fetched, Stored};
 use crate::base::files::{Encoding, Form};
 use crate::base::{time, to_hex};
@@ -50,9 +50,9 @@ pub struct BackupRecord {
     /// The raft log right before the snapshot, which shows a restore; null without a quorum. Earlier releases have not recorded it.
     #[serde(default)]
     pub(super) raft: Option<RaftPosition>,
-    /// Shows a restore that the revision and the raft log hide; null for a large database.
+    /// Shows a restore that the revision and the raft log hide. Earlier releases have not recorded it.
     #[serde(default)]
-    pub keys_hash: Option<KeysHash>,
+    pub last_writes: Option<LastWrites>,
     /// Time of the last check of all pages, in UTC. Earlier releases have not recorded it, and checked only snapshots with `keys`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checked: Option<String>,
@@ -77,17 +77,6 @@ struct StoredFile {
     /// The public keys for which it is encrypted; absent in files of earlier releases.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     recipients: Vec<String>,
-}
-
-/// etcd's hash of all changes up to a revision.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
-pub struct KeysHash {
-    /// That revision.
-    pub revision: i64,
-    /// The last compaction. After another one, the hash cannot be compared.
-    pub compact_revision: i64,
-    /// 16 bits of the hash: enough to tell histories apart, and too few to confirm a guess of the values.
-    pub short_hash: u16,
 }
 
 /// Numbers that never fall within one history of a cluster.
@@ -153,7 +142,7 @@ impl BackupRecord {
             history: 0,
             compared: false,
             raft: None,
-            keys_hash: None,
+            last_writes: None,
             checked: Some(time::date_and_time(time::now())),
             damage: None,
         }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashSet};
 
 use super::{ChangeFile, ChangeListing, Changes};
-use crate::backups::catalog::{Backup, BackupName, Catalog, KeysHash};
+use crate::backups::catalog::{Backup, BackupName, Catalog, LastWrites};
 use crate::client::{Break, Continuity, Position};
 
 const QUESTION: &str = "was the cluster restored or started empty";
@@ -23,13 +23,21 @@ impl Catalog {
         self.backups().iter().rfind(|it| is_known(it))
     }
 
-    /// The catalog has the recent backups of one cluster. Both it and the changes were read before the position. `hash`
-    /// is the cluster's for the revision in the [`Backup::keys_hash`] of the last known backup.
+    /// The last writes that are known of the newest history, and their backup.
+    pub fn last_writes(&self) -> Option<(BackupName, &LastWrites)> {
+        let history = self.last_known()?.history;
+        let backups = self.backups().iter().rev();
+        let mut backups = backups.filter(|backup| is_known(backup) && backup.history == history);
+        backups.find_map(|backup| Some((backup.name, backup.last_writes.as_ref()?)))
+    }
+
+    /// The catalog has the recent backups of one cluster. Both it and the changes were read before the position. `writes`
+    /// are those of the new snapshot under the revisions of [`Catalog::last_writes`].
     pub fn next_history(
         &self,
         changes: Option<&Changes>,
         now: &Position,
-        hash: Option<KeysHash>,
+        writes: Option<&LastWrites>,
     ) -> NextHistory {
         let last = self.last_known();
         let (number, revision) = (last.map_or(0, |it| it.history), now.revision);
@@ -65,9 +73,11 @@ impl Catalog {
             Some(format!("{sign}: {QUESTION}? {CONSEQUENCE}"))
         };
         let by_keys = || {
-            let (name, then, now) = (last?.name, last?.keys_hash?, hash?);
-            let differs = now.compact_revision == then.compact_revision && now != then;
-            differs.then(|| format!("the cluster has other keys at revision {} than {name}: {QUESTION}? {CONSEQUENCE}", then.revision))
+            let (name, saved) = self.last_writes()?;
+            let revision = saved.last_difference(writes?)?;
+            Some(format!(
+                "the cluster has other keys at revision {revision} than {name}: {QUESTION}? {CONSEQUENCE}"
+            ))
         };
         let warning = by_backups.or_else(by_changes).or_else(by_keys);
         NextHistory {

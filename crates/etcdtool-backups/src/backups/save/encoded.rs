@@ -8,6 +8,7 @@ use etcd_files::{Damage, StreamCheck};
 use super::checksum::Checksum;
 use super::writer::BATCH;
 use super::{Fetched, Stream};
+use crate::backups::catalog::Samples;
 use crate::backups::store::Upload;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::files::{Encoder, Encoding, Form, Target};
@@ -61,8 +62,8 @@ impl Stored {
 pub enum Check<'a> {
     /// That shows only that the snapshot is the member's database, which can be damaged itself.
     Checksum,
-    /// Also every page. The endpoint is the member's name in the error.
-    Pages(&'a Endpoint),
+    /// Checks every page, too, and fills a copy of the samples. An error names the endpoint.
+    Pages(&'a Endpoint, &'a Samples),
 }
 
 /// The result of [`encode`].
@@ -70,14 +71,14 @@ pub enum Check<'a> {
 pub struct Encoded {
     pub fetched: Fetched,
     pub stored: Stored,
-    /// The revision in the snapshot; none unless its pages were checked.
-    pub revision: Option<i64>,
+    /// The revision and the samples of the snapshot; none unless its pages were checked.
+    pub content: Option<(i64, Samples)>,
 }
 
 /// All that each byte passes through.
 struct Stages {
     checksum: Checksum,
-    pages: Option<StreamCheck>,
+    pages: Option<(StreamCheck, Samples)>,
     encoder: Encoder,
     /// None for a plain file, whose checksum is that of the snapshot.
     of_file: Option<Checksum>,
@@ -86,7 +87,9 @@ struct Stages {
 impl Stages {
     fn add(&mut self, bytes: Vec<u8>) -> io::Result<Vec<u8>> {
         self.checksum.add(&bytes);
-        self.pages.iter_mut().for_each(|pages| pages.add(&bytes));
+        if let Some((pages, samples)) = &mut self.pages {
+            pages.add(&bytes, |record| samples.add(record));
+        }
         let encoded = self.encoder.add(bytes)?;
         self.of_file.iter_mut().for_each(|sum| sum.add(&encoded));
         Ok(encoded)
@@ -103,7 +106,10 @@ pub async fn encode(
     let mut stream = Stream::open(connection, reporter).await?;
     let mut stages = Box::new(Stages {
         checksum: Checksum::default(),
-        pages: matches!(check, Check::Pages(_)).then(StreamCheck::default),
+        pages: match check {
+            Check::Checksum => None,
+            Check::Pages(_, samples) => Some((StreamCheck::default(), samples.clone())),
+        },
         encoder: Encoder::new(encoding)?,
         of_file: (encoding.form() != Form::PLAIN).then(Checksum::default),
     });
@@ -126,12 +132,14 @@ pub async fn encode(
         of_file,
     } = *stages;
     let fetched = stream.finish(checksum)?;
-    let revision = match (pages, check) {
-        (Some(pages), Check::Pages(member)) => Some(
-            pages
-                .finish()
-                .map_err(|damage| damaged_database(member, &damage))?,
-        ),
+    let content = match (pages, check) {
+        (Some((pages, mut samples)), Check::Pages(member, _)) => {
+            let revision = pages.finish(|record| samples.add(record));
+            Some((
+                revision.map_err(|damage| damaged_database(member, &damage))?,
+                samples,
+            ))
+        }
         _ => None,
     };
     let end = encoder.finish().map_err(anyhow::Error::from)?;
@@ -144,7 +152,7 @@ pub async fn encode(
     Ok(Encoded {
         fetched,
         stored,
-        revision,
+        content,
     })
 }
 

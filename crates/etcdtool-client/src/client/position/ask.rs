@@ -15,7 +15,7 @@ impl Position {
         Self::ask_for(connection, &KeyRange::single(HEALTH_KEY)).await
     }
 
-    /// The same for a user who may read only this range.
+    /// For a user who is allowed to read only this range.
     pub async fn ask_for(connection: &Connection, range: &KeyRange) -> Result<Self> {
         let connection = connection.with_command_timeout();
         let before = raft_status(&connection).await?;

@@ -9,8 +9,11 @@
 //! | the surplus: the raft index minus the revision | each restore, which counts entries from 1 again. An entry makes at most one revision |
 
 mod ask;
+mod witness;
 
 use etcd_client::proto::{PbResponseHeader, PbStatusResponse};
+
+pub use self::witness::Witness;
 
 /// A field is none if the server or a file does not have it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

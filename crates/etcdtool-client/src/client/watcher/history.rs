@@ -94,19 +94,27 @@ impl Watcher {
             let exact = Box::pin(Position::ask_for(&self.connection, range)).await;
             now = exact.map_err(|_| reconnect::ended())?;
         }
+        let is_missing = Box::pin(self.lacks_witness()).await;
+        let is_missing = is_missing.map_err(|_| reconnect::ended())?;
         self.is_behind = false;
-        self.compare(&now)?;
-        if let Some(witness) = &self.witness
-            && Box::pin(witness.is_missing_in(&self.connection)).await
-        {
-            self.is_rolled_back = true;
-            let reason = format!(
-                "the cluster has other keys at revision {} than before",
-                witness.revision
-            );
-            return Err(reconnect::other_history(reason));
+        self.compare(&now, is_missing)
+    }
+
+    async fn lacks_witness(&mut self) -> Result<bool> {
+        match &self.witness {
+            Some(witness) => witness.is_missing_in(&self.connection).await,
+            None => Ok(false),
         }
-        Ok(())
+    }
+
+    /// Adds a write that the caller has seen in this history.
+    pub fn expect_write(&mut self, witness: Option<&Witness>) {
+        Witness::note(&mut self.witness, witness);
+    }
+
+    /// The newest write so far, for a caller that saves its position.
+    pub fn witness(&self) -> Option<&Witness> {
+        self.witness.as_ref()
     }
 
     /// Only for a watch that gets all events, and that is checked after a lost connection.
@@ -115,7 +123,7 @@ impl Watcher {
             .watch(message.watch)
             .is_some_and(|it| it.request.only.is_none());
         if is_whole && self.furthest.min_surplus.is_some() {
-            self.witness = Witness::of(&message.response).or(self.witness.take());
+            Witness::note_last(&mut self.witness, &message.response);
         }
     }
 
@@ -141,21 +149,28 @@ impl Watcher {
 
     /// The stream itself shows whether the member has failed.
     async fn check_briefly(&mut self, range: &KeyRange) -> std::result::Result<(), CallError> {
-        let now = timeout(
-            CHECK_TIMEOUT,
-            Box::pin(Position::ask_for(&self.connection, range)),
-        )
-        .await;
+        let ask = async {
+            let now = Position::ask_for(&self.connection, range).await?;
+            Ok((now, self.lacks_witness().await?))
+        };
+        let answer = timeout(CHECK_TIMEOUT, Box::pin(ask)).await;
         self.checked = Instant::now();
-        now.ok()
-            .and_then(Result::ok)
-            .map_or(Ok(()), |now| self.compare(&now))
+        let answer = answer.ok().and_then(Result::ok);
+        answer.map_or(Ok(()), |(now, is_missing)| self.compare(&now, is_missing))
     }
 
-    fn compare(&mut self, now: &Position) -> std::result::Result<(), CallError> {
-        self.is_rolled_back = now.has_left(&self.furthest);
-        if self.is_rolled_back {
+    fn compare(
+        &mut self,
+        now: &Position,
+        lacks_witness: bool,
+    ) -> std::result::Result<(), CallError> {
+        let has_left = now.has_left(&self.furthest);
+        self.is_rolled_back = has_left || lacks_witness;
+        if has_left {
             return Err(reconnect::rolled_back(self.furthest.revision, now.revision));
+        }
+        if let Some(witness) = self.witness.as_ref().filter(|_| lacks_witness) {
+            return Err(reconnect::other_history(witness.reason()));
         }
         self.furthest.advance(now);
         Ok(())

@@ -9,7 +9,6 @@ mod progress;
 mod proxy;
 mod reconnect;
 mod response;
-mod witness;
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -26,11 +25,10 @@ pub use self::policy::RetryPolicy;
 use self::progress::Polling;
 pub use self::proxy::ProxyCare;
 use self::reconnect::Loss;
-use self::witness::Witness;
 use super::raw::MAX_FRAGMENT;
 use super::request::{KeyRange, WatchRequest};
 use super::{
-    CallError, Connection, Failure, Position, WatchResponse, WatchStream, permission, rpc,
+    CallError, Connection, Failure, Position, WatchResponse, WatchStream, Witness, permission, rpc,
 };
 use crate::base::Reporter;
 use crate::base::error::Result;

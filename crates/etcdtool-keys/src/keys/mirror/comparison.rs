@@ -1,5 +1,7 @@
 //! Compares the keys of both clusters side by side, and writes the differences.
 
+use std::sync::{Arc, Mutex};
+
 use etcd_client::proto::PbKeyValue;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -9,7 +11,7 @@ use super::{CHECKPOINT_PREFIX, SharedStats, source_error, write_error};
 use crate::base::Progress;
 use crate::base::error::{Error, Result};
 use crate::client::request::{Compare, GetRequest, KeyRange};
-use crate::client::{Connection, Pair, Position, Write};
+use crate::client::{Connection, Pair, Position, Witness, Write};
 use crate::keys::bulk::{BulkWriter, Entry, WriteResult};
 use crate::keys::{PrefixRewrite, ScanOptions, SortedKeys};
 
@@ -56,6 +58,8 @@ pub(super) struct Comparison<'a> {
     pub(super) delete: Delete,
     /// Whether a key is written only if it has not changed since it was read, because other mirrors may write it.
     pub(super) is_conditional: bool,
+    /// The newest write among the keys of the source.
+    pub(super) newest: Arc<Mutex<Option<Witness>>>,
     pub(super) stats: &'a SharedStats,
     pub(super) progress: Progress,
 }
@@ -88,6 +92,10 @@ impl Comparison<'_> {
             return Ok(None);
         }
         self.compare(keys, Some(bulk)).await.map(Some)
+    }
+
+    pub(super) fn newest_write(&self) -> Option<Witness> {
+        self.newest.lock().ok()?.clone()
     }
 
     async fn compare(
@@ -155,7 +163,8 @@ impl Comparison<'_> {
 
     async fn open(&self) -> Result<BothKeys> {
         let source = async |revision| {
-            let keys = read(self.source, self.rewrite.clone(), revision).await;
+            let newest = (revision == 0).then(|| Arc::clone(&self.newest));
+            let keys = read(self.source, self.rewrite.clone(), revision, newest).await;
             keys.map_err(source_error)
         };
         let current = source(0).await?;
@@ -166,7 +175,7 @@ impl Comparison<'_> {
             }
         }
         let to = self.rewrite.to();
-        let destination = read(self.destination, PrefixRewrite::new(to, to), 0).await;
+        let destination = read(self.destination, PrefixRewrite::new(to, to), 0, None).await;
         Ok(BothKeys {
             source: current,
             mirrored,
@@ -262,6 +271,7 @@ async fn read(
     connection: &Connection,
     rewrite: PrefixRewrite,
     revision: i64,
+    newest: Option<Arc<Mutex<Option<Witness>>>>,
 ) -> Result<SortedKeys> {
     let request = GetRequest {
         revision,
@@ -269,6 +279,9 @@ async fn read(
     };
     let timeout = ScanOptions::relaxed(connection).timeout;
     let convert = move |pair: Pair<'_>| {
+        if let Some(Ok(mut newest)) = newest.as_deref().map(Mutex::lock) {
+            Witness::note_pair(&mut newest, &pair);
+        }
         let key = rewrite.apply(pair.key);
         let keys = [pair.key, &key];
         let is_checkpoint = keys.iter().any(|key| key.starts_with(CHECKPOINT_PREFIX));

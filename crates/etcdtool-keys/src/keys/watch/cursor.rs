@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::files::{Draft, Locked};
 use crate::client::request::{EventKind, KeyRange};
-use crate::client::{Break, Continuity, Position};
+use crate::client::{Break, Connection, Continuity, Position, Witness};
 
 const FORMAT: &str = "etcdtool watch cursor 1";
 
@@ -31,6 +31,8 @@ pub(super) struct Cursor {
     /// A lower bound of the raft index minus the revision, which also shows a restore that has raised the revision.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) min_surplus: Option<i64>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) last_write: Option<Witness>,
     /// The first revision that has not been written out.
     pub(super) next_revision: i64,
 }
@@ -66,6 +68,7 @@ impl Cursor {
             only: None,
             raft_term: 0,
             min_surplus: None,
+            last_write: None,
             next_revision,
         }
     }
@@ -127,14 +130,27 @@ impl CursorFile {
         })
     }
 
+    /// The last write of the saved position, if the cluster lacks it.
+    pub(super) async fn missing_write(&self, connection: &Connection) -> Result<Option<Witness>> {
+        let Some(write) = self
+            .saved
+            .as_ref()
+            .and_then(|saved| saved.last_write.clone())
+        else {
+            return Ok(None);
+        };
+        Ok(write.is_missing_in(connection).await?.then_some(write))
+    }
+
     /// The saved position, and whether the cluster was restored to an earlier state since then. Fails if the position is of
     /// another cluster, or if the cluster was restored and `resync` is not set.
     pub(super) fn resume(
         &mut self,
         now: &Position,
+        missing: Option<Witness>,
         resync: bool,
     ) -> Result<Option<(Cursor, bool)>> {
-        let Some(position) = self.saved.take() else {
+        let Some(mut position) = self.saved.take() else {
             return Ok(None);
         };
         let (next, term) = (position.next_revision, position.raft_term);
@@ -145,7 +161,10 @@ impl CursorFile {
             return Err(unusable(path, &reason));
         }
         let reason = match now.continues(&position.position()) {
-            Continuity::Yes | Continuity::Unknown => return Ok(Some((position, false))),
+            Continuity::Yes | Continuity::Unknown => match missing {
+                Some(write) => write.reason(),
+                None => return Ok(Some((position, false))),
+            },
             Continuity::No(Break::Revision) => {
                 format!("it is at revision {next}, the cluster at {}", now.revision)
             }
@@ -160,6 +179,7 @@ impl CursorFile {
             return Err(unusable(path, &reason)
                 .hint("--resync reports all keys and continues; or use another file"));
         }
+        position.last_write = None;
         Ok(Some((position, true)))
     }
 

@@ -8,7 +8,7 @@ use super::tracker::Tracker;
 use crate::base::error::{Result, ServerError};
 use crate::client::request::GetRequest;
 use crate::client::watcher::RetryPolicy;
-use crate::client::{Connector, DELETE, Event, KeyValue, WatchResponse};
+use crate::client::{Connector, DELETE, Event, KeyValue, WatchResponse, Witness};
 use crate::keys::{Scan, ScanOptions};
 
 /// Revisions that the watch did not get.
@@ -58,8 +58,8 @@ impl Resync<'_> {
                 Err(error) if error.is(ServerError::Compacted) => known.append(&mut listed),
                 Err(error) => return Err(error),
                 Ok(Listed::Ended(end)) => return Ok(Some(end)),
-                Ok(Listed::At(revision)) => {
-                    tracker.resume_after(revision, listed)?;
+                Ok(Listed::At(revision, newest)) => {
+                    tracker.resume_after(revision, listed, newest.as_ref())?;
                     return Ok(None);
                 }
             }
@@ -98,11 +98,13 @@ impl Resync<'_> {
         if let Some(end) = report(response(Vec::new()), Some(gap)).await? {
             return Ok(Listed::Ended(end));
         }
+        let mut newest = None;
         loop {
             let piece = scan.next().await?;
             let mut events = Vec::new();
             for pair in piece.iter().flat_map(|piece| piece.pairs()) {
                 let pair = pair?;
+                Witness::note_pair(&mut newest, &pair);
                 // Both lists are sorted: known keys before this one do not exist any more.
                 events.extend(take_deleted(known, Some(pair.key), revision));
                 let key = known.take(pair.key);
@@ -123,15 +125,15 @@ impl Resync<'_> {
                 return Ok(Listed::Ended(end));
             }
             if piece.is_none() {
-                return Ok(Listed::At(revision));
+                return Ok(Listed::At(revision, newest));
             }
         }
     }
 }
 
 enum Listed<T> {
-    /// All changes up to this revision are reported.
-    At(i64),
+    /// All changes up to this revision are reported. With the newest write.
+    At(i64, Option<Witness>),
     /// The receiver of the changes has ended the resync.
     Ended(T),
 }

@@ -4,7 +4,8 @@ use super::cursor::{Cursor, CursorFile};
 use super::known_keys::{self, Keys, KeysFile};
 use crate::base::error::{Error, Result, ServerError, Stage};
 use crate::client::request::{GetRequest, KeyRange, WatchRequest};
-use crate::client::{Connection, Position, WatchResponse};
+use crate::client::watcher::Watcher;
+use crate::client::{Connection, Position, WatchResponse, Witness};
 use crate::keys::{Scan, ScanOptions};
 
 pub struct Tracker {
@@ -35,8 +36,14 @@ impl Tracker {
     ) -> Result<Self> {
         let range = request.range.clone();
         let start = Position::ask_for(connection, &range).await?;
-        let saved = cursor.as_mut().map(|cursor| cursor.resume(&start, resync));
-        let (mut position, is_restored) = match saved.transpose()?.flatten() {
+        let saved = match &mut cursor {
+            Some(cursor) => {
+                let missing = cursor.missing_write(connection).await?;
+                cursor.resume(&start, missing, resync)?
+            }
+            None => None,
+        };
+        let (mut position, is_restored) = match saved {
             Some(saved) => saved,
             None => {
                 let next = start.revision + 1;
@@ -111,15 +118,31 @@ impl Tracker {
         }
     }
 
-    /// Adds a later lower bound of the surplus in the same history.
-    pub fn note_surplus(&mut self, surplus: Option<i64>) {
-        if surplus > self.position.min_surplus && !self.is_restored {
-            (self.position.min_surplus, self.is_saved) = (surplus, false);
+    /// Adds what the watcher knows of the same history.
+    pub fn note_history(&mut self, watcher: &Watcher) {
+        if self.is_restored {
+            return;
         }
+        if watcher.min_surplus() > self.position.min_surplus {
+            (self.position.min_surplus, self.is_saved) = (watcher.min_surplus(), false);
+        }
+        self.is_saved &= !Witness::note(&mut self.position.last_write, watcher.witness());
     }
 
-    /// Continues after `revision`, with the keys that existed then.
-    pub(super) fn resume_after(&mut self, revision: i64, keys: Keys) -> Result<()> {
+    pub fn last_write(&self) -> Option<&Witness> {
+        self.position.last_write.as_ref()
+    }
+
+    /// Continues after `revision`, with the keys that existed then and the newest write among them.
+    pub(super) fn resume_after(
+        &mut self,
+        revision: i64,
+        keys: Keys,
+        newest: Option<&Witness>,
+    ) -> Result<()> {
+        // As in the watcher, only a server with a raft log has its writes compared.
+        let newest = newest.filter(|_| self.start.min_surplus.is_some());
+        Witness::note(&mut self.position.last_write, newest);
         self.keys = Some(keys);
         self.is_restored = false;
         self.position.next_revision = revision + 1;

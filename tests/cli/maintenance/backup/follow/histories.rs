@@ -234,3 +234,28 @@ fn follower_refuses_a_proxy_with_a_namespace() {
     );
     Running::start(follow.in_folder(&folder.path(""))).wait_for_stderr("saved etcd-");
 }
+
+#[test]
+fn way_back_to_compacted_data_keeps_the_backup_of_the_abandoned_history() {
+    for flags in ["", "--compress"] {
+        let mut it = Followed::start();
+        for line in ["put a 1", "put b 1", "put c 1", "put c 2", "put c 3"] {
+            it.write(line);
+            it.run("lease grant 1000").expect(0);
+        }
+        it.run("compact 6 --yes").expect(0);
+        let old = it.folder.path("old");
+        it.member.exchange_data(&old);
+        for line in ["put a 1", "put order paid", "put c 1"] {
+            it.write(line);
+        }
+        let needed = it.back_up(flags);
+        it.member.exchange_data(&old);
+        let created = it.run(&format!("backup create b --keep-last 1 {flags}"));
+        assert_ends(created, 0, &["has other keys at revision"]);
+        assert_eq!(
+            it.value(&format!("order --at {needed} --backups b")),
+            "paid"
+        );
+    }
+}

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::base::golang::quote::{quote, unquote};
-use crate::client::Position;
+use crate::client::{Position, Witness};
 use crate::keys::PrefixRewrite;
 
 const FORMAT: &str = "etcdtool-mirror";
@@ -26,6 +26,8 @@ pub(in crate::keys::mirror) struct CheckpointData {
     /// A lower bound of its raft index minus its revision, which also shows a restore that has raised the revision.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) source_surplus: Option<i64>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(in crate::keys::mirror) last_write: Option<Witness>,
     /// The process that has written this. Together with `number` it makes every checkpoint unique.
     run: String,
     pub(super) number: u64,
@@ -84,6 +86,7 @@ impl CheckpointData {
             within: 0,
             source_term: 0,
             source_surplus: None,
+            last_write: None,
             run: format!("{:016x}", fastrand::u64(..)),
             number: 0,
             destination: None,
@@ -130,6 +133,7 @@ impl CheckpointData {
     pub(super) fn resume_from(&mut self, other: &Self) {
         (self.revision, self.within) = (other.revision, other.within);
         (self.source_term, self.source_surplus) = (other.source_term, other.source_surplus);
+        self.last_write.clone_from(&other.last_write);
     }
 
     /// The source is at least this far, unless it was restored.

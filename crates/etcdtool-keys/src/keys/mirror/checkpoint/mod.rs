@@ -18,7 +18,7 @@ use crate::base::error::{Error, Kind, Result};
 use crate::base::{printable, to_hex};
 use crate::client::request::{Compare, GetRequest, KeyRange};
 use crate::client::watcher::RetryPolicy;
-use crate::client::{Batch, Connection, NESTED_OPERATIONS, OPERATIONS, Position, Write};
+use crate::client::{Batch, Connection, NESTED_OPERATIONS, OPERATIONS, Position, Witness, Write};
 use crate::keys::retry::{can_retry, report_and_wait, retry_unreachable};
 use crate::keys::{PrefixRewrite, at_revision};
 
@@ -69,6 +69,14 @@ impl Cluster {
     /// `keys` are some that the user may read.
     pub(super) async fn position(&self, keys: &KeyRange) -> Result<Position> {
         let ask = async || Position::ask_for(&self.connection, keys).await;
+        retry_unreachable(&self.connection, self.retry_policy, ask).await
+    }
+
+    pub(super) async fn lacks(&self, write: Option<&Witness>) -> Result<bool> {
+        let Some(write) = write else {
+            return Ok(false);
+        };
+        let ask = async || write.is_missing_in(&self.connection).await;
         retry_unreachable(&self.connection, self.retry_policy, ask).await
     }
 
@@ -284,9 +292,18 @@ impl Checkpoint {
         self.data.set_source(source);
     }
 
-    /// The same for a later lower bound of its surplus.
+    /// Saves a later lower bound of the source's surplus with the next checkpoint.
     pub(super) fn note_source_surplus(&mut self, surplus: Option<i64>) {
         self.data.source_surplus = self.data.source_surplus.max(surplus);
+    }
+
+    /// Saves a newer write of the source with the next checkpoint.
+    pub(super) fn note_write(&mut self, write: Option<&Witness>) {
+        Witness::note(&mut self.data.last_write, write);
+    }
+
+    pub(super) fn forget_write(&mut self) {
+        self.data.last_write = None;
     }
 
     /// Makes every run with --prune fail until a run without --prune has compared all keys. The source's revision alone would not

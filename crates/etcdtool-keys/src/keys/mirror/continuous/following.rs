@@ -57,6 +57,7 @@ impl<'a> Following<'a> {
         watcher.count_reconnects(Arc::clone(&mirror.stats.source_reconnects));
         let position = checkpoint.data();
         watcher.expect_cluster(&position.source());
+        watcher.expect_write(position.last_write.as_ref());
         watcher.require_all_events();
         watcher.expect_proxy(ProxyCare::Warn);
         watcher.add(WatchRequest {
@@ -96,6 +97,7 @@ impl<'a> Following<'a> {
         loop {
             self.checkpoint
                 .note_source_surplus(self.watcher.min_surplus());
+            self.checkpoint.note_write(self.watcher.witness());
             let within = self.checkpoint.data().within;
             let next = self.queue.next(self.max_changes, self.max_bytes, within);
             let messages = match next {

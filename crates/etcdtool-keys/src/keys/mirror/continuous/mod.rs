@@ -138,7 +138,11 @@ impl ContinuousMirror {
     /// Whether the source was restored since the checkpoint or the `last` check. All keys are compared next in that case.
     async fn check_source(&self, checkpoint: &mut Checkpoint, last: &mut Position) -> Result<bool> {
         let source = self.source_position().await?;
-        let is_restored = source.has_left(&checkpoint.data().source()) || source.has_left(last);
+        let (saved, cluster) = (checkpoint.data(), self.cluster(&self.source));
+        let lacks_write = cluster.lacks(saved.last_write.as_ref()).await;
+        let is_restored = lacks_write.map_err(|error| error.about("querying the source"))?
+            || source.has_left(&saved.source())
+            || source.has_left(last);
         *last = source;
         if is_restored {
             self.accept_restored_source(checkpoint).await?;
@@ -204,6 +208,7 @@ impl ContinuousMirror {
     /// snapshot lacks.
     async fn accept_restored_source(&self, checkpoint: &mut Checkpoint) -> Result<()> {
         let message = "the source lacks changes that were mirrored, probably because it was restored from a snapshot";
+        checkpoint.forget_write();
         if self.options.prune {
             checkpoint.save_restored_source().await?;
             let message = format!("{message}: --prune would delete the keys that it lacks");
@@ -322,6 +327,7 @@ impl ContinuousMirror {
             rewrite: &self.options.rewrite,
             delete,
             is_conditional: false,
+            newest: Arc::default(),
             stats: &self.stats,
             progress: self.reporter.progress(activity, None, Unit::Items),
         }
@@ -399,6 +405,9 @@ impl ContinuousMirror {
             }
             Err(error) => return Err(error),
         };
+        // As in the watcher, only a server with a raft log has its writes compared.
+        let newest = comparison.newest_write();
+        checkpoint.note_write(newest.as_ref().filter(|_| source.min_surplus.is_some()));
         checkpoint.save(differences.revision).await?;
         let message = format!(
             "all keys as of revision {} are copied",

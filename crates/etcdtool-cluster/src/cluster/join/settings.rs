@@ -3,7 +3,7 @@
 //! A file of variables is rewritten line by line, so that all else stays. In any other file, such as a manifest, a unit or etcd's
 //! own YAML, the settings are only found.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use regex::Regex;
 
@@ -15,8 +15,8 @@ const STATE: &str = "initial-cluster-state";
 const NAME: &str = "name";
 const PEER_URLS: &str = "initial-advertise-peer-urls";
 const FORCE: &str = "force-new-cluster";
-/// The words before a variable in a unit, and in `docker run`.
-const INTRODUCTIONS: [&str; 4] = ["Environment=", "-e ", "--env ", "--env="];
+/// The words before a variable in a script, a unit, and `docker run`.
+const INTRODUCTIONS: [&str; 5] = ["export ", "Environment=", "-e ", "--env ", "--env="];
 /// etcd refuses them beside --initial-cluster, or leaves the cluster.
 const OBSTACLES: [&str; 5] = [
     "discovery",
@@ -42,13 +42,11 @@ pub struct Change {
 /// Where a setting has its value.
 struct Place<'a> {
     line: usize,
-    /// The line of the value, if that is a later one.
-    second_line: Option<usize>,
     value: &'a str,
     syntax: Syntax,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Syntax {
     Flag,
     Variable,
@@ -76,7 +74,9 @@ fn assignment(line: &str) -> Option<&str> {
             .bytes()
             .all(|it| it.is_ascii_alphanumeric() || it == b'_');
     // A value that continues in the next line has an open quote, or ends with a backslash.
-    (is_name && shlex::split(value.trim_end()).is_some()).then_some(name)
+    let mut others = shlex::split(value.trim_end())?.into_iter().skip(1);
+    // An edit of the line would lose a second variable.
+    (is_name && !others.any(|word| word.contains('=') && !word.starts_with('-'))).then_some(name)
 }
 
 fn without_comment(line: &str) -> &str {
@@ -95,15 +95,14 @@ fn first_word(text: &str) -> &str {
 }
 
 impl Place<'_> {
-    fn is_set(&self) -> bool {
-        self.value != "false" && (!self.value.is_empty() || self.syntax == Syntax::Flag)
+    /// Whether the setting is certainly off. An empty value of another syntax can continue in a form that is not read.
+    fn is_off(&self) -> bool {
+        self.value == "false" || self.value.is_empty() && self.syntax == Syntax::Variable
     }
 
-    fn lines(&self) -> String {
-        match self.second_line {
-            Some(second) => format!("lines {} and {}", self.line + 1, second + 1),
-            None => format!("line {}", self.line + 1),
-        }
+    /// False for a value that a shell or systemd completes.
+    fn is_literal(&self) -> bool {
+        !self.value.contains(['$', '%', '`'])
     }
 }
 
@@ -126,7 +125,7 @@ impl Settings {
         self.used_lines()
             .all(|(_, line)| assignment(line).is_some())
             && !changed.any(|flag| self.places(flag).iter().any(|it| it.syntax == Syntax::Flag))
-            && self.value("config-file").is_none()
+            && self.lines_that_set("config-file").is_empty()
     }
 
     fn places(&self, flag: &str) -> Vec<Place<'_>> {
@@ -138,7 +137,10 @@ impl Settings {
                 format!(r#"(?:^|[^\w-])--?{flag}(?:=|["',\s]+|$)"#),
             ),
             (Syntax::Variable, format!(r"\b{variable}[ \t]*=[ \t]*")),
-            (Syntax::VariableInYaml, format!(r"^[ \t]*{variable}:[ \t]*")),
+            (
+                Syntax::VariableInYaml,
+                format!(r#"^[ \t]*["']?{variable}["']?:[ \t]*"#),
+            ),
             (
                 Syntax::NamedVariable,
                 format!(r#"\bname:[ \t]*["']?{variable}["']?(?:\s*$|,\s*value:\s*)"#),
@@ -152,15 +154,17 @@ impl Settings {
                 let text = without_comment(text);
                 let name = pattern.as_ref()?.find_iter(text).last()?;
                 let value = first_word(text.get(name.end()..)?);
-                let may_continue =
-                    value.is_empty() && flag != FORCE && !name.as_str().contains('=');
+                let is_switch = flag == FORCE && syntax == Syntax::Flag;
+                let may_continue = ["", ">", ">-", "|", "|-"].contains(&value)
+                    && !is_switch
+                    && !name.as_str().contains('=');
                 let later = may_continue
                     .then(|| self.value_after(line, syntax))
                     .flatten();
+                let value = later.unwrap_or(value);
                 Some(Place {
                     line,
-                    second_line: later.map(|(line, _)| line),
-                    value: later.map_or(value, |(_, value)| value),
+                    value,
                     syntax,
                 })
             }));
@@ -169,16 +173,77 @@ impl Settings {
     }
 
     /// The value of a setting whose own line has none.
-    fn value_after(&self, line: usize, syntax: Syntax) -> Option<(usize, &str)> {
-        let (line, text) = self.used_lines().find(|(later, _)| *later > line)?;
+    fn value_after(&self, line: usize, syntax: Syntax) -> Option<&str> {
+        let indentation = |text: &str| text.len() - text.trim_start().len();
+        let (_, text) = self.used_lines().find(|(later, _)| *later > line)?;
+        let is_nested = indentation(text) > indentation(self.lines.get(line)?);
         let text = without_comment(text).trim_start();
         let text = match syntax {
             Syntax::Flag => text.strip_prefix("- ").unwrap_or(text),
             Syntax::NamedVariable => text.strip_prefix("value:")?,
-            _ => return None,
+            _ => is_nested.then_some(text)?,
         };
-        let value = first_word(text.trim_start());
-        (!value.starts_with('-')).then_some((line, value))
+        Some(first_word(text.trim_start())).filter(|value| !value.starts_with('-'))
+    }
+
+    /// The lines that name the setting in any form, and do not certainly turn it off.
+    fn lines_that_set(&self, flag: &str) -> Vec<usize> {
+        let pattern = Regex::new(&format!(
+            r"(?:^|[^\w-])(?:-{{0,2}}{flag}(?:[=:\s\x22',\]]|$)|{}\b)",
+            variable(flag)
+        ))
+        .ok();
+        let places = self.places(flag);
+        let lines = self.used_lines().filter(|(line, text)| {
+            let mut own = places.iter().filter(|place| place.line == *line).peekable();
+            match own.peek() {
+                Some(_) => !own.all(Place::is_off),
+                // The other settings have names that are ordinary words.
+                None => {
+                    flag == FORCE
+                        && pattern
+                            .as_ref()
+                            .is_some_and(|it| it.is_match(without_comment(text)))
+                }
+            }
+        });
+        lines.map(|(line, _)| line).collect()
+    }
+
+    /// The places that keep the setting from having this value. None if no place gives it a value at all.
+    fn wrong_places(&self, flag: &str, value: &str) -> Option<Vec<Place<'_>>> {
+        let parts = |text: &'_ str| BTreeSet::from_iter(text.split(',').map(str::to_owned));
+        // Within one syntax, the last place counts. Which syntax etcd gets is unknown.
+        let last = BTreeMap::from_iter(
+            self.places(flag)
+                .into_iter()
+                .map(|place| (place.syntax, place)),
+        );
+        let (literal, completed): (Vec<_>, Vec<_>) =
+            last.into_values().partition(Place::is_literal);
+        if literal.is_empty() {
+            return (!completed.is_empty()).then_some(completed);
+        }
+        let is_wrong = |place: &Place<'_>| {
+            parts(place.value) != parts(value) || self.lacks_export(flag, place)
+        };
+        Some(literal.into_iter().filter(is_wrong).collect())
+    }
+
+    /// Whether a script exports other variables of etcd, and not this one.
+    fn lacks_export(&self, flag: &str, place: &Place<'_>) -> bool {
+        let name = variable(flag);
+        let exports = self
+            .used_lines()
+            .filter(|(_, line)| line.trim_start().starts_with("export ETCD_"));
+        let mut words = exports
+            .flat_map(|(_, line)| line.split([' ', '=', '\n', '\r']))
+            .peekable();
+        let is_bare = self
+            .lines
+            .get(place.line)
+            .is_some_and(|line| assignment(line) == Some(&name) && !line.contains("export "));
+        is_bare && words.peek().is_some() && !words.any(|word| word == name)
     }
 
     /// The last one counts. etcd refuses a flag beside its variable, so such a flag is that of another program, such as Docker.
@@ -190,7 +255,8 @@ impl Settings {
 
     /// None also for an empty value, and for one that a shell or systemd completes.
     pub fn value(&self, flag: &str) -> Option<&str> {
-        Some(self.place(flag)?.value).filter(|it| !it.is_empty() && !it.contains(['$', '%', '`']))
+        let place = self.place(flag).filter(Place::is_literal)?;
+        Some(place.value).filter(|value| !value.is_empty())
     }
 
     pub fn peer_urls(&self) -> Option<Vec<String>> {
@@ -218,10 +284,18 @@ impl Settings {
             let message = format!("{}; nothing was changed", printable(reason.as_bytes()));
             Err(Error::new(Kind::ConditionNotMet, message).hint(hint))
         };
-        if let Some(file) = self.value("config-file") {
+        let mut files = self.places("config-file").into_iter();
+        if let Some(Place { value: file, .. }) = files.find(|place| !place.is_off()) {
             return refuse(
                 format!("etcd ignores all other settings beside {file}"),
                 "name that file in --settings",
+            );
+        }
+        let peers = self.places(PEER_URLS).into_iter().filter(Place::is_literal);
+        if !self.is_editable() && BTreeSet::from_iter(peers.map(|place| place.value)).len() > 1 {
+            return refuse(
+                "the file has the settings of several members".to_owned(),
+                "leave out --settings and the start: the command then prints the settings",
             );
         }
         let listed = self
@@ -262,15 +336,13 @@ impl Settings {
             let own = [(NAME, name.to_owned()), (PEER_URLS, urls.join(","))].into_iter();
             wanted.extend(own.filter(|(flag, _)| self.place(flag).is_none()));
         }
-        let parts = |text: &str| BTreeSet::from_iter(text.split(',').map(str::to_owned));
         wanted.retain(|(flag, value)| {
-            self.value(flag)
-                .is_none_or(|own| parts(own) != parts(value))
+            self.wrong_places(flag, value)
+                .is_none_or(|places| !places.is_empty())
         });
-        // Older versions of etcd take a flag beside its variable, so each place counts.
         let removed = OBSTACLES
             .into_iter()
-            .filter(|flag| self.places(flag).iter().any(Place::is_set))
+            .filter(|flag| !self.lines_that_set(flag).is_empty())
             .map(|flag| (flag, None));
         let set = wanted.into_iter().map(|(flag, value)| (flag, Some(value)));
         set.chain(removed)
@@ -318,19 +390,21 @@ impl Settings {
     /// What a person has to do for a change, in the syntax of that setting or else of the most similar one.
     pub fn instruction(&self, Change { flag, value }: &Change) -> String {
         let Some(value) = value else {
-            let places = self.places(flag);
-            let lines = places
-                .iter()
-                .filter(|place| place.is_set())
-                .map(Place::lines);
+            let lines = self
+                .lines_that_set(flag)
+                .into_iter()
+                .map(|line| format!("line {}", line + 1));
             return format!(
                 "remove {flag} in {}",
                 Vec::from_iter(lines).join(" and in ")
             );
         };
-        let model = [flag, MEMBERS, STATE, PEER_URLS, NAME]
-            .into_iter()
-            .find_map(|it| self.place(it));
+        let wrong = self
+            .wrong_places(flag, value)
+            .and_then(|mut places| places.pop());
+        let line = wrong.as_ref().map(|place| place.line + 1);
+        let mut others = [MEMBERS, STATE, PEER_URLS, NAME].into_iter();
+        let model = wrong.or_else(|| others.find_map(|flag| self.place(flag)));
         let setting = match model.as_ref().map_or(Syntax::Flag, |it| it.syntax) {
             Syntax::Flag => format!("--{flag}={value}"),
             Syntax::Variable => format!("{}={value}", variable(flag)),
@@ -338,8 +412,15 @@ impl Settings {
             Syntax::NamedVariable => format!("{{name: {}, value: \"{value}\"}}", variable(flag)),
             Syntax::Yaml => format!("{flag}: {value}"),
         };
-        if let Some(place) = self.place(flag) {
-            return format!("replace the setting in {} with {setting}", place.lines());
+        if let Some(line) = line {
+            let export = if model.is_some_and(|place| self.lacks_export(flag, &place)) {
+                "export "
+            } else {
+                ""
+            };
+            return format!(
+                "replace the whole setting that begins in line {line} with {export}{setting}"
+            );
         }
         let model = model.filter(|place| place.syntax == Syntax::Variable);
         let model = model.and_then(|place| self.lines.get(place.line));

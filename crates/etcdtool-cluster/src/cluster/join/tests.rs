@@ -52,7 +52,9 @@ fn flags_are_found_and_not_edited() {
     assert_eq!(
         Vec::from_iter(changes(&settings).iter().map(|it| settings.instruction(it))),
         [
-            &format!("replace the setting in line 3 with --initial-cluster={MEMBERS}"),
+            &format!(
+                "replace the whole setting that begins in line 3 with --initial-cluster={MEMBERS}"
+            ),
             "add --initial-cluster-state=existing",
             "remove force-new-cluster in line 5"
         ]
@@ -90,6 +92,15 @@ fn force_new_cluster_is_found_in_each_form() {
             true,
         ),
         ("  - name: ETCD_FORCE_NEW_CLUSTER\n    value: 'true'", true),
+        ("  - value: 'true'\n    name: ETCD_FORCE_NEW_CLUSTER", true),
+        ("  \"ETCD_FORCE_NEW_CLUSTER\": \"true\"", true),
+        ("{\"name\": \"m3\", \"force-new-cluster\": true}", true),
+        ("export ETCD_NAME=m3 ETCD_FORCE_NEW_CLUSTER=true", true),
+        (
+            "  - name: ETCD_FORCE_NEW_CLUSTER\n    value: 'false'",
+            false,
+        ),
+        ("force-new-cluster: false", false),
         ("  - --force-new-cluster=false", false),
         ("  - --force-new-cluster-bump-amount=0", false),
     ] {
@@ -138,7 +149,7 @@ fn instructions_have_the_syntax_of_the_file() {
         ),
         (
             "ETCD_INITIAL_CLUSTER_STATE=new\nDAEMON_ARGS='--initial-cluster-token=a --name m3'",
-            "replace the setting in line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
+            "replace the whole setting that begins in line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
         ),
         (
             "[Service]\nEnvironment=\"ETCD_NAME=m3\"",
@@ -158,7 +169,7 @@ fn instructions_have_the_syntax_of_the_file() {
         ),
         (
             "ETCD_INITIAL_CLUSTER_STATE=new  # or ETCD_INITIAL_CLUSTER_STATE=existing",
-            "replace the setting in line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
+            "replace the whole setting that begins in line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
         ),
     ] {
         let settings = Settings::new(text);
@@ -322,19 +333,19 @@ fn instructions_follow_the_form_of_the_settings() {
     for (text, replacement, addition) in [
         (
             format!("- --name\n- m3\n- --initial-cluster\n- \"{old}\"\n- --debug\n"),
-            format!("lines 3 and 4 with --initial-cluster={MEMBERS}"),
+            format!("line 3 with --initial-cluster={MEMBERS}"),
             "--initial-cluster-state=existing",
         ),
         (
             format!("etcd --name \\\n  m3 \\\n  --initial-cluster \\\n  {old}\n"),
-            format!("lines 3 and 4 with --initial-cluster={MEMBERS}"),
+            format!("line 3 with --initial-cluster={MEMBERS}"),
             "--initial-cluster-state=existing",
         ),
         (
             format!(
                 "- {{name: ETCD_NAME, value: m3}}\n- name: ETCD_INITIAL_CLUSTER\n  value: {old}\n"
             ),
-            format!("lines 2 and 3 with {{name: ETCD_INITIAL_CLUSTER, value: \"{MEMBERS}\"}}"),
+            format!("line 2 with {{name: ETCD_INITIAL_CLUSTER, value: \"{MEMBERS}\"}}"),
             "{name: ETCD_INITIAL_CLUSTER_STATE, value: \"existing\"}",
         ),
         (
@@ -343,6 +354,16 @@ fn instructions_follow_the_form_of_the_settings() {
             ),
             format!("line 2 with ETCD_INITIAL_CLUSTER={MEMBERS}"),
             "-e ETCD_INITIAL_CLUSTER_STATE=existing",
+        ),
+        (
+            format!("export ETCD_NAME=m3\nexport ETCD_INITIAL_CLUSTER={old}\nexec etcd\n"),
+            format!("line 2 with ETCD_INITIAL_CLUSTER={MEMBERS}"),
+            "export ETCD_INITIAL_CLUSTER_STATE=existing",
+        ),
+        (
+            format!("name: m3\ninitial-cluster: >-\n  {old}\n"),
+            format!("line 2 with initial-cluster: {MEMBERS}"),
+            "initial-cluster-state: existing",
         ),
     ] {
         let settings = Settings::new(&text);
@@ -354,9 +375,42 @@ fn instructions_follow_the_form_of_the_settings() {
                     .map(|change| settings.instruction(change))
             ),
             [
-                format!("replace the setting in {replacement}"),
+                format!("replace the whole setting that begins in {replacement}"),
                 format!("add {addition}")
             ]
+        );
+    }
+}
+
+#[test]
+fn each_place_that_etcd_can_get_must_be_right() {
+    let right = format!("ETCD_INITIAL_CLUSTER={MEMBERS}\nETCD_INITIAL_CLUSTER_STATE=existing\n");
+    for (rest, count) in [
+        (
+            "exec etcd --initial-cluster-state $ETCD_INITIAL_CLUSTER_STATE",
+            0,
+        ),
+        ("exec etcd --initial-cluster-state new", 1),
+        ("export ETCD_NAME=m3\nexec etcd", 2),
+        (
+            "export ETCD_INITIAL_CLUSTER ETCD_INITIAL_CLUSTER_STATE\nexec etcd",
+            0,
+        ),
+    ] {
+        assert_eq!(
+            changes(&Settings::new(&format!("{right}{rest}"))).len(),
+            count,
+            "{rest}"
+        );
+    }
+    let peer = |host| format!("  - --initial-advertise-peer-urls=http://{host}:2380\n");
+    for text in [
+        peer("b") + &peer("c"),
+        peer("c") + "  - --config-file=${FILE}",
+    ] {
+        assert!(
+            Settings::new(&text).check_member("m3", &urls("c")).is_err(),
+            "{text}"
         );
     }
 }

@@ -7,6 +7,7 @@ mod checking;
 mod comparing;
 mod completeness;
 mod control_plane;
+mod dangers;
 mod encrypting;
 mod from_log;
 mod judging;

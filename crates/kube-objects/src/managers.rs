@@ -71,8 +71,25 @@ pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manag
         changed.peek().is_some() && changed.all(owns)
     };
     let place = managers.iter().rposition(has_written);
-    let place = place.or_else(|| managers.iter().rposition(owns_all))?;
+    let guess = || {
+        managers
+            .iter()
+            .rposition(owns_all)
+            .filter(|_| !is_rescue(old, new))
+    };
+    let place = place.or_else(guess)?;
     Some(managers.swap_remove(place))
+}
+
+/// Whether the write cancels a deletion, or sets the policy Retain. Edits in etcd do that, and change no entry of a manager.
+fn is_rescue(old: &Value, new: &Value) -> bool {
+    let (mark, policy) = (
+        "/metadata/deletionTimestamp",
+        "/spec/persistentVolumeReclaimPolicy",
+    );
+    let is_retained = |object: &Value| object.pointer(policy).is_some_and(|it| it == "Retain");
+    old.pointer(mark).is_some() && new.pointer(mark).is_none()
+        || is_retained(new) && !is_retained(old)
 }
 
 /// Adds the paths of `fieldsV1`: `f:` stands before names, `k:` before the identity of an item.

@@ -11,19 +11,19 @@ use super::{KEYS, Kubernetes, assert_documented, assert_says, held, owned_by};
 use crate::schema::check;
 use crate::support::{Finished, Program, Running, Terminal, put, run, tool, wait_for, words};
 
-const CLAIM: &str = "persistentvolumeclaims/shop/data";
-const SET: &str = "apps/v1 StatefulSet";
-const RETAIN: &str =
+pub(super) const CLAIM: &str = "persistentvolumeclaims/shop/data";
+pub(super) const SET: &str = "apps/v1 StatefulSet";
+pub(super) const RETAIN: &str =
     r#"kubectl patch pv data -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'"#;
-const VOLUME: &str = "persistentvolumes/data";
+pub(super) const VOLUME: &str = "persistentvolumes/data";
 
 impl Kubernetes {
-    fn undelete_program(&self, line: &str) -> Program {
+    pub(super) fn undelete_program(&self, line: &str) -> Program {
         let line = format!("kube undelete {line} -n shop --verify-after 1ms");
         tool(&self.server, words(&line)).in_folder(self.folder.path())
     }
 
-    fn undelete(&self, line: &str) -> Finished {
+    pub(super) fn undelete(&self, line: &str) -> Finished {
         self.undelete_program(&format!("{line} {KEYS}")).run()
     }
 
@@ -32,11 +32,11 @@ impl Kubernetes {
         run(&self.server, &line).expect(0).stdout
     }
 
-    fn object(&self, key: &str) -> Value {
+    pub(super) fn object(&self, key: &str) -> Value {
         serde_json::from_slice(&self.raw(key)).unwrap()
     }
 
-    fn is_deleted(&self, key: &str) -> bool {
+    pub(super) fn is_deleted(&self, key: &str) -> bool {
         self.object(key)["metadata"]["deletionTimestamp"].is_string()
     }
 
@@ -50,13 +50,13 @@ impl Kubernetes {
         self.store(CLAIM, "v1 PersistentVolumeClaim", claim);
     }
 
-    fn policy(&self) -> Value {
+    pub(super) fn policy(&self) -> Value {
         self.object(VOLUME)["spec"]["persistentVolumeReclaimPolicy"].take()
     }
 }
 
 #[track_caller]
-fn assert_prints(finished: &Finished, texts: &[&str]) {
+pub(super) fn assert_prints(finished: &Finished, texts: &[&str]) {
     for text in texts {
         assert!(finished.stdout_text().contains(text), "{text}: {finished}");
     }

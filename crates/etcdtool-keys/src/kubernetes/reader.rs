@@ -159,6 +159,12 @@ impl ObjectReader {
             .keys)
     }
 
+    /// Whether no key has the prefix.
+    pub async fn is_empty(&self) -> Result<bool> {
+        let is_cluster = self.get(ALWAYS_THERE).await?.is_some();
+        Ok(!is_cluster && self.count(&ObjectRange::all(), self.revision).await? == 0)
+    }
+
     /// Calls `handle` with each object of the range. Returns their number.
     pub async fn each(
         &self,

@@ -15,6 +15,7 @@ use crate::base::golang::{boolean, duration};
 use crate::base::{Outcome, Suggestion, counted, message};
 use crate::commands::shared::checked;
 use crate::kubernetes::check::check;
+use crate::kubernetes::undelete::Reading;
 use crate::kubernetes::wording::naming;
 use crate::output::{Output, Printer};
 use crate::settings::context::Context;
@@ -112,6 +113,13 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
         let note =
             format!("{resource}: {objects} ignored, because Kubernetes has removed the resource");
         cx.reporter().status(&note);
+    }
+    // Only a warning: most deletions are intended.
+    if !is_backup {
+        let volumes = Box::pin(Reading::of_volumes(&reader)).await?;
+        for warning in volumes.facts.disk_warnings().values() {
+            cx.reporter().warn_always(warning);
+        }
     }
     for note in &report.notes {
         cx.reporter().status_verbatim(note);

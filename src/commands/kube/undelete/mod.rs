@@ -8,6 +8,7 @@ use std::time::Duration;
 use clap::Args;
 
 use self::output::KubeUndeleteOutput;
+use super::inspection::no_objects;
 use super::options::{FilterOptions, ReaderOptions};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, Suggestion, go_duration, printable, shell_word, time};
@@ -28,8 +29,9 @@ Examples:
   etcdtool kube undelete pvc -A               # all claims in Terminating
 
 It edits the objects in etcd, after it has saved their values. A volume with the
-reclaim policy Delete gets Retain first. Pods are refused. It does not undo the
-cleanup that the controller of a finalizer has already done.
+reclaim policy Delete gets Retain first. Warnings name the other volumes in
+danger, and the workloads that have lost pods. Pods are refused. It does not
+undo the cleanup that the controller of a finalizer has already done.
 
 A request that is under way can still delete an object after the write, so the
 objects are read again. Exit code 5 if one is not kept or has lost a finalizer,
@@ -66,23 +68,31 @@ pub(super) async fn run(
     printer.check::<KubeUndeleteOutput>()?;
     let selection = args.filter.selection(&args.objects)?;
     let mut reader = open(args, cx).await?;
+    if reader.is_empty().await? {
+        return Err(no_objects(&reader));
+    }
     let named = selected_keys(&reader, &selection.resolve(&reader).await?).await?;
     if named.is_empty() {
         let error = Error::new(Kind::NotFound, "no such object is being deleted");
         return Err(error.hint("-n selects another namespace, and -A all"));
     }
-    let mut before = Reading::read(&reader, &named, &[]).await?;
+    let mut before = Box::pin(Reading::read(&mut reader, &named, &[])).await?;
     let writer = Writer { reader: &reader };
     writer.check(&mut before);
     let mut plan = Plan::new(&before.facts, &named);
-    let mut saved = None;
+    let (mut saved, mut after) = (None, None);
     if !args.guard.dry_run && !plan.steps.is_empty() {
         let written = write(args, &writer, &mut plan, (&before, &named), cx);
-        saved = Some(Box::pin(written).await?);
+        (saved, after) = Some(Box::pin(written).await?).unzip();
+    } else {
+        for warning in plan.disk_warnings(&before.facts).values() {
+            cx.reporter().warn_always(warning);
+        }
     }
+    let now = &after.as_ref().unwrap_or(&before).facts;
     // After the writes, which must not wait for the history.
     let restore = args.reader.add_to(Suggestion::on_cluster("kube restore"));
-    for warning in Box::pin(list_gone(&mut reader, &mut plan, &before, &restore)).await {
+    for warning in Box::pin(list_gone(&mut reader, &mut plan, (&before, now), &restore)).await {
         cx.reporter().warn_always(&warning);
     }
     let output = KubeUndeleteOutput::new(
@@ -104,14 +114,14 @@ async fn open(args: &KubeUndeleteArgs, cx: &Context) -> Result<ObjectReader> {
     reader.at_current_revision().await
 }
 
-/// Asks, saves, writes and verifies. Returns the file with the old values.
+/// Asks, saves, writes and verifies. Returns the file with the old values, and the facts of the verification.
 async fn write(
     args: &KubeUndeleteArgs,
     writer: &Writer<'_>,
     plan: &mut Plan,
     (before, named): (&Reading, &[String]),
     cx: &Context,
-) -> Result<PathBuf> {
+) -> Result<(PathBuf, Reading)> {
     if cx.must_ask(args.guard) {
         show_steps(plan, cx);
         cx.agree("Write this to etcd?")?;
@@ -131,20 +141,30 @@ async fn write(
         shell_word(&file.to_string_lossy())
     ));
     let skipped = writer.write(&connection, before, &plan.steps).await?;
+    // These disks cannot wait for the verification.
+    let warned = plan.disk_warnings(&before.facts);
+    for warning in warned.values() {
+        cx.reporter().warn_always(warning);
+    }
     let time = go_duration(args.verify_after);
     cx.reporter().status(&format!(
         "written, but not verified yet: reading the objects again in {time}; a deletion that takes longer is not detected"
     ));
     tokio::time::sleep(args.verify_after).await;
     let reported = Vec::from_iter(plan.entries.keys().cloned());
-    let read = async { Reading::read(&open(args, cx).await?, named, &reported).await };
+    let read = async { Reading::read(&mut open(args, cx).await?, named, &reported).await };
     let after = Box::pin(read).await.map_err(|error| {
         let message = "the writes are made, but it is unknown whether the objects still exist";
         let unknown = Error::new(Kind::OutcomeUnknown, message).because(&error);
         unknown.hint("run the command again")
     })?;
     plan.verify(&before.facts, &after.facts, &skipped);
-    Ok(file)
+    for (key, warning) in plan.disk_warnings(&after.facts) {
+        if !warned.contains_key(key) {
+            cx.reporter().warn_always(&warning);
+        }
+    }
+    Ok((file, after))
 }
 
 /// Also with `--quiet` and `-o json`: the question refers to these lines.
@@ -155,16 +175,15 @@ fn show_steps(plan: &Plan, cx: &Context) {
             continue;
         };
         let name = arguments(&entry.name);
-        if step.change == Change::Retain {
-            line(format!("{name}: set the reclaim policy to Retain"));
-            continue;
-        }
         let owners = entry.dropped_owners.iter();
         let owners = owners.map(|it| format!(", and drop the owner {it}, which is gone"));
-        line(format!(
-            "{name}: cancel the deletion{}",
-            String::from_iter(owners)
-        ));
+        line(match step.change {
+            Change::Retain => format!("{name}: set the reclaim policy to Retain"),
+            Change::AddFinalizer => format!("{name}: add the finalizer kubernetes"),
+            Change::Cancel(_) => {
+                format!("{name}: cancel the deletion{}", String::from_iter(owners))
+            }
+        });
     }
     for entry in plan
         .entries
@@ -179,8 +198,13 @@ fn show_steps(plan: &Plan, cx: &Context) {
 
 /// The policy is not set back: a deletion that was not detected would then destroy the disk.
 fn mention_effects(plan: &Plan, is_ok: bool, cx: &Context) {
-    for entry in plan.entries.values() {
+    for (key, entry) in &plan.entries {
         let name = arguments(&entry.name);
+        let mut steps = plan.steps.iter().filter(|_| entry.error.is_none());
+        if steps.any(|step| step.key == *key && step.change == Change::AddFinalizer) {
+            cx.reporter()
+                .status_verbatim(&format!("{name} has the finalizer kubernetes again"));
+        }
         if let Some(policy) = &entry.replaced_policy {
             // The command would also accept a volume whose claim is still being deleted.
             let advice = if is_ok {

@@ -1,6 +1,7 @@
 //! The facts that decide whether Kubernetes deletes an object.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use kube_objects::ObjectName;
 
@@ -8,6 +9,9 @@ use crate::kubernetes::KeyResource;
 use crate::kubernetes::wording::{arguments, policy_command};
 
 pub(super) const DEFINITIONS: &str = "/apiextensions.k8s.io/customresourcedefinitions/";
+
+const KEEP_CLAIMS: &str =
+    "change persistentVolumeClaimRetentionPolicy to Retain, and run the command again";
 
 /// Longer chains of owners are not followed: they can form a loop.
 const MAX_OWNERS: usize = 10;
@@ -35,6 +39,29 @@ pub(super) struct Object {
     pub(super) is_derived: bool,
     /// Why the value cannot be decoded, or cannot be written.
     pub(super) problem: Option<String>,
+    /// Whether a value that cannot be decoded is older than the deletion of its parent, which therefore has not marked it.
+    pub(super) is_untouched: bool,
+    /// Whether it is a namespace without the finalizer `kubernetes`. Its deletion would leave its objects behind.
+    pub(super) lacks_finalizer: bool,
+    /// The number of pods that a workload wants.
+    pub(super) wanted_pods: Option<i64>,
+    pub(super) scale: Option<Scale>,
+}
+
+/// What a StatefulSet keeps.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Scale {
+    /// The numbers of its pods.
+    pub(super) ordinals: Range<i64>,
+    /// The templates whose claims a scale-down deletes.
+    pub(super) deleted_templates: Vec<String>,
+}
+
+impl Object {
+    /// Whether it is unknown if a deletion has marked it.
+    pub(super) fn is_doubtful(&self) -> bool {
+        self.name.is_none() && !self.is_untouched
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -102,18 +129,39 @@ impl Facts {
         is_bound.then_some(&partner.key)
     }
 
-    /// Whether the claim of this volume is gone, so that the reclaim policy applies.
-    pub(super) fn is_released(&self, volume: &Object) -> bool {
-        let claim = volume.partner.as_ref();
-        claim.is_some_and(|it| !it.uid.is_empty() && self.is_gone(it))
+    /// The keys of the StatefulSet whose scale-down includes this pod or claim, and of that pod. The pod can be gone.
+    pub(super) fn surplus_pod(&self, key: &str) -> Option<(&str, String)> {
+        let (resource, rest) = key.strip_prefix('/')?.split_once('/')?;
+        let (namespace, name) = rest.split_once('/')?;
+        let (stem, ordinal) = name.rsplit_once('-')?;
+        let (number, sets) = (ordinal.parse().ok()?, format!("/statefulsets/{namespace}/"));
+        let candidates = self.0.range(sets.clone()..);
+        let mut candidates =
+            candidates.map_while(|(key, set)| Some((key, key.strip_prefix(&sets)?, set)));
+        candidates.find_map(|(set_key, set_name, set)| {
+            let scale = set.scale.as_ref()?;
+            let is_template = |template: &String| stem == format!("{template}-{set_name}");
+            let is_own = match resource {
+                "pods" => stem == set_name,
+                _ => is_claim(key) && scale.deleted_templates.iter().any(is_template),
+            };
+            (is_own && !scale.ordinals.contains(&number)).then(|| {
+                (
+                    set_key.as_str(),
+                    format!("/pods/{namespace}/{set_name}-{ordinal}"),
+                )
+            })
+        })
     }
 
-    /// Whether a deletion can reach the data of this volume.
-    pub(super) fn is_disk_in_danger(&self, volume: &Object) -> bool {
-        let claim = volume.partner.as_ref().filter(|it| self.find(it).is_some());
-        let is_ending = |it: &Reference| self.is_ending(&it.key);
-        volume.destructive_policy.is_some()
-            && (volume.is_deleting || self.is_released(volume) || claim.is_some_and(is_ending))
+    /// The key of the StatefulSet that is about to delete this pod or claim. A StatefulSet stops its pods one by one, and keeps
+    /// the claim of a pod that is gone already.
+    pub(super) fn scaled_down_by(&self, key: &str) -> Option<&str> {
+        let (set, pod) = self.surplus_pod(key)?;
+        let mut owners = self.0.get(&pod)?.owners.iter();
+        owners
+            .any(|owner| owner.key == set && !self.is_gone(owner))
+            .then_some(set)
     }
 
     /// Why a controller will delete this object, also without its own `deletionTimestamp`.
@@ -122,6 +170,16 @@ impl Facts {
         let (object, name) = (arguments(&self.name(key)), arguments(&self.name(other)));
         if self.0.get(key)?.parents.iter().any(|it| it == other) {
             return Some(format!("it is deleted with {name}: name that, too"));
+        }
+        if self.scaled_down_by(key) == Some(other) {
+            let remedy = if is_claim(key) {
+                KEEP_CLAIMS
+            } else {
+                "scale that up again"
+            };
+            return Some(format!(
+                "it is deleted by the scale-down of {name}: {remedy}"
+            ));
         }
         let mut owners = self.0.get(key)?.owners.iter();
         if owners.all(|it| self.is_gone(it)) {
@@ -135,7 +193,7 @@ impl Facts {
         }
         // No patch is offered here: the controller of an existing owner adds the reference again.
         let remedy = if other.starts_with("/pods/") {
-            "a pod cannot be kept. For a stateful set, change persistentVolumeClaimRetentionPolicy to Retain, and run the command again"
+            &format!("a pod cannot be kept. For a StatefulSet, {KEEP_CLAIMS}")
         } else {
             "name that, too"
         };
@@ -176,12 +234,15 @@ impl Facts {
         !self.stays(key, &Cancelled::new(), MAX_OWNERS)
     }
 
-    /// The key of the parent or the owner whose deletion takes this object along. One remaining owner keeps it.
+    /// The key of the parent, the StatefulSet or the owner that takes this object along. One remaining owner keeps it.
     fn deleted_with(&self, key: &str, cancelled: &Cancelled<'_>, depth: usize) -> Option<&str> {
         let (object, depth) = (self.0.get(key)?, depth.checked_sub(1)?);
         let is_ending = |key: &str| self.0.contains_key(key) && !self.stays(key, cancelled, depth);
         if let Some(parent) = object.parents.iter().find(|it| is_ending(it)) {
             return Some(parent);
+        }
+        if let Some(set) = self.scaled_down_by(key) {
+            return Some(set);
         }
         let is_dropped = |owner: &Reference| cancelled.contains(key) && self.is_gone(owner);
         let mut owners = object.owners.iter().filter(|it| !is_dropped(it));

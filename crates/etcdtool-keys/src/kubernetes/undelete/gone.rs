@@ -2,23 +2,23 @@
 
 use kube_objects::LeftOut;
 
-use super::facts::is_claim;
+use super::facts::{Facts, is_claim};
 use super::plan::{Entry, Plan, State};
 use super::read::Reading;
 use crate::base::error::Result;
 use crate::base::{Message, Suggestion, message};
-use crate::kubernetes::deletion::{before_termination, last_deletion};
+use crate::kubernetes::deletion::last_deletion;
 use crate::kubernetes::fields::text;
 use crate::kubernetes::volumes::fate_of_disk;
 use crate::kubernetes::wording::{arguments, naming};
 use crate::kubernetes::{ObjectRange, ObjectReader};
 
-/// Adds the lost contents of namespaces and definitions to the plan, and a command to each gone object. `restore` is
-/// `kube restore` with the flags of the reader. Returns warnings.
+/// Adds the lost contents of namespaces and definitions to the plan, and a command to each gone object. `now` are the
+/// latest facts, and `restore` is `kube restore` with the flags of the reader. Returns warnings.
 pub async fn list_gone(
     reader: &mut ObjectReader,
     plan: &mut Plan,
-    before: &Reading,
+    (before, now): (&Reading, &Facts),
     restore: &Suggestion,
 ) -> Vec<Message> {
     let mut warnings = Vec::new();
@@ -32,13 +32,18 @@ pub async fn list_gone(
         })
     };
     for (key, range) in &before.contents {
-        if !before.facts.0.get(key).is_some_and(|it| it.is_deleting) {
+        let Some(&start) = before.deletions.get(key) else {
             continue;
-        }
-        let reason = match add_contents(reader, plan, before, (key, range), restore_of(key)).await {
-            Ok(true) => continue,
-            Ok(false) => "the revision before the deletion is compacted".to_owned(),
-            Err(error) => error.reason(),
+        };
+        warnings.extend(now.pod_warnings(key).into_values().map(Message::from));
+        let added = match start {
+            Some(start) => add_contents(reader, plan, before, (key, range, start), restore_of(key))
+                .await
+                .map_err(|error| error.reason()),
+            None => Err("the revision before the deletion is compacted".to_owned()),
+        };
+        let Err(reason) = added else {
+            continue;
         };
         let name = arguments(&before.facts.name(key));
         warnings.push(message!(
@@ -71,19 +76,15 @@ pub async fn list_gone(
     warnings
 }
 
-/// Compares the contents with those from before the deletion of their parent. Returns false if these are compacted.
+/// Compares the contents with those at the last revision before the deletion of their parent.
 async fn add_contents(
     reader: &mut ObjectReader,
     plan: &mut Plan,
     before: &Reading,
-    (parent, range): (&str, &ObjectRange),
+    (parent, range, revision): (&str, &ObjectRange, i64),
     restore: Suggestion,
-) -> Result<bool> {
-    let parent = ObjectRange::single(parent);
-    let revision = before_termination(reader, &parent, before.revision, false).await?;
-    if revision == before.revision {
-        return Ok(false);
-    }
+) -> Result<()> {
+    let is_deleting = before.facts.0.get(parent).is_some_and(|it| it.is_deleting);
     let restore = restore.words("--rev").arg(revision);
     reader.move_to(revision);
     let mut volumes = Vec::new();
@@ -91,15 +92,20 @@ async fn add_contents(
         let content = object.content.as_ref().ok();
         let uid = content.map_or("", |it| text(it, "/metadata/uid"));
         let now = before.facts.0.get(&object.key);
-        if now.is_none_or(|it| it.uid != uid) && content.and_then(LeftOut::of).is_none() {
+        let is_lost = now.is_none_or(|it| it.uid != uid);
+        // After a cancellation, a new object with the same name is usually the restored one.
+        if is_lost && (is_deleting || now.is_none()) && content.and_then(LeftOut::of).is_none() {
             let entry = Entry::new(object.name, State::Gone);
             plan.entries.entry(object.key.clone()).or_insert(entry);
         }
         let entry = plan.entries.get_mut(&object.key);
-        if let Some(entry) = entry.filter(|it| it.state == State::Gone) {
-            entry.restore = Some(restore.clone());
+        let entry = entry.filter(|it| it.state == State::Gone);
+        if is_lost || entry.is_some() {
             let volume = content.map(|it| text(it, "/spec/volumeName").to_owned());
             volumes.extend(volume.filter(|it| is_claim(&object.key) && !it.is_empty()));
+        }
+        if let Some(entry) = entry {
+            entry.restore = Some(restore.clone());
         }
         Ok(())
     });
@@ -115,5 +121,5 @@ async fn add_contents(
             plan.entries.insert(key, entry);
         }
     }
-    Ok(true)
+    Ok(())
 }

@@ -1,10 +1,13 @@
 //! Cancels the deletion of objects that still wait for a finalizer. Kubernetes has no request for that, so the stored values
 //! are edited.
 //!
-//! `read.rs` collects the facts, `plan.rs` decides the writes and judges their result, and `write.rs` makes them.
+//! `read.rs` collects the facts, `plan.rs` decides the writes and judges their result, and `write.rs` makes them. `dangers.rs` has the rule for disks, which
+//! `kube check` uses, too.
 
+mod dangers;
 mod facts;
 mod gone;
+mod object;
 mod owned;
 mod plan;
 mod read;

@@ -12,11 +12,20 @@ pub(super) struct Scope(BTreeSet<Option<String>>);
 impl Scope {
     pub(super) fn of(roots: &[String]) -> Self {
         let roots = roots.iter().filter(|it| !is_claim(it) && !is_volume(it));
+        Self::around(roots)
+    }
+
+    /// The namespaces of these objects, also if they are claims. An object without a namespace counts for all.
+    pub(super) fn around<'a>(keys: impl IntoIterator<Item = &'a String>) -> Self {
         let namespace = |key: &String| match key.strip_prefix("/namespaces/") {
             Some(name) => Some(name.to_owned()),
             None => ObjectName::of_key(key).namespace,
         };
-        Self(roots.map(namespace).collect())
+        Self(keys.into_iter().map(namespace).collect())
+    }
+
+    pub(super) fn whole_cluster() -> Self {
+        Self(BTreeSet::from([None]))
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -28,8 +37,8 @@ impl Scope {
         self.0.contains(&None)
     }
 
-    pub(super) fn contains(&self, claim: &str) -> bool {
-        let namespace = claim.split('/').nth(2).map(str::to_owned);
+    pub(super) fn contains(&self, key: &str) -> bool {
+        let namespace = key.split('/').nth(2).map(str::to_owned);
         self.is_whole_cluster() || self.0.contains(&namespace)
     }
 }
@@ -46,8 +55,9 @@ pub(super) struct OwnedClaims<'a> {
 impl<'a> OwnedClaims<'a> {
     pub(super) fn of(facts: &'a Facts, roots: &[String]) -> Self {
         let (scope, mut claims) = (Scope::of(roots), Self::default());
-        let is_root = |owner: &&Reference| {
-            roots.contains(&owner.key) || parents_of(&owner.key).iter().any(|it| roots.contains(it))
+        let is_root = |key: &str| {
+            roots.iter().any(|root| root == key)
+                || parents_of(key).iter().any(|it| roots.contains(it))
         };
         let is_end = |owner: &&Reference| facts.find(owner).is_none_or(|it| it.name.is_none());
         for (key, claim) in facts
@@ -56,13 +66,15 @@ impl<'a> OwnedClaims<'a> {
             .filter(|(key, _)| is_claim(key) && scope.contains(key))
         {
             let (mut owners, is_ending) = (facts.ancestors(key), facts.is_ending(key));
+            let set = facts.scaled_down_by(key);
+            owners.extend(set.into_iter().flat_map(|set| facts.ancestors(set)));
             if scope.is_whole_cluster() {
                 let namespace = claim.parents.iter().filter(|it| facts.is_ending(it));
                 owners.extend(namespace.flat_map(|it| facts.ancestors(it)));
             }
             let volume = facts.partner(key).and_then(|it| facts.0.get(it));
-            if (is_ending || volume.is_some_and(|it| it.is_deleting)) && owners.iter().any(is_root)
-            {
+            let mut causes = owners.iter().map(|owner| owner.key.as_str()).chain(set);
+            if (is_ending || volume.is_some_and(|it| it.is_deleting)) && causes.any(is_root) {
                 claims.certain.push(key);
             } else if claim.name.is_none() || is_ending && owners.iter().any(is_end) {
                 claims.possible.push(key);

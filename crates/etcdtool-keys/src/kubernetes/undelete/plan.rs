@@ -16,6 +16,7 @@ const DISK_FINALIZERS: &[&str] = &[
     "kubernetes.io/pv-controller",
 ];
 const POD: &str = "its containers are already being stopped, and its controller replaces it: the deletion of a pod cannot be cancelled";
+const LOST_NAMESPACE_FINALIZER: &str = "it has lost the finalizer kubernetes, so that its next deletion would leave its objects behind: run the command again, which adds the finalizer";
 const POSSIBLY_OWNED: &str = "its owner is gone or cannot be read, and may have belonged to a named object: name the claim to keep it";
 
 #[derive(Clone, Debug, Default)]
@@ -38,6 +39,8 @@ pub struct Step {
 pub enum Change {
     /// Sets the reclaim policy of a volume to Retain.
     Retain,
+    /// Gives a namespace the finalizer `kubernetes` again.
+    AddFinalizer,
     /// Cancels the deletion, and removes the references to the owners with these UIDs.
     Cancel(Vec<String>),
 }
@@ -108,6 +111,8 @@ impl Plan {
         for claim in claims.possible.iter().filter(|it| !selected.contains(*it)) {
             plan.add_possible(facts, claim);
         }
+        // Retain is the urgent write.
+        plan.steps.sort_by_key(|step| step.change != Change::Retain);
         let is_planned = |key: &&str| {
             plan.entries
                 .get(*key)
@@ -136,6 +141,17 @@ impl Plan {
             }
         }
         plan
+    }
+
+    /// The warnings for the disks that this plan does not keep. `facts` are those after its writes, if it has made them.
+    pub fn disk_warnings<'a>(&self, facts: &'a Facts) -> BTreeMap<&'a str, String> {
+        let mut warnings = facts.disk_warnings();
+        warnings.retain(|key, _| {
+            self.entries
+                .get(*key)
+                .is_none_or(|entry| entry.replaced_policy.is_none())
+        });
+        warnings
     }
 
     /// Protects the disk of a claim that may belong to a named object. No deletion is cancelled on a guess.
@@ -185,6 +201,10 @@ impl Plan {
             }
         }
         if !object.is_deleting {
+            if object.lacks_finalizer && object.problem.is_none() {
+                let (key, change) = (key.to_owned(), Change::AddFinalizer);
+                self.steps.push(Step { key, change });
+            }
             return;
         }
         if key.starts_with("/pods/") {
@@ -215,13 +235,13 @@ impl Plan {
         // A controller that has begun to empty a namespace or a definition does not stop.
         for (key, object) in self.named.iter().flat_map(|it| before.contents(it)) {
             let now = after.0.get(key).filter(|it| it.uid == object.uid);
-            if !object.is_derived && now.is_none_or(|it| it.is_deleting) {
+            if !object.is_derived && now.is_none_or(|it| it.is_deleting || it.is_doubtful()) {
                 let entry = Entry::new(before.name(key), State::NotDeleted);
                 self.entries.entry(key.clone()).or_insert(entry);
             }
         }
         for (key, entry) in &mut self.entries {
-            let Some(old) = before.0.get(key).filter(|it| it.name.is_some()) else {
+            let Some(old) = before.0.get(key).filter(|it| !it.is_doubtful()) else {
                 continue;
             };
             let is_promised = matches!(entry.state, State::Planned | State::NotDeleted);
@@ -235,10 +255,13 @@ impl Plan {
                 }
                 continue;
             };
+            if let Some(problem) = new.problem.as_ref().filter(|_| new.is_doubtful()) {
+                entry.fail(State::Unknown, problem);
+            }
             if new.destructive_policy.is_some() {
                 entry.replaced_policy = None;
             }
-            if !is_promised {
+            if !is_promised || new.is_doubtful() {
                 continue;
             }
             let state = match entry.state {
@@ -254,6 +277,8 @@ impl Plan {
                 } else {
                     "a deletion has reached it meanwhile: run the command again".to_owned()
                 })
+            } else if new.lacks_finalizer {
+                Some(LOST_NAMESPACE_FINALIZER.to_owned())
             } else {
                 let obstacle = after.obstacle(key, &Cancelled::new());
                 obstacle.or_else(|| lost_finalizers(old, new))
@@ -270,15 +295,19 @@ fn select<'a>(facts: &'a Facts, named: &'a [String], claims: &[&'a str]) -> BTre
     for parent in named {
         let is_deleting = facts.0.get(parent).is_some_and(|it| it.is_deleting);
         for (key, object) in facts.contents(parent) {
-            if object.is_deleting || object.name.is_none() || is_deleting && is_claim(key) {
+            if object.is_deleting || object.is_doubtful() || is_deleting && is_claim(key) {
                 selected.insert(key);
             }
         }
     }
-    // Also if the claim is gone: its disk can still exist, for example until it is detached.
+    // Also if the claim is gone or replaced: its disk can still exist, for example until it is detached.
     for (key, volume) in facts.0.iter().filter(|(key, _)| is_volume(key)) {
-        let claim = facts.partner(key).filter(|it| is_named_claim(it, named));
-        if claim.is_some() && (volume.is_deleting || facts.is_disk_in_danger(volume)) {
+        let claim = volume
+            .partner
+            .as_ref()
+            .filter(|it| is_named_claim(&it.key, named));
+        let is_bound = facts.partner(key).is_some() || facts.is_released(volume);
+        if claim.is_some() && is_bound && (volume.is_deleting || facts.is_disk_in_danger(volume)) {
             selected.insert(key);
         }
     }

@@ -2,20 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kube_objects::{Error as DecodeError, LeftOut, ObjectName, Resource};
-use serde_json::Value;
+use kube_objects::Resource;
 
-use super::facts::{
-    DEFINITIONS, Facts, Object, Reference, is_claim, is_named_claim, is_volume, parents_of,
-};
+use super::facts::{DEFINITIONS, Facts, is_claim, is_volume};
+use super::object::{Kinds, partner};
 use super::owned::{OwnedClaims, Scope};
 use crate::base::error::Result;
 use crate::client::request::KeyRange;
 use crate::client::{KeyValue, Pair};
-use crate::kubernetes::deletion::is_terminating;
-use crate::kubernetes::fields::{list, text};
-use crate::kubernetes::volumes::destructive_policy;
-use crate::kubernetes::{ObjectRange, ObjectReader, Selected, StoredObject};
+use crate::kubernetes::deletion::{before_termination, is_terminating};
+use crate::kubernetes::fields::text;
+use crate::kubernetes::{ObjectRange, ObjectReader, Selected};
 
 /// The state of the cluster at one revision.
 #[derive(Default)]
@@ -26,10 +23,10 @@ pub struct Reading {
     pub(super) values: BTreeMap<String, KeyValue>,
     /// The ranges of the contents of the named namespaces and definitions, by their keys.
     pub(super) contents: BTreeMap<String, ObjectRange>,
-    /// The custom resources that the cluster defines.
-    custom: Vec<Resource>,
-    /// The groups of aggregated APIs, and of definitions that cannot be decoded.
-    unread_groups: BTreeSet<String>,
+    /// Those of them whose deletion the history shows, also a cancelled one. Each has the last revision before that deletion,
+    /// unless that revision is compacted.
+    pub(super) deletions: BTreeMap<String, Option<i64>>,
+    kinds: Kinds,
 }
 
 /// The keys of the objects that are named, and of the other selected ones that are being deleted or cannot be decoded.
@@ -56,11 +53,12 @@ pub(crate) async fn ending_claims(
     reader: &ObjectReader,
     roots: &[String],
 ) -> Result<BTreeSet<String>> {
-    if Scope::of(roots).is_empty() {
+    let scope = Scope::of(roots);
+    if scope.is_empty() {
         return Ok(BTreeSet::new());
     }
     let mut reading = Reading::start(reader).await?;
-    reading.follow(reader, roots, Vec::new()).await?;
+    reading.follow(reader, &scope, Vec::new()).await?;
     let OwnedClaims { certain, possible } = OwnedClaims::of(&reading.facts, roots);
     let claims = certain.into_iter().chain(possible);
     let ending = claims.filter(|it| reading.facts.is_ending(it));
@@ -79,12 +77,12 @@ impl Reading {
             let read = reader.each(&range, |object| {
                 match &object.content {
                     Ok(json) if text(json, "/spec/service/name").is_empty() => {
-                        reading.custom.extend(Resource::of_definition(json));
+                        reading.kinds.custom.extend(Resource::of_definition(json));
                     }
                     // The names are PLURAL.GROUP and VERSION.GROUP.
                     _ => {
                         let group = object.name.name.split_once('.').unwrap_or_default().1;
-                        reading.unread_groups.insert(group.to_owned());
+                        reading.kinds.unread_groups.insert(group.to_owned());
                     }
                 }
                 Ok(())
@@ -94,15 +92,36 @@ impl Reading {
         Ok(reading)
     }
 
-    /// Reads the named objects with their contents and claims, the `others`, and each object that can delete one of them. The
-    /// reader must have a fixed revision.
-    pub async fn read(reader: &ObjectReader, named: &[String], others: &[String]) -> Result<Self> {
+    /// Reads all volumes, and each object that can delete one of them. The reader must have a fixed revision.
+    pub async fn of_volumes(reader: &ObjectReader) -> Result<Self> {
+        let mut reading = Self::start(reader).await?;
+        reading
+            .follow(reader, &Scope::whole_cluster(), Vec::new())
+            .await?;
+        Ok(reading)
+    }
+
+    /// Reads the named objects with their contents, the `others`, the volumes of their namespaces, and each object that can
+    /// delete one of them. The reader must have a fixed revision.
+    pub async fn read(
+        reader: &mut ObjectReader,
+        named: &[String],
+        others: &[String],
+    ) -> Result<Self> {
         let mut reading = Self::start(reader).await?;
         let mut wanted = [named, others].concat();
         let ranges = named
             .iter()
             .filter_map(|key| Some((key.clone(), reading.contents_of(key)?)));
         let contents = BTreeMap::from_iter(ranges);
+        for key in contents.keys() {
+            let deletion = latest_deletion(reader, key).await;
+            reader.move_to(reading.revision);
+            reading
+                .deletions
+                .extend(deletion?.map(|revision| (key.clone(), revision)));
+        }
+        let reader = &*reader;
         // The objects of a namespace are spread over all keys, so that one pass serves all ranges.
         let range = match Vec::from_iter(contents.values()).as_slice() {
             [] => None,
@@ -113,7 +132,7 @@ impl Reading {
             let read = reader.each_value(&range, |key, pair| {
                 let has_key =
                     |it: &ObjectRange| key.starts_with(&it.key) && it.may_contain(pair.key);
-                if contents.values().any(has_key) && (reading.add(reader, pair) || is_claim(key)) {
+                if contents.values().any(has_key) && reading.add(reader, pair) {
                     wanted.push(key.to_owned());
                 }
                 Ok(())
@@ -121,57 +140,47 @@ impl Reading {
             read.await?;
         }
         reading.contents = contents;
-        // Only its volume refers to a claim that is gone.
-        if named
-            .iter()
-            .any(|it| is_claim(it) || it.starts_with("/namespaces/"))
-        {
-            let range = ObjectRange::of_kind("persistentvolumes");
-            let read = reader.each(&range, |volume| {
-                let claim = volume.content.ok().and_then(|it| partner(&volume.key, &it));
-                if claim.is_some_and(|it| is_named_claim(&it.key, named)) {
-                    wanted.push(volume.key);
-                }
-                Ok(())
-            });
-            read.await?;
+        // A volume stands for the namespace of its claim.
+        let mut touched = Vec::from_iter(named.iter().filter(|key| !is_volume(key)).cloned());
+        for key in named.iter().filter(|key| is_volume(key)) {
+            let volume = reader
+                .get(key)
+                .await?
+                .and_then(|volume| volume.content.ok());
+            touched.extend(volume.and_then(|json| Some(partner(key, &json)?.key)));
         }
-        reading.follow(reader, named, wanted).await?;
+        reading
+            .follow(reader, &Scope::around(&touched), wanted)
+            .await?;
         Ok(reading)
     }
 
-    /// Reads the wanted objects, the claims that the roots can own, and all objects that these refer to.
+    /// Reads the wanted objects, the claims and volumes of the scope, and all objects that these refer to.
     async fn follow(
         &mut self,
         reader: &ObjectReader,
-        roots: &[String],
+        scope: &Scope,
         mut wanted: Vec<String>,
     ) -> Result<()> {
-        let (scope, claims) = (
-            Scope::of(roots),
-            ObjectRange::of_kind("persistentvolumeclaims"),
-        );
-        if scope.is_whole_cluster() {
-            let namespaces = ObjectRange::of_kind("namespaces");
-            let read = reader.each_value(&namespaces, |_, pair| {
-                self.add(reader, pair);
-                Ok(())
-            });
-            read.await?;
-        }
-        if !scope.is_empty() {
-            let read = reader.each_value(&claims, |key, pair| {
-                if scope.contains(key) {
-                    self.add(reader, pair);
-                    let is_owned = |key: &str| {
-                        self.facts
-                            .0
-                            .get(key)
-                            .is_some_and(|it| !it.owners.is_empty())
-                    };
-                    if is_owned(key) || parents_of(key).iter().any(|it| is_owned(it.as_str())) {
-                        wanted.push(key.to_owned());
+        let namespaces = scope.is_whole_cluster().then_some("namespaces");
+        for kind in namespaces.into_iter().chain([
+            "statefulsets",
+            "persistentvolumeclaims",
+            "persistentvolumes",
+        ]) {
+            let range = ObjectRange::of_kind(kind);
+            let read = reader.each_value(&range, |key, pair| {
+                // A volume that cannot be decoded can belong to any namespace.
+                let is_in_scope = match is_volume(key).then(|| reader.object(pair).content) {
+                    Some(Ok(json)) => {
+                        partner(key, &json).is_some_and(|claim| scope.contains(&claim.key))
                     }
+                    Some(Err(_)) => true,
+                    None => scope.contains(key),
+                };
+                if is_in_scope {
+                    self.add(reader, pair);
+                    wanted.extend((is_claim(key) || is_volume(key)).then(|| key.to_owned()));
                 }
                 Ok(())
             });
@@ -192,6 +201,8 @@ impl Reading {
             if let Some(object) = self.facts.0.get(&key) {
                 let references = object.owners.iter().chain(&object.partner);
                 wanted.extend(references.map(|it| &it.key).chain(&object.parents).cloned());
+                let surplus = self.facts.surplus_pod(&key).into_iter();
+                wanted.extend(surplus.flat_map(|(set, pod)| [set.to_owned(), pod]));
             }
         }
         Ok(())
@@ -203,109 +214,52 @@ impl Reading {
         }
         let name = key.strip_prefix(DEFINITIONS)?.split_once('.')?;
         let is_defined = |it: &&Resource| (it.plural.as_str(), it.group.as_str()) == name;
-        self.custom.iter().find(is_defined).map(ObjectRange::of)
+        self.kinds
+            .custom
+            .iter()
+            .find(is_defined)
+            .map(ObjectRange::of)
     }
 
     /// Returns whether the object is being deleted.
     fn add(&mut self, reader: &ObjectReader, pair: &Pair<'_>) -> bool {
         let stored = reader.object(pair);
-        let object = self.object(&stored);
+        let mut object = self.kinds.object(&stored, &mut self.facts);
+        let mut deletions = object
+            .parents
+            .iter()
+            .filter_map(|parent| self.deletions.get(parent))
+            .peekable();
+        let is_older =
+            deletions.peek().is_some() && deletions.all(|start| *start >= Some(stored.revision));
+        // A mark is a write, and no object is created with one.
+        object.is_untouched = is_older || stored.writes == 1;
         let is_deleting = object.is_deleting;
-        if is_deleting || object.destructive_policy.is_some() {
+        if is_deleting || object.destructive_policy.is_some() || object.lacks_finalizer {
             self.values.insert(stored.key.clone(), (*pair).into());
         }
         self.facts.0.insert(stored.key, object);
         is_deleting
     }
-
-    fn object(&mut self, stored: &StoredObject) -> Object {
-        let (key, namespace) = (stored.key.as_str(), stored.name.namespace.as_deref());
-        let parents = parents_of(key);
-        let json = match &stored.content {
-            Ok(json) => json,
-            Err(error) => {
-                let hint = match error {
-                    DecodeError::Encrypted { provider, .. } if provider != "kms" => {
-                        "; pass --encryption-config"
-                    }
-                    _ => "",
-                };
-                return Object {
-                    parents,
-                    problem: Some(format!("{error}{hint}")),
-                    ..Object::default()
-                };
-            }
-        };
-        let mut finalizers = Vec::from_iter(list(json, "/metadata/finalizers"));
-        if stored.name.kind == "namespace" {
-            finalizers.extend(list(json, "/spec/finalizers"));
-        }
-        let owners = list(json, "/metadata/ownerReferences").iter();
-        Object {
-            name: Some(stored.name.clone()),
-            uid: text(json, "/metadata/uid").to_owned(),
-            is_deleting: is_terminating(stored),
-            finalizers: finalizers
-                .iter()
-                .map(|it| text(it, "").to_owned())
-                .collect(),
-            parents,
-            owners: owners.map(|it| self.owner(it, namespace)).collect(),
-            partner: partner(key, json),
-            destructive_policy: destructive_policy(json)
-                .filter(|_| is_volume(key))
-                .map(str::to_owned),
-            is_derived: LeftOut::of(json).is_some(),
-            problem: None,
-        }
-    }
-
-    /// An owner of an unknown kind gets a key that etcd lacks. It is gone with its definition, unless its group can have
-    /// kinds that are not known here.
-    fn owner(&mut self, reference: &Value, namespace: Option<&str>) -> Reference {
-        let kind = ObjectName::of(reference).kind;
-        let (kind, group) = kind.split_once('.').unwrap_or((&kind, ""));
-        let is_kind = |it: &Resource| it.singular == kind && it.group == group;
-        let custom = self.custom.iter().find(|it| is_kind(it));
-        let resource = custom.or_else(|| Resource::built_in().find(|it| is_kind(it)));
-        let (name, uid) = (text(reference, "/name"), text(reference, "/uid").to_owned());
-        if let Some(resource) = resource.filter(|it| namespace.is_some() || !it.is_namespaced) {
-            let key = resource.key(namespace, Some(name));
-            return Reference { key, uid };
-        }
-        let parts = [group, kind, namespace.unwrap_or_default(), name];
-        let parts = parts.iter().filter(|it| !it.is_empty());
-        let key = parts.fold(String::new(), |key, part| key + "/" + part);
-        let is_built_in = Resource::built_in().any(|it| it.group == group);
-        if resource.is_some() || is_built_in || self.unread_groups.contains(group) {
-            let unread = Object {
-                problem: Some("it is unknown where its kind is stored".to_owned()),
-                ..Object::default()
-            };
-            self.facts.0.entry(key.clone()).or_insert(unread);
-        }
-        Reference { key, uid }
-    }
 }
 
-fn partner(key: &str, json: &Value) -> Option<Reference> {
-    let (key, uid) = match (
-        text(json, "/spec/volumeName"),
-        json.pointer("/spec/claimRef"),
-    ) {
-        (volume, _) if is_claim(key) && !volume.is_empty() => {
-            (format!("/persistentvolumes/{volume}"), "")
+/// The entry of a namespace or a definition in [`Reading::deletions`]. It moves the reader.
+async fn latest_deletion(reader: &mut ObjectReader, key: &str) -> Result<Option<Option<i64>>> {
+    let mut version = reader.get(key).await?;
+    while let Some(object) = version {
+        if is_terminating(&object) {
+            let (range, marked) = (ObjectRange::single(key), reader.revision());
+            let before = before_termination(reader, &range, marked, false).await?;
+            return Ok(Some(Some(before).filter(|before| *before < marked)));
         }
-        (_, Some(claim)) if is_volume(key) => {
-            let (namespace, name) = (text(claim, "/namespace"), text(claim, "/name"));
-            (
-                format!("/persistentvolumeclaims/{namespace}/{name}"),
-                text(claim, "/uid"),
-            )
-        }
-        _ => return None,
-    };
-    let uid = uid.to_owned();
-    Some(Reference { key, uid })
+        reader.move_to(object.revision - 1);
+        // The history ends at a compaction.
+        version = reader
+            .get(key)
+            .await
+            .ok()
+            .flatten()
+            .filter(|earlier| earlier.revision < object.revision);
+    }
+    Ok(None)
 }

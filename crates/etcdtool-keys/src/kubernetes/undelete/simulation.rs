@@ -5,18 +5,42 @@ use std::collections::BTreeSet;
 use fastrand::Rng;
 use kube_objects::ObjectName;
 
-use super::facts::{Facts, Object, Reference, is_claim, is_volume};
+use super::facts::{Facts, Object, Reference, Scale, is_claim, is_volume};
 use super::plan::{Change, Plan, State, Step};
 use crate::base::simulation::for_each_seed;
 
 const NAMESPACE: &str = "/namespaces/shop";
 const DEFINITION: &str = "/apiextensions.k8s.io/customresourcedefinitions/widgets.a.io";
+const SET: &str = "/statefulsets/shop/db";
+const DEPLOYMENT: &str = "/deployments/shop/web";
+const REPLICA_SET: &str = "/replicasets/shop/web-1";
+const WEB_POD: &str = "/pods/shop/web-1-a";
+/// The pods of the StatefulSet, each with its claim and the first volume of that claim.
+const MEMBERS: [[&str; 3]; 2] = [
+    [
+        "/pods/shop/db-0",
+        "/persistentvolumeclaims/shop/data-db-0",
+        "/persistentvolumes/a",
+    ],
+    [
+        "/pods/shop/db-1",
+        "/persistentvolumeclaims/shop/data-db-1",
+        "/persistentvolumes/b",
+    ],
+];
 
 #[derive(Clone, Default)]
 struct Cluster {
     facts: Facts,
     /// The keys of the volumes whose disks are destroyed.
     destroyed: BTreeSet<String>,
+    /// The StatefulSet's number of pods, and whether a scale-down deletes claims.
+    replicas: usize,
+    deletes_claims: bool,
+    /// Whether the ReplicaSet waits for a pod that the namespace has refused.
+    is_stuck: bool,
+    /// The number of objects that controllers have made.
+    made: usize,
 }
 
 fn reference(key: &str) -> Reference {
@@ -36,7 +60,9 @@ impl Cluster {
     fn random(rng: &mut Rng) -> Self {
         let mut cluster = Self::default();
         let mut add = |key: &str, parents: &[&str], owners: &[&str], partner: Option<&str>| {
-            let owners = owners.iter().filter(|_| rng.bool());
+            let owners = owners
+                .iter()
+                .filter(|_| key.contains("web") || rng.u8(..3) > 0);
             let object = Object {
                 name: Some(ObjectName::of_key(key)),
                 uid: key.to_owned(),
@@ -49,26 +75,34 @@ impl Cluster {
             };
             cluster.facts.0.insert(key.to_owned(), object);
         };
-        let (widget, set, pod) = (
-            "/a.io/widgets/shop/w",
-            "/statefulsets/shop/db",
-            "/pods/shop/db",
-        );
+        let widget = "/a.io/widgets/shop/w";
         add(NAMESPACE, &[], &[], None);
         add(DEFINITION, &[], &[], None);
         add(widget, &[NAMESPACE, DEFINITION], &[], None);
-        add(set, &[NAMESPACE], &[widget], None);
-        add(pod, &[NAMESPACE], &[set], None);
-        for name in ["a", "b"] {
-            let claim = format!("/persistentvolumeclaims/shop/{name}");
-            let volume = format!("/persistentvolumes/{name}");
-            add(&claim, &[NAMESPACE], &[set, pod], Some(&volume));
-            add(&volume, &[], &[], Some(&claim));
+        add(SET, &[NAMESPACE], &[widget], None);
+        for [pod, claim, volume] in MEMBERS {
+            add(pod, &[NAMESPACE], &[SET], None);
+            add(claim, &[NAMESPACE], &[SET, pod], Some(volume));
+            add(volume, &[], &[], Some(claim));
         }
+        add(DEPLOYMENT, &[NAMESPACE], &[], None);
+        add(REPLICA_SET, &[NAMESPACE], &[DEPLOYMENT], None);
+        add(WEB_POD, &[NAMESPACE], &[REPLICA_SET], None);
+        (cluster.replicas, cluster.deletes_claims) = (rng.usize(..=2), rng.bool());
+        cluster.facts.0.get_mut(SET).unwrap().scale = Some(Scale {
+            ordinals: 0..cluster.replicas as i64,
+            deleted_templates: Vec::from_iter(cluster.deletes_claims.then(|| "data".to_owned())),
+        });
+        cluster.facts.0.get_mut(DEPLOYMENT).unwrap().wanted_pods = Some(1);
         for key in cluster.some_keys(rng) {
             cluster.delete(&key);
         }
-        for _ in 0..rng.usize(..6) {
+        // A pod and its claim have ended, and the StatefulSet is faster than the provisioner.
+        if let Some([pod, claim, _]) = MEMBERS.get(rng.usize(..8)) {
+            cluster.facts.0.retain(|key, _| key != pod && key != claim);
+            cluster.reconcile(SET, false);
+        }
+        for _ in 0..rng.usize(..16) {
             cluster.tick(rng);
         }
         cluster
@@ -78,7 +112,7 @@ impl Cluster {
         self.facts
             .0
             .keys()
-            .filter(|_| rng.u8(..3) == 0)
+            .filter(|_| rng.u8(..5) == 0)
             .cloned()
             .collect()
     }
@@ -97,11 +131,13 @@ impl Cluster {
             return;
         };
         let is_deleting = |key: &String| objects.get(key).is_some_and(|it| it.is_deleting);
-        let is_lost = |it: &Reference| !objects.contains_key(&it.key) || is_deleting(&it.key);
-        let is_released = object
-            .partner
-            .as_ref()
-            .is_some_and(|it| !objects.contains_key(&it.key));
+        let exists = |it: &Reference| {
+            objects
+                .get(&it.key)
+                .is_some_and(|found| found.uid == it.uid)
+        };
+        let is_lost = |it: &Reference| !exists(it) || is_deleting(&it.key);
+        let is_released = object.partner.as_ref().is_some_and(|it| !exists(it));
         let is_orphan = !object.owners.is_empty() && object.owners.iter().all(is_lost);
         if object.destructive_policy.is_some() && is_released {
             self.destroyed.insert(key.to_owned());
@@ -114,6 +150,62 @@ impl Cluster {
         } else if is_orphan || object.parents.iter().any(is_deleting) {
             self.delete(key);
         }
+        if self.is_active(key) && key == SET {
+            self.scale_set();
+        } else if self.is_active(key) && key == REPLICA_SET && !self.is_active(WEB_POD) {
+            self.is_stuck |= !self.is_active(NAMESPACE);
+            if !self.is_stuck {
+                self.make(WEB_POD, &[REPLICA_SET]);
+            }
+        }
+    }
+
+    fn is_active(&self, key: &str) -> bool {
+        self.facts.0.get(key).is_some_and(|it| !it.is_deleting)
+    }
+
+    /// Makes an object with a new UID, unless its name is taken or the namespace refuses it.
+    fn make(&mut self, key: &str, owners: &[&str]) {
+        if self.is_active(NAMESPACE) && !self.facts.0.contains_key(key) {
+            self.made += 1;
+            let object = Object {
+                name: Some(ObjectName::of_key(key)),
+                uid: self.made.to_string(),
+                owners: owners.iter().map(|it| reference(it)).collect(),
+                finalizers: vec!["hold".to_owned()],
+                parents: vec![NAMESPACE.to_owned()],
+                ..Object::default()
+            };
+            self.facts.0.insert(key.to_owned(), object);
+        }
+    }
+
+    /// Makes the missing pods and claims. Hands the claims of all surplus pods to those, and deletes only the last of them.
+    fn scale_set(&mut self) {
+        let (wanted, surplus) = MEMBERS.split_at(self.replicas);
+        for [pod, claim, _] in wanted {
+            if !self.facts.0.contains_key(*pod) {
+                self.make(claim, &[]);
+                self.make(pod, &[SET]);
+            }
+        }
+        let mut last = None;
+        for [pod, claim, _] in surplus {
+            if self
+                .facts
+                .0
+                .get(*pod)
+                .is_some_and(|it| !it.owners.is_empty())
+            {
+                last = Some(pod);
+                if let Some(claim) = self.facts.0.get_mut(*claim).filter(|_| self.deletes_claims) {
+                    claim.owners = vec![reference(pod)];
+                }
+            }
+        }
+        if let Some(pod) = last {
+            self.delete(pod);
+        }
     }
 
     fn tick(&mut self, rng: &mut Rng) {
@@ -125,7 +217,7 @@ impl Cluster {
     /// Ends every hold, and lets the controllers finish.
     fn settle(&mut self) {
         let keys = Vec::from_iter(self.facts.0.keys().cloned());
-        for key in keys.iter().cycle().take(2 * keys.len() * keys.len()) {
+        for key in keys.iter().cycle().take(12 * keys.len()) {
             self.reconcile(key, true);
         }
     }
@@ -133,11 +225,14 @@ impl Cluster {
     /// Makes a step if the object is as expected, and then expects the result.
     fn write(&mut self, Step { key, change }: &Step, expected: &mut Facts) -> bool {
         let object = self.facts.0.get_mut(key);
-        let Some(object) = object.filter(|it| expected.0.get(key) == Some(it)) else {
+        let Some(object) =
+            object.filter(|it| *change == Change::Retain || expected.0.get(key) == Some(it))
+        else {
             return false;
         };
         match change {
             Change::Retain => object.destructive_policy = None,
+            Change::AddFinalizer => object.lacks_finalizer = false,
             Change::Cancel(owners) => {
                 assert!(object.is_deleting && !key.starts_with("/pods/"), "{key}");
                 assert_eq!(object.destructive_policy, None, "Retain comes first");
@@ -174,7 +269,7 @@ impl Cluster {
 }
 
 #[test]
-fn plan_keeps_its_objects_and_the_disk_of_each_claim_and_volume() {
+fn plan_keeps_its_objects_and_their_disks_and_names_all_other_dangers() {
     let mut kept = 0;
     for_each_seed(2000, |rng| {
         let mut cluster = Cluster::random(rng);
@@ -191,8 +286,14 @@ fn plan_keeps_its_objects_and_the_disk_of_each_claim_and_volume() {
             "{cancelled:?}"
         );
         cluster.write_all(&plan.steps);
+        let written = cluster.facts.clone();
         kept += cluster.assert_reported_objects_stay(&plan);
+        if cluster.is_stuck && cluster.is_active(DEPLOYMENT) {
+            assert!(written.pod_warnings(NAMESPACE).contains_key(DEPLOYMENT));
+        }
         for key in cluster.destroyed.difference(&before.destroyed) {
+            let is_named = plan.disk_warnings(&before.facts).contains_key(key.as_str());
+            assert!(is_named, "the disk of {key} is destroyed without a warning");
             let claim = &before.facts.0[key].partner.as_ref().unwrap().key;
             let is_covered = named
                 .iter()

@@ -15,7 +15,7 @@ use crate::client::{Connection, KeyValue, Pair};
 use crate::kubernetes::ObjectReader;
 use crate::kubernetes::fields::text;
 
-/// The attempts of the second write of a volume. Controllers react to the first one with writes of their own.
+/// The attempts to write a volume that has changed. Controllers react to the end of its claim, and to Retain.
 const ATTEMPTS: usize = 3;
 
 pub struct Writer<'a> {
@@ -62,7 +62,13 @@ impl Writer<'_> {
                 Some(_) if written.contains(&step.key) => {
                     self.put_again(connection, reading, step).await
                 }
-                Some(old) => self.put(connection, step, old).await,
+                // Retain destroys nothing, and the change is usually the end of the claim.
+                Some(old) => match self.put(connection, step, old).await {
+                    Ok(false) if step.change == Change::Retain => {
+                        self.put_again(connection, reading, step).await
+                    }
+                    made => made,
+                },
                 None => Ok(false),
             };
             if made.map_err(|error| error.after_writing(done as u64))? {
@@ -74,7 +80,7 @@ impl Writer<'_> {
         Ok(skipped)
     }
 
-    /// Writes the current value of an object that an earlier step has written.
+    /// Makes the step with the current value of the same object.
     async fn put_again(
         &self,
         connection: &Connection,
@@ -118,6 +124,7 @@ impl Writer<'_> {
     fn edit(&self, old: &KeyValue, change: &Change) -> std::result::Result<Vec<u8>, String> {
         let edit = |value: &[u8]| match change {
             Change::Retain => retain_volume(value),
+            Change::AddFinalizer => cancel_deletion(value, &[]),
             Change::Cancel(owners) => cancel_deletion(value, owners),
         };
         let Some(envelope) = Envelope::of(&old.value) else {

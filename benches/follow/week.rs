@@ -32,9 +32,9 @@ pub(super) fn main(hours: usize) {
         || program(&get),
     );
     println!("{files} files and {hours} snapshots in MinIO");
-    for (name, runs) in [("backup status", status), ("get --at", get)] {
+    for (name, runs, target) in [("backup status", status, 5), ("get --at", get, 2)] {
         println!(
-            "  {name}: {:.2} s (target: 5), with {:.2} s of CPU time, in {} MiB",
+            "  {name}: {:.2} s (target: {target}), with {:.2} s of CPU time, in {} MiB",
             runs.wall().as_secs_f64(),
             runs.cpu().as_secs_f64(),
             runs.memory() >> 20

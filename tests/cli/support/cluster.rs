@@ -114,6 +114,18 @@ impl Cluster {
         cluster
     }
 
+    /// Fails unless a watch has printed only the warning of the proxy, if there is one.
+    #[track_caller]
+    pub(crate) fn assert_only_proxy_warning(&self, stderr: &str) {
+        let proxies = self.processes.lock().unwrap().len() - 1;
+        let warnings = stderr.matches("is etcd's gRPC proxy").count();
+        assert_eq!(
+            (stderr.lines().count(), warnings),
+            (proxies, proxies),
+            "{stderr}"
+        );
+    }
+
     /// Starts `etcd grpc-proxy` in front of the members, and returns its URL.
     pub(crate) fn start_proxy(&mut self, version: &Version, flags: &[&str]) -> String {
         let (url, proxy) = start_grpc_proxy(version, &self.endpoint_list(), flags);

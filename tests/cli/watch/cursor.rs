@@ -49,8 +49,7 @@ fn cursor_continues_after_the_last_event() {
         assert_eq!(lines(&mut running, 3), ["PUT", "c/2", "2"]);
         let (code, rest, stderr) = running.signal(Signal::TERM);
         assert_eq!((code, rest.as_str()), (143, ""));
-        let is_of_proxy = |line: &str| line.contains("is etcd's gRPC proxy");
-        assert!(stderr.lines().all(is_of_proxy), "{stderr}");
+        server.assert_only_proxy_warning(&stderr);
         assert_eq!(next_revision(&cursor), last + 1);
         assert_eq!(content(&cursor)["key"], json!({"text": "c/"}));
         put(server, "c/3", "3");

@@ -134,8 +134,7 @@ fn resync_reports_changes_since_the_cursor() {
         assert_eq!(event(&mut running), json!(["put", "s/kept", "live", false]));
         let (code, rest, stderr) = running.signal(Signal::TERM);
         assert_eq!((code, rest.as_str()), (143, ""));
-        let is_of_proxy = |line: &str| line.contains("is etcd's gRPC proxy");
-        assert!(stderr.lines().all(is_of_proxy), "{stderr}");
+        server.assert_only_proxy_warning(&stderr);
         del(&server, "s/new");
         let mut running = stopped.watch(&server, "");
         assert_eq!(lines(&mut running, 3), ["DELETE", "s/new", ""]);

@@ -1,5 +1,6 @@
 //! Watches and mirrors after a restore that raises the revision, and behind a proxy that drops events.
 
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::sync::atomic::Ordering::SeqCst;
@@ -331,4 +332,45 @@ fn no_event_is_lost_behind_the_proxy_beside_another_client() {
     wait_for("a key of the second batch", || {
         count_keys(&copy, "app/middle") == 1
     });
+}
+
+/// An empty start with these writes, whose old data is ahead and compacted at revision 3. Returns the path of the old data.
+fn abandoned(writes: [&str; 3]) -> (Restorable, PathBuf) {
+    let mut it = Restorable::start();
+    for _ in 0..20 {
+        it.run("lease grant 1000").expect(0);
+    }
+    it.run("compact 3 --yes").expect(0);
+    let old = it.folder.path("old");
+    it.member.exchange_data(&old);
+    for line in writes {
+        it.run(line).expect(0);
+    }
+    (it, old)
+}
+
+#[test]
+fn mirror_notices_the_way_back_by_a_new_key_whose_revision_is_compacted() {
+    let (mut it, old) = abandoned(["put app/new 1", "put other 1", "put other 1"]);
+    let copy = Cluster::start(&newest(), 1, &[]);
+    let mirror = format!(
+        "mirror {} --prefix app/ --once --prune",
+        copy.endpoint_list()
+    );
+    it.run(&mirror).expect(0);
+    it.member.exchange_data(&old);
+    assert_ends(it.run(&mirror), 5, &["--prune would delete"]);
+}
+
+#[test]
+fn cursor_notices_the_way_back_by_a_deletion_and_with_a_filter() {
+    for (flag, count, last) in [("", 6, "revision 4"), ("--only put", 3, "revision 3")] {
+        let (mut it, old) = abandoned(["put other 1", "put app/new 1", "del app/new"]);
+        let watch = format!("watch app/ --prefix --cursor at --rev 2 {flag}");
+        let mut running = Running::start(it.tool(&watch));
+        lines(&mut running, count);
+        running.signal(Signal::TERM);
+        it.member.exchange_data(&old);
+        assert_ends(it.run(&watch), 2, &["has other keys", last]);
+    }
 }

@@ -280,9 +280,10 @@ async fn back_up(
     };
     let history = next_history(None).map_or(0, |it| it.number);
     let earlier = recent.as_ref().and_then(Catalog::last_writes);
+    let is_plain = !encoding.form().is_encrypted && args.pipe.is_none();
     let mut samples = Samples {
-        own: LastWrites::up_to(now.revision),
-        earlier: earlier.map(|(_, writes)| LastWrites::up_to(writes.revision())),
+        own: LastWrites::up_to(now.revision, is_plain),
+        earlier: earlier.map(|(_, writes)| writes.emptied()),
     };
     let mut record = match (&args.pipe, location) {
         (Some(command), _) => pipe(command, name, &source, &mut samples, cx).await?,
@@ -319,7 +320,6 @@ async fn back_up(
     // `recent` has only the previous backup, unless a newer one has a problem.
     let mut read = recent.iter().flat_map(Catalog::backups);
     record.compared = read.all(|it| it.problem.is_none() || !it.has_record && it.failure.is_none());
-    let is_plain = !record.form().is_encrypted && !record.piped;
     if let Some(previous) = previous.filter(|it| it.form.is_encrypted && is_plain) {
         let warning = format!("this backup is not encrypted, unlike {}", previous.name);
         cx.reporter().warn_always(&warning);

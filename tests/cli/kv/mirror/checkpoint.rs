@@ -74,7 +74,7 @@ fn mirror_deletes_keys_of_a_revision_that_was_copied_in_part() {
     once().expect(0);
     let mark = run(&destination, "get mark --print-value-only");
     let mark = mark.expect(0).stdout_text().to_owned();
-    let half = mark.replace(r#""revision":2"#, r#""revision":1"#);
+    let half = mark.replacen(r#""revision":2"#, r#""revision":1"#, 1);
     let half = half.replace(r#""within":0"#, r#""within":1"#);
     assert_ne!(half, mark);
     let put = ["put", "mark", half.trim_end()];

@@ -94,17 +94,21 @@ impl Watcher {
             let exact = Box::pin(Position::ask_for(&self.connection, range)).await;
             now = exact.map_err(|_| reconnect::ended())?;
         }
-        let is_missing = Box::pin(self.lacks_witness()).await;
-        let is_missing = is_missing.map_err(|_| reconnect::ended())?;
+        let missing = Box::pin(self.missing_write()).await;
+        let missing = missing.map_err(|_| reconnect::ended())?;
         self.is_behind = false;
-        self.compare(&now, is_missing)
+        self.compare(&now, missing)
     }
 
-    async fn lacks_witness(&mut self) -> Result<bool> {
-        match &self.witness {
-            Some(witness) => witness.is_missing_in(&self.connection).await,
-            None => Ok(false),
+    /// A write that was seen, and that the cluster lacks.
+    async fn missing_write(&mut self) -> Result<Option<Witness>> {
+        for witness in self.unchecked.iter().chain(&self.witness) {
+            if witness.is_missing_in(&self.connection).await? {
+                return Ok(Some(witness.clone()));
+            }
         }
+        self.unchecked = None;
+        Ok(None)
     }
 
     /// Adds a write that the caller has seen in this history.
@@ -117,14 +121,26 @@ impl Watcher {
         self.witness.as_ref()
     }
 
-    /// Only for a watch that gets all events, and that is checked after a lost connection.
+    /// Only for a watch that is checked after a lost connection.
     pub(super) fn keep_witness(&mut self, message: &Message) {
-        let is_whole = self
-            .watch(message.watch)
-            .is_some_and(|it| it.request.only.is_none());
-        if is_whole && self.furthest.min_surplus.is_some() {
-            Witness::note_last(&mut self.witness, &message.response);
+        if self.furthest.min_surplus.is_none() || message.response.fragment {
+            return;
         }
+        // A proxy reconnects by itself, so a later write can be from another history already.
+        if self.is_proxy == Some(true) && self.unchecked.is_none() {
+            self.unchecked.clone_from(&self.witness);
+        }
+        let request = self
+            .watches
+            .get(message.watch)
+            .and_then(Option::as_ref)
+            .map(|watch| &watch.request);
+        let whole = request.filter(|request| request.only.is_none());
+        Witness::note_message(
+            &mut self.witness,
+            message,
+            whole.map(|request| &request.range),
+        );
     }
 
     /// Fails if the cluster has another history than the events so far. A restore that raises the revision can look like a
@@ -151,25 +167,25 @@ impl Watcher {
     async fn check_briefly(&mut self, range: &KeyRange) -> std::result::Result<(), CallError> {
         let ask = async {
             let now = Position::ask_for(&self.connection, range).await?;
-            Ok((now, self.lacks_witness().await?))
+            Ok((now, self.missing_write().await?))
         };
         let answer = timeout(CHECK_TIMEOUT, Box::pin(ask)).await;
         self.checked = Instant::now();
         let answer = answer.ok().and_then(Result::ok);
-        answer.map_or(Ok(()), |(now, is_missing)| self.compare(&now, is_missing))
+        answer.map_or(Ok(()), |(now, missing)| self.compare(&now, missing))
     }
 
     fn compare(
         &mut self,
         now: &Position,
-        lacks_witness: bool,
+        missing: Option<Witness>,
     ) -> std::result::Result<(), CallError> {
         let has_left = now.has_left(&self.furthest);
-        self.is_rolled_back = has_left || lacks_witness;
+        self.is_rolled_back = has_left || missing.is_some();
         if has_left {
             return Err(reconnect::rolled_back(self.furthest.revision, now.revision));
         }
-        if let Some(witness) = self.witness.as_ref().filter(|_| lacks_witness) {
+        if let Some(witness) = missing {
             return Err(reconnect::other_history(witness.reason()));
         }
         self.furthest.advance(now);

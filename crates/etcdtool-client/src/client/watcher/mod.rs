@@ -53,6 +53,8 @@ pub struct Watcher {
     is_behind: bool,
     is_rolled_back: bool,
     witness: Option<Witness>,
+    /// Behind a proxy, the first witness that was replaced since the last check.
+    unchecked: Option<Witness>,
     /// The last regular comparison with that state.
     checked: Instant,
     is_kine: bool,
@@ -119,6 +121,7 @@ impl Watcher {
             is_behind: false,
             is_rolled_back: false,
             witness: None,
+            unchecked: None,
             checked: Instant::now(),
             is_kine: false,
             proxy_care: ProxyCare::None,

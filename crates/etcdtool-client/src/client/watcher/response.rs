@@ -65,11 +65,11 @@ impl Watcher {
             });
         } else if response.canceled {
             self.end(number, response);
-        } else if let Some(message) = watch.new_events(number, response)
-            && !(hides_progress && message.response.events.is_empty())
-        {
+        } else if let Some(message) = watch.new_events(number, response) {
             self.keep_witness(&message);
-            self.deliver(message);
+            if !(hides_progress && message.response.events.is_empty()) {
+                self.deliver(message);
+            }
         }
         Ok(())
     }

@@ -108,8 +108,10 @@ impl Resync<'_> {
                 // Both lists are sorted: known keys before this one do not exist any more.
                 events.extend(take_deleted(known, Some(pair.key), revision));
                 let key = known.take(pair.key);
+                // An old key that was never reported is from another history.
+                let is_unseen = deletes_known && key.is_none();
                 listed.insert(key.unwrap_or_else(|| pair.key.into()));
-                if pair.mod_revision >= self.missing.from {
+                if is_unseen || pair.mod_revision >= self.missing.from {
                     events.push(Event {
                         kv: Some(pair.into()),
                         ..Event::default()
@@ -125,7 +127,10 @@ impl Resync<'_> {
                 return Ok(Listed::Ended(end));
             }
             if piece.is_none() {
-                return Ok(Listed::At(revision, newest));
+                return Ok(Listed::At(
+                    revision,
+                    newest.map(|write| write.read_at(revision)),
+                ));
             }
         }
     }

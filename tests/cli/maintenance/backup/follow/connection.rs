@@ -31,7 +31,7 @@ fn follower_continues_after_a_new_connection_that_takes_longer_than_its_interval
         Action::Forward
     });
     let follow = it.tool("backup follow b --interval 700ms");
-    let _follower = Running::start(follow.env("ETCDTOOL_ENDPOINTS", proxy.endpoint()));
+    let _follower = Running::start(follow.env("ETCDTOOL_ENDPOINTS", proxy.url()));
     wait_for("a snapshot", || it.newest_snapshot().is_some());
     cuts.store(true, SeqCst);
     wait_for("the cut", || is_slow.load(SeqCst));

@@ -406,7 +406,9 @@ impl ContinuousMirror {
             Err(error) => return Err(error),
         };
         // As in the watcher, only a server with a raft log has its writes compared.
-        let newest = comparison.newest_write();
+        let newest = comparison
+            .newest_write()
+            .map(|write| write.read_at(differences.revision));
         checkpoint.note_write(newest.as_ref().filter(|_| source.min_surplus.is_some()));
         checkpoint.save(differences.revision).await?;
         let message = format!(

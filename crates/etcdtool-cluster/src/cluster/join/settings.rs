@@ -3,7 +3,7 @@
 //! A file of variables is rewritten line by line, so that all else stays. In any other file, such as a manifest, a unit or etcd's
 //! own YAML, the settings are only found.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use regex::Regex;
 
@@ -46,7 +46,7 @@ struct Place<'a> {
     syntax: Syntax,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 enum Syntax {
     Flag,
     Variable,
@@ -75,8 +75,10 @@ fn assignment(line: &str) -> Option<&str> {
             .all(|it| it.is_ascii_alphanumeric() || it == b'_');
     // A value that continues in the next line has an open quote, or ends with a backslash.
     let mut others = shlex::split(value.trim_end())?.into_iter().skip(1);
-    // An edit of the line would lose a second variable.
-    (is_name && !others.any(|word| word.contains('=') && !word.starts_with('-'))).then_some(name)
+    // An edit of the line would lose a second variable or a command.
+    let is_lost =
+        |word: String| name.starts_with("ETCD_") || word.contains('=') && !word.starts_with('-');
+    (is_name && !others.any(is_lost)).then_some(name)
 }
 
 fn without_comment(line: &str) -> &str {
@@ -95,9 +97,11 @@ fn first_word(text: &str) -> &str {
 }
 
 impl Place<'_> {
-    /// Whether the setting is certainly off. An empty value of another syntax can continue in a form that is not read.
+    /// Whether the setting is certainly off. A flag needs no value, and that of a pod's variable can be anywhere.
     fn is_off(&self) -> bool {
-        self.value == "false" || self.value.is_empty() && self.syntax == Syntax::Variable
+        self.value == "false"
+            || self.value.is_empty()
+                && ![Syntax::Flag, Syntax::NamedVariable].contains(&self.syntax)
     }
 
     /// False for a value that a shell or systemd completes.
@@ -213,14 +217,13 @@ impl Settings {
     /// The places that keep the setting from having this value. None if no place gives it a value at all.
     fn wrong_places(&self, flag: &str, value: &str) -> Option<Vec<Place<'_>>> {
         let parts = |text: &'_ str| BTreeSet::from_iter(text.split(',').map(str::to_owned));
-        // Within one syntax, the last place counts. Which syntax etcd gets is unknown.
-        let last = BTreeMap::from_iter(
-            self.places(flag)
-                .into_iter()
-                .map(|place| (place.syntax, place)),
-        );
+        let mut places = self.places(flag);
+        // In any other file than one of variables, it is unknown which place etcd gets.
+        if self.is_editable() {
+            places.drain(..places.len().saturating_sub(1));
+        }
         let (literal, completed): (Vec<_>, Vec<_>) =
-            last.into_values().partition(Place::is_literal);
+            places.into_iter().partition(Place::is_literal);
         if literal.is_empty() {
             return (!completed.is_empty()).then_some(completed);
         }
@@ -247,10 +250,15 @@ impl Settings {
     }
 
     /// The last one counts. etcd refuses a flag beside its variable, so such a flag is that of another program, such as Docker.
+    /// A key of YAML beside either is that of Compose.
     fn place(&self, flag: &str) -> Option<Place<'_>> {
-        self.places(flag)
-            .into_iter()
-            .max_by_key(|it| (it.syntax != Syntax::Flag, it.line))
+        self.places(flag).into_iter().max_by_key(|it| {
+            (
+                it.syntax != Syntax::Yaml,
+                it.syntax != Syntax::Flag,
+                it.line,
+            )
+        })
     }
 
     /// None also for an empty value, and for one that a shell or systemd completes.

@@ -69,6 +69,7 @@ fn flags_are_found_and_not_edited() {
         "ETCD_CONFIG_FILE=/etc/etcd.yml",
         "A=\"two\nlines\"",
         "[Service]\nUser=etcd",
+        "ETCD_INITIAL_CLUSTER_STATE=new etcd",
         "name: m3",
     ] {
         assert!(!Settings::new(text).is_editable(), "{text}");
@@ -391,6 +392,11 @@ fn each_place_that_etcd_can_get_must_be_right() {
             0,
         ),
         ("exec etcd --initial-cluster-state new", 1),
+        (
+            "if true; then\nETCD_INITIAL_CLUSTER_STATE=new\nelse\nETCD_INITIAL_CLUSTER_STATE=existing\nfi",
+            1,
+        ),
+        ("discovery:\ndiscovery-srv:\n", 0),
         ("export ETCD_NAME=m3\nexec etcd", 2),
         (
             "export ETCD_INITIAL_CLUSTER ETCD_INITIAL_CLUSTER_STATE\nexec etcd",
@@ -403,6 +409,10 @@ fn each_place_that_etcd_can_get_must_be_right() {
             "{rest}"
         );
     }
+    assert_eq!(
+        Settings::new("name: infra\n  - --name=m3").value("name"),
+        Some("m3")
+    );
     let peer = |host| format!("  - --initial-advertise-peer-urls=http://{host}:2380\n");
     for text in [
         peer("b") + &peer("c"),

@@ -151,3 +151,33 @@ fn prefix_without_a_cluster_is_named() {
         assert_says(&refused.expect(4), &["no Kubernetes objects below /other"]);
     }
 }
+
+#[test]
+fn disk_that_a_stateful_set_has_lost_fails_the_command() {
+    let kubernetes = Kubernetes::start();
+    kubernetes.store_disk(false, false);
+    let mut claim = owned("claim", "v1 Pod", "db-1");
+    claim["spec"] = json!({"volumeName": "data"});
+    kubernetes.store(CLAIM, PVC, claim);
+    kubernetes.store("statefulsets/shop/db", SET, held("db", true));
+    for key in [CLAIM, VOLUME] {
+        run(&kubernetes.server, &format!("del /registry/{key}")).expect(0);
+    }
+    for _ in 0..2 {
+        let done = kubernetes.undelete("sts/db").expect(5);
+        assert_prints(&done, &["data -n shop: it is gone", "probably destroyed"]);
+    }
+}
+
+#[test]
+fn run_after_a_compaction_names_what_it_cannot_know_and_the_missing_pods() {
+    let kubernetes = Kubernetes::start();
+    let daemons = json!({"status": {"desiredNumberScheduled": 1}});
+    kubernetes.store("daemonsets/shop/logs", "apps/v1 DaemonSet", daemons);
+    run(&kubernetes.server, "compact --latest").expect(0);
+    let pods = "logs -n shop has 0 of 1 pods, and may not replace the lost ones; a restart of kube-controller-manager";
+    assert_says(
+        &kubernetes.undelete("ns/shop").expect(0),
+        &["of an earlier one are unknown", pods],
+    );
+}

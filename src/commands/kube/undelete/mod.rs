@@ -103,7 +103,7 @@ pub(super) async fn run(
     );
     let shown = printer.print(&output);
     if saved.is_some() {
-        mention_effects(&plan, output.failure().is_none(), cx);
+        mention_effects(&plan, cx);
     }
     Outcome::of_verdict(shown, output.failure())
 }
@@ -197,7 +197,12 @@ fn show_steps(plan: &Plan, cx: &Context) {
 }
 
 /// The policy is not set back: a deletion that was not detected would then destroy the disk.
-fn mention_effects(plan: &Plan, is_ok: bool, cx: &Context) {
+fn mention_effects(plan: &Plan, cx: &Context) {
+    let mut remaining = plan
+        .entries
+        .values()
+        .filter(|entry| entry.state != State::Gone);
+    let is_ok = remaining.all(|entry| entry.error.is_none());
     for (key, entry) in &plan.entries {
         let name = arguments(&entry.name);
         let mut steps = plan.steps.iter().filter(|_| entry.error.is_none());

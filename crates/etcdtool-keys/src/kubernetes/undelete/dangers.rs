@@ -5,9 +5,6 @@ use std::collections::BTreeMap;
 use super::facts::{Facts, Object, is_volume};
 use crate::kubernetes::wording::{arguments, policy_command};
 
-/// `kubectl rollout restart` accepts these kinds.
-const RESTARTABLE: [&str; 3] = ["/deployments/", "/statefulsets/", "/daemonsets/"];
-
 impl Facts {
     /// Whether the claim of this volume is gone or replaced, so that the reclaim policy applies.
     pub(super) fn is_released(&self, volume: &Object) -> bool {
@@ -81,7 +78,7 @@ impl Facts {
                 .wanted_pods
                 .filter(|wanted| pods < *wanted && !self.is_ending(key))?;
             let object = arguments(&self.name(key));
-            let remedy = if RESTARTABLE.iter().any(|kind| key.starts_with(kind)) {
+            let remedy = if workload.can_restart {
                 format!("to bring them back: kubectl rollout restart {object}")
             } else if workload
                 .owners

@@ -45,6 +45,8 @@ pub(super) struct Object {
     pub(super) lacks_finalizer: bool,
     /// The number of pods that a workload wants.
     pub(super) wanted_pods: Option<i64>,
+    /// Whether `kubectl rollout restart` makes its pods again.
+    pub(super) can_restart: bool,
     pub(super) scale: Option<Scale>,
 }
 

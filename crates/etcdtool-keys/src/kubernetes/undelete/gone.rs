@@ -1,6 +1,7 @@
 //! Finds the objects whose deletion has ended, and the `kube restore` that brings each back.
 
 use kube_objects::LeftOut;
+use serde_json::Value;
 
 use super::facts::{Facts, is_claim};
 use super::plan::{Entry, Plan, State};
@@ -8,7 +9,8 @@ use super::read::Reading;
 use crate::base::error::Result;
 use crate::base::{Message, Suggestion, message};
 use crate::kubernetes::deletion::last_deletion;
-use crate::kubernetes::fields::text;
+use crate::kubernetes::fields::{list, text};
+use crate::kubernetes::history::each_change;
 use crate::kubernetes::volumes::fate_of_disk;
 use crate::kubernetes::wording::{arguments, naming};
 use crate::kubernetes::{ObjectRange, ObjectReader};
@@ -32,10 +34,14 @@ pub async fn list_gone(
         })
     };
     for (key, range) in &before.contents {
+        warnings.extend(now.pod_warnings(key).into_values().map(Message::from));
         let Some(&start) = before.deletions.get(key) else {
+            if before.facts.0.contains_key(key) {
+                let name = arguments(&before.facts.name(key));
+                warnings.push(format!("the history since the last compaction has no deletion of {name}, so the losses of an earlier one are unknown").into());
+            }
             continue;
         };
-        warnings.extend(now.pod_warnings(key).into_values().map(Message::from));
         let added = match start {
             Some(start) => add_contents(reader, plan, before, (key, range, start), restore_of(key))
                 .await
@@ -50,6 +56,17 @@ pub async fn list_gone(
             "it is unknown which objects of {name} are gone, and whether their disks exist: {reason}; `{}` brings them back",
             restore_of(key).words("--from BACKUP")
         ));
+    }
+    for set in plan
+        .named
+        .clone()
+        .iter()
+        .filter(|key| key.starts_with("/statefulsets/"))
+    {
+        if let Err(error) = add_claims(reader, plan, before, set, &restore_of).await {
+            let (name, reason) = (arguments(&before.facts.name(set)), error.reason());
+            warnings.push(format!("it is unknown whether {name} has lost claims: {reason}").into());
+        }
     }
     let entries = plan.entries.iter_mut();
     for (key, entry) in entries.filter(|(_, it)| it.state == State::Gone && it.restore.is_none()) {
@@ -111,15 +128,75 @@ async fn add_contents(
     });
     read.await?;
     for name in volumes {
-        let key = format!("/persistentvolumes/{name}");
-        reader.move_to(before.revision);
-        if reader.get(&key).await?.is_none() {
-            reader.move_to(revision);
-            let earlier = reader.get(&key).await?.and_then(|it| it.content.ok());
-            let mut entry = Entry::new(before.facts.name(&key), State::Gone);
-            entry.error = Some(fate_of_disk(&name, earlier.as_ref()));
-            plan.entries.insert(key, entry);
+        add_volume(reader, plan, before, &name, revision).await?;
+    }
+    Ok(())
+}
+
+/// Adds the claims that the history shows to have ended with a StatefulSet, or with one of its pods.
+async fn add_claims(
+    reader: &mut ObjectReader,
+    plan: &mut Plan,
+    before: &Reading,
+    set: &str,
+    restore_of: &impl Fn(&str) -> Suggestion,
+) -> Result<()> {
+    let set = before.facts.name(set);
+    let is_of_set = |owner: &Value| match (text(owner, "/kind"), text(owner, "/name")) {
+        ("Pod", pod) => pod
+            .rsplit_once('-')
+            .is_some_and(|(stem, _)| stem == set.name),
+        (kind, name) => kind == "StatefulSet" && name == set.name,
+    };
+    let (claims, mut lost) = (ObjectRange::of_kind("persistentvolumeclaims"), Vec::new());
+    let read = each_change(reader, &claims, |change| {
+        let is_deleted = change.new.is_none() && change.revision <= before.revision;
+        if let Some(old) = change
+            .old
+            .filter(|old| is_deleted && old.name.namespace == set.namespace)
+            && let Ok(json) = &old.content
+            && list(json, "/metadata/ownerReferences")
+                .iter()
+                .any(is_of_set)
+        {
+            lost.push((
+                old.key,
+                text(json, "/spec/volumeName").to_owned(),
+                change.revision,
+            ));
         }
+        Ok(())
+    });
+    read.await?;
+    for (key, volume, revision) in lost {
+        if !before.facts.0.contains_key(&key) {
+            let mut entry = Entry::new(before.facts.name(&key), State::Gone);
+            entry.restore = Some(restore_of(&key).words("--rev").arg(revision));
+            plan.entries.entry(key).or_insert(entry);
+        }
+        if !volume.is_empty() {
+            add_volume(reader, plan, before, &volume, revision - 1).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Adds the volume of a lost claim if it is gone, too. It has existed at the revision.
+async fn add_volume(
+    reader: &mut ObjectReader,
+    plan: &mut Plan,
+    before: &Reading,
+    name: &str,
+    revision: i64,
+) -> Result<()> {
+    let key = format!("/persistentvolumes/{name}");
+    reader.move_to(before.revision);
+    if reader.get(&key).await?.is_none() {
+        reader.move_to(revision);
+        let earlier = reader.get(&key).await?.and_then(|it| it.content.ok());
+        let mut entry = Entry::new(before.facts.name(&key), State::Gone);
+        entry.error = Some(fate_of_disk(name, earlier.as_ref()));
+        plan.entries.insert(key, entry);
     }
     Ok(())
 }

@@ -68,6 +68,9 @@ impl Kinds {
                     .iter()
                     .any(|name| name == "kubernetes"),
             wanted_pods: wanted_pods(key, json),
+            // A DaemonSet keeps waiting for its refused pods.
+            can_restart: (key.starts_with("/deployments/") || key.starts_with("/statefulsets/"))
+                && json.pointer("/spec/paused") != Some(&Value::Bool(true)),
             scale: key.starts_with("/statefulsets/").then(|| scale(json)),
         }
     }

@@ -374,3 +374,14 @@ fn cursor_notices_the_way_back_by_a_deletion_and_with_a_filter() {
         assert_ends(it.run(&watch), 2, &["has other keys", last]);
     }
 }
+
+#[test]
+fn cursor_notices_the_way_back_behind_a_write_that_both_histories_have() {
+    let (mut it, old) = abandoned(["put app/order paid", "put app/a 1", "put app/lost 1"]);
+    let watch = "watch app/ --prefix --cursor at --rev 2";
+    let mut running = Running::start(it.tool(watch));
+    lines(&mut running, 9);
+    running.signal(Signal::TERM);
+    it.member.exchange_data(&old);
+    assert_ends(it.run(watch), 2, &["has other keys"]);
+}

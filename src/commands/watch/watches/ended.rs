@@ -49,7 +49,7 @@ impl Watches<'_> {
             ..watch.request.clone()
         };
         let queue = watch.queue;
-        self.watcher.expect_write(tracker.last_write());
+        self.watcher.expect_write(tracker.last_writes());
         self.watcher.add_again(number, request);
         // Messages of other watches may have waited.
         self.show_waiting(queue)

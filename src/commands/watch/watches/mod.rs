@@ -135,7 +135,7 @@ impl<'a> Watches<'a> {
     /// Tracks the position of the next watch. Either all watches are tracked, or none.
     pub(super) fn track(&mut self, tracker: Tracker) {
         self.watcher.expect_cluster(&tracker.start);
-        self.watcher.expect_write(tracker.last_write());
+        self.watcher.expect_write(tracker.last_writes());
         self.watcher.require_all_events();
         if tracker.is_restored {
             let missing = Missing { from: 1, oldest: 0 };

@@ -32,7 +32,7 @@ pub(super) struct Cursor {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) min_surplus: Option<i64>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) last_write: Option<Witness>,
+    pub(super) last_writes: Option<Witness>,
     /// The first revision that has not been written out.
     pub(super) next_revision: i64,
 }
@@ -68,7 +68,7 @@ impl Cursor {
             only: None,
             raft_term: 0,
             min_surplus: None,
-            last_write: None,
+            last_writes: None,
             next_revision,
         }
     }
@@ -135,7 +135,7 @@ impl CursorFile {
         let Some(write) = self
             .saved
             .as_ref()
-            .and_then(|saved| saved.last_write.clone())
+            .and_then(|saved| saved.last_writes.clone())
         else {
             return Ok(None);
         };
@@ -179,7 +179,7 @@ impl CursorFile {
             return Err(unusable(path, &reason)
                 .hint("--resync reports all keys and continues; or use another file"));
         }
-        position.last_write = None;
+        position.last_writes = None;
         Ok(Some((position, true)))
     }
 

@@ -126,11 +126,11 @@ impl Tracker {
         if watcher.min_surplus() > self.position.min_surplus {
             (self.position.min_surplus, self.is_saved) = (watcher.min_surplus(), false);
         }
-        self.is_saved &= !Witness::note(&mut self.position.last_write, watcher.witness());
+        self.is_saved &= !Witness::note(&mut self.position.last_writes, watcher.witness());
     }
 
-    pub fn last_write(&self) -> Option<&Witness> {
-        self.position.last_write.as_ref()
+    pub fn last_writes(&self) -> Option<&Witness> {
+        self.position.last_writes.as_ref()
     }
 
     /// Continues after `revision`, with the keys that existed then and the newest write among them.
@@ -142,7 +142,7 @@ impl Tracker {
     ) -> Result<()> {
         // As in the watcher, only a server with a raft log has its writes compared.
         let newest = newest.filter(|_| self.start.min_surplus.is_some());
-        Witness::note(&mut self.position.last_write, newest);
+        Witness::note(&mut self.position.last_writes, newest);
         self.keys = Some(keys);
         self.is_restored = false;
         self.position.next_revision = revision + 1;

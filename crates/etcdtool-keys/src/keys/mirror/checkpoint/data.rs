@@ -27,7 +27,7 @@ pub(in crate::keys::mirror) struct CheckpointData {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) source_surplus: Option<i64>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(in crate::keys::mirror) last_write: Option<Witness>,
+    pub(in crate::keys::mirror) last_writes: Option<Witness>,
     /// The process that has written this. Together with `number` it makes every checkpoint unique.
     run: String,
     pub(super) number: u64,
@@ -86,7 +86,7 @@ impl CheckpointData {
             within: 0,
             source_term: 0,
             source_surplus: None,
-            last_write: None,
+            last_writes: None,
             run: format!("{:016x}", fastrand::u64(..)),
             number: 0,
             destination: None,
@@ -133,7 +133,7 @@ impl CheckpointData {
     pub(super) fn resume_from(&mut self, other: &Self) {
         (self.revision, self.within) = (other.revision, other.within);
         (self.source_term, self.source_surplus) = (other.source_term, other.source_surplus);
-        self.last_write.clone_from(&other.last_write);
+        self.last_writes.clone_from(&other.last_writes);
     }
 
     /// The source is at least this far, unless it was restored.

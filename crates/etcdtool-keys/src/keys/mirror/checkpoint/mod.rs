@@ -299,11 +299,11 @@ impl Checkpoint {
 
     /// Saves a newer write of the source with the next checkpoint.
     pub(super) fn note_write(&mut self, write: Option<&Witness>) {
-        Witness::note(&mut self.data.last_write, write);
+        Witness::note(&mut self.data.last_writes, write);
     }
 
     pub(super) fn forget_write(&mut self) {
-        self.data.last_write = None;
+        self.data.last_writes = None;
     }
 
     /// Makes every run with --prune fail until a run without --prune has compared all keys. The source's revision alone would not

@@ -57,7 +57,7 @@ impl<'a> Following<'a> {
         watcher.count_reconnects(Arc::clone(&mirror.stats.source_reconnects));
         let position = checkpoint.data();
         watcher.expect_cluster(&position.source());
-        watcher.expect_write(position.last_write.as_ref());
+        watcher.expect_write(position.last_writes.as_ref());
         watcher.require_all_events();
         watcher.expect_proxy(ProxyCare::Warn);
         watcher.add(WatchRequest {

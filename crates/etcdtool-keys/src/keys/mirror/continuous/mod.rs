@@ -139,7 +139,7 @@ impl ContinuousMirror {
     async fn check_source(&self, checkpoint: &mut Checkpoint, last: &mut Position) -> Result<bool> {
         let source = self.source_position().await?;
         let (saved, cluster) = (checkpoint.data(), self.cluster(&self.source));
-        let lacks_write = cluster.lacks(saved.last_write.as_ref()).await;
+        let lacks_write = cluster.lacks(saved.last_writes.as_ref()).await;
         let is_restored = lacks_write.map_err(|error| error.about("querying the source"))?
             || source.has_left(&saved.source())
             || source.has_left(last);

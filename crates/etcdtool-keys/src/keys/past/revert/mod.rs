@@ -41,7 +41,7 @@ pub struct LastChange {
     /// The number of later writes with the same value and lease.
     repetitions: u64,
     /// The revision of the last repetition, or else of the change.
-    last_write: i64,
+    last_writes: i64,
 }
 
 impl LastChange {
@@ -50,7 +50,7 @@ impl LastChange {
             revision,
             verb: "deleted",
             repetitions: 0,
-            last_write: revision,
+            last_writes: revision,
         }
     }
 
@@ -70,13 +70,13 @@ pub struct Search {
     /// The earliest write so far that has the current value and lease.
     earliest: PbKeyValue,
     repetitions: u64,
-    last_write: i64,
+    last_writes: i64,
 }
 
 impl Search {
     pub fn new(current: PbKeyValue) -> Self {
         Self {
-            last_write: current.mod_revision,
+            last_writes: current.mod_revision,
             earliest: current,
             repetitions: 0,
         }
@@ -113,7 +113,7 @@ impl Search {
             revision: self.earliest.mod_revision,
             verb,
             repetitions: self.repetitions,
-            last_write: self.last_write,
+            last_writes: self.last_writes,
         }))
     }
 }
@@ -156,7 +156,7 @@ pub fn check_changes(range: &KeyRange, changes: &Changes, last: Option<LastChang
     // A write after the search would be taken back, too.
     let differences = &changes.differences;
     let mut current = differences.iter().filter_map(|key| key.new.as_ref());
-    if differences.is_empty() || current.any(|kv| kv.mod_revision > last.last_write) {
+    if differences.is_empty() || current.any(|kv| kv.mod_revision > last.last_writes) {
         return Err(refusal("another client has just changed the key"));
     }
     Ok(())

@@ -260,13 +260,13 @@ impl WriteAheadLog {
         let read = |member: &Backend<'_>| {
             let (index, revision) = (member.applied_index()?, member.revision()?);
             // etcd 3.4 records only the index of its last write of a key.
-            let has_last_write = || self.writing_entries(index).is_ok_and(|it| it.is_empty());
+            let has_last_writes = || self.writing_entries(index).is_ok_and(|it| it.is_empty());
             let is_vague = self.member.as_ref().is_some_and(|it| it.term.is_none());
             let settings = Settings {
                 index: index.min(self.content.last_index).max(first),
                 alarms: member.alarms()?,
                 has_auth: member.is_auth_enabled()?,
-                is_later: index > self.content.last_index || is_vague && has_last_write(),
+                is_later: index > self.content.last_index || is_vague && has_last_writes(),
             };
             Ok((Checkpoint { index, revision }, settings))
         };

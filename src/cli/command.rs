@@ -242,7 +242,7 @@ impl Command {
             Self::Elect(args) => Box::pin(elect::run(args, cx, printer)),
             Self::MakeMirror(args) => Box::pin(make_mirror::run(args, cx, printer)),
             Self::Mirror(args) => Box::pin(mirror::run(args, cx, printer)),
-            Self::Config(command) => Box::pin(ready(command.run(cx, printer))),
+            Self::Config(command) => Box::pin(command.run(cx, printer)),
             Self::Playground(args) => Box::pin(playground::run(args, cx, printer)),
             Self::BoundToParent(args) => Box::pin(ready(bound_to_parent::run(args))),
             Self::Completion(args) => {

@@ -1,5 +1,7 @@
 //! Runs a command line and returns its exit code.
 
+use std::time::Duration;
+
 use crate::base::Outcome;
 use crate::base::Reporter;
 use crate::base::env::Environment;
@@ -145,9 +147,17 @@ fn resolve_and_run(
         if let Err(error) = discover(&cli.command, &mut settings, &reporter) {
             return finish(Err(error), mode, style, &reporter);
         }
-    } else if matches!(cli.command, Command::Version(_)) && settings.connection.tunnel.is_some() {
-        // It succeeds without a server.
-        let _ = block_on(settings.connection.open_tunnel(&reporter));
+    } else if !cli.command.is_local()
+        && !matches!(cli.command, Command::Config(_))
+        && settings.connection.tunnel.is_some()
+    {
+        // `version` and `member recover` succeed without a server.
+        let opened = block_on(settings.connection.open_tunnel(Duration::ZERO, &reporter));
+        if let (Err(error), Command::Member(_)) = (opened, &cli.command) {
+            reporter.warn_always(&format!(
+                "it is unknown whether the old members run: {error}"
+            ));
+        }
     }
     let stdout = if terminals.stdout && terminals.stderr {
         reporter.beside_bar(process.stdout)
@@ -212,8 +222,14 @@ fn discover(command: &Command, settings: &mut Settings, reporter: &Reporter) -> 
     if connection.tunnel.is_none() {
         return Ok(());
     }
-    let opened = block_on(connection.open_tunnel(reporter));
+    let patience = match command {
+        Command::Health(args) => args.patience().max(connection.wait_for_server),
+        _ => connection.wait_for_server,
+    };
+    let opened = block_on(connection.open_tunnel(patience, reporter));
     match command {
+        // Without its certificates, no command can connect.
+        _ if !connection.tls.settings().paths_on_host().is_empty() => opened,
         // These report a failed connection in their output.
         Command::Ping(_) | Command::Health(_) | Command::Diagnose(_) => Ok(()),
         _ => opened,

@@ -1,12 +1,12 @@
 //! The context in use.
 
-use std::path::{PathBuf, is_separator};
+use std::path::{Path, PathBuf, is_separator};
 
 use super::config::{Entry, NamedContext};
 use super::origin::{Origin, Rank};
 use super::table::{Kind, Setting, setting_named};
 use super::values;
-use crate::client::{PasswordCommand, Via};
+use crate::client::{PasswordCommand, Via, path_on_host};
 
 /// The credentials of a context. They are sent to the endpoints of that context only.
 const CREDENTIALS: &[&str] = &[
@@ -48,8 +48,14 @@ impl Chosen {
             return Some((endpoint.to_owned(), self.origin(self.context.get("via")?)));
         }
         let entry = self.context.get(name)?;
+        let is_on_host =
+            matches!(setting.kind, Kind::Path) && path_on_host(Path::new(&entry.text())).is_some();
+        // Such a file is at the other end of the context's own tunnel.
+        if self.withholds_credentials() && is_on_host {
+            return None;
+        }
         let text = match setting.kind {
-            Kind::Path => self.path(&entry.text()),
+            Kind::Path if !is_on_host => self.path(&entry.text()),
             _ => entry.text(),
         };
         Some((text, self.origin(entry)))
@@ -100,6 +106,12 @@ impl Chosen {
 
     pub(super) fn protects(&self) -> bool {
         self.context.is_protected() && !self.is_elsewhere
+    }
+
+    /// Whether the record of kubectl's context is meant for this tunnel, as for one pod of the context's service.
+    pub(super) fn covers(&self, via: &Via) -> bool {
+        !self.withholds_credentials()
+            || own_via(&self.context).is_some_and(|own| own.is_same_site(via))
     }
 
     fn withholds_credentials(&self) -> bool {

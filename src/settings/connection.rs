@@ -16,7 +16,7 @@ use crate::base::exit;
 use crate::base::golang::list;
 use crate::client::token_cache::TokenCache;
 use crate::client::{
-    ConnectionSettings, Discovery, Endpoint, Identity, Proxy, Tls, TlsSettings, Tunnel,
+    ConnectionSettings, Discovery, Endpoint, Identity, KubeRecord, Proxy, Tls, TlsSettings, Tunnel,
 };
 
 /// Servers take more frequent pings for an attack and drop the connection.
@@ -27,6 +27,7 @@ const A_YEAR: Duration = Duration::from_secs(365 * 24 * 60 * 60);
 pub(super) fn connection(
     values: &Values,
     identity: Option<Identity>,
+    confirmed: Option<String>,
     environment: &Environment,
 ) -> Result<ConnectionSettings> {
     let discovery = values.text("discovery-srv").map(|domain| Discovery {
@@ -70,7 +71,10 @@ pub(super) fn connection(
         dial_timeout
     };
     let keepalive_time = values.duration("keepalive-time").max(MIN_KEEPALIVE_TIME);
-    let tunnel = |via| Arc::new(Tunnel::new(via, dial_timeout, keepalive_time));
+    let given_keepalive =
+        Some(keepalive_time).filter(|_| values.rank("keepalive-time") > Rank::Default);
+    let record = kube_record(values, confirmed);
+    let tunnel = |via| Arc::new(Tunnel::new(via, record, dial_timeout, given_keepalive));
     Ok(ConnectionSettings {
         endpoints: endpoints(values, is_secure)?,
         has_default_endpoints: values.rank("endpoints") == Rank::Default && discovery.is_none(),
@@ -98,6 +102,24 @@ pub(super) fn connection(
         is_native: values.mode.is_native(),
         redials: values.mode.is_drop_in(),
     })
+}
+
+fn kube_record(values: &Values, confirmed: Option<String>) -> KubeRecord {
+    let text = |name| values.text(name).map(str::to_owned);
+    let has_tunnel =
+        text("kube-context").is_some() || matches!(values.origin("via"), Origin::Context { .. });
+    let context = values
+        .context
+        .filter(|context| values.via().is_some_and(|via| context.covers(&via)));
+    match context.filter(|_| has_tunnel && !values.is_on("follow-kubectl")) {
+        Some(context) => KubeRecord {
+            owner: Some(context.name().to_owned()),
+            context: text("kube-context"),
+            server: text("kube-server"),
+            confirmed,
+        },
+        None => KubeRecord::default(),
+    }
 }
 
 fn token_cache(values: &Values, environment: &Environment) -> Result<Option<TokenCache>> {

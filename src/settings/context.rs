@@ -261,6 +261,12 @@ impl Context {
         client::wait_for_server(&self.anonymous_connection(deadline)).await
     }
 
+    /// Call it before a program of the user starts that reads the terminal.
+    pub fn lend_terminal(&self) {
+        let tunnel = self.settings.connection.tunnel.iter();
+        tunnel.for_each(|tunnel| tunnel.end_prompts());
+    }
+
     /// Waits until a server listens.
     pub async fn dial_without_end(&self) -> Result<()> {
         self.anonymous_connection(Deadline::never()).connect().await

@@ -15,7 +15,7 @@ use crate::base::exit;
 use crate::base::files::shown_name;
 use crate::base::golang::boolean;
 use crate::base::mode::Mode;
-use crate::client::Via;
+use crate::client::{Via, path_on_host};
 
 /// The settings that are set.
 pub(super) struct Values<'a> {
@@ -149,6 +149,9 @@ impl<'a> Values<'a> {
         let Some(path) = self.text(name).map(PathBuf::from) else {
             return Ok(None);
         };
+        if path_on_host(&path).is_some() && self.via().is_some() {
+            return Ok(Some(path));
+        }
         readable(&path, &shown_name(&path)).map_err(|error| match self.origin(name) {
             origin @ Origin::Context { .. } => error.about(&origin.place()),
             _ => error,

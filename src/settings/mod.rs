@@ -43,6 +43,8 @@ pub struct Settings {
     pub output: OutputSettings,
     /// The key prefix of the Kubernetes API server in the context.
     pub etcd_prefix: Option<String>,
+    /// The API server's keys, unless a flag names them.
+    pub encryption_config: Option<PathBuf>,
     /// Empty for the drop-in.
     pub warnings: Vec<String>,
     /// The flags that show a secret in the process list, as (secret, flag). Empty for the drop-in.
@@ -110,7 +112,12 @@ impl Settings {
             verbose: if debug { 2 } else { options.verbose },
         };
         let (identity, password_error) = identity::identity(&mut values)?;
-        let mut connection = connection::connection(&values, identity, environment)?;
+        let mut connection = connection::connection(
+            &values,
+            identity,
+            options.confirm_context.clone(),
+            environment,
+        )?;
         let storage = Arc::new(StorageSettings::new(
             StoreSettings::new(environment, connection.proxy.clone()),
             values.text("identity").map(PathBuf::from),
@@ -134,6 +141,7 @@ impl Settings {
         } else {
             (Vec::new(), Vec::new())
         };
+        let encryption_config = values.text("encryption-config").map(PathBuf::from);
         let etcd_prefix = values.text("etcd-prefix").map(str::to_owned);
         contexts.explain(&mut values);
         let mut explained = values.explain();
@@ -144,6 +152,7 @@ impl Settings {
             storage,
             output,
             etcd_prefix,
+            encryption_config,
             warnings,
             visible_secrets,
             contexts,

@@ -113,7 +113,11 @@ const SECTIONS: &[(&str, &[Setting])] = &[
         setting("dns-server", Address, "", OURS, "DNS server for the SRV records, instead of the system's"),
         setting("insecure-discovery", Switch, "true", ALL, "Accept discovered endpoints without TLS\n=false also checks that the certificates are for the domain."),
         setting("endpoint-map", EndpointMap, "", OURS, "Connect to REACHABLE instead of the advertised address ADVERTISED\nFor members whose advertised addresses cannot be reached from here."),
+        setting("kube-context", Text("NAME"), "", FILE, "Context of kubectl for kube://"),
+        setting("kube-server", Text("SERVER"), "", FILE, "API server of that context, as `config set` has recorded it"),
+        setting("follow-kubectl", Switch, "false", FILE, "Use kubectl's current context for kube://"),
         setting("etcd-prefix", Text("PREFIX"), "", FILE, "Key prefix of the Kubernetes API server"),
+        setting("encryption-config", Path, "", FILE, "EncryptionConfiguration of the Kubernetes API server"),
     ]),
     ("TLS", &[
         setting("cacert", Path, "", ALL, "Trusted CA certificates (PEM file), instead of the system's\nIt can also be a server's self-signed certificate. Without the flag, SSL_CERT_FILE and SSL_CERT_DIR apply."),

@@ -137,7 +137,16 @@ impl ReaderOptions {
         serializable: bool,
         cx: &Context,
     ) -> Result<ObjectReader> {
-        let key_ring = KeyRing::open(self.encryption_config.as_deref(), cx.reporter())?;
+        let settings = cx.settings();
+        let config = self
+            .encryption_config
+            .as_ref()
+            .or(settings.encryption_config.as_ref());
+        let key_ring = KeyRing::open(
+            config.map(PathBuf::as_path),
+            settings.connection.tunnel.as_ref(),
+            cx.reporter(),
+        )?;
         self.prefix
             .open_with(key_ring, source, serializable, wanted, cx)
             .await

@@ -2,6 +2,8 @@
 
 mod kube;
 mod kubelet;
+mod node;
+mod outages;
 mod settings;
 mod ssh;
 

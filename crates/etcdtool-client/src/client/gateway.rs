@@ -25,7 +25,7 @@ const OFF: &str = "set `enable-grpc-gateway: true` in the member's config file, 
 const COMMON_NAME: &str = "with --client-cert-auth and authentication, the gateway refuses a certificate with a common name: give HTTP clients a certificate without one, and a user with a password";
 const NO_USER: &str = "the gateway ignores the common name of a certificate: give HTTP clients a user with a password, and test it with --user";
 const OWN_CERTIFICATE: &str = "the gateway connects to its member with the server certificate (--cert-file): that needs the extended key usage clientAuth, a CA in --trusted-ca-file, and a name in --client-cert-allowed-hostname if that is set";
-const NO_HTTP: &str = "if the member has --listen-client-http-urls, the gateway is at those addresses; a proxy in front of it must pass HTTP/1.1";
+const NO_HTTP: &str = "if the member has --listen-client-http-urls, the gateway is at those addresses: name one in --endpoints. A proxy in front of it must pass HTTP/1.1";
 
 impl Connection {
     /// Logs in and reads at the first endpoint. Returns a description of the success.

@@ -23,7 +23,7 @@ use super::open_session::OpenSession;
 use super::request::{HEALTH_KEY, RangeRequest};
 use super::session::Session;
 use super::tls::{Handshake, Recorder, expiry_warnings};
-use super::{ConnectionSettings, Identity, rpc};
+use super::{ConnectionSettings, Identity, Via, rpc};
 use crate::base::error::{Error, Kind, Result, ServerError, Stage};
 use crate::base::{Reporter, counted, no_response_within};
 
@@ -99,7 +99,9 @@ impl PingReport {
 /// Pings the first endpoint of the connection. Fails only if the settings are wrong.
 pub async fn ping(connection: &Connection, with_gateway: bool) -> Result<PingReport> {
     let endpoint = connection.first_endpoint()?;
-    let Some(wanted) = endpoint.member() else {
+    // A tunnel to pods finds the member by its ID.
+    let is_routed = connection.via().is_some_and(Via::names_cluster);
+    let Some(wanted) = endpoint.member().filter(|_| !is_routed) else {
         return ping_at(endpoint, connection, with_gateway).await;
     };
     let any = endpoint.for_member(None);
@@ -153,6 +155,9 @@ async fn ping_at(
         if with_gateway && !ping.is_refused() {
             Box::pin(ping.call_gateway()).await;
         }
+    } else if with_gateway && ping.steps.contains_key(&Step::Http2) {
+        // The address of --listen-client-http-urls has no gRPC.
+        Box::pin(ping.call_gateway()).await;
     }
     Ok(ping.report(with_gateway))
 }

@@ -15,6 +15,8 @@ pub struct Protection {
     /// The endpoint through which the context applies, if the user did not choose the context itself.
     endpoint: Option<String>,
     confirmed: Option<String>,
+    /// Why a write needs a confirmation, after the name of the context.
+    state: &'static str,
     asking: Mutex<()>,
     since: OnceLock<Instant>,
 }
@@ -25,8 +27,17 @@ impl Protection {
             context,
             endpoint,
             confirmed,
+            state: "is protected",
             asking: Mutex::new(()),
             since: OnceLock::new(),
+        }
+    }
+
+    /// For a context whose tunnel can lead to another cluster.
+    pub(super) fn in_doubt(context: String, confirmed: Option<String>) -> Self {
+        Self {
+            state: "may lead to another cluster",
+            ..Self::new(context, None, confirmed)
         }
     }
 
@@ -86,8 +97,8 @@ impl Protection {
             None => String::new(),
         };
         let question = format!(
-            "The context '{}' is protected: {belongs}{doing} needs a confirmation.\nType the name of the context to continue: ",
-            self.context
+            "The context '{}' {}: {belongs}{doing} needs a confirmation.\nType the name of the context to continue: ",
+            self.context, self.state
         );
         let reporter = reporter.clone();
         // In another thread, so that signals are handled meanwhile.
@@ -104,13 +115,13 @@ impl Protection {
     }
 
     fn refused(&self) -> Error {
-        let context = &self.context;
+        let Self { context, state, .. } = self;
         let belongs = match &self.endpoint {
             Some(endpoint) => format!(", and {endpoint} belongs to it"),
             None => String::new(),
         };
         Error::usage(format!(
-            "the context {context} is protected{belongs}: confirm writes with its name"
+            "the context {context} {state}{belongs}: confirm writes with its name"
         ))
     }
 }

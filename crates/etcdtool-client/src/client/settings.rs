@@ -3,6 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::future::try_join_all;
+
 use super::login::token_cache::TokenCache;
 use super::{
     Deadline, Discovery, Endpoint, EndpointMap, PasswordCommand, ProtectedContexts, Proxy, Secret,
@@ -53,18 +55,35 @@ impl ConnectionSettings {
     /// Finds the endpoints in DNS, and opens the tunnel, if these are set. It can prompt, so no deadline must have begun.
     pub async fn discover(&mut self, reporter: &Reporter) -> Result<()> {
         self.discover_in_dns(reporter).await?;
-        self.open_tunnel(reporter).await
+        self.open_tunnel(self.wait_for_server, reporter).await
     }
 
-    /// The second step of [`ConnectionSettings::discover`]. After a failure, each dial reports it, too.
-    pub async fn open_tunnel(&mut self, reporter: &Reporter) -> Result<()> {
+    /// The second step of [`ConnectionSettings::discover`]. After a failure, each dial reports it, too. `patience` is the
+    /// time to wait for a host or pods that are not there yet.
+    pub async fn open_tunnel(&mut self, patience: Duration, reporter: &Reporter) -> Result<()> {
         let Some(tunnel) = &self.tunnel else {
             return Ok(());
         };
-        Box::pin(tunnel.open(reporter)).await?;
+        let opened = Box::pin(tunnel.open(patience, reporter)).await;
+        self.wait_for_server = self.wait_for_server.saturating_sub(tunnel.waited());
+        if let Some(protection) = tunnel.protection().filter(|_| reporter.is_terminal()) {
+            self.protected = Some(Arc::new(ProtectedContexts::in_use(protection)));
+        }
+        opened?;
+        Box::pin(self.read_host_files()).await?;
         reporter.detail(&format!("opened the tunnel {}", tunnel.via()));
         let endpoints = tunnel.endpoints(&self.endpoints, self.has_default_endpoints, &self.tls);
         self.endpoints = Box::pin(endpoints).await;
+        Ok(())
+    }
+
+    /// Reads the certificates and the key that are on the SSH host.
+    pub(super) async fn read_host_files(&self) -> Result<()> {
+        if let Some(tunnel) = &self.tunnel {
+            let paths = self.tls.settings().paths_on_host();
+            let reads = paths.iter().map(|path| tunnel.read_on_host(path, &paths));
+            self.tls.set_host_files(try_join_all(reads).await?);
+        }
         Ok(())
     }
 

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const PROGRAM: &str = "kube-apiserver";
+pub(super) const PROGRAM: &str = "kube-apiserver";
 /// The default of `--etcd-prefix`.
 pub(crate) const DEFAULT_PREFIX: &str = "/registry";
 
@@ -23,14 +23,21 @@ impl ApiServer {
         processes.filter_map(|process| {
             let process = process.path();
             let line = fs::read(process.join("cmdline")).ok()?;
-            let line = String::from_utf8_lossy(&line);
-            let mut arguments = line.split_terminator('\0').map(str::to_owned);
-            let program = arguments.next()?;
-            let is_server = Path::new(&program).file_name()? == PROGRAM;
-            is_server.then(|| Self {
-                arguments: arguments.collect(),
+            Self::of(
+                String::from_utf8_lossy(&line).split_terminator('\0'),
                 process,
-            })
+            )
+        })
+    }
+
+    /// None for the command line of another program.
+    pub(crate) fn of<'a>(
+        mut words: impl Iterator<Item = &'a str>,
+        process: PathBuf,
+    ) -> Option<Self> {
+        (Path::new(words.next()?).file_name()? == PROGRAM).then(|| Self {
+            arguments: words.map(str::to_owned).collect(),
+            process,
         })
     }
 

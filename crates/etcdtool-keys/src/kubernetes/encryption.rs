@@ -1,7 +1,7 @@
 //! The keys with which the API server encrypts values.
 
 use std::path::Path;
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use kube_objects::EncryptionKeys;
 
@@ -10,21 +10,31 @@ use super::installations::{INSTALLATIONS, existing};
 use crate::base::error::{Error, Result, Stage};
 use crate::base::files::SavedFile;
 use crate::base::{Reporter, yaml};
-use crate::client::Endpoint;
+use crate::client::{Endpoint, Tunnel, path_on_host};
 
 const FLAG: &str = "encryption-provider-config";
 
 /// The keys of a configuration file, or those that are found on this machine when the first encrypted value is read.
 pub struct KeyRing {
     given: Option<EncryptionKeys>,
+    /// A file that is read only when its keys are needed.
+    on_host: Option<(Arc<Tunnel>, String)>,
     found: OnceLock<EncryptionKeys>,
     reporter: Reporter,
 }
 
 impl KeyRing {
-    pub fn open(config: Option<&Path>, reporter: &Reporter) -> Result<Self> {
+    pub fn open(
+        config: Option<&Path>,
+        tunnel: Option<&Arc<Tunnel>>,
+        reporter: &Reporter,
+    ) -> Result<Self> {
+        let on_host = tunnel
+            .cloned()
+            .zip(config.and_then(path_on_host).map(str::to_owned));
         Ok(Self {
-            given: config.map(read).transpose()?,
+            given: config.filter(|_| on_host.is_none()).map(read).transpose()?,
+            on_host,
             found: OnceLock::new(),
             reporter: reporter.clone(),
         })
@@ -34,6 +44,7 @@ impl KeyRing {
     pub fn empty() -> Self {
         Self {
             given: None,
+            on_host: None,
             found: OnceLock::from(EncryptionKeys::default()),
             reporter: Reporter::silent(),
         }
@@ -41,7 +52,14 @@ impl KeyRing {
 
     /// The keys to try. Those that were found can belong to another cluster.
     pub fn keys(&self) -> &EncryptionKeys {
-        let found = || find(Path::new("/"), &self.reporter);
+        let warn = |error: Error| {
+            self.reporter
+                .warn(&format!("{}: {}", error.message(), error.reason()))
+        };
+        let found = || match &self.on_host {
+            Some((tunnel, path)) => read_on_host(tunnel, path).map_err(warn).unwrap_or_default(),
+            None => find(Path::new("/"), &self.reporter),
+        };
         let given = self.given.as_ref();
         given.unwrap_or_else(|| self.found.get_or_init(found))
     }
@@ -52,9 +70,10 @@ impl KeyRing {
         endpoints: &[Endpoint],
         prefix: &str,
     ) -> Result<Option<EncryptionKeys>> {
-        match &self.given {
-            Some(given) => Ok(Some(given.clone())),
-            None => in_use(Path::new("/"), endpoints, prefix),
+        match (&self.given, &self.on_host) {
+            (Some(given), _) => Ok(Some(given.clone())),
+            (None, Some((tunnel, path))) => read_on_host(tunnel, path).map(Some),
+            (None, None) => in_use(Path::new("/"), endpoints, prefix),
         }
     }
 }
@@ -98,8 +117,27 @@ fn has_one_of(list: &str, endpoints: &[Endpoint]) -> bool {
 }
 
 fn read(file: &Path) -> Result<EncryptionKeys> {
-    let text = SavedFile::open(file)?.lossy_text();
-    let keys = yaml::first_document(&text).and_then(|it| EncryptionKeys::from_config(&it));
+    parse(file, &SavedFile::open(file)?)
+}
+
+/// Values are decoded in code that cannot wait, so the file is read in a runtime of its own.
+fn read_on_host(tunnel: &Tunnel, path: &str) -> Result<EncryptionKeys> {
+    let read = || {
+        let runtime = tokio::runtime::Builder::new_current_thread()
+            .enable_all()
+            .build();
+        runtime
+            .map_err(anyhow::Error::from)?
+            .block_on(tunnel.read_on_host(path, &[path]))
+    };
+    let content = std::thread::scope(|scope| scope.spawn(read).join());
+    let content = content.map_err(|_| Error::failed(format!("reading {path} has failed")))??;
+    parse(Path::new(path), &SavedFile::new(path, content))
+}
+
+fn parse(file: &Path, saved: &SavedFile) -> Result<EncryptionKeys> {
+    let keys =
+        yaml::first_document(&saved.lossy_text()).and_then(|it| EncryptionKeys::from_config(&it));
     keys.map_err(|reason| {
         let message = format!("{} is not an EncryptionConfiguration", file.display());
         Error::usage(message).cause(Stage::Settings, None, reason)

@@ -1,9 +1,12 @@
-//! How the API server on this machine reaches etcd.
+//! How the API server on this machine, or on an SSH host, reaches etcd.
 
 use std::path::{Path, PathBuf};
 
-use super::api_server::{ApiServer, DEFAULT_PREFIX};
+use super::api_server::{ApiServer, DEFAULT_PREFIX, PROGRAM};
 use super::installations::{INSTALLATIONS, Installation, existing};
+use crate::base::error::Result;
+use crate::base::unix_word;
+use crate::client::Tunnel;
 
 /// The endpoints and certificates of an etcd cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,6 +18,7 @@ pub struct EtcdAccess {
     pub cacert: Option<PathBuf>,
     pub cert: Option<PathBuf>,
     pub key: Option<PathBuf>,
+    pub encryption_config: Option<PathBuf>,
     /// The API server's `--etcd-prefix`, unless it is the default.
     pub prefix: Option<String>,
     /// The API server's `--etcd-servers-overrides`: resources in other clusters.
@@ -23,8 +27,47 @@ pub struct EtcdAccess {
 
 /// The clusters of the running API servers below `root`; if there are none, those of the installed files.
 pub fn find(root: &Path) -> Vec<EtcdAccess> {
+    find_among(ApiServer::running(root), |pattern| existing(root, pattern))
+}
+
+/// The clusters on the SSH host. It needs no permissions: a file below a folder that the user cannot enter counts as present.
+pub async fn find_on_host(tunnel: &Tunnel) -> Result<Vec<EtcdAccess>> {
+    let patterns = INSTALLATIONS.iter().flat_map(|it| {
+        let others = [it.cert, it.key].into_iter().chain(it.encryption_config);
+        it.cacerts.iter().copied().chain(others)
+    });
+    let files = patterns.map(|pattern| {
+        format!(r#"for f in {pattern}; do may_exist "$f" && printf 'file\t%s\t%s\n' '{pattern}' "$f"; done; "#)
+    });
+    let script = format!(
+        r#"may_exist() {{ d=$1; while [ -n "$d" ] && [ ! -e "$d" ]; do d=${{d%/*}}; done; [ "$d" = "$1" ] || [ ! -x "$d/" ]; }}; {} for f in $(grep -ls {PROGRAM} /proc/[0-9]*/cmdline); do printf 'process\t'; tr '\0\n' '\t ' <"$f"; echo; done; true"#,
+        String::from_iter(files)
+    );
+    let output = tunnel
+        .run_on_host(&format!("sh -c {}", unix_word(&script)))
+        .await?;
+    let output = String::from_utf8_lossy(&output);
+    let processes = output
+        .lines()
+        .filter_map(|line| line.strip_prefix("process\t"));
+    let servers = processes.filter_map(|line| ApiServer::of(line.split('\t'), PathBuf::new()));
+    Ok(find_among(servers, |pattern| {
+        let start = format!("file\t{pattern}\t");
+        let files = output.lines().filter_map(|line| line.strip_prefix(&start));
+        files
+            .filter(|file| !file.contains('*'))
+            .map(PathBuf::from)
+            .collect()
+    }))
+}
+
+/// `existing` returns the sorted files that match a pattern.
+fn find_among(
+    servers: impl Iterator<Item = ApiServer>,
+    existing: impl Fn(&str) -> Vec<PathBuf>,
+) -> Vec<EtcdAccess> {
     let mut found: Vec<EtcdAccess> = Vec::new();
-    for server in ApiServer::running(root) {
+    for server in servers {
         if let Some(access) = of_server(&server)
             && !found.contains(&access)
         {
@@ -32,7 +75,11 @@ pub fn find(root: &Path) -> Vec<EtcdAccess> {
         }
     }
     if found.is_empty() {
-        found.extend(INSTALLATIONS.iter().filter_map(|it| of_files(it, root)));
+        found.extend(
+            INSTALLATIONS
+                .iter()
+                .filter_map(|it| of_files(it, &existing)),
+        );
     }
     found
 }
@@ -45,19 +92,29 @@ fn of_server(server: &ApiServer) -> Option<EtcdAccess> {
         cacert: file("etcd-cafile"),
         cert: file("etcd-certfile"),
         key: file("etcd-keyfile"),
+        encryption_config: file("encryption-provider-config"),
         prefix: Some(server.prefix()).filter(|prefix| prefix != DEFAULT_PREFIX),
         overrides: server.flag("etcd-servers-overrides").map(str::to_owned),
     })
 }
 
-fn of_files(installation: &Installation, root: &Path) -> Option<EtcdAccess> {
-    let first = |pattern| existing(root, pattern).into_iter().next();
+fn of_files(
+    installation: &Installation,
+    existing: impl Fn(&str) -> Vec<PathBuf>,
+) -> Option<EtcdAccess> {
+    let first = |pattern| existing(pattern).into_iter().next();
     Some(EtcdAccess {
         origin: format!("the certificates of {}", installation.name),
         endpoints: installation.endpoint.to_owned(),
         cacert: Some(installation.cacerts.iter().copied().find_map(first)?),
         cert: Some(first(installation.cert)?),
         key: Some(first(installation.key)?),
+        // OpenShift has a numbered folder for each revision.
+        encryption_config: installation.encryption_config.and_then(|pattern| {
+            existing(pattern)
+                .into_iter()
+                .max_by_key(|file| (file.as_os_str().len(), file.clone()))
+        }),
         prefix: None,
         overrides: None,
     })
@@ -162,6 +219,7 @@ mod tests {
         let line = "kube-apiserver\0--etcd-servers=https://10.0.0.1:2379,https://10.0.0.2:2379\0--etcd-cafile\0/ca.crt\0";
         fs::write(machine.path().join("proc/7/cmdline"), line).unwrap();
         let expected = EtcdAccess {
+            encryption_config: None,
             origin: "the flags of the API server".to_owned(),
             endpoints: "https://10.0.0.1:2379,https://10.0.0.2:2379".to_owned(),
             cacert: Some("/ca.crt".into()),

@@ -101,6 +101,7 @@ impl Registration<'_> {
             let message = format!("cannot run {}", program.to_string_lossy());
             Error::failed(message).local_cause(error.to_string())
         };
+        self.cx.lend_terminal();
         let mut child = process::command(program, arguments)
             .spawn()
             .map_err(failed)?;

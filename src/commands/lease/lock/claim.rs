@@ -158,6 +158,7 @@ impl Claim<'_> {
         let [program, arguments @ ..] = self.command else {
             return Err(Error::usage("no command"));
         };
+        self.cx.lend_terminal();
         let mut command = process::command(program, arguments);
         let revision = (self.revision)(place).to_string();
         let variables = [

@@ -1,6 +1,7 @@
-//! `config import-kube`: a context for the etcd of the Kubernetes cluster on this machine.
+//! `config import-kube`: a context for the etcd of the Kubernetes cluster on this machine, or on an SSH host.
 
 use std::path::Path;
+use std::time::Duration;
 
 use clap::Args;
 
@@ -9,7 +10,8 @@ use super::import_env::refuse_existing;
 use super::output::ConfigChangeOutput;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, Suggestion, message};
-use crate::kubernetes::etcd_access::{EtcdAccess, find};
+use crate::client::{Tunnel, file_on_host};
+use crate::kubernetes::etcd_access::{EtcdAccess, find, find_on_host};
 use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, edit};
 use crate::settings::context::Context;
@@ -18,13 +20,13 @@ use crate::settings::table::setting_named;
 const EXAMPLES: &str = "\
 Examples:
   sudo -E etcdtool config import-kube
-  sudo -E etcdtool config import-kube prod
+  etcdtool config import-kube prod --via ssh://admin@node1
 
 The flags of the running API server have the endpoints, the certificates and the key prefix. Without
 an API server, the files of kubeadm, k3s, rke2, kops and OpenShift are used. Usually only root may
-read them.";
+read them. With --via they stay on the node: each command reads them there, with sudo if necessary.";
 
-/// Create a context for the etcd of the Kubernetes cluster on this machine
+/// Create a context for the etcd of the Kubernetes cluster on this machine, or on that of --via
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ImportKubeArgs {
@@ -33,26 +35,38 @@ pub struct ImportKubeArgs {
     name: String,
 }
 
-pub fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ConfigChangeOutput>()?;
     config::check_name(&args.name).map_err(Error::usage)?;
-    let found = find(Path::new("/"));
-    let [access] = found.as_slice() else {
-        return Err(not_one(&found, &args.name));
+    let tunnel = cx.settings().connection.tunnel.as_deref();
+    let found = match tunnel {
+        None => find(Path::new("/")),
+        Some(tunnel) if tunnel.via().names_cluster() => {
+            let error = Error::usage(
+                "import-kube needs the files of a control plane node: use --via ssh://NODE",
+            );
+            return Err(error.hint(message!(
+                "for an etcd in pods: `{}`",
+                Suggestion::on_config("config set")
+                    .arg(&args.name)
+                    .arg(format!("via={}", tunnel.via()))
+            )));
+        }
+        Some(tunnel) => {
+            tunnel.open(Duration::ZERO, cx.reporter()).await?;
+            with_readable_authority(find_on_host(tunnel).await?, tunnel).await
+        }
     };
-    let files = [
-        ("cacert", &access.cacert),
-        ("cert", &access.cert),
-        ("key", &access.key),
-    ];
-    let files = files
-        .into_iter()
-        .filter_map(|(name, path)| Some((name, path.as_ref()?.display().to_string())));
-    let settings: Vec<_> = [("endpoints", access.endpoints.clone())]
-        .into_iter()
-        .chain(files)
-        .chain(access.prefix.clone().map(|prefix| ("etcd-prefix", prefix)))
-        .collect();
+    let [access] = found.as_slice() else {
+        return Err(not_one(&found, &args.name, tunnel));
+    };
+    let mut settings = vec![("endpoints", access.endpoints.clone())];
+    match tunnel {
+        Some(tunnel) => settings.extend(settings_on_host(access, tunnel, cx).await?),
+        None => settings
+            .extend(tls_files(access).map(|(name, path)| (name, path.display().to_string()))),
+    }
+    settings.extend(access.prefix.clone().map(|prefix| ("etcd-prefix", prefix)));
     let (path, name) = (file(cx)?, args.name.as_str());
     edit(&path, |before, editor| {
         refuse_existing(before, name)?;
@@ -81,19 +95,82 @@ pub fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> Result
     Ok(Outcome::DONE)
 }
 
-fn not_one(found: &[EtcdAccess], name: &str) -> Error {
+fn tls_files(access: &EtcdAccess) -> impl Iterator<Item = (&'static str, &Path)> {
+    let files = [
+        ("cacert", &access.cacert),
+        ("cert", &access.cert),
+        ("key", &access.key),
+    ];
+    files
+        .into_iter()
+        .filter_map(|(name, path)| Some((name, path.as_deref()?)))
+}
+
+/// Below a folder that only root enters, each installation seems to be present.
+async fn with_readable_authority(found: Vec<EtcdAccess>, tunnel: &Tunnel) -> Vec<EtcdAccess> {
+    let mut readable = Vec::new();
+    for access in found.iter().filter(|_| found.len() > 1) {
+        match access.cacert.as_deref().and_then(Path::to_str) {
+            Some(path) if tunnel.read_on_host(path, &[]).await.is_err() => {}
+            _ => readable.push(access.clone()),
+        }
+    }
+    if readable.is_empty() { found } else { readable }
+}
+
+/// The tunnel, and the files that the user can read on its host.
+async fn settings_on_host(
+    access: &EtcdAccess,
+    tunnel: &Tunnel,
+    cx: &Context,
+) -> Result<Vec<(&'static str, String)>> {
+    let keys = access
+        .encryption_config
+        .as_deref()
+        .map(|path| ("encryption-config", path));
+    let files = Vec::from_iter(tls_files(access).chain(keys));
+    let paths = Vec::from_iter(files.iter().filter_map(|(_, path)| path.to_str()));
+    let mut settings = vec![("via", tunnel.via().to_string())];
+    for ((name, file), path) in files.iter().zip(&paths) {
+        if !path.starts_with('/') {
+            return Err(
+                Error::usage(format!("the API server names {path} by a relative path"))
+                    .hint("set the files with `config set`, as via:/ABSOLUTE/PATH"),
+            );
+        }
+        match tunnel.read_on_host(path, &paths).await {
+            Ok(_) => settings.push((name, file_on_host(file).display().to_string())),
+            Err(error) if Some((*name, *file)) != keys => return Err(error),
+            // k3s has this file only if it encrypts.
+            Err(error) if error.kind() == Kind::Usage => cx.reporter().detail(&error.reason()),
+            Err(error) => cx
+                .reporter()
+                .warn(&format!("encrypted objects cannot be read: {error}")),
+        }
+    }
+    Ok(settings)
+}
+
+fn not_one(found: &[EtcdAccess], name: &str, tunnel: Option<&Tunnel>) -> Error {
+    if let Some(tunnel) = tunnel.filter(|_| found.is_empty()) {
+        let message = format!(
+            "{} has no API server, and no certificate for etcd",
+            tunnel.via()
+        );
+        return Error::new(Kind::NotFound, message).hint("name a control plane node");
+    }
     if found.is_empty() {
         let message =
             "there is no API server here, and no certificate for etcd that this user can read";
         let error = Error::new(Kind::NotFound, message);
         return error.hint(message!(
-            "run it as root on a control-plane node; for another machine, copy the CA, the certificate and the key from there, then run `{}` with the node's address",
+            "run it as root on a control-plane node; for another machine, add --via ssh://NODE, or copy the CA, the certificate and the key from there, then run `{}` with the node's address",
             Suggestion::on_config("config set").arg(name).words("endpoints=https://10.0.0.1:2379 cacert=ca.crt cert=client.crt key=client.key")
         ));
     }
     let endpoints: Vec<_> = found
         .iter()
-        .map(|access| access.endpoints.as_str())
+        .map(|access| format!("{} by {}", access.endpoints, access.origin))
         .collect();
     let message = format!(
         "there are several clusters here: {}",

@@ -50,16 +50,16 @@ impl ConfigCommand {
         matches!(self, Self::Explain(_))
     }
 
-    pub fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
         match self {
             Self::GetContexts(args) => get_contexts::run(args, cx, printer),
             Self::Use(args) => use_context::run(args, cx, printer),
-            Self::Set(args) => set::run(args, cx, printer),
+            Self::Set(args) => set::run(args, cx, printer).await,
             Self::View(args) => view::run(args, cx, printer),
             Self::Delete(args) => delete::run(args, cx, printer),
             Self::Explain(args) => explain::run(args, cx, printer),
             Self::ImportEnv(args) => import_env::run(args, cx, printer),
-            Self::ImportKube(args) => import_kube::run(args, cx, printer),
+            Self::ImportKube(args) => import_kube::run(args, cx, printer).await,
         }
     }
 }

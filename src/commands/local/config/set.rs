@@ -1,20 +1,23 @@
 use clap::Args;
 
-use super::file;
 use super::output::ConfigChangeOutput;
+use super::{file, read};
 use crate::base::Outcome;
 use crate::base::error::{Error, Result};
+use crate::base::golang::boolean;
+use crate::client::{ApiServer, Via, api_server, current_context};
 use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, edit};
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;
-use crate::settings::table::Setting;
+use crate::settings::table::{Setting, setting_named};
 
 const EXAMPLES: &str = "\
 Examples:
   etcdtool config set prod endpoints=https://a:2379 cacert=ca.pem protected=true
   etcdtool config set prod user=root password-command='pass show etcd/prod'
   etcdtool config set prod via=ssh://bastion
+  etcdtool config set milvus via=kube://milvus/etcd kube-context=staging
   etcdtool config set prod endpoint-map=10.0.0.1:2379=127.0.0.1:12379
   etcdtool config set prod dial-timeout=   # removes it
 
@@ -32,19 +35,34 @@ pub struct SetArgs {
     settings: Vec<String>,
 }
 
-pub fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ConfigChangeOutput>()?;
     config::check_name(&args.name).map_err(Error::usage)?;
     let settings = args.settings.iter().map(|setting| pair(setting));
     let settings = settings.collect::<Result<Vec<_>>>()?;
     let (path, name) = (file(cx)?, args.name.as_str());
+    let record = kube_record(name, &settings, cx).await?;
     let is_new = edit(&path, |before, draft| {
         draft.context(name)?;
-        for (key, value) in &settings {
+        let recorded = record
+            .iter()
+            .flat_map(|(context, server)| [("kube-context", context), ("kube-server", server)]);
+        let recorded =
+            recorded.filter_map(|(key, value)| Some((setting_named(key)?, value.as_str())));
+        // The two settings contradict each other.
+        let follow = setting_named("follow-kubectl")
+            .filter(|_| record.as_ref().is_some_and(|it| !it.0.is_empty()));
+        let recorded = recorded.chain(follow.map(|setting| (setting, "")));
+        for (key, value) in recorded.chain(settings.iter().copied()) {
             draft.set(name, key, value)?;
         }
         Ok(before.context(name).is_err())
     })?;
+    if let Some((context, _)) = record.filter(|(context, _)| !context.is_empty()) {
+        cx.reporter().status(&format!(
+            "it keeps using kubectl's context {context}; kube-context=NAME selects another one, and follow-kubectl=true the current one"
+        ));
+    }
     let done = if is_new { "created" } else { "changed" };
     printer.print(&ConfigChangeOutput {
         file: FilePath(path),
@@ -52,6 +70,53 @@ pub fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<Outcom
         message: format!("the context {name} is {done}"),
     })?;
     Ok(Outcome::DONE)
+}
+
+/// The new values of `kube-context` and `kube-server`. A record stays unless the user names another context of kubectl.
+async fn kube_record(
+    name: &str,
+    settings: &[(&Setting, &str)],
+    cx: &Context,
+) -> Result<Option<(String, String)>> {
+    let given = |key| {
+        settings
+            .iter()
+            .rfind(|(setting, _)| setting.name == key)
+            .map(|(_, value)| *value)
+    };
+    let is_kube =
+        given("via").is_some_and(|via| Via::parse(via).is_ok_and(|via| via.names_cluster()));
+    let context = match given("kube-context") {
+        Some("") => return Ok(Some(Default::default())),
+        Some(context) => context.to_owned(),
+        None if is_kube
+            && given("follow-kubectl").is_none_or(|text| boolean::parse(text) != Some(true)) =>
+        {
+            let file = read(cx)?;
+            let has = |key| {
+                file.context(name)
+                    .is_ok_and(|context| context.text(key).is_some_and(|text| text != "false"))
+            };
+            if has("kube-context") || has("follow-kubectl") && given("follow-kubectl").is_none() {
+                return Ok(None);
+            }
+            let Some(context) = current_context().await else {
+                cx.reporter()
+                    .warn("kubectl has no current context to record: add kube-context=NAME");
+                return Ok(None);
+            };
+            context
+        }
+        None => return Ok(None),
+    };
+    let server = match api_server(&context).await {
+        ApiServer::Known(server) => server,
+        ApiServer::NoContext | ApiServer::Unknown => {
+            cx.reporter().warn(&format!("kubectl shows no API server for its context {context}, so only that name is recorded"));
+            String::new()
+        }
+    };
+    Ok(Some((context, server)))
 }
 
 /// No error repeats the value, which may be a password.

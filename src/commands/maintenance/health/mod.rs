@@ -111,6 +111,12 @@ enum ExitCodes {
 }
 
 impl HealthArgs {
+    /// The time of --wait.
+    pub fn patience(&self) -> Duration {
+        self.wait
+            .map_or(Duration::ZERO, |limit| limit.unwrap_or(Duration::MAX))
+    }
+
     /// Whether it needs no cluster.
     pub fn reads_file(&self) -> bool {
         self.from.is_some()
@@ -192,11 +198,20 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
     args.overwrite.confirm(&args.save, None, cx)?;
     let draft = args.save.as_deref().map(Draft::beside).transpose()?;
     let draft = draft.map(|draft| args.overwrite.protect(draft));
-    let (start, limit) = (Instant::now(), args.wait.unwrap_or(Some(Duration::ZERO)));
+    let waited = cx
+        .settings()
+        .connection
+        .tunnel
+        .as_ref()
+        .map(|tunnel| tunnel.waited());
+    let (start, limit) = (
+        Instant::now(),
+        args.patience().saturating_sub(waited.unwrap_or_default()),
+    );
     let seen = loop {
         let seen = health::collect(&scope, cx.connector()).await?;
         let is_good = args.nagios_code(&seen) == nagios::OK;
-        if is_good || limit.is_some_and(|limit| start.elapsed() >= limit) {
+        if is_good || start.elapsed() >= limit {
             break seen;
         }
         sleep(PAUSE).await;

@@ -103,7 +103,13 @@ impl<'c> Members<'c> {
             let metrics = sample.map(|sample| self.metrics(id, sample, earlier.remove(&id)));
             target.member(&survey, read, metrics)
         });
-        Observation::of(&survey, members.collect(), interval)
+        let seen = Observation::of(&survey, members.collect(), interval);
+        let seen = seen.unless_tunnel_is_broken(connector).await;
+        // A line of text has no findings, and a terminal shows the view.
+        if let (Err(problem), false) = (&seen.members, self.cx.reporter().is_terminal()) {
+            self.cx.reporter().warn(&problem.reason);
+        }
+        seen
     }
 
     /// Adds the writes, the CPU time and the memory of the member's process.

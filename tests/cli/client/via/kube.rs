@@ -11,8 +11,8 @@ use serde_json::{Value, json};
 
 use super::{authority, client, failed_step, kubelet, maintain, processes_with, start_member};
 use crate::support::{
-    Authority, Cluster, Members, NAMES, Program, Running, certificate, free_ports, lines, newest,
-    skip, spawn, stderr_of, wait_for, words,
+    Authority, Cluster, Members, NAMES, Program, Running, Terminal, certificate, free_ports, lines,
+    newest, skip, spawn, stderr_of, wait_for, words,
 };
 
 fn program(name: &str) -> PathBuf {
@@ -213,6 +213,7 @@ fn members_are_reached_through_their_pods() {
     let advertised = [0, 1, 2].map(|place| format!("https://{}:2379", host(place)));
     maintain(|line| site.tool(line), &advertised);
     errors_name_the_part_that_failed(&site);
+    context_stays_with_its_cluster(&site);
     watch_continues_at_a_new_pod(&mut site);
     slow_kubectl_finds_new_pods(&site);
     wait_for("the end of kubectl", || site.processes().is_empty());
@@ -241,6 +242,51 @@ fn errors_name_the_part_that_failed(site: &Site) {
         .expect(0);
     let refused = stderr_of(tool("put k v --context= --via kube://shop/pod/pod-a"), 2);
     assert!(refused.contains("shop is protected"), "{refused}");
+}
+
+fn context_stays_with_its_cluster(site: &Site) {
+    let file = site.authority.file("kubeconfig");
+    let original = fs::read_to_string(&file).unwrap();
+    let tool = |line: &str| {
+        let program = site.tool(line).without_env("ETCDTOOL_VIA");
+        program.env("ETCDTOOL_CONFIG", "bound.toml")
+    };
+    let set = stderr_of(tool("config set shop via=kube://shop/etcd"), 0);
+    assert!(set.contains("kubectl's context test"), "{set}");
+    let other = "put k v --context shop --endpoints https://pod-a.etcd.other.svc:2379";
+    assert!(stderr_of(tool(other), 3).contains("no pod of --via"));
+
+    let put = || tool("put k v --context shop");
+    let change = |old: &str, new: &str| fs::write(&file, original.replace(old, new)).unwrap();
+    change(r#""current-context":"test""#, r#""current-context":"prod""#);
+    assert_eq!(stderr_of(put(), 0), "");
+    tool("config use shop").run().expect(0);
+    tool("put k v --via kube://shop/pod/pod-a").run().expect(0);
+    change(r#""test""#, r#""renamed""#);
+    assert_eq!(stderr_of(put(), 0), "");
+    let twice = fs::read_to_string(site.authority.file("ca.pem"))
+        .unwrap()
+        .repeat(2);
+    fs::write(site.authority.file("other-ca.pem"), twice).unwrap();
+    change("ca.pem", "other-ca.pem");
+    assert!(stderr_of(put(), 0).contains("has another API server"));
+    let mut terminal = Terminal::start(put());
+    terminal.wait_for("Type the name");
+    terminal.type_line("no");
+    assert_eq!(terminal.end().1, 5);
+
+    tool("config set shop kube-context=").run().expect(0);
+    assert!(stderr_of(put(), 0).contains("whose context is now test"));
+    tool("config set shop follow-kubectl=true").run().expect(0);
+    assert_eq!(stderr_of(put(), 0), "");
+    tool("config set shop kube-context=test").run().expect(0);
+    change("https://127.0.0.1", "https://127.0.0.2");
+    let get = tool("get k --context shop").run();
+    assert!(
+        get.stderr_text().contains("has another API server"),
+        "{get}"
+    );
+    fs::write(&file, original).unwrap();
 }
 
 fn watch_continues_at_a_new_pod(site: &mut Site) {

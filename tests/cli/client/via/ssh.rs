@@ -14,16 +14,16 @@ use crate::support::{
 };
 
 /// Members with TLS behind an SSH host.
-struct Site {
-    members: Members,
-    bastion: Bastion,
+pub(super) struct Site {
+    pub(super) members: Members,
+    pub(super) bastion: Bastion,
     /// The first process of the namespace.
     network: Child,
-    enter: String,
+    pub(super) enter: String,
 }
 
 impl Site {
-    fn start(size: usize) -> Self {
+    pub(super) fn start(size: usize) -> Self {
         const SCRIPT: &str = "PATH=$PATH:/sbin; ip link set lo up
             ip address add 192.0.2.0/24 dev lo; echo ready; exec sleep infinity";
         let mut network = spawn(|command| {
@@ -64,13 +64,13 @@ impl Site {
     }
 
     /// Our program in the namespace, without a tunnel.
-    fn inside(&self, line: &str) -> Program {
+    pub(super) fn inside(&self, line: &str) -> Program {
         let program = client(&self.members, line).started_by(&Vec::from_iter(words(&self.enter)));
         program.env("ETCDTOOL_ENDPOINTS", &self.members.client_urls[0])
     }
 
     /// Our program outside, with the address of the first member.
-    fn tool(&self, line: &str) -> Program {
+    pub(super) fn tool(&self, line: &str) -> Program {
         let program = self.bastion.client(client(&self.members, line));
         program
             .env("ETCDTOOL_VIA", "ssh://bastion")
@@ -98,7 +98,7 @@ impl Drop for Site {
     }
 }
 
-fn append(bastion: &Bastion, file: &str, text: &str) {
+pub(super) fn append(bastion: &Bastion, file: &str, text: &str) {
     let file = fs::File::options().append(true).open(bastion.file(file));
     writeln!(file.unwrap(), "{text}").unwrap();
 }

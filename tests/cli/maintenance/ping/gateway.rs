@@ -4,8 +4,8 @@ use rcgen::{CertificateParams, ExtendedKeyUsagePurpose};
 
 use super::{SERVERS, failure, ping, step};
 use crate::support::{
-    Authority, Cluster, Members, NAMES, Version, certificate, installed, newest, offline_line, run,
-    versions, wait_for,
+    Authority, Cluster, Members, NAMES, Version, certificate, free_url, installed, newest,
+    offline_line, run, versions, wait_for, words,
 };
 
 /// The message and the hint of the gateway, after all other steps have succeeded.
@@ -151,4 +151,23 @@ fn user_without_access_to_the_key_passes() {
         run(&cluster, line).expect(0);
     }
     ping(&[&cluster.endpoints[0]], "--gateway --user app:pw", 0);
+}
+
+#[test]
+fn gateway_on_a_port_of_its_own_is_tested() {
+    let http = free_url();
+    let member = Members::start(
+        &newest(),
+        1,
+        &[&format!("--listen-client-http-urls={http}")],
+    );
+    let line = format!("ping --gateway -o json --endpoints {http}");
+    let pinged = member.tool(words(&line)).run().json();
+    let last = pinged["endpoints"][0]["steps"].as_array().unwrap().last();
+    let gateway = last.unwrap();
+    assert_eq!(
+        [&gateway["step"], &gateway["result"]],
+        ["gateway", "ok"],
+        "{pinged}"
+    );
 }

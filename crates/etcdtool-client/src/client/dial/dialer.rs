@@ -56,6 +56,13 @@ impl Dialer {
                 .hint("check that etcd runs in the pod, and listens on 127.0.0.1 there")
                 .at(endpoint));
         }
+        // The next dial gets certificates that were renewed on the SSH host.
+        if opened
+            .as_ref()
+            .is_err_and(|error| error.stage == Stage::Tls)
+        {
+            let _ = Box::pin(self.settings.read_host_files()).await;
+        }
         match opened.map_err(|error| self.with_renewal_problem(error)) {
             Err(error) if error.is_scheme_suspect => {
                 let mismatch = Box::pin(self.scheme_mismatch(endpoint, limit)).await;

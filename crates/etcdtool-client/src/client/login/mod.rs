@@ -268,7 +268,7 @@ fn token_file(settings: &ConnectionSettings) -> Option<TokenFile> {
         return None;
     };
     // The same address is another cluster behind each tunnel.
-    let via = settings.tunnel.as_ref().map(|it| it.via().to_string());
+    let via = settings.tunnel.as_ref().map(|tunnel| tunnel.place());
     let endpoints = settings.endpoints.iter().map(Endpoint::as_str);
     let purpose = Purpose {
         user: name,

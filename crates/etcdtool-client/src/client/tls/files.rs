@@ -17,8 +17,7 @@ use crate::base::shell_word;
 const PKCS12: &[u8] = b"\x02\x01\x03\x30";
 
 /// The content of a file, as PEM or DER if it has another encoding. etcdctl reads only PEM.
-pub(super) fn read(file: &Path, is_pem_only: bool) -> Result<Vec<u8>> {
-    let saved = SavedFile::open(file).map_err(|error| unreadable(file, error.reason()))?;
+pub(super) fn decoded(file: &Path, saved: &SavedFile, is_pem_only: bool) -> Result<Vec<u8>> {
     // The comments around PEM can have any encoding.
     let text = saved.lossy_text();
     let bytes = if !is_pem_only && (text.contains("-----BEGIN ") || saved.text().is_ok()) {

@@ -35,6 +35,8 @@ pub(super) use self::names::{is_substitute, server_name};
 use self::verify::Verifier;
 pub use self::verify::judge_certificate;
 use crate::base::error::{Error, Result, Stage};
+use crate::base::files::SavedFile;
+use crate::client::host_path::path_on_host;
 use crate::client::login::password_command::PasswordCommand;
 use crate::client::login::secret::Secret;
 
@@ -63,6 +65,12 @@ pub enum Passphrase {
 impl TlsSettings {
     pub fn names_files(&self) -> bool {
         self.cacert.is_some() || self.cert.is_some()
+    }
+
+    /// The paths of those files that are on the SSH host.
+    pub fn paths_on_host(&self) -> Vec<&str> {
+        let files = [&self.cacert, &self.cert, &self.key].into_iter().flatten();
+        files.filter_map(|file| path_on_host(file)).collect()
     }
 
     /// All settings as text, for the name of a cached token.
@@ -94,6 +102,8 @@ pub struct Tls {
     latest: Arc<Mutex<Latest>>,
     /// The passphrase from a prompt or a command. Clones share it.
     passphrase: Arc<OnceLock<SecretString>>,
+    /// The files of the SSH host, by their paths there. Clones share them.
+    on_host: Arc<Mutex<Contents>>,
 }
 
 #[derive(Debug, Default)]
@@ -135,6 +145,7 @@ impl Tls {
             settings,
             latest: Arc::default(),
             passphrase: Arc::default(),
+            on_host: Arc::default(),
         }
     }
 
@@ -145,7 +156,11 @@ impl Tls {
     /// Prompts for the passphrase with `ask`, or runs its command, if the key is encrypted.
     pub fn unlock(&self, ask: impl FnOnce(&Path) -> Result<SecretString>) -> Result<()> {
         // A pipe can be read only once.
-        let key = self.settings.key.as_deref().filter(|key| key.is_file());
+        let key = self
+            .settings
+            .key
+            .as_deref()
+            .filter(|key| key.is_file() || path_on_host(key).is_some());
         let is_locked = |key: &Path| self.read(key).is_ok_and(|it| key::needs_passphrase(&it));
         let passphrase = match (key, &self.settings.passphrase) {
             (Some(key), Some(Passphrase::Prompt)) if is_locked(key) => ask(key)?,
@@ -154,6 +169,13 @@ impl Tls {
         };
         self.passphrase.get_or_init(|| passphrase);
         Ok(())
+    }
+
+    /// Takes the content of each of [`TlsSettings::paths_on_host`], for all later connections.
+    pub(super) fn set_host_files(&self, contents: Vec<Vec<u8>>) {
+        let paths = self.settings.paths_on_host().into_iter().map(PathBuf::from);
+        let files = paths.zip(contents.into_iter().map(Into::into));
+        *self.on_host.lock().unwrap_or_else(PoisonError::into_inner) = files.collect();
     }
 
     /// Makes [`Tls::unlock`] do nothing.
@@ -225,7 +247,9 @@ impl Tls {
         for file in cacert.chain(&settings.cert).chain(&settings.key) {
             let content = match last.and_then(|last| last.contents.get(file)) {
                 _ if contents.contains_key(file) => continue,
-                Some(last) if !file.is_file() => last.expose_secret().to_vec(),
+                Some(last) if !file.is_file() && path_on_host(file).is_none() => {
+                    last.expose_secret().to_vec()
+                }
                 _ => self.read(file)?,
             };
             contents.insert(file.clone(), content.into());
@@ -307,7 +331,19 @@ impl Tls {
     }
 
     fn read(&self, file: &Path) -> Result<Vec<u8>> {
-        files::read(file, self.settings.is_pem_only)
+        let saved = match path_on_host(file) {
+            None => {
+                SavedFile::open(file).map_err(|error| files::unreadable(file, error.reason()))?
+            }
+            Some(path) => {
+                let on_host = self.on_host.lock().unwrap_or_else(PoisonError::into_inner);
+                let content = on_host.get(Path::new(path));
+                let content = content
+                    .ok_or_else(|| files::unreadable(file, "it needs an open --via ssh://HOST"))?;
+                SavedFile::new(path, content.expose_secret().to_vec())
+            }
+        };
+        files::decoded(file, &saved, self.settings.is_pem_only)
     }
 }
 

@@ -10,6 +10,7 @@ use super::kine;
 use super::metrics::Metrics;
 use super::observation::{
     Backups, CertificateEnd, Data, Member, Observation, Problem, ProblemKind, Reading, Status,
+    has_quorum,
 };
 use super::scrape::Scrape;
 use super::timing::{Latency, Probes, Timing};
@@ -39,6 +40,25 @@ pub struct Scope {
 
 /// Measures all members at the same time. Only wrong settings are an error.
 pub async fn collect(scope: &Scope, connector: &Connector) -> Result<Observation> {
+    let seen = Box::pin(measure_all(scope, connector)).await?;
+    Ok(seen.unless_tunnel_is_broken(connector).await)
+}
+
+impl Observation {
+    /// Behind a tunnel that is not open, nothing is known about the members.
+    pub async fn unless_tunnel_is_broken(self, connector: &Connector) -> Self {
+        let works = self.members.as_deref().is_ok_and(has_quorum);
+        let Some(tunnel) = connector.settings().tunnel.as_ref().filter(|_| !works) else {
+            return self;
+        };
+        match Box::pin(tunnel.problem()).await {
+            Some(reason) => Self::new(Err(Problem::failed(reason)), Duration::ZERO),
+            None => self,
+        }
+    }
+}
+
+async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation> {
     let survey = match Survey::for_findings(connector, connector.fresh_deadline()).await {
         Ok(survey) => survey,
         Err(error) if error.kind() == Kind::Usage => return Err(error),

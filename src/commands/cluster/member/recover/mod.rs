@@ -224,7 +224,8 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
         ["endpoints", "discovery-srv"].contains(&it.setting)
             && !matches!(it.origin, Origin::Default)
     });
-    let given = if is_given {
+    let tunnel = cx.settings().connection.tunnel.as_ref();
+    let given = if is_given || tunnel.is_some_and(|tunnel| tunnel.via().names_cluster()) {
         &cx.connector().settings().endpoints[..]
     } else {
         &[]

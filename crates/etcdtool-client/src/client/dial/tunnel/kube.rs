@@ -3,7 +3,6 @@
 use std::collections::HashMap;
 use std::io;
 use std::net::Ipv4Addr;
-use std::process::Command;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -13,21 +12,22 @@ use futures_util::stream::FuturesUnordered;
 use serde_json::Value;
 use tokio::net::TcpStream;
 
+use super::kube_context::{Choice, KUBECTL, KubeRecord, kubectl};
 use super::pods::{self, Advertised, Pod, Slot};
 use super::program::{self, Daemon, RETRY_DELAY, START_TIMEOUT, Supervisor};
-use crate::base::Reporter;
 use crate::base::error::Stage;
 use crate::base::process::{BoundChild, detach};
+use crate::base::{Reporter, shell_word};
 use crate::client::deadline::Deadline;
 use crate::client::dial::stream::Stream;
 use crate::client::dial::trace::{Step, Trace};
 use crate::client::dial::via::KubeObject;
 use crate::client::dial_error::DialError;
 use crate::client::endpoint::{Address, Endpoint};
+use crate::client::protection::Protection;
 use crate::client::read_ahead::ReadAhead;
 use crate::client::tls::{self, Tls};
 
-const KUBECTL: &str = "kubectl";
 /// Each pod needs a process. A service with more is not that of etcd.
 const MAX_PODS: usize = 32;
 /// Minimum time between two lists of the pods, and between two searches for the pod of a member.
@@ -37,7 +37,10 @@ pub(super) struct Kube {
     object: KubeObject,
     dial_timeout: Duration,
     /// The context at the start. A running command must not follow `kubectl config use-context` to another cluster.
-    context: OnceLock<Option<String>>,
+    choice: OnceLock<Choice>,
+    record: KubeRecord,
+    /// Set while the name in the certificates is unknown, because no pod has shown one yet.
+    unnamed: Mutex<Option<Tls>>,
     state: Mutex<State>,
     /// Held while [`Kube::refresh`] lists the pods.
     refreshing: tokio::sync::Mutex<()>,
@@ -64,11 +67,13 @@ struct PortForward {
 }
 
 impl Kube {
-    pub(super) fn new(object: KubeObject, dial_timeout: Duration) -> Self {
+    pub(super) fn new(object: KubeObject, record: KubeRecord, dial_timeout: Duration) -> Self {
         Self {
             object,
             dial_timeout,
-            context: OnceLock::new(),
+            choice: OnceLock::new(),
+            record,
+            unnamed: Mutex::default(),
             state: Mutex::default(),
             refreshing: tokio::sync::Mutex::default(),
         }
@@ -78,29 +83,71 @@ impl Kube {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Lists the pods and forwards a port to each. The dial to a pod reports why its port is not forwarded.
-    pub(super) async fn open(&self, reporter: &Reporter) -> Result<(), DialError> {
-        if self.context.get().is_none() {
-            let name =
-                program::output(KUBECTL, kubectl(&[], &["config", "current-context"]), None).await;
-            let name = name.ok().and_then(|name| String::from_utf8(name).ok());
-            let _ = self.context.set(name.map(|name| name.trim().to_owned()));
+    /// Lists the pods and forwards a port to each. The dial to a pod reports why its port is not forwarded, unless the caller
+    /// `needs_one` that works.
+    pub(super) async fn open(&self, needs_one: bool, reporter: &Reporter) -> Result<(), DialError> {
+        if self.choice.get().is_none() {
+            let choice = self.record.choose().await;
+            choice
+                .warning
+                .iter()
+                .for_each(|warning| reporter.warn_always(warning));
+            let _ = self.choice.set(choice);
         }
         self.list(Some(reporter)).await?;
         let forwards = self.pods().into_iter().map(async |pod| {
             self.forward(&pod.name, pod.port)
                 .ready_with(Some(reporter))
                 .await
-                .is_ok()
         });
         let (mut starting, mut limit) = (FuturesUnordered::from_iter(forwards), Deadline::never());
-        while let Some(Some(is_ready)) = limit.limit(starting.next()).await {
+        let (mut has_one, mut failure) = (false, None);
+        while let Some(Some(ready)) = limit.limit(starting.next()).await {
             // A pod on a dead node must not delay the command for long.
-            if is_ready {
+            if ready.is_ok() {
                 limit = limit.or(self.dial_timeout.min(START_TIMEOUT) / 2);
+                has_one = true;
             }
+            failure = ready.err().or(failure);
         }
-        Ok(())
+        failure
+            .filter(|_| needs_one && !has_one)
+            .map_or(Ok(()), Err)
+    }
+
+    /// kubectl's context, and the recorded API server unless the context may have another one.
+    pub(super) fn identity(&self) -> (Option<&str>, Option<&str>) {
+        let choice = self.choice.get();
+        let server = self
+            .record
+            .server
+            .as_deref()
+            .filter(|_| choice.is_some_and(|it| !it.is_doubtful));
+        (choice.and_then(|choice| choice.context.as_deref()), server)
+    }
+
+    pub(super) fn protection(&self) -> Option<Protection> {
+        let owner = self
+            .record
+            .owner
+            .clone()
+            .filter(|_| self.choice.get().is_some_and(|it| it.is_doubtful))?;
+        Some(Protection::in_doubt(owner, self.record.confirmed.clone()))
+    }
+
+    /// Fails unless the API server lists the pods.
+    pub(super) async fn check(self: &Arc<Self>) -> Result<(), DialError> {
+        let limit = Deadline::after(self.dial_timeout.min(START_TIMEOUT).max(REFRESH_INTERVAL));
+        let listed = async {
+            self.refresh().await;
+            // Another refresh can be under way.
+            drop(self.refreshing.lock().await);
+        };
+        limit
+            .limit(listed)
+            .await
+            .ok_or_else(|| program::still_starting(KUBECTL, limit))?;
+        self.state().failure.clone().map_or(Ok(()), Err)
     }
 
     fn pods(&self) -> Vec<Pod> {
@@ -112,11 +159,15 @@ impl Kube {
     }
 
     fn flags(&self) -> Vec<String> {
-        let context = self.context.get().into_iter().flatten();
+        let context = self.identity().0.into_iter();
         let context = context.map(|name| format!("--context={name}"));
         context
             .chain([format!("--namespace={}", self.object.namespace)])
             .collect()
+    }
+
+    fn flag_words(&self) -> String {
+        shell_words(&self.flags())
     }
 
     async fn get(
@@ -126,11 +177,18 @@ impl Kube {
         reporter: Option<&Reporter>,
     ) -> Result<Value, DialError> {
         let command = kubectl(&self.flags(), &["get", kind, argument, "--output=json"]);
-        let output = program::output(KUBECTL, command, reporter).await.map_err(|mut error| {
-            let check = || format!("check that `kubectl get {kind} -n {}` works, and `kubectl config current-context`", self.object.namespace);
-            error.hint.get_or_insert_with(check);
-            error
-        })?;
+        let output = program::output(KUBECTL, command, reporter)
+            .await
+            .map_err(|mut error| {
+                let check = || {
+                    format!(
+                        "check that `kubectl get {kind} {}` works",
+                        self.flag_words()
+                    )
+                };
+                error.hint.get_or_insert_with(check);
+                error
+            })?;
         serde_json::from_slice(&output).map_err(|error| {
             program::failure(KUBECTL, [format!("its output is not JSON: {error}")])
         })
@@ -173,7 +231,7 @@ impl Kube {
         let failed = |problem: &str| {
             let kind = if object.is_pod { "pod" } else { "service" };
             DialError::new(Stage::Connect, format!("the {kind} {name} {problem}"))
-                .hint(&format!("`kubectl get services,pods -n {namespace}` lists them; name one pod with kube://{namespace}/pod/NAME"))
+                .hint(&format!("`kubectl get services,pods {}` lists them; name one pod with kube://{namespace}/pod/NAME", self.flag_words()))
         };
         if object.is_pod {
             let pod = Pod::parse(
@@ -220,9 +278,11 @@ impl Kube {
         tls: &Tls,
     ) -> Vec<Endpoint> {
         if given.iter().any(Endpoint::is_tls) {
-            let limit = Deadline::after(self.dial_timeout);
-            let found = limit.limit(self.find_certificate_name(tls)).await;
-            self.state().certificate_name = Some(found.flatten().unwrap_or(0));
+            self.state().certificate_name = Some(0);
+            *self.unnamed() = Some(tls.clone());
+            Deadline::after(self.dial_timeout)
+                .limit(self.name_certificates())
+                .await;
         }
         let state = self.state();
         let of_pods = state.slots.iter().filter_map(|slot| state.endpoint(slot));
@@ -244,6 +304,20 @@ impl Kube {
         of_pods.find(|pod| pod.is_same_place(endpoint))
     }
 
+    fn unnamed(&self) -> MutexGuard<'_, Option<Tls>> {
+        self.unnamed.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    async fn name_certificates(&self) {
+        let Some(tls) = self.unnamed().clone() else {
+            return;
+        };
+        if let Some(position) = self.find_certificate_name(&tls).await {
+            self.state().certificate_name = Some(position);
+            *self.unnamed() = None;
+        }
+    }
+
     /// Chooses among the names that Kubernetes gives to a pod. This sends nothing but the start of a handshake, and each
     /// connection then verifies the certificate for the chosen name.
     async fn find_certificate_name(&self, tls: &Tls) -> Option<usize> {
@@ -254,14 +328,20 @@ impl Kube {
             let chain = tls
                 .presented_by(Box::new(socket), tls::server_name("127.0.0.1")?)
                 .await;
-            pod.name_among(&chain.first()?.contents.as_ref().ok()?.names)
+            let names = &chain.first()?.contents.as_ref().ok()?.names;
+            Some(pod.name_among(names))
         });
         let mut probes = FuturesUnordered::from_iter(probes);
-        loop {
-            if let Some(position) = probes.next().await? {
-                return Some(position);
+        // A certificate with none of the names ends the search, too.
+        let mut fallback = None;
+        while let Some(shown) = probes.next().await {
+            match shown {
+                Some(Some(position)) => return Some(position),
+                Some(None) => fallback = Some(0),
+                None => {}
             }
         }
+        fallback
     }
 
     pub(super) async fn unmatched(self: &Arc<Self>, list: &PbMemberListResponse) -> Vec<Endpoint> {
@@ -321,6 +401,9 @@ impl Kube {
         };
         let late = || program::still_starting(KUBECTL, limit);
         let (port, log) = limit.limit(ready).await.ok_or_else(late)??;
+        // Half of the time is left for the dial itself if another pod is silent.
+        let naming = Deadline::after(limit.left().unwrap_or(START_TIMEOUT) / 2);
+        naming.limit(Box::pin(self.name_certificates())).await;
         trace.begin(Step::Connect);
         trace.forwarder = Some((log, Instant::now()));
         let stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await;
@@ -389,7 +472,7 @@ impl Daemon for PortForward {
     }
 
     fn remedy(&self, _: &str) -> (String, Duration) {
-        let (flags, Self { pod, port, .. }) = (self.flags.last().map_or("", String::as_str), self);
+        let (flags, Self { pod, port, .. }) = (shell_words(&self.flags), self);
         (
             format!("check that `kubectl port-forward {flags} pod/{pod} :{port}` works"),
             RETRY_DELAY,
@@ -411,10 +494,8 @@ fn is_loss(line: &str) -> bool {
             .is_some_and(|(_, reason)| reason.contains("sandbox"))
 }
 
-fn kubectl(flags: &[String], words: &[&str]) -> Command {
-    let mut command = Command::new(KUBECTL);
-    command.args(words).args(flags);
-    command
+fn shell_words(flags: &[String]) -> String {
+    Vec::from_iter(flags.iter().map(|flag| shell_word(flag))).join(" ")
 }
 
 /// Returns true at most once in [`REFRESH_INTERVAL`].

@@ -1,6 +1,8 @@
 //! `--via`: sockets through the user's own `ssh` or `kubectl`. Endpoints keep the members' addresses, so certificates match.
 
+mod host_files;
 mod kube;
+mod kube_context;
 mod pods;
 mod program;
 mod ssh;
@@ -10,8 +12,10 @@ use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use etcd_client::proto::PbMemberListResponse;
+use tokio::time::sleep;
 
 use self::kube::Kube;
+pub use self::kube_context::{ApiServer, KubeRecord, api_server, current_context};
 use self::ssh::Ssh;
 use super::stream::Stream;
 use super::trace::{Step, Trace};
@@ -21,6 +25,7 @@ use crate::base::error::{Error, Kind, Result, Stage};
 use crate::client::deadline::Deadline;
 use crate::client::dial_error::DialError;
 use crate::client::endpoint::{Address, Endpoint};
+use crate::client::protection::Protection;
 use crate::client::tls::Tls;
 
 /// All connections of a command share it. Its programs start with [`Tunnel::open`], start again after a failure, and end
@@ -29,6 +34,8 @@ pub struct Tunnel {
     via: Via,
     transport: Transport,
     opened_in: OnceLock<Duration>,
+    /// The time that [`Tunnel::open`] has waited for a host or for pods.
+    waited: OnceLock<Duration>,
 }
 
 enum Transport {
@@ -37,17 +44,24 @@ enum Transport {
 }
 
 impl Tunnel {
-    pub fn new(via: Via, dial_timeout: Duration, keepalive_time: Duration) -> Self {
+    /// `keepalive_time` is the one that the user has set.
+    pub fn new(
+        via: Via,
+        record: KubeRecord,
+        dial_timeout: Duration,
+        keepalive_time: Option<Duration>,
+    ) -> Self {
         let transport = match via.target.clone() {
             Target::Ssh(host) => {
                 Transport::Ssh(Ssh::new(host, dial_timeout, keepalive_time).into())
             }
-            Target::Kube(object) => Transport::Kube(Kube::new(object, dial_timeout).into()),
+            Target::Kube(object) => Transport::Kube(Kube::new(object, record, dial_timeout).into()),
         };
         Self {
             via,
             transport,
             opened_in: OnceLock::new(),
+            waited: OnceLock::new(),
         }
     }
 
@@ -63,13 +77,75 @@ impl Tunnel {
         }
     }
 
-    /// Logs in, or finds the pods. Call it before any deadline begins.
-    pub(in crate::client) async fn open(&self, reporter: &Reporter) -> Result<()> {
-        let start = Instant::now();
-        let opened = match &self.transport {
-            Transport::Ssh(ssh) => ssh.open(reporter).await,
-            Transport::Kube(kube) => kube.open(reporter).await,
+    /// The tunnel, with kubectl's context: a text that differs for each cluster.
+    pub(in crate::client) fn place(&self) -> String {
+        match &self.transport {
+            Transport::Kube(kube) => format!("{} {:?}", self.via, kube.identity()),
+            Transport::Ssh(_) => self.via.to_string(),
+        }
+    }
+
+    pub fn waited(&self) -> Duration {
+        self.waited.get().copied().unwrap_or_default()
+    }
+
+    /// A question before the first write, if kubectl's context can lead to another cluster than the recorded one.
+    pub(in crate::client) fn protection(&self) -> Option<Protection> {
+        match &self.transport {
+            Transport::Kube(kube) => kube.protection(),
+            Transport::Ssh(_) => None,
+        }
+    }
+
+    /// Why the tunnel is not open now. A failure of all members proves nothing about them until this has returned none.
+    pub async fn problem(&self) -> Option<String> {
+        let checked = match &self.transport {
+            Transport::Ssh(ssh) => ssh.check().await,
+            Transport::Kube(kube) => kube.check().await,
         };
+        Some(format!(
+            "the tunnel {} is not open: {}",
+            self.via,
+            checked.err()?.message
+        ))
+    }
+
+    /// Keeps ssh from prompting from now on: a program of the user reads the terminal, and would get the answer.
+    pub fn end_prompts(&self) {
+        if let Transport::Ssh(ssh) = &self.transport {
+            ssh.end_prompts();
+        }
+    }
+
+    /// Logs in, or finds the pods. It waits up to `patience` for a host or pods that are not there yet. Call it before any
+    /// deadline begins.
+    pub async fn open(&self, patience: Duration, reporter: &Reporter) -> Result<()> {
+        let start = Instant::now();
+        let opened = loop {
+            let may_wait = start.elapsed() < patience;
+            let opened = match &self.transport {
+                Transport::Ssh(ssh) => ssh.open(reporter).await,
+                Transport::Kube(kube) => kube.open(may_wait, reporter).await,
+            };
+            match opened {
+                Err(failure) if may_wait && !program::is_lasting(&failure.message) => {
+                    reporter.detail(&format!("waiting for the tunnel: {}", failure.message));
+                    sleep(program::RETRY_DELAY).await;
+                }
+                opened => break opened,
+            }
+        };
+        let is_refused = opened
+            .as_ref()
+            .is_err_and(|failure| program::is_lasting(&failure.message));
+        // No later wait may repeat a refused log-in.
+        self.waited.get_or_init(|| {
+            if is_refused {
+                patience
+            } else {
+                start.elapsed().min(patience)
+            }
+        });
         if opened.is_ok() {
             self.opened_in.get_or_init(|| start.elapsed());
         }

@@ -14,6 +14,8 @@ pub(super) struct Pod {
     pub(super) port: u16,
     ip: Option<String>,
     is_terminating: bool,
+    subdomain: String,
+    namespace: String,
     /// The names that its certificate may have. Each position has the same meaning for all pods.
     pub(super) certificate_names: Vec<String>,
 }
@@ -128,9 +130,21 @@ impl Pod {
             name: name.to_owned(),
             port,
             ip: ip.map(str::to_owned),
+            subdomain: subdomain.to_owned(),
+            namespace: namespace.clone(),
             is_terminating: text(pod, "/metadata/deletionTimestamp").is_some(),
             certificate_names: names.chain(others).collect(),
         })
+    }
+
+    /// Whether the host name begins with the pod's name, and is not that of a pod in another namespace.
+    fn is_named_by(&self, host: &str) -> bool {
+        match Vec::from_iter(host.split('.'))[..] {
+            [name, ..] if name != self.name => false,
+            [_, _, namespace, "svc", ..] => namespace == self.namespace,
+            [_, subdomain, namespace] if subdomain == self.subdomain => namespace == self.namespace,
+            _ => true,
+        }
     }
 
     /// The position of the first of [`Pod::certificate_names`] that a certificate with these names covers.
@@ -204,7 +218,7 @@ pub(super) fn route<'a>(
     };
     find(&|slot| slot.name == *host && slot.pod.port == *port)
         .or(by_id)
-        .or_else(|| find(&|slot| host.split('.').next() == Some(&slot.pod.name)))
+        .or_else(|| find(&|slot| slot.pod.is_named_by(host)))
         .or_else(|| find(&|slot| slot.pod.ip.as_ref() == Some(host)))
 }
 

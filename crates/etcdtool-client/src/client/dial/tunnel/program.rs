@@ -182,6 +182,25 @@ pub(super) async fn output(
     }
 }
 
+/// Whether ssh or kubectl has refused the user. Servers ban addresses, and lock accounts, after many such attempts.
+pub(super) fn is_refusal(message: &str) -> bool {
+    let signs = [
+        "Permission denied",
+        "Host key verification",
+        "authentication failures",
+        "(Forbidden)",
+        "is forbidden",
+        "(Unauthorized)",
+        "must be logged in",
+    ];
+    signs.iter().any(|sign| message.contains(sign))
+}
+
+/// Whether waiting cannot help.
+pub(super) fn is_lasting(message: &str) -> bool {
+    is_refusal(message) || message.starts_with("cannot run ")
+}
+
 /// An error with the last lines of the program.
 pub(super) fn failure(name: &str, lines: impl IntoIterator<Item = impl AsRef<str>>) -> DialError {
     let prefix = format!("{name}: ");

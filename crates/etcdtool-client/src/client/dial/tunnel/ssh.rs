@@ -2,11 +2,11 @@
 
 use std::collections::HashMap;
 use std::io;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::pin::Pin;
 use std::process::{Command, Stdio};
-use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, OnceLock};
 use std::task::{Context, Poll};
 use std::time::{Duration, Instant};
 
@@ -14,7 +14,7 @@ use tokio::io::{AsyncBufReadExt, AsyncRead, BufReader, ReadBuf};
 use tokio::process::Child;
 
 use super::program::{self, Daemon, RETRY_DELAY, START_TIMEOUT, Supervisor};
-use crate::base::process::{BoundChild, Guard, detach};
+use crate::base::process::{BoundChild, Guard, Log, detach};
 use crate::base::{Reporter, no_response_within};
 use crate::client::deadline::Deadline;
 use crate::client::dial::stream::Stream;
@@ -34,6 +34,19 @@ const PROMPT_TIMEOUT: Duration = Duration::from_secs(600);
 const MIN_CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 /// Servers ban addresses from which many log-ins fail.
 const DELAY_AFTER_REFUSAL: Duration = Duration::from_secs(60);
+/// Three unanswered requests end a connection, so that a silent one is replaced before a lease of ten seconds ends.
+const ALIVE_INTERVAL: Duration = Duration::from_secs(2);
+const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
+/// Nothing listens there, so the SSH host refuses it at once.
+const PROBE_ADDRESS: &str = "127.0.0.1:1";
+/// Ends the ssh of a jump host at its first prompt for a password. Without an answer, it would send three empty ones.
+const NO_PASSWORD: &str = r#"#!/bin/sh
+case $SSH_ASKPASS_PROMPT:$1 in
+    [!:]* | *assphrase* | *PIN* | *yes/no*) ;;
+    *) echo "Permission denied: the jump host prompts" >&2; kill $PPID ;;
+esac
+exit 1
+"#;
 /// The debug messages for a socket that the host has opened, with a master and without. ssh reports that in no other way.
 const OPENED: [&str; 2] = ["master session id", "open confirm"];
 const UNREACHED: &str = "the SSH host cannot connect to this address: check the address, that etcd runs there, and AllowTcpForwarding of sshd";
@@ -41,28 +54,35 @@ const UNREACHED: &str = "the SSH host cannot connect to this address: check the 
 pub(super) struct Ssh {
     host: SshHost,
     dial_timeout: Duration,
-    keepalive_time: Duration,
+    keepalive_time: Option<Duration>,
     /// The result of reading the user's configuration. Without a master, the system cannot share connections.
     master: OnceLock<Result<Option<Supervisor<Master>>, DialError>>,
     /// Whether the user's own master runs, and is used instead.
-    is_shared: AtomicBool,
+    is_shared: Arc<AtomicBool>,
+    /// The user at the host, according to the configuration.
+    user: OnceLock<String>,
 }
 
 struct Master {
     host: SshHost,
     options: Vec<String>,
-    can_prompt: bool,
+    can_prompt: AtomicBool,
 }
 
 impl Ssh {
-    pub(super) fn new(host: SshHost, dial_timeout: Duration, keepalive_time: Duration) -> Self {
+    pub(super) fn new(
+        host: SshHost,
+        dial_timeout: Duration,
+        keepalive_time: Option<Duration>,
+    ) -> Self {
         let master = OnceLock::new();
         Self {
             host,
             dial_timeout,
             keepalive_time,
             master,
-            is_shared: AtomicBool::new(false),
+            is_shared: Arc::default(),
+            user: OnceLock::new(),
         }
     }
 
@@ -97,7 +117,7 @@ impl Ssh {
         }
     }
 
-    /// Adds only the timeouts that the user's configuration lacks.
+    /// Adds the timeout for connecting only if the user's configuration lacks it.
     async fn configure(&self, can_prompt: bool) -> Result<Option<Supervisor<Master>>, DialError> {
         let config = ask(&self.host, &PRINT_CONFIG).await?;
         let config: HashMap<_, _> = config
@@ -109,6 +129,9 @@ impl Ssh {
                 .get(key)
                 .is_some_and(|value| !["none", "0", "no"].contains(value))
         };
+        let _ = self
+            .user
+            .set(config.get("user").copied().unwrap_or("USER").to_owned());
         if cfg!(windows) {
             return Ok(None);
         }
@@ -126,12 +149,11 @@ impl Ssh {
             let timeout = self.dial_timeout.max(MIN_CONNECT_TIMEOUT);
             options.push(format!("-oConnectTimeout={}", seconds(timeout)));
         }
-        if !is_set("serveraliveinterval") {
-            options.push(format!(
-                "-oServerAliveInterval={}",
-                seconds(self.keepalive_time)
-            ));
-        }
+        let interval = seconds(self.keepalive_time.unwrap_or(ALIVE_INTERVAL));
+        options.extend([
+            format!("-oServerAliveInterval={interval}"),
+            "-oServerAliveCountMax=3".to_owned(),
+        ]);
         // Older versions refuse this option.
         if is_set("forkafterauthentication") {
             options.push("-oForkAfterAuthentication=no".to_owned());
@@ -140,8 +162,82 @@ impl Ssh {
         Ok(Some(Supervisor::new(Master {
             host,
             options,
-            can_prompt,
+            can_prompt: can_prompt.into(),
         })))
+    }
+
+    pub(super) fn end_prompts(&self) {
+        if let Some(Ok(Some(master))) = self.master.get() {
+            master.daemon.can_prompt.store(false, Ordering::Relaxed);
+        }
+    }
+
+    pub(super) fn user(&self) -> Option<&str> {
+        self.user.get().map(String::as_str)
+    }
+
+    /// The last words of an ssh that a person runs.
+    pub(super) fn command_line(&self) -> String {
+        shown_destination(&self.host)
+    }
+
+    /// Waits for the log-in. None if the user's master is used, or if each ssh logs in.
+    async fn ready(&self) -> Result<Option<(PathBuf, Log)>, DialError> {
+        self.check_shared().await;
+        match self.master(false).await? {
+            Some(master) => master.ready().await.map(Some),
+            None => Ok(None),
+        }
+    }
+
+    fn forwarding(&self, socket: Option<&Path>, address: &str) -> Command {
+        let mut command = through(socket);
+        command.args(["-oLogLevel=DEBUG2", "-W", address]);
+        command.args(destination(&self.host));
+        command
+    }
+
+    /// The output of a command on the host.
+    pub(super) async fn run(&self, line: &str) -> Result<Vec<u8>, DialError> {
+        let master = self.ready().await?;
+        let mut command = through(master.as_ref().map(|(socket, _)| socket.as_path()));
+        command.args(["-T", "-oRemoteCommand=none", "-oClearAllForwardings=yes"]);
+        command.args(destination(&self.host)).arg(line);
+        program::output(SSH, command, None).await
+    }
+
+    /// Fails unless the host responds through the connection.
+    pub(super) async fn check(&self) -> Result<(), DialError> {
+        let limit = Deadline::after(PROBE_TIMEOUT);
+        let late = || program::still_starting(SSH, limit);
+        let master = limit.limit(self.ready()).await.ok_or_else(late)??;
+        let probe = self.forwarding(
+            master.as_ref().map(|(socket, _)| socket.as_path()),
+            PROBE_ADDRESS,
+        );
+        if !responds(probe).await {
+            self.is_shared.store(false, Ordering::Relaxed);
+            return Err(program::failure(SSH, [no_response_within(PROBE_TIMEOUT)]));
+        }
+        // The probe also ends with the master.
+        let now = limit.limit(self.ready()).await.ok_or_else(late)??;
+        let is_same = now.map(|(socket, _)| socket) == master.map(|(socket, _)| socket);
+        is_same
+            .then_some(())
+            .ok_or_else(|| program::failure(SSH, ["it has lost its connection"]))
+    }
+
+    /// Leaves the user's master if it is silent, as after a change of the network. The test outlasts the dial that has caused it.
+    fn test_shared(&self) {
+        if self.is_shared.load(Ordering::Relaxed) {
+            let (probe, is_shared) = (
+                self.forwarding(None, PROBE_ADDRESS),
+                Arc::clone(&self.is_shared),
+            );
+            tokio::spawn(
+                async move { is_shared.fetch_and(responds(probe).await, Ordering::Relaxed) },
+            );
+        }
     }
 
     pub(super) async fn connect(
@@ -151,29 +247,21 @@ impl Ssh {
         limit: Deadline,
         trace: &mut Trace,
     ) -> Result<Box<dyn Stream>, DialError> {
-        let ready = async {
-            self.check_shared().await;
-            match self.master(false).await? {
-                Some(master) => master.ready().await.map(Some),
-                None => Ok(None),
-            }
-        };
         let late = || program::still_starting(SSH, limit);
-        let master = limit.limit(ready).await.ok_or_else(late)??;
+        let master = limit.limit(self.ready()).await.ok_or_else(late)??;
         trace.begin(Step::Connect);
-        let mut command = without_prompts();
-        match &master {
-            // If the master has just ended, this process must not log in by itself.
-            Some((socket, _)) => command
-                .args(["-F/dev/null", "-oProxyCommand=false", "-S"])
-                .arg(socket),
-            None => command.arg("-oControlMaster=no"),
-        };
-        command.args(["-oLogLevel=DEBUG2", "-W", &format!("[{host}]:{port}")]);
-        command.args(destination(&self.host));
+        let socket = master.as_ref().map(|(socket, _)| socket.as_path());
+        let command = self.forwarding(socket, &format!("[{host}]:{port}"));
         let since = Instant::now();
         let late = || Err(program::failure(SSH, [no_response_within(limit.allowed())]));
-        let opening = forward(command, master.is_some());
+        let opening = async {
+            let mut opening = std::pin::pin!(forward(command, master.is_some()));
+            if let Some(opened) = Deadline::after(RETRY_DELAY / 2).limit(&mut opening).await {
+                return opened;
+            }
+            self.test_shared();
+            opening.await
+        };
         match limit.limit(opening).await.unwrap_or_else(late) {
             Ok(stream) => {
                 trace.is_tunneled = true;
@@ -196,6 +284,12 @@ impl Ssh {
     }
 }
 
+impl Master {
+    fn can_prompt(&self) -> bool {
+        self.can_prompt.load(Ordering::Relaxed)
+    }
+}
+
 impl Daemon for Master {
     type Address = PathBuf;
     const NAME: &'static str = SSH;
@@ -204,10 +298,13 @@ impl Daemon for Master {
         let folder = socket_folder()?;
         // A view that fills the terminal reads the keyboard itself.
         let is_in_view = crossterm::terminal::is_raw_mode_enabled().unwrap_or(false);
-        let (mut command, allowed) = if self.can_prompt && !is_in_view {
+        let (mut command, allowed) = if self.can_prompt() && !is_in_view {
             (with_prompts(), PROMPT_TIMEOUT)
         } else {
-            (without_prompts(), START_TIMEOUT)
+            let (mut command, script) = (without_prompts(), folder.path().join("no-password"));
+            write_script(&script, NO_PASSWORD)?;
+            command.env("SSH_ASKPASS", script);
+            (command, START_TIMEOUT)
         };
         command.args(["-N", "-oControlMaster=yes", "-oControlPersist=no"]);
         command.args(["-oClearAllForwardings=yes", "-oLogLevel=INFO"]);
@@ -230,21 +327,10 @@ impl Daemon for Master {
     }
 
     fn remedy(&self, message: &str) -> (String, Duration) {
-        let words = destination(&self.host)
-            .into_iter()
-            .filter(|word| word != "--");
-        let check = format!(
-            "check that `ssh {}` logs in",
-            words.collect::<Vec<_>>().join(" ")
-        );
-        let refusals = [
-            "Permission denied",
-            "Host key verification",
-            "authentication failures",
-        ];
-        if !refusals.iter().any(|text| message.contains(text)) {
+        let check = format!("check that `ssh {}` logs in", shown_destination(&self.host));
+        if !program::is_refusal(message) {
             (check, RETRY_DELAY)
-        } else if self.can_prompt {
+        } else if self.can_prompt() {
             (check, DELAY_AFTER_REFUSAL)
         } else {
             let hint = format!(
@@ -270,6 +356,42 @@ pub(super) async fn host_name(host: &SshHost) -> Option<String> {
         .lines()
         .find_map(|line| line.strip_prefix("hostname "));
     name.map(str::to_owned)
+}
+
+/// An ssh that uses the master with this socket, or else the user's configuration.
+fn through(socket: Option<&Path>) -> Command {
+    let mut command = without_prompts();
+    match socket {
+        // If the master has just ended, this process must not log in by itself.
+        Some(socket) => command
+            .args(["-F/dev/null", "-oProxyCommand=false", "-S"])
+            .arg(socket),
+        None => command.arg("-oControlMaster=no"),
+    };
+    command
+}
+
+/// A refusal is a response, too.
+async fn responds(probe: Command) -> bool {
+    Deadline::after(PROBE_TIMEOUT)
+        .limit(forward(probe, true))
+        .await
+        .is_some()
+}
+
+fn write_script(path: &Path, text: &str) -> io::Result<()> {
+    let mut options = std::fs::File::options();
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o700);
+    io::Write::write_all(
+        &mut options.write(true).create_new(true).open(path)?,
+        text.as_bytes(),
+    )
+}
+
+fn shown_destination(host: &SshHost) -> String {
+    let words = destination(host).into_iter().filter(|word| word != "--");
+    Vec::from_iter(words).join(" ")
 }
 
 /// The last arguments of each ssh.

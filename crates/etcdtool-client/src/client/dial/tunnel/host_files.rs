@@ -1,0 +1,96 @@
+//! Files on the SSH host, such as the client key of a control plane node. Their content stays in memory.
+
+use memchr::memmem;
+
+use super::{Transport, Tunnel};
+use crate::base::error::{Error, Kind, Result};
+use crate::base::{printable, unix_word};
+
+/// The start-up files of a shell can print before the command does.
+const BEGIN: &str = "etcdtool-output-begins";
+
+impl Tunnel {
+    /// The output of a line for the shell of the SSH host.
+    pub async fn run_on_host(&self, line: &str) -> Result<Vec<u8>> {
+        let Transport::Ssh(ssh) = &self.transport else {
+            return Err(Error::usage(format!(
+                "{} has no files: that needs --via ssh://HOST",
+                self.via
+            )));
+        };
+        let output = ssh
+            .run(&format!("echo {BEGIN}; {line}"))
+            .await
+            .map_err(|failure| {
+                let error = Error::new(
+                    Kind::Unreachable,
+                    format!("a command on {} failed", self.via),
+                );
+                error.cause(failure.stage, None, failure.message)
+            })?;
+        let start = memmem::find(&output, format!("{BEGIN}\n").as_bytes());
+        let output = start.and_then(|start| output.get(start + BEGIN.len() + 1..));
+        let message = || format!("{} runs no commands for this user", self.via);
+        output
+            .map(<[u8]>::to_vec)
+            .ok_or_else(|| Error::failed(message()))
+    }
+
+    /// Reads a file, with sudo only if the user cannot. An error names `all` files that the user needs.
+    pub async fn read_on_host(&self, path: &str, all: &[&str]) -> Result<Vec<u8>> {
+        let word = unix_word(path);
+        let line = format!("test -r {word} && exec cat {word}; exec sudo -n cat {word}");
+        self.run_on_host(&line).await.map_err(|error| {
+            let (reason, path) = (error.reason(), printable(path.as_bytes()));
+            let message = format!("cannot read {path} on {}", self.via);
+            if !reason.contains("sudo") {
+                let is_missing = reason.contains("cat: ");
+                let kind = if is_missing {
+                    Kind::Usage
+                } else {
+                    error.kind()
+                };
+                return Error::new(kind, message).local_cause(reason);
+            }
+            self.with_remedies(Error::new(Kind::Refused, message).local_cause(reason), all)
+        })
+    }
+
+    fn with_remedies(&self, error: Error, paths: &[&str]) -> Error {
+        let Transport::Ssh(ssh) = &self.transport else {
+            return error;
+        };
+        let commands = Vec::from_iter(
+            paths
+                .iter()
+                .map(|path| format!("/bin/cat {}", for_sudoers(path))),
+        );
+        let sudoers = format!(
+            "this line for `visudo` allows exactly these files: `{} ALL=(root) NOPASSWD: {}`",
+            ssh.user().unwrap_or("USER"),
+            commands.join(", ")
+        );
+        let sources = Vec::from_iter(paths.iter().map(|path| unix_word(path))).join(" ");
+        // The second command also cleans up if a file is missing.
+        let stage = format!(
+            r#"mkdir -m 700 etcd-files && {{ sudo install -o "$USER" -m 600 {sources} etcd-files; true; }}"#
+        );
+        let host = ssh.command_line();
+        error.hint(format!(
+            "{sudoers}. Or copy them, and name the copies in the context: `ssh -t {host} {} && ssh {host} 'tar -cf - etcd-files && rm -r etcd-files' | tar -xkf -`",
+            unix_word(&stage),
+        ))
+    }
+}
+
+/// An argument that matches only this path.
+fn for_sudoers(path: &str) -> String {
+    let escaped = path.chars().flat_map(|c| {
+        r"*?[]!^:\,= #"
+            .contains(c)
+            .then_some('\\')
+            .into_iter()
+            .chain([c])
+    });
+    escaped.collect()
+}

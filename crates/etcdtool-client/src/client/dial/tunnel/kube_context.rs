@@ -1,0 +1,201 @@
+//! Which of kubectl's contexts leads to the Kubernetes cluster that was meant.
+
+use std::process::Command;
+
+use ring::digest::{SHA256, digest};
+use serde_json::Value;
+
+use super::program;
+use crate::base::to_hex;
+
+pub(super) const KUBECTL: &str = "kubectl";
+
+/// What the settings say about kubectl's context.
+#[derive(Clone, Debug, Default)]
+pub struct KubeRecord {
+    /// The context of the config file that has the tunnel, unless that context follows kubectl.
+    pub owner: Option<String>,
+    pub context: Option<String>,
+    /// The [`ApiServer::Known`] of that context.
+    pub server: Option<String>,
+    /// The value of `--confirm-context`.
+    pub confirmed: Option<String>,
+}
+
+/// The API server of a context of kubectl.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ApiServer {
+    /// A hash of its CA, and its address. An address on loopback says nothing: each k3s has the same one, and each start of kind
+    /// another one. The CA alone is shared by all clusters behind a proxy.
+    Known(String),
+    NoContext,
+    Unknown,
+}
+
+/// The context that each kubectl of a command gets.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct Choice {
+    pub(super) context: Option<String>,
+    pub(super) warning: Option<String>,
+    /// Whether the cluster can be another one than the recorded one.
+    pub(super) is_doubtful: bool,
+}
+
+pub(super) fn kubectl(flags: &[String], words: &[&str]) -> Command {
+    let mut command = Command::new(KUBECTL);
+    command.args(words).args(flags);
+    command
+}
+
+/// None if kubectl has none, as in a pod.
+pub async fn current_context() -> Option<String> {
+    let name = program::output(KUBECTL, kubectl(&[], &["config", "current-context"]), None).await;
+    Some(String::from_utf8(name.ok()?).ok()?.trim().to_owned()).filter(|name| !name.is_empty())
+}
+
+pub async fn api_server(context: &str) -> ApiServer {
+    // The path leaves out the user's keys.
+    let words = [
+        "config",
+        "view",
+        "--minify",
+        "--flatten",
+        "--output=jsonpath={.clusters[0].cluster}",
+    ];
+    let command = kubectl(&[format!("--context={context}")], &words);
+    let cluster = match program::output(KUBECTL, command, None).await {
+        Ok(output) => serde_json::from_slice::<Value>(&output).unwrap_or_default(),
+        Err(error) if error.message.contains("cannot locate context") => {
+            return ApiServer::NoContext;
+        }
+        Err(_) => return ApiServer::Unknown,
+    };
+    let text = |name| cluster.get(name).and_then(Value::as_str);
+    let authority = text("certificate-authority-data").map(|data| {
+        format!(
+            "ca:{:.16}",
+            to_hex(digest(&SHA256, data.as_bytes()).as_ref())
+        )
+    });
+    let is_local = |url: &&str| {
+        ["//127.0.0.1", "//localhost", "//[::1]", "//0.0.0.0"]
+            .iter()
+            .any(|host| url.contains(host))
+    };
+    let address = text("server").filter(|url| authority.is_none() || !is_local(url));
+    let parts = Vec::from_iter(authority.as_deref().into_iter().chain(address));
+    if parts.is_empty() {
+        return ApiServer::Unknown;
+    }
+    ApiServer::Known(parts.join(" "))
+}
+
+impl KubeRecord {
+    pub(super) async fn choose(&self) -> Choice {
+        let Some(recorded) = &self.context else {
+            return self.without_record(current_context().await);
+        };
+        let found = api_server(recorded).await;
+        let mut current = None;
+        if !self.accepts(&found)
+            && let Some(name) = current_context().await
+        {
+            let server = api_server(&name).await;
+            current = Some((name, server));
+        }
+        self.decide(recorded, &found, current)
+    }
+
+    fn without_record(&self, context: Option<String>) -> Choice {
+        let warning = self.owner.as_ref().zip(context.as_ref()).map(|(owner, current)| {
+            format!("the context {owner} follows kubectl, whose context is now {current}; `etcdtool config set {owner} kube-context=NAME` binds it to one, and follow-kubectl=true ends this warning")
+        });
+        Choice {
+            context,
+            warning,
+            is_doubtful: false,
+        }
+    }
+
+    fn accepts(&self, found: &ApiServer) -> bool {
+        match (&self.server, found) {
+            (_, ApiServer::NoContext) => false,
+            (None, _) => true,
+            (Some(recorded), found) => *found == ApiServer::Known(recorded.clone()),
+        }
+    }
+
+    fn decide(
+        &self,
+        recorded: &str,
+        found: &ApiServer,
+        current: Option<(String, ApiServer)>,
+    ) -> Choice {
+        let certain = |name: &str| Choice {
+            context: Some(name.to_owned()),
+            ..Choice::default()
+        };
+        let (context, reason) = match (found, current) {
+            _ if self.accepts(found) => return certain(recorded),
+            // The context was renamed.
+            (_, Some((name, server))) if self.server.is_some() && self.accepts(&server) => {
+                return certain(&name);
+            }
+            (ApiServer::NoContext, current) => {
+                let current = current.map(|(name, _)| name);
+                let used = current.as_deref().unwrap_or("none");
+                let reason = format!(
+                    "the kubeconfig has no context {recorded}, so its current one is used: {used}"
+                );
+                (current, reason)
+            }
+            (ApiServer::Known(_), _) => (
+                Some(recorded.to_owned()),
+                format!(
+                    "kubectl's context {recorded} has another API server than the recorded one"
+                ),
+            ),
+            (ApiServer::Unknown, _) => (
+                Some(recorded.to_owned()),
+                format!("kubectl does not show the API server of its context {recorded}"),
+            ),
+        };
+        let owner = self.owner.as_deref().unwrap_or_default();
+        let warning =
+            format!("the context {owner} may lead to another cluster: {reason}; check KUBECONFIG");
+        Choice {
+            context,
+            warning: Some(warning),
+            is_doubtful: true,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_recorded_api_server_is_certain() {
+        let known = |name: &str| ApiServer::Known(name.to_owned());
+        let record = KubeRecord {
+            server: Some("ours".to_owned()),
+            ..KubeRecord::default()
+        };
+        for (found, current, context, is_doubtful) in [
+            (known("ours"), known("other"), "recorded", false),
+            (known("other"), known("other"), "recorded", true),
+            (known("other"), known("ours"), "current", false),
+            (ApiServer::NoContext, known("ours"), "current", false),
+            (ApiServer::NoContext, known("other"), "current", true),
+            (ApiServer::Unknown, ApiServer::Unknown, "recorded", true),
+        ] {
+            let choice = record.decide("recorded", &found, Some(("current".to_owned(), current)));
+            assert_eq!(
+                (choice.context.as_deref(), choice.is_doubtful),
+                (Some(context), is_doubtful)
+            );
+            assert_eq!(choice.warning.is_some(), is_doubtful);
+        }
+    }
+}

@@ -1,0 +1,133 @@
+//! A tunnel through SSH that is not open yet, is broken, or is silent.
+
+use std::fs;
+
+use rustix::process::{Pid, Signal, kill_process};
+
+use super::processes_with;
+use super::ssh::{Site, append};
+use crate::support::{Program, Running, Terminal, lines, signal, stderr_of, wait_for, words};
+
+/// Adds the host `relayed`, whose connection passes through `cat` after these commands have succeeded.
+fn add_relay(site: &Site, commands: &str) {
+    let (config, relay) = (site.bastion.file("config"), site.bastion.file("relay"));
+    let script = format!(
+        "cd ${{0%/*}} && {commands} || exit\nexec 3<>/dev/tcp/$1/$2\ncat <&3 &\nexec cat >&3\n"
+    );
+    fs::write(&relay, script).unwrap();
+    let (relay, rest) = (relay.display(), fs::read_to_string(&config).unwrap());
+    fs::write(
+        config,
+        format!("Host relayed\n    ProxyCommand bash {relay} %h %p\n{rest}"),
+    )
+    .unwrap();
+}
+
+#[test]
+#[ignore = "slow: sshd"]
+fn commands_wait_for_the_host_and_do_not_blame_the_members() {
+    let site = Site::start(3);
+    let gate = site.bastion.file("open");
+    add_relay(&site, "touch tried && test -e open");
+    let tool = |line: &str| site.tool(&format!("{line} --via ssh://relayed"));
+    let waiting = [
+        "put k v --wait-for-server 2m",
+        "health --wait 2m --sample 0 --fail-on critical",
+    ];
+    let waiting = waiting.map(|line| {
+        let running = Running::start(tool(line));
+        wait_for("an attempt", || {
+            fs::remove_file(site.bastion.file("tried")).is_ok()
+        });
+        running
+    });
+    fs::write(&gate, "").unwrap();
+    for running in waiting {
+        let (code, _, stderr) = running.end();
+        assert_eq!(code, 0, "{stderr}");
+    }
+
+    let mut top = Running::start(tool("top -o jsonl --interval 4s"));
+    while !top.line().contains(r#""has_quorum":true"#) {}
+    fs::remove_file(gate).unwrap();
+    site.bastion.disconnect();
+    let broken =
+        std::iter::repeat_with(|| top.line()).find(|line| line.contains(r#""has_quorum":false"#));
+    assert!(broken.unwrap().contains(r#""voters":0"#));
+    top.wait_for_stderr("the tunnel ssh://relayed is not open");
+}
+
+#[test]
+#[ignore = "slow: sshd"]
+fn silent_connection_is_replaced_whatever_the_configuration_says() {
+    let site = Site::start(1);
+    add_relay(&site, "true");
+    append(&site.bastion, "config", "ServerAliveInterval 600");
+    site.inside("put k 0").run().expect(0);
+    let mut watch = Running::start(site.tool("watch k --rev 1 --via ssh://relayed"));
+    assert_eq!(lines(&mut watch, 3), ["PUT", "k", "0"]);
+    let mut relays = processes_with(site.bastion.file("tmp"));
+    relays.retain(|(_, line)| line == "cat ");
+    assert_eq!(relays.len(), 2);
+    relays.iter().for_each(|(id, _)| signal(*id, Signal::STOP));
+    site.inside("put k 1").run().expect(0);
+    assert_eq!(lines(&mut watch, 3), ["PUT", "k", "1"]);
+    for (id, _) in relays {
+        // ssh can have ended it.
+        let _ = kill_process(Pid::from_raw(id).unwrap(), Signal::KILL);
+    }
+}
+
+#[test]
+#[ignore = "slow: sshd"]
+fn no_prompt_reaches_the_program_of_a_lock() {
+    let site = Site::start(1);
+    let encrypt = Program::new("ssh-keygen", words("-q -p -a 1 -N phrase -f key"));
+    encrypt.in_folder(&site.bastion.file("")).run().expect(0);
+    let mut terminal = Terminal::start(site.tool("lock name --ttl 8 -- cat"));
+    terminal.wait_for("Enter passphrase");
+    terminal.type_line("phrase");
+    wait_for("the program", || {
+        let all = processes_with(site.bastion.file("tmp"));
+        all.iter().any(|(_, line)| line == "cat ")
+    });
+    site.bastion.disconnect();
+    let (shown, code) = terminal.end();
+    let (_, later) = shown.split_once("phrase").unwrap_or(("", &shown));
+    assert!(code != 0 && !later.contains("Enter passphrase"), "{shown}");
+}
+
+#[test]
+#[ignore = "slow: sshd"]
+fn script_sends_no_password_to_a_jump_host_and_does_not_try_again() {
+    let site = Site::start(1);
+    let config = site.bastion.file("sshd_config");
+    let text = fs::read_to_string(&config).unwrap();
+    fs::write(
+        config,
+        text.replace("Methods publickey", "Methods password"),
+    )
+    .unwrap();
+    let refused = stderr_of(
+        site.tool("get k --via ssh://behind --wait-for-server 1h"),
+        3,
+    );
+    assert!(refused.contains("the jump host prompts"), "{refused}");
+    let log = fs::read_to_string(site.bastion.file("sshd.log")).unwrap_or_default();
+    assert!(!log.contains("Failed password"), "{log}");
+}
+
+#[test]
+#[ignore = "slow: sshd"]
+fn recovery_looks_for_the_old_cluster_only_after_the_log_in() {
+    let mut site = Site::start(3);
+    site.members.kill(2);
+    wait_for("a write", || site.inside("put k v").run().code == 0);
+    add_relay(&site, "sleep 6");
+    let line = "member recover m3 --data-dir second --yes --via ssh://relayed --command-timeout 5s";
+    let refused = stderr_of(site.tool(line), 5);
+    assert!(
+        refused.contains("has a quorum") || refused.contains("is running"),
+        "{refused}"
+    );
+}

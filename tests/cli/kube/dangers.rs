@@ -78,10 +78,9 @@ fn volume_that_changes_during_the_question_gets_retain_and_no_wrong_author() {
     volume["metadata"]["managedFields"] = json!([{"manager": "provisioner", "fieldsV1": fields}]);
     kubernetes.store(VOLUME, "v1 PersistentVolume", volume);
     terminal.type_line("y");
-    assert_eq!(
-        (terminal.end().1, kubernetes.policy()),
-        (5, json!("Retain"))
-    );
+    let (shown, code) = terminal.end();
+    assert_eq!((code, kubernetes.policy()), (5, json!("Retain")));
+    assert!(shown.contains("do not set Delete again"), "{shown}");
     let log = kubernetes.kube("log pv/data").expect(0);
     let line = log
         .stdout_text()
@@ -158,14 +157,23 @@ fn disk_that_a_stateful_set_has_lost_fails_the_command() {
     kubernetes.store_disk(false, false);
     let mut claim = owned("claim", "v1 Pod", "db-1");
     claim["spec"] = json!({"volumeName": "data"});
+    kubernetes.store(CLAIM, PVC, claim.clone());
+    run(&kubernetes.server, &format!("del /registry/{CLAIM}")).expect(0);
     kubernetes.store(CLAIM, PVC, claim);
-    kubernetes.store("statefulsets/shop/db", SET, held("db", true));
+    let last = kubernetes.store("statefulsets/shop/db", SET, held("db", true)) + 1;
     for key in [CLAIM, VOLUME] {
         run(&kubernetes.server, &format!("del /registry/{key}")).expect(0);
     }
     for _ in 0..2 {
         let done = kubernetes.undelete("sts/db").expect(5);
-        assert_prints(&done, &["data -n shop: it is gone", "probably destroyed"]);
+        assert_prints(
+            &done,
+            &[
+                "data -n shop: it is gone",
+                "probably destroyed",
+                &format!("--rev {last}"),
+            ],
+        );
     }
 }
 

@@ -102,8 +102,8 @@ pub(super) async fn run(
         cx.connection_flags(),
     );
     let shown = printer.print(&output);
-    if saved.is_some() {
-        mention_effects(&plan, cx);
+    if let Some(after) = &after {
+        mention_effects(&plan, after, cx);
     }
     Outcome::of_verdict(shown, output.failure())
 }
@@ -197,7 +197,7 @@ fn show_steps(plan: &Plan, cx: &Context) {
 }
 
 /// The policy is not set back: a deletion that was not detected would then destroy the disk.
-fn mention_effects(plan: &Plan, cx: &Context) {
+fn mention_effects(plan: &Plan, after: &Reading, cx: &Context) {
     let mut remaining = plan
         .entries
         .values()
@@ -212,7 +212,7 @@ fn mention_effects(plan: &Plan, cx: &Context) {
         }
         if let Some(policy) = &entry.replaced_policy {
             // The command would also accept a volume whose claim is still being deleted.
-            let advice = if is_ok {
+            let advice = if is_ok && !after.facts.has_lost_claim(key) {
                 let command = destructive_policy_command(&entry.name.name, policy);
                 format!("to set {policy} again, once its claim is safe: {command}")
             } else {

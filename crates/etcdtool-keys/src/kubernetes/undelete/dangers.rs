@@ -12,6 +12,12 @@ impl Facts {
         claim.is_some_and(|claim| !claim.uid.is_empty() && self.is_gone(claim))
     }
 
+    pub fn has_lost_claim(&self, volume: &str) -> bool {
+        self.0
+            .get(volume)
+            .is_some_and(|volume| self.is_released(volume))
+    }
+
     /// The one rule for disks: why a deletion can reach the data of this volume.
     pub(super) fn danger(&self, volume: &Object) -> Option<String> {
         volume.destructive_policy.as_ref()?;

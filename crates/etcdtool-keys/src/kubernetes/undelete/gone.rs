@@ -168,7 +168,8 @@ async fn add_claims(
         Ok(())
     });
     read.await?;
-    for (key, volume, revision) in lost {
+    // A claim that has ended twice comes back as it was last.
+    for (key, volume, revision) in lost.into_iter().rev() {
         if !before.facts.0.contains_key(&key) {
             let mut entry = Entry::new(before.facts.name(&key), State::Gone);
             entry.restore = Some(restore_of(&key).words("--rev").arg(revision));

@@ -157,9 +157,10 @@ fn flags_are_left_to_a_person() {
         .stderr_text()
         .split_whitespace()
         .filter(|it| it.starts_with("--initial-"));
+    let kept = "command:\n- etcd\n- --name=m3\n".to_owned();
     site.write(
         "etcd.yaml",
-        &settings.fold(manifest, |text, setting| format!("{text}- {setting}\n")),
+        &settings.fold(kept, |text, setting| format!("{text}- {setting}\n")),
     );
     let mut waiting = Running::start(site.tool(line));
     waiting.wait_for_stderr("start etcd now");

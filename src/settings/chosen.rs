@@ -114,7 +114,7 @@ impl Chosen {
             || own_via(&self.context).is_some_and(|own| own.is_same_site(via))
     }
 
-    fn withholds_credentials(&self) -> bool {
+    pub(super) fn withholds_credentials(&self) -> bool {
         self.is_elsewhere || self.has_other_tunnel
     }
 

@@ -116,6 +116,7 @@ fn kube_record(values: &Values, confirmed: Option<String>) -> KubeRecord {
             owner: Some(context.name().to_owned()),
             context: text("kube-context"),
             server: text("kube-server"),
+            is_implied: context.withholds_credentials(),
             confirmed,
         },
         None => KubeRecord::default(),

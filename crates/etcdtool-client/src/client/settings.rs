@@ -67,7 +67,17 @@ impl ConnectionSettings {
         let opened = Box::pin(tunnel.open(patience, reporter)).await;
         self.wait_for_server = self.wait_for_server.saturating_sub(tunnel.waited());
         if let Some(protection) = tunnel.protection().filter(|_| reporter.is_terminal()) {
-            self.protected = Some(Arc::new(ProtectedContexts::in_use(protection)));
+            // The question of a protected context stays: the tunnel can lead to that cluster.
+            let is_protected = match &self.protected {
+                Some(contexts) => contexts
+                    .find(&self.endpoints, Some(tunnel.via()))
+                    .await
+                    .is_some(),
+                None => false,
+            };
+            if !is_protected {
+                self.protected = Some(Arc::new(ProtectedContexts::in_use(protection)));
+            }
         }
         opened?;
         Box::pin(self.read_host_files()).await?;

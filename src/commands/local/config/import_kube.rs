@@ -26,7 +26,7 @@ The flags of the running API server have the endpoints, the certificates and the
 an API server, the files of kubeadm, k3s, rke2, kops and OpenShift are used. Usually only root may
 read them. With --via they stay on the node: each command reads them there, with sudo if necessary.";
 
-/// Create a context for the etcd of the Kubernetes cluster on this machine, or on that of --via
+/// Create a context for the etcd of Kubernetes, on this machine or through --via
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ImportKubeArgs {

@@ -104,12 +104,7 @@ impl<'c> Members<'c> {
             target.member(&survey, read, metrics)
         });
         let seen = Observation::of(&survey, members.collect(), interval);
-        let seen = seen.unless_tunnel_is_broken(connector).await;
-        // A line of text has no findings, and a terminal shows the view.
-        if let (Err(problem), false) = (&seen.members, self.cx.reporter().is_terminal()) {
-            self.cx.reporter().warn(&problem.reason);
-        }
-        seen
+        seen.unless_tunnel_is_broken(connector).await
     }
 
     /// Adds the writes, the CPU time and the memory of the member's process.

@@ -39,9 +39,12 @@ pub(super) fn warnings(load: &TopOutput) -> Vec<String> {
     let is_uncovered = |it: &&Finding| {
         it.level == Level::Critical || it.level == Level::Unknown && it.member.is_some()
     };
-    let findings = load.findings.iter().filter(|it| it.check == MEMBERS);
+    // Behind a tunnel that is not open, no member is known.
+    let findings = load.findings.iter();
     findings
-        .filter(is_uncovered)
+        .filter(|it| {
+            it.check == MEMBERS && is_uncovered(it) || it.check == QUORUM && load.members.is_empty()
+        })
         .map(|it| it.message.clone())
         .collect()
 }

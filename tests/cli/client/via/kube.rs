@@ -261,7 +261,8 @@ fn context_stays_with_its_cluster(site: &Site) {
     change(r#""current-context":"test""#, r#""current-context":"prod""#);
     assert_eq!(stderr_of(put(), 0), "");
     tool("config use shop").run().expect(0);
-    tool("put k v --via kube://shop/pod/pod-a").run().expect(0);
+    let one_pod = stderr_of(tool("put k v --via kube://shop/pod/pod-a"), 0);
+    assert!(one_pod.contains("uses kubectl's context test"), "{one_pod}");
     change(r#""test""#, r#""renamed""#);
     assert_eq!(stderr_of(put(), 0), "");
     let twice = fs::read_to_string(site.authority.file("ca.pem"))
@@ -274,6 +275,11 @@ fn context_stays_with_its_cluster(site: &Site) {
     terminal.wait_for("Type the name");
     terminal.type_line("no");
     assert_eq!(terminal.end().1, 5);
+    tool("config set prod via=kube://shop/etcd protected=true")
+        .run()
+        .expect(0);
+    Terminal::start(put()).wait_for("'prod' is protected");
+    tool("config set prod protected=false").run().expect(0);
 
     tool("config set shop kube-context=").run().expect(0);
     assert!(stderr_of(put(), 0).contains("whose context is now test"));

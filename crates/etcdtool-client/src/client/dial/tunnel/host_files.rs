@@ -73,7 +73,7 @@ impl Tunnel {
         let sources = Vec::from_iter(paths.iter().map(|path| unix_word(path))).join(" ");
         // The second command also cleans up if a file is missing.
         let stage = format!(
-            r#"mkdir -m 700 etcd-files && {{ sudo install -o "$USER" -m 600 {sources} etcd-files; true; }}"#
+            r#"mkdir -m 700 etcd-files && {{ sudo install -o "$USER" -m 600 {sources} etcd-files; ls etcd-files | grep -q . || ! rmdir etcd-files; }}"#
         );
         let host = ssh.command_line();
         error.hint(format!(

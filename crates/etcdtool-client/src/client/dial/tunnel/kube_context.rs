@@ -6,7 +6,7 @@ use ring::digest::{SHA256, digest};
 use serde_json::Value;
 
 use super::program;
-use crate::base::to_hex;
+use crate::base::{Message, Suggestion, message, to_hex};
 
 pub(super) const KUBECTL: &str = "kubectl";
 
@@ -18,6 +18,8 @@ pub struct KubeRecord {
     pub context: Option<String>,
     /// The [`ApiServer::Known`] of that context.
     pub server: Option<String>,
+    /// Whether the user has named the tunnel and not the context, and so may expect kubectl's current context.
+    pub is_implied: bool,
     /// The value of `--confirm-context`.
     pub confirmed: Option<String>,
 }
@@ -33,10 +35,10 @@ pub enum ApiServer {
 }
 
 /// The context that each kubectl of a command gets.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Debug, Default)]
 pub(super) struct Choice {
     pub(super) context: Option<String>,
-    pub(super) warning: Option<String>,
+    pub(super) warning: Option<Message>,
     /// Whether the cluster can be another one than the recorded one.
     pub(super) is_doubtful: bool,
 }
@@ -103,12 +105,21 @@ impl KubeRecord {
             let server = api_server(&name).await;
             current = Some((name, server));
         }
-        self.decide(recorded, &found, current)
+        let mut choice = self.decide(recorded, &found, current);
+        if self.is_implied && choice.warning.is_none() && current_context().await != choice.context
+        {
+            let (owner, used) = (self.owner.as_deref(), choice.context.as_deref());
+            choice.warning = owner.zip(used).map(|(owner, used)| {
+                format!("--via uses kubectl's context {used}, as the context {owner} does; --context '' uses kubectl's current one").into()
+            });
+        }
+        choice
     }
 
     fn without_record(&self, context: Option<String>) -> Choice {
         let warning = self.owner.as_ref().zip(context.as_ref()).map(|(owner, current)| {
-            format!("the context {owner} follows kubectl, whose context is now {current}; `etcdtool config set {owner} kube-context=NAME` binds it to one, and follow-kubectl=true ends this warning")
+            let bind = Suggestion::on_config("config set").arg(owner).words("kube-context=NAME");
+            message!("the context {owner} follows kubectl, whose context is now {current}; `{}` binds it to one, and follow-kubectl=true ends this warning", bind)
         });
         Choice {
             context,
@@ -165,7 +176,7 @@ impl KubeRecord {
             format!("the context {owner} may lead to another cluster: {reason}; check KUBECONFIG");
         Choice {
             context,
-            warning: Some(warning),
+            warning: Some(warning.into()),
             is_doubtful: true,
         }
     }

@@ -111,12 +111,12 @@ impl Watcher {
         Ok(None)
     }
 
-    /// Adds a write that the caller has seen in this history.
+    /// Adds writes that the caller has seen in this history.
     pub fn expect_write(&mut self, witness: Option<&Witness>) {
         Witness::note(&mut self.witness, witness);
     }
 
-    /// The newest write so far, for a caller that saves its position.
+    /// The newest writes so far, for a caller that saves its position.
     pub fn witness(&self) -> Option<&Witness> {
         self.witness.as_ref()
     }
@@ -165,14 +165,17 @@ impl Watcher {
 
     /// The stream itself shows whether the member has failed.
     async fn check_briefly(&mut self, range: &KeyRange) -> std::result::Result<(), CallError> {
-        let ask = async {
-            let now = Position::ask_for(&self.connection, range).await?;
-            Ok((now, self.missing_write().await?))
-        };
-        let answer = timeout(CHECK_TIMEOUT, Box::pin(ask)).await;
+        let ask = Position::ask_for(&self.connection, range);
+        let now = timeout(CHECK_TIMEOUT, Box::pin(ask)).await;
+        let mut missing = None;
+        // Without a proxy, another history needs a new connection, after which the writes are compared.
+        if self.is_proxy == Some(true) {
+            let found = timeout(CHECK_TIMEOUT, Box::pin(self.missing_write())).await;
+            missing = found.ok().and_then(Result::ok).flatten();
+        }
         self.checked = Instant::now();
-        let answer = answer.ok().and_then(Result::ok);
-        answer.map_or(Ok(()), |(now, missing)| self.compare(&now, missing))
+        let now = now.ok().and_then(Result::ok);
+        now.map_or(Ok(()), |now| self.compare(&now, missing))
     }
 
     fn compare(

@@ -1,6 +1,7 @@
 //! A tunnel through SSH that is not open yet, is broken, or is silent.
 
 use std::fs;
+use std::time::{Duration, Instant};
 
 use rustix::process::{Pid, Signal, kill_process};
 
@@ -51,9 +52,8 @@ fn commands_wait_for_the_host_and_do_not_blame_the_members() {
     while !top.line().contains(r#""has_quorum":true"#) {}
     fs::remove_file(gate).unwrap();
     site.bastion.disconnect();
-    let broken =
-        std::iter::repeat_with(|| top.line()).find(|line| line.contains(r#""has_quorum":false"#));
-    assert!(broken.unwrap().contains(r#""voters":0"#));
+    let mut later = std::iter::repeat_with(|| top.line()).take(20);
+    assert!(later.any(|line| line.contains(r#""voters":0"#)));
     top.wait_for_stderr("the tunnel ssh://relayed is not open");
 }
 
@@ -93,8 +93,7 @@ fn no_prompt_reaches_the_program_of_a_lock() {
     });
     site.bastion.disconnect();
     let (shown, code) = terminal.end();
-    let (_, later) = shown.split_once("phrase").unwrap_or(("", &shown));
-    assert!(code != 0 && !later.contains("Enter passphrase"), "{shown}");
+    assert!(code != 0 && !shown.contains("Enter passphrase"), "{shown}");
 }
 
 #[test]
@@ -115,6 +114,20 @@ fn script_sends_no_password_to_a_jump_host_and_does_not_try_again() {
     assert!(refused.contains("the jump host prompts"), "{refused}");
     let log = fs::read_to_string(site.bastion.file("sshd.log")).unwrap_or_default();
     assert!(!log.contains("Failed password"), "{log}");
+}
+
+#[test]
+#[ignore = "slow: sshd"]
+fn slow_log_in_does_not_count_against_the_wait_for_a_server() {
+    let mut site = Site::start(1);
+    site.members.kill(0);
+    add_relay(&site, "sleep 3");
+    let start = Instant::now();
+    stderr_of(
+        site.tool("get k --via ssh://relayed --wait-for-server 3s --retries 0"),
+        3,
+    );
+    assert!(start.elapsed() > Duration::from_millis(5500));
 }
 
 #[test]

@@ -15,7 +15,7 @@ impl Position {
         Self::ask_for(connection, &KeyRange::single(HEALTH_KEY)).await
     }
 
-    /// For a user who is allowed to read only this range.
+    /// Like [`Position::ask`], for a user who can read only this range.
     pub async fn ask_for(connection: &Connection, range: &KeyRange) -> Result<Self> {
         let connection = connection.with_command_timeout();
         let before = raft_status(&connection).await?;

@@ -121,8 +121,9 @@ impl Tunnel {
     /// deadline begins.
     pub async fn open(&self, patience: Duration, reporter: &Reporter) -> Result<()> {
         let start = Instant::now();
-        let opened = loop {
-            let may_wait = start.elapsed() < patience;
+        let (opened, waited) = loop {
+            let waited = start.elapsed();
+            let may_wait = waited < patience;
             let opened = match &self.transport {
                 Transport::Ssh(ssh) => ssh.open(reporter).await,
                 Transport::Kube(kube) => kube.open(may_wait, reporter).await,
@@ -132,20 +133,12 @@ impl Tunnel {
                     reporter.detail(&format!("waiting for the tunnel: {}", failure.message));
                     sleep(program::RETRY_DELAY).await;
                 }
-                opened => break opened,
+                opened => break (opened, waited.min(patience)),
             }
         };
-        let is_refused = opened
-            .as_ref()
-            .is_err_and(|failure| program::is_lasting(&failure.message));
-        // No later wait may repeat a refused log-in.
-        self.waited.get_or_init(|| {
-            if is_refused {
-                patience
-            } else {
-                start.elapsed().min(patience)
-            }
-        });
+        // The log-in that succeeds can prompt, and does not count. After a failure no time is left, so no refused one is repeated.
+        self.waited
+            .get_or_init(|| if opened.is_ok() { waited } else { patience });
         if opened.is_ok() {
             self.opened_in.get_or_init(|| start.elapsed());
         }

@@ -34,7 +34,7 @@ const PROMPT_TIMEOUT: Duration = Duration::from_secs(600);
 const MIN_CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 /// Servers ban addresses from which many log-ins fail.
 const DELAY_AFTER_REFUSAL: Duration = Duration::from_secs(60);
-/// Three unanswered requests end a connection, so that a silent one is replaced before a lease of ten seconds ends.
+/// Three unanswered requests end a connection, so a silent one ends after about 8 seconds.
 const ALIVE_INTERVAL: Duration = Duration::from_secs(2);
 const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
 /// Nothing listens there, so the SSH host refuses it at once.

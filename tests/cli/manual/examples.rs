@@ -9,8 +9,13 @@ fn examples_print_the_documented_output() {
     let undo = page("undo");
     // recovery/stories.rs has the others.
     let (undo, _) = undo.split_once("\n## From a backup\n").unwrap();
+    let security = page("security");
+    let (security, _) = security.split_once("\n## Users and roles as a file\n").unwrap();
     for text in [
         &page("keys"),
+        &page("watching"),
+        &page("leases"),
+        security,
         &page("scripting"),
         &page("import-export"),
         undo,
@@ -78,6 +83,7 @@ fn commands_for_monitoring_and_upgrades_succeed() {
     }
     for (text, minor) in [
         (page("monitoring"), 7),
+        (section("maintenance", "Status and alarms"), 7),
         (section("maintenance", "Compact and defragment"), 7),
         (section("maintenance", "Upgrade"), 6),
     ] {

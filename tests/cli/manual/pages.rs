@@ -4,8 +4,9 @@ use std::fs;
 
 use regex::Regex;
 
-use super::{file, page};
+use super::{file, page, section};
 use crate::local::flags::is_accepted;
+use crate::local::help::all_commands;
 use crate::support::{repository, source_file, source_files};
 
 /// The paths of the Markdown files in a directory of the repository.
@@ -100,4 +101,33 @@ fn each_cause_in_the_manual_is_in_the_code_and_each_recorded_one_in_the_manual()
     for found in recorded {
         assert!(listed.contains(&&found[1]), "{}", &found[1]);
     }
+}
+
+/// The six modules of an etcd client: their headings in the list of commands, and their pages.
+const MODULES: [(&str, &[&str]); 6] = [
+    ("Keys", &["keys", "undo", "import-export", "maintenance"]),
+    ("Watches", &["watching"]),
+    ("Leases and locks", &["leases"]),
+    ("Cluster", &["members", "maintenance", "restore"]),
+    ("Auth", &["security"]),
+    ("Maintenance", &["maintenance", "monitoring", "troubleshooting", "backup", "restore", "undo"]),
+];
+
+#[test]
+fn each_command_of_the_six_modules_has_an_example_on_their_pages() {
+    let (all, mut missing) = (all_commands(), Vec::new());
+    for (module, pages) in MODULES {
+        let text = String::from_iter(pages.iter().map(|name| page(name)));
+        let blocks = String::from_iter(text.split("```").skip(1).step_by(2)).replace('\n', " ");
+        let list = section("commands", module);
+        let names = Vec::from_iter(list.lines().filter_map(|row| row.split('`').nth(1)));
+        assert!(!names.is_empty(), "{module}");
+        for (path, command) in &all {
+            let is_wanted = !command.has_subcommands() && names.contains(&path.split(' ').next().unwrap());
+            if is_wanted && !blocks.contains(&format!("etcdtool {path} ")) {
+                missing.push(format!("{module}: {path}"));
+            }
+        }
+    }
+    assert!(missing.is_empty(), "{missing:#?}");
 }

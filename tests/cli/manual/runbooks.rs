@@ -195,7 +195,7 @@ const BACKUP: &str = "etcdtool snapshot save backup.db; etcdtool put shop/curren
 #[test]
 #[ignore = "timed: the verdicts depend on the speed of the members"]
 fn dead_member_is_replaced() {
-    let [find, replace, check] = steps("maintenance", "Replace a dead member");
+    let [find, replace, check] = steps("members", "Replace a dead member");
     let site = Site::start("start_cluster; settle; crash m3; chmod 640 m3/default/etcd");
     let printed = site.follow(&[find, replace, check].concat());
     site.assert_joined(&["m3"]);

@@ -24,17 +24,20 @@ pub const PAGES: &[Page] = pages! {
     "concepts"        "Revisions, leases, the quorum; where the past is kept"
     "from-etcdctl"    "What differs from etcdctl and etcdutl; replacing them"
     "connecting"      "Endpoints, TLS, log-in, contexts, tunnels, proxies"
-    "keys"            "Find, browse, edit, copy and delete keys; transactions"
-    "scripting"       "JSON, exit codes, watches, locks, leases"
+    "keys"            "Read, write, edit, copy and delete keys; transactions"
+    "watching"        "Watch keys, resume after a restart, wait for a key"
+    "leases"          "Keys that expire; locks and elections"
+    "members"         "List, add, remove and replace members"
+    "security"        "Users, roles, renewing certificates"
+    "maintenance"     "Status, alarms, defragmentation, upgrades, load tests"
+    "scripting"       "JSON, exit codes, confirmation prompts"
     "import-export"   "Keys in files and in Git; compare, mirror, move"
     "undo"            "Take back a change or a deletion"
-    "monitoring"      "Health checks, thresholds, probes, the live view"
+    "monitoring"      "Health checks in CI, thresholds, probes, the live view"
     "troubleshooting" "Errors, a full database, a refused certificate, slowness"
     "backup"          "Snapshots, schedules, encryption, object stores"
     "restore"         "A cluster from a backup; a lost majority"
-    "maintenance"     "Members, defragmentation, upgrades, load tests"
-    "security"        "Users, roles, renewing certificates"
-    "kubernetes"      "Read, check and bring back Kubernetes objects"
+    "kubernetes"      "Read, check and restore Kubernetes objects"
     "commands"        "Reference: all commands, and which one to choose"
     "settings"        "Reference: variables, the config file, timeouts"
     "causes"          "Reference: the IDs of `diagnose` and `kube check`"
@@ -67,9 +70,8 @@ const PARTS: &[(&str, &str, &[&str])] = &[
     ("full",              "troubleshooting", &["The database is full"]),
     ("health",            "monitoring",      &[]),
     ("import",            "import-export",   &["Import", "Keep a prefix in Git"]),
-    ("locks",             "scripting",       &["Locks and elections", "Leases"]),
+    ("locks",             "leases",          &[]),
     ("lost-majority",     "restore",         &["The majority is lost"]),
-    ("members",           "maintenance",     &["Add a member", "Replace a dead member"]),
     ("mirror",            "import-export",   &["Mirror"]),
     ("moving",            "import-export",   &["Move to another cluster"]),
     ("nospace",           "troubleshooting", &["The database is full"]),
@@ -86,7 +88,6 @@ const PARTS: &[(&str, &str, &[&str])] = &[
     ("space",             "troubleshooting", &["The database is full"]),
     ("top",               "monitoring",      &["Watch the members live"]),
     ("upgrades",          "maintenance",     &["Upgrade", "Downgrade"]),
-    ("watching",          "scripting",       &["Watch"]),
     ("which-command",     "commands",        &["Which command"]),
     ("windows",           "install",         &["Windows"]),
 ];

@@ -10,7 +10,7 @@ use crate::base::error::{Error, Result, Stage};
 use crate::base::files::{SavedFile, shown_name};
 use crate::base::{Message, Suggestion, message, nearest};
 
-/// In bytes.
+/// The maximum size of the config file, in bytes.
 const MAX_SIZE: u64 = 1 << 20;
 
 /// A config file that has been read.

@@ -57,6 +57,7 @@ impl Connection {
     }
 
     /// The certificate at the first endpoint, and its authorities as far as they are known. Nothing is verified.
+    /// The member logs this probe as a rejected connection.
     pub async fn presented_certificates(&self) -> Result<Vec<Certificate>> {
         let (socket, name) = self.socket(&mut Trace::default()).await?;
         let presented = self.shared.settings.tls.presented_by(socket, name);

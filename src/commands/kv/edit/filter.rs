@@ -23,6 +23,7 @@ use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::bytes_of;
 
+/// `edit -- FILTER` gives up after this number of conflicts with other writers.
 const MAX_ATTEMPTS: u32 = 200;
 /// Maximum delay after a conflict.
 const MAX_DELAY: Duration = Duration::from_secs(1);

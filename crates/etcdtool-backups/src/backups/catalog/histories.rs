@@ -49,6 +49,8 @@ fn begins_history(backup: &Backup, last: &Backup, ends: &[Position]) -> bool {
             && end.term.is_some()
             && now.term > end.term
     });
+    // If the clock of `backup follow` is N minutes ahead, retention keeps each backup of the N minutes after a restore, as it
+    // keeps the backups of another cluster.
     backup.recorded_history > last.recorded_history
         || now.has_left(&before) && !ran_together
         || is_taken_back

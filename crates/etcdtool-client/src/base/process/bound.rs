@@ -105,6 +105,7 @@ impl Drop for BoundChild {
         // SIGTERM comes first, so that a program at a prompt restores the terminal.
         if cfg!(unix) && !self.has_ended() {
             let id = self.child.id();
+            // Children are found only on Linux. Elsewhere, a `ProxyCommand` or a credential plugin can outlive a timeout.
             for id in [id].into_iter().chain(family::children_of(id)) {
                 family::send(id, Some(Signal::Terminate));
             }
@@ -143,6 +144,7 @@ fn wait_briefly(mut is_done: impl FnMut() -> bool) {
 /// Starts a process that cleans up when its standard input closes, that is, when this process ends.
 #[cfg(unix)]
 fn start_guard(id: u32, folder: Option<&TempDir>) -> Option<Child> {
+    // Without `pgrep`, the children of the program, such as a `ProxyCommand` or a credential plugin, keep running.
     const SCRIPT: &str = r#"trap '' HUP INT TERM; read -r line; kill "$0" $(pgrep -P "$0"); [ -z "$1" ] || rm -rf -- "$1""#;
     let mut command = Command::new("sh");
     command.args(["-c", SCRIPT, &id.to_string()]);

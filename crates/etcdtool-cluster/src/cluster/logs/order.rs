@@ -2,6 +2,8 @@
 //!
 //! The lines that count are kept, and are read again in the order of time. A clock that was set back gives the same picture,
 //! so a difference between the two readings is reported.
+//!
+//! Lines without a time keep their place, and so do files that begin within the same second.
 
 use super::entry::Entry;
 use super::{LogOutput, Precision, Sign};

@@ -1,4 +1,7 @@
 //! What events lack about leases: their times to live, and the leases without keys.
+//!
+//! A lease without keys is saved only with the next change of any key. An ID that is granted twice within one interval gets the
+//! later TTL.
 
 use std::collections::{BTreeMap, BTreeSet};
 

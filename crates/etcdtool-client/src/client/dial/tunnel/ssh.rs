@@ -228,6 +228,7 @@ impl Ssh {
     }
 
     /// Leaves the user's master if it is silent, as after a change of the network. The test outlasts the dial that has caused it.
+    /// A silent master is therefore noticed only after a request or a keep-alive ping has timed out.
     fn test_shared(&self) {
         if self.is_shared.load(Ordering::Relaxed) {
             let (probe, is_shared) = (
@@ -306,6 +307,7 @@ impl Daemon for Master {
             command.env("SSH_ASKPASS", script);
             (command, START_TIMEOUT)
         };
+        // These options do not reach a jump host: its master keeps running if the user's config sets `ControlPersist`.
         command.args(["-N", "-oControlMaster=yes", "-oControlPersist=no"]);
         command.args(["-oClearAllForwardings=yes", "-oLogLevel=INFO"]);
         command

@@ -10,7 +10,7 @@ use crate::validation::INVALID_QUANTITY;
 use crate::wire::{Fields, Wire, bytes_field, integer_field, last_field};
 
 /// Types that contain themselves are nested only a few levels deep in real objects.
-const MAX_DEPTH: usize = 100;
+pub(crate) const MAX_DEPTH: usize = 100;
 
 #[derive(Default)]
 pub(crate) struct Decoder {
@@ -106,7 +106,7 @@ impl Decoder {
         Ok((name, value))
     }
 
-    fn value(&mut self, kind: &ValueType, wire: Wire<'_>) -> Result<Value, Error> {
+    pub(crate) fn value(&mut self, kind: &ValueType, wire: Wire<'_>) -> Result<Value, Error> {
         Ok(match kind {
             ValueType::Text => wire.text()?.into(),
             ValueType::Boolean => (wire.integer()? != 0).into(),

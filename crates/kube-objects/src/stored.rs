@@ -5,7 +5,7 @@ use serde_json::{Map, Value};
 use crate::message::Decoder;
 use crate::types::TYPES;
 use crate::wire::bytes_field;
-use crate::{Envelope, Error, cbor};
+use crate::{Envelope, Error, cbor, parts};
 
 pub(crate) const PROTOBUF: &[u8] = b"k8s\0";
 pub(crate) const CBOR: &[u8] = b"\xd9\xd9\xf7";
@@ -27,11 +27,17 @@ pub fn is_stored(value: &[u8]) -> bool {
 
 /// Decodes a value. `revision` is the key's last modification, which becomes the resource version.
 pub fn decode(value: &[u8], revision: i64) -> Result<Object, Error> {
+    decode_parts(value, revision, &[""])
+}
+
+/// Like [`decode`], but faster: only the fields at these JSON pointers are certain to have their values. The others are checked,
+/// so that the errors are the same, and [`validate`](crate::validate) finds the same invalid fields. `""` is the whole object.
+pub fn decode_parts(value: &[u8], revision: i64, pointers: &[&str]) -> Result<Object, Error> {
     if let Some(envelope) = Envelope::of(value) {
         return Err(envelope.into());
     }
     let mut object = if let Some(message) = value.strip_prefix(PROTOBUF) {
-        protobuf(message)?
+        protobuf(message, pointers)?
     } else {
         let json = if value.starts_with(CBOR) {
             cbor::decode(value)?
@@ -69,7 +75,7 @@ pub(crate) fn type_of(message: &[u8]) -> Result<(String, String, &'static str), 
 }
 
 /// Decodes a `runtime.Unknown`: the type and the object.
-fn protobuf(message: &[u8]) -> Result<Object, Error> {
+fn protobuf(message: &[u8], pointers: &[&str]) -> Result<Object, Error> {
     let raw = bytes_field(message, 2)?;
     // The API server does not use the encoding and the content type, but decodes them.
     bytes_field(message, 3)?;
@@ -79,7 +85,15 @@ fn protobuf(message: &[u8]) -> Result<Object, Error> {
     let mut json = Map::new();
     json.insert("apiVersion".to_owned(), api_version.into());
     json.insert("kind".to_owned(), kind.into());
-    json.extend(decoder.message(type_name, raw)?);
+    let parts =
+        (!pointers.contains(&"")).then(|| parts::message(&mut decoder, type_name, raw, pointers));
+    json.extend(match parts.flatten() {
+        Some(parts) => parts,
+        None => {
+            decoder = Decoder::default();
+            decoder.message(type_name, raw)?
+        }
+    });
     Ok(Object {
         json: json.into(),
         unknown_fields: decoder.unknown_fields,

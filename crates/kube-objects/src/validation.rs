@@ -69,7 +69,7 @@ pub fn is_built_in_kind(name: &str) -> bool {
     is_version(version) && known.any(|it| split(it).0 == kind)
 }
 
-fn check(value: &Value, expected: &ValueType) -> Result<(), Error> {
+pub(crate) fn check(value: &Value, expected: &ValueType) -> Result<(), Error> {
     match (expected, value) {
         (_, Value::Null)
         | (ValueType::Json, _)

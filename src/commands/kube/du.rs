@@ -39,6 +39,17 @@ enum Group {
     HelmRelease,
 }
 
+impl Group {
+    /// The fields that decide an object's group, besides its name and labels.
+    fn fields(self) -> &'static [&'static str] {
+        match self {
+            Self::Kind | Self::Namespace => &[],
+            Self::Manager => &["/metadata/managedFields"],
+            Self::HelmRelease => &["/metadata/annotations", "/type"],
+        }
+    }
+}
+
 /// Show how much space Kubernetes objects use, and how often they were written
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
@@ -101,7 +112,9 @@ pub(super) async fn run(args: &KubeDuArgs, cx: &Context) -> Result<KubeDuOutput>
         }
         Ok(())
     };
-    reader.each(&ObjectRange::all(), count).await?;
+    reader
+        .each_in_parts(&ObjectRange::all(), args.by.fields(), count)
+        .await?;
     for (manager, writes) in writers.unwrap_or_default().writes {
         groups.entry(manager).or_default().writes = writes;
     }

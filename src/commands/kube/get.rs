@@ -73,9 +73,15 @@ pub(super) async fn run(
     };
     let mut problems = Problems::new(cx.reporter());
     let needs_content = show.has_content() || args.filter.has_labels();
+    // A table has the age besides the name.
+    let fields = if show.has_content() {
+        [""]
+    } else {
+        ["/metadata/creationTimestamp"]
+    };
     let (mut found, mut missing) = (0, Vec::new());
     for part in &selected {
-        let objects = reader.each(&part.range, |mut object| {
+        let objects = reader.each_in_parts(&part.range, &fields, |mut object| {
             if needs_content {
                 problems.check(&object);
                 if object.content.is_err() {

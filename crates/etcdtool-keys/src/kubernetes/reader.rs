@@ -33,6 +33,12 @@ pub struct ObjectReader {
     key_ring: KeyRing,
 }
 
+/// The JSON pointer to a whole object.
+const WHOLE: &[&str] = &[""];
+
+/// The fields by which an object is named and selected.
+const IDENTITY: [&str; 3] = ["/metadata/name", "/metadata/namespace", "/metadata/labels"];
+
 impl ObjectReader {
     /// Finds the prefix of the API server's keys, unless it is given. `wanted` is the key of the only object that will be read:
     /// each new key costs a search through a whole file.
@@ -169,6 +175,16 @@ impl ObjectReader {
     pub async fn each(
         &self,
         range: &ObjectRange,
+        handle: impl FnMut(StoredObject) -> Result<()>,
+    ) -> Result<u64> {
+        self.each_in_parts(range, WHOLE, handle).await
+    }
+
+    /// Like [`Self::each`], with the objects of [`Self::parts`].
+    pub async fn each_in_parts(
+        &self,
+        range: &ObjectRange,
+        pointers: &[&str],
         mut handle: impl FnMut(StoredObject) -> Result<()>,
     ) -> Result<u64> {
         let mut objects = 0;
@@ -176,7 +192,7 @@ impl ObjectReader {
             if !range.may_contain(pair.key) {
                 return Ok(());
             }
-            let object = self.object(&pair);
+            let object = self.parts(&pair, pointers);
             if !range.contains(&object) {
                 return Ok(());
             }
@@ -274,12 +290,19 @@ impl ObjectReader {
 
     /// Decodes an object.
     pub fn object(&self, pair: &Pair<'_>) -> StoredObject {
+        self.parts(pair, WHOLE)
+    }
+
+    /// Decodes the name and the labels of an object, and the fields at these JSON pointers. Other fields can be missing.
+    pub(super) fn parts(&self, pair: &Pair<'_>, pointers: &[&str]) -> StoredObject {
+        let pointers = [pointers, &IDENTITY].concat();
+        let decode = |value: &[u8]| kube_objects::decode_parts(value, pair.mod_revision, &pointers);
         let decoded = match Envelope::of(pair.value) {
             Some(envelope) => {
                 let value = self.key_ring.keys().decrypt(pair.key, envelope);
-                value.and_then(|value| kube_objects::decode(&value, pair.mod_revision))
+                value.and_then(|value| decode(&value))
             }
-            None => kube_objects::decode(pair.value, pair.mod_revision),
+            None => decode(pair.value),
         };
         let unknown_fields = decoded.as_ref().map_or(0, |object| object.unknown_fields);
         let content = decoded.map(|object| object.json);

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::io::Read;
 
+use kube_objects::{Error, Object, decode, decode_parts, validate};
 use serde_json::Value;
 
 fn fixtures() -> BTreeMap<String, Vec<u8>> {
@@ -32,8 +33,8 @@ fn every_kind_decodes_to_the_json_of_kubernetes() {
         if let Some(metadata) = expected.get_mut("metadata").and_then(Value::as_object_mut) {
             metadata.insert("resourceVersion".into(), "7".into());
         }
-        assert_eq!(kube_objects::validate(&expected), Ok(()), "{kind}");
-        match kube_objects::decode(stored, 7) {
+        assert_eq!(validate(&expected), Ok(()), "{kind}");
+        match decode(stored, 7) {
             Ok(object) if object.json == expected && object.unknown_fields == 0 => {}
             Ok(object) => different.push(format!("{kind}\n{expected}\n{}", object.json)),
             Err(error) => different.push(format!("{kind}: {error}")),
@@ -52,7 +53,7 @@ fn every_kind_decodes_to_the_json_of_kubernetes() {
 fn cancelled_deletion_changes_only_its_fields_in_every_kind() {
     let mut edited = 0;
     for (name, stored) in fixtures() {
-        let mut expected = kube_objects::decode(&stored, 7).unwrap().json;
+        let mut expected = decode(&stored, 7).unwrap().json;
         let Some(owner) = expected.pointer("/metadata/ownerReferences/0/uid") else {
             continue;
         };
@@ -74,11 +75,7 @@ fn cancelled_deletion_changes_only_its_fields_in_every_kind() {
             expected["spec"]["persistentVolumeReclaimPolicy"] = "Retain".into();
             value = kube_objects::retain_volume(&value).unwrap();
         }
-        assert_eq!(
-            kube_objects::decode(&value, 7).unwrap().json,
-            expected,
-            "{name}"
-        );
+        assert_eq!(decode(&value, 7).unwrap().json, expected, "{name}");
         edited += 1;
     }
     assert!(edited >= 250, "{edited} values");
@@ -89,12 +86,53 @@ fn cancelled_deletion_changes_only_its_fields_in_every_kind() {
 fn damaged_values_do_no_harm() {
     for (name, stored) in fixtures() {
         for cut in (0..stored.len()).step_by(stored.len() / 7) {
-            let _ = kube_objects::decode(&stored[..cut], 1);
+            let _ = decode(&stored[..cut], 1);
             let mut damaged = stored.clone();
             damaged[cut] ^= 0xff;
-            let _ = kube_objects::decode(&damaged, 1);
+            let _ = decode(&damaged, 1);
             let _ = kube_objects::cancel_deletion(&damaged, &[]);
         }
-        assert!(kube_objects::decode(&stored[..8], 1).is_err(), "{name}");
+        assert!(decode(&stored[..8], 1).is_err(), "{name}");
     }
+}
+
+const POINTERS: [&str; 4] = [
+    "/metadata/name",
+    "/metadata/annotations",
+    "/metadata/ownerReferences",
+    "/spec/volumes",
+];
+
+/// All that a caller of `decode_parts` may rely on.
+fn essence(object: Result<Object, Error>) -> impl PartialEq + std::fmt::Debug {
+    object.map(|object| {
+        let fields = POINTERS.map(|it| object.json.pointer(it).cloned());
+        (validate(&object.json), object.unknown_fields, fields)
+    })
+}
+
+#[test]
+fn parts_equal_those_of_the_whole_object_also_after_damage() {
+    let compare = |name: &str, stored: &[u8]| {
+        let parts = essence(decode_parts(stored, 7, &POINTERS));
+        assert_eq!(parts, essence(decode(stored, 7)), "{name}");
+    };
+    for (name, stored) in fixtures().iter().filter(|it| it.0.ends_with(".pb")) {
+        compare(name, stored);
+        // Each of the 8 bits comes in turn, because the step is odd.
+        let changes = if name == "core.v1.Pod.pb" { 500 } else { 5 };
+        for bit in (32..stored.len() * 8).step_by((stored.len() * 8 / changes) | 1) {
+            let mut damaged = stored.clone();
+            damaged[bit / 8] ^= 1 << (bit % 8);
+            compare(&format!("{name}, bit {bit}"), &damaged);
+        }
+    }
+}
+
+#[test]
+fn other_parts_of_a_valid_object_are_left_out() {
+    let pod = decode_parts(&fixtures()["core.v1.Pod.pb"], 7, &POINTERS).unwrap();
+    assert_eq!(pod.json["metadata"]["name"], "nameValue");
+    assert_eq!(pod.json["metadata"]["managedFields"], Value::Null);
+    assert_eq!(pod.json["spec"]["containers"], Value::Null);
 }

@@ -6,9 +6,19 @@ use serde_json::Value;
 use crate::base::error::Result;
 use crate::client::Pair;
 use crate::kubernetes::fields::text;
-use crate::kubernetes::{KeyResource, ObjectRange, ObjectReader};
+use crate::kubernetes::{KeyResource, ObjectRange, ObjectReader, StoredObject};
 
 pub(super) const OTHER_KIND: DecodeError = DecodeError::Damaged("it has an object of another kind");
+
+const DELETED: &str = "/metadata/deletionTimestamp";
+const POD_FIELDS: &[&str] = &[
+    DELETED,
+    "/metadata/creationTimestamp",
+    "/metadata/ownerReferences",
+    "/metadata/uid",
+    "/spec/nodeName",
+    "/spec/volumes",
+];
 
 pub(super) struct Item<'a> {
     /// The key below the API server's prefix.
@@ -67,7 +77,8 @@ pub(super) async fn each_item(
     mut handle: impl FnMut(&Item<'_>),
 ) -> Result<()> {
     let handle = |key: &str, pair: &Pair<'_>| {
-        let (mut object, resource) = (reader.object(pair), KeyResource::of(key));
+        let resource = KeyResource::of(key);
+        let mut object = decode(reader, pair, &resource);
         if let Ok(Err(error)) = object.content.as_ref().map(|it| check_type(it, &resource)) {
             object.content = Err(error);
             object.name = ObjectName::of_key(key);
@@ -88,6 +99,21 @@ pub(super) async fn each_item(
         Ok(())
     };
     reader.each_value(&ObjectRange::all(), handle).await
+}
+
+/// Most of a large cluster is pods. Unless a pod is being deleted, the checks read only a few of its fields.
+fn decode(reader: &ObjectReader, pair: &Pair<'_>, resource: &KeyResource) -> StoredObject {
+    if resource.name == "pods" {
+        let pod = reader.parts(pair, POD_FIELDS);
+        if pod
+            .content
+            .as_ref()
+            .is_ok_and(|it| it.pointer(DELETED).is_none())
+        {
+            return pod;
+        }
+    }
+    reader.object(pair)
 }
 
 /// Checks that the API server can decode the object as one of this resource.

@@ -29,6 +29,7 @@ pub struct Snapshot {
     size: Option<u64>,
     storage: Storage,
     opened: OnceLock<Result<Arc<MappedFile>>>,
+    checksum: OnceLock<Checksum>,
 }
 
 /// Which damage a read finds.
@@ -80,6 +81,7 @@ impl Snapshot {
             size: None,
             storage: storage.clone(),
             opened: OnceLock::new(),
+            checksum: OnceLock::new(),
         }
     }
 
@@ -124,6 +126,14 @@ impl Snapshot {
         }
     }
 
+    /// A command can read several ranges, and the checksum takes longer than each of these reads.
+    fn checksum(&self, file: &MappedFile) -> Checksum {
+        if file.is_in_use() {
+            return Checksum::verify(file);
+        }
+        *self.checksum.get_or_init(|| Checksum::verify(file))
+    }
+
     /// Fails for damage, and if a running etcd changes the file faster than it can be read.
     pub fn read<T: Send>(&self, verify: Verify, read: impl ReadBackend<T>) -> Result<T> {
         Ok(self.inspect(verify, read)?.sound()?.1)
@@ -142,7 +152,7 @@ impl Snapshot {
             let mut checksum = Checksum::Missing;
             let content = thread::scope(|scope| {
                 if verify == Verify::Checksum {
-                    scope.spawn(|| checksum = Checksum::verify(&file));
+                    scope.spawn(|| checksum = self.checksum(&file));
                 }
                 read(backend.as_ref().map_err(Clone::clone)?)
             });

@@ -3,11 +3,12 @@
 use std::ops::Range;
 
 use etcd_client::proto::{
-    PbKeyValue, PbRangeResponse, PbTxnOpRequest, PbTxnOpResponse, PbTxnRequest, PbTxnRequestOp,
+    PbCompare, PbKeyValue, PbRangeResponse, PbResponseHeader, PbTxnOpResponse, PbTxnRequest,
     PbTxnResponse,
 };
 use etcd_client::{CompareOp, PutOptions, Txn, TxnOp};
 use prost::Message;
+use prost::encoding::{WireType, encode_key, encode_varint, int64};
 
 use crate::base::error::{Error, ServerError};
 use crate::client::call::call_error::CallError;
@@ -20,6 +21,11 @@ use crate::client::rpc;
 pub const OPERATIONS: usize = 128;
 /// Default limit on the writes of a [`Batch`] that may be nested: the first one, and 63 groups of 64.
 pub const NESTED_OPERATIONS: usize = 1 + 63 * 64;
+
+/// The fields of etcd's `RequestOp`.
+const PUT: u32 = 2;
+const DELETE_RANGE: u32 = 3;
+const NESTED_TXN: u32 = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Write<'a> {
@@ -47,6 +53,44 @@ impl<'a> Write<'a> {
             Self::Delete { key } => key.len(),
         }
     }
+
+    /// The write as etcd's `RequestOp`. etcd-client needs six allocations for that, which is most of the work for a small key.
+    fn encode(&self) -> Vec<u8> {
+        let (number, key, value, lease) = match *self {
+            Self::Put { key, value, lease } => (PUT, key, value, lease),
+            Self::Delete { key } => (DELETE_RANGE, key, &[][..], 0),
+        };
+        // The key is field 1 of both requests. Empty fields are left out.
+        let fields = [(1, key), (2, value)]
+            .into_iter()
+            .filter(|(_, bytes)| !bytes.is_empty());
+        let lease = (lease != 0).then_some(lease);
+        let size = fields
+            .clone()
+            .map(|(_, bytes)| field_size(bytes.len()))
+            .sum::<usize>()
+            + lease.map_or(0, |lease| int64::encoded_len(3, &lease));
+        let mut operation = Vec::with_capacity(field_size(size));
+        begin_field(number, size, &mut operation);
+        for (number, bytes) in fields {
+            begin_field(number, bytes.len(), &mut operation);
+            operation.extend_from_slice(bytes);
+        }
+        if let Some(lease) = lease {
+            int64::encode(3, &lease, &mut operation);
+        }
+        operation
+    }
+}
+
+/// The size of a field with a number below 16 and a content of this size.
+fn field_size(content: usize) -> usize {
+    1 + prost::length_delimiter_len(content) + content
+}
+
+fn begin_field(number: u32, size: usize, out: &mut Vec<u8>) {
+    encode_key(number, WireType::LengthDelimited, out);
+    encode_varint(size as u64, out);
 }
 
 impl From<&Write<'_>> for TxnOp {
@@ -60,10 +104,28 @@ impl From<&Write<'_>> for TxnOp {
     }
 }
 
+/// etcd's `TxnRequest` with encoded writes. A write is then copied as one piece, and its size is computed once.
+#[derive(Clone, PartialEq, Message)]
+struct WriteRequest {
+    #[prost(message, repeated, tag = "1")]
+    compare: Vec<PbCompare>,
+    #[prost(bytes = "vec", repeated, tag = "2")]
+    success: Vec<Vec<u8>>,
+}
+
+/// etcd's `TxnResponse` without the responses of the writes.
+#[derive(Clone, PartialEq, Message)]
+struct WriteResponse {
+    #[prost(message, optional, tag = "1")]
+    header: Option<PbResponseHeader>,
+    #[prost(bool, tag = "2")]
+    succeeded: bool,
+}
+
 /// Entries of one transaction: all are written if all conditions hold, else none.
 #[derive(Clone, Debug, Default)]
 pub struct Batch {
-    txn: PbTxnRequest,
+    txn: WriteRequest,
     /// Number of conditions that belong to no entry. They come first.
     guard: usize,
     /// Number of conditions and writes of each entry.
@@ -87,12 +149,17 @@ impl Batch {
     }
 
     fn append(&mut self, conditions: &[Compare], writes: &[Write<'_>]) {
-        let conditions: Vec<_> = conditions.iter().map(etcd_client::Compare::from).collect();
-        let writes: Vec<_> = writes.iter().map(TxnOp::from).collect();
-        let part = PbTxnRequest::from(Txn::new().when(conditions).and_then(writes));
-        self.bytes += part.encoded_len();
-        self.txn.compare.extend(part.compare);
-        self.txn.success.extend(part.success);
+        if !conditions.is_empty() {
+            let conditions = Vec::from_iter(conditions.iter().map(etcd_client::Compare::from));
+            let part = PbTxnRequest::from(Txn::new().when(conditions));
+            self.bytes += part.encoded_len();
+            self.txn.compare.extend(part.compare);
+        }
+        for write in writes {
+            let operation = write.encode();
+            self.bytes += field_size(operation.len());
+            self.txn.success.push(operation);
+        }
     }
 
     pub fn len(&self) -> usize {
@@ -109,9 +176,7 @@ impl Batch {
 
     /// The number that etcd compares with its limit on operations, with these conditions and writes added.
     pub fn operations_with(&self, conditions: usize, writes: usize) -> usize {
-        let PbTxnRequest {
-            compare, success, ..
-        } = &self.txn;
+        let WriteRequest { compare, success } = &self.txn;
         (compare.len() + conditions).max(success.len() + writes)
     }
 
@@ -125,10 +190,9 @@ impl Batch {
         let guard = self.txn.compare.iter().take(self.guard).cloned();
         let mut compare: Vec<_> = guard.collect();
         compare.extend(self.txn.compare.split_off(conditions));
-        let txn = PbTxnRequest {
+        let txn = WriteRequest {
             compare,
             success: self.txn.success.split_off(writes),
-            failure: Vec::new(),
         };
         self.bytes = self.txn.encoded_len();
         Self {
@@ -147,15 +211,18 @@ impl Batch {
 
     /// The transaction with its writes in nested ones. The first write, which should be a put, is not nested: many
     /// versions of etcd apply neither quota nor NOSPACE alarm to a transaction whose puts are all nested.
-    fn nested(&self) -> PbTxnRequest {
+    fn nested(&self) -> WriteRequest {
         let mut txn = self.txn.clone();
         let writes = txn.success.split_off(1);
         let size = writes.len().isqrt() + 1;
-        let group = |writes: &[PbTxnRequestOp]| PbTxnRequestOp {
-            request: Some(PbTxnOpRequest::RequestTxn(PbTxnRequest {
+        let group = |writes: &[Vec<u8>]| {
+            let nested = WriteRequest {
+                compare: Vec::new(),
                 success: writes.to_vec(),
-                ..PbTxnRequest::default()
-            })),
+            };
+            let mut operation = Vec::new();
+            prost::encoding::message::encode(NESTED_TXN, &nested, &mut operation);
+            operation
         };
         txn.success.extend(writes.chunks(size).map(group));
         txn
@@ -205,7 +272,7 @@ impl Connection {
         }
     }
 
-    async fn atomic_txn(&self, batch: &Batch) -> PbTxnRequest {
+    async fn atomic_txn(&self, batch: &Batch) -> WriteRequest {
         if batch.wants_nesting() && self.may_nest().await {
             batch.nested()
         } else {
@@ -254,8 +321,8 @@ impl Connection {
         }))
     }
 
-    async fn write_txn(&self, txn: PbTxnRequest) -> Result<BatchAnswer, CallError> {
-        let answer: PbTxnResponse = self.try_call(rpc::TXN, txn).await?;
+    async fn write_txn(&self, txn: WriteRequest) -> Result<BatchAnswer, CallError> {
+        let answer: WriteResponse = self.try_call(rpc::TXN, txn).await?;
         Ok(BatchAnswer {
             revision: answer.header.map_or(0, |header| header.revision),
             succeeded: answer.succeeded,
@@ -271,6 +338,8 @@ impl Connection {
 
 #[cfg(test)]
 mod tests {
+    use etcd_client::proto::PbTxnOpRequest;
+
     use super::*;
 
     fn batch(guard: usize, entries: usize, conditions: usize, writes: usize) -> Batch {
@@ -297,6 +366,29 @@ mod tests {
     }
 
     #[test]
+    fn writes_have_the_bytes_of_etcd_client() {
+        let long = [7; 20_000];
+        let parts: [&[u8]; 5] = [b"", b"a", &long[..127], &long[..128], &long];
+        let mut writes = Vec::new();
+        for (key, value) in parts
+            .iter()
+            .flat_map(|key| parts.map(|value| (*key, value)))
+        {
+            let leases = [0, 1, -1, i64::MAX];
+            writes.extend(leases.map(|lease| Write::Put { key, value, lease }));
+            writes.push(Write::Delete { key });
+        }
+        let condition = Compare::unchanged_since(b"k", 1);
+        let expected = Txn::new().when([etcd_client::Compare::from(&condition)]);
+        let expected = expected.and_then(Vec::from_iter(writes.iter().map(TxnOp::from)));
+        let expected = PbTxnRequest::from(expected).encode_to_vec();
+        let mut batch = Batch::default();
+        batch.add(&[condition], &writes);
+        assert!(batch.txn.encode_to_vec() == expected);
+        assert_eq!(batch.bytes(), expected.len());
+    }
+
+    #[test]
     fn both_halves_keep_the_guard_and_their_entries() {
         let mut first = batch(1, 5, 1, 2);
         let bytes = first.bytes();
@@ -315,7 +407,7 @@ mod tests {
         for writes in [OPERATIONS + 1, 2_000, 3_969, 3_970, NESTED_OPERATIONS] {
             let batch = batch(1, writes, 0, 1);
             assert!(batch.wants_nesting());
-            let nested = batch.nested();
+            let nested = PbTxnRequest::decode(&*batch.nested().encode_to_vec()).unwrap();
             assert!(counted(&nested) <= OPERATIONS, "{writes}");
             let first = nested.success.first().and_then(|it| it.request.as_ref());
             assert!(matches!(first, Some(PbTxnOpRequest::RequestPut(_))));

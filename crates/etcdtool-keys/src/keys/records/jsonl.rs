@@ -155,10 +155,9 @@ fn add(digest: &mut Option<Digest>, line: &[u8]) -> Result<(), RecordError> {
 
 impl<'a> Fields<'a> {
     fn parse(line: &'a [u8]) -> Result<Self, String> {
-        serde_json::from_slice(line).map_err(|error| match std::str::from_utf8(line) {
-            Ok(_) => json_reason(&error),
-            Err(_) => not_utf_8("this"),
-        })
+        // One check of the line is faster than one for each string.
+        let line = str::from_utf8(line).map_err(|_| not_utf_8("this"))?;
+        serde_json::from_str(line).map_err(|error| json_reason(&error))
     }
 
     pub(super) fn record(self, line: u64) -> Result<Record, String> {

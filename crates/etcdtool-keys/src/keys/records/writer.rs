@@ -36,6 +36,13 @@ struct LastLine<'a> {
 
 struct KeyLine<'a>(Pair<'a>);
 
+impl KeyLine<'_> {
+    // Not generic, so that it is compiled with the optimisation of this crate.
+    fn append_to(&self, line: &mut Vec<u8>) -> serde_json::Result<()> {
+        serde_json::to_writer(line, self)
+    }
+}
+
 impl Serialize for KeyLine<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let Self(pair) = self;
@@ -66,7 +73,7 @@ impl<W: Write> RecordWriter<W> {
 
     pub fn pair(&mut self, pair: Pair<'_>) -> io::Result<()> {
         self.line.clear();
-        serde_json::to_writer(&mut self.line, &KeyLine(pair))?;
+        KeyLine(pair).append_to(&mut self.line)?;
         self.keys += 1;
         self.write_line()
     }

@@ -1,5 +1,5 @@
 .NOTPARALLEL:
-.PHONY: help tools etcd minio servers build demo test test-slow test-all packages test-packages test-windows lint bench generated clean
+.PHONY: help tools etcd minio servers build demo test test-slow test-all packages test-packages test-windows lint bench bench-package bench-cargo-install generated clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-14s %s\n", $$1, $$2 }' Makefile
@@ -51,16 +51,20 @@ lint: tools ## Check format, lints and dependencies
 	cargo clippy --quiet --all-targets -- -D warnings
 	scripts/deny
 
-bench: tools etcd minio ## Run the benchmarks; BENCH=startup selects one, PROFILE=release the program of cargo install
+# The builds that `make bench` measures. Only the benchmarks `bulk` and `kubernetes` use more than the first one.
+BUILDS = package cargo-install
+programs = $(BUILDS:%=$(CURDIR)/target/bench/%/etcdtool)
+
+# Copies, like installed programs: the kernel needs more page faults for a file that a linker has written.
+bench-package:
+	install -D $$(scripts/compile $$(uname -m)-linux) target/bench/package/etcdtool
+
+bench-cargo-install: build
+	install -D target/release/etcdtool target/bench/cargo-install/etcdtool
+
+bench: tools etcd minio $(BUILDS:%=bench-%) ## Run the benchmarks; BENCH=startup selects one, BUILDS=package one build
 	scripts/install-tools test-slow
-	# A copy, like an installed program: the kernel needs more page faults for a file that a linker has written.
-ifeq ($(PROFILE),release)
-	cargo build --release --locked
-	install -D target/release/etcdtool target/bench/etcdtool
-else
-	install -D $$(scripts/compile $$(uname -m)-linux) target/bench/etcdtool
-endif
-	BENCH_PROGRAM=$$PWD/target/bench/etcdtool cargo bench -- $(BENCH)
+	BENCH_PROGRAM=$(firstword $(programs)) BENCH_BUILDS="$(programs)" cargo bench -- $(BENCH)
 
 generated: tools ## Update the generated parts of docs/
 	UPDATE_GENERATED=1 cargo test --quiet --test cli generated::

@@ -10,12 +10,14 @@
 )]
 
 mod bucket;
+mod bulk;
 mod diff;
 mod failing;
 mod follow;
 mod formats;
 mod history;
 mod keyspace;
+mod kubernetes;
 mod leases;
 mod mirror;
 mod mirror_kills;
@@ -26,6 +28,8 @@ mod startup;
 mod via;
 mod watch;
 
+#[path = "support/builds.rs"]
+mod builds;
 #[path = "support/distance.rs"]
 mod distance;
 #[path = "support/load.rs"]
@@ -47,14 +51,16 @@ mod faults {
 #[path = "../tests/cli/support/mod.rs"]
 mod support;
 
-const BENCHMARKS: [(&str, fn()); 16] = [
+const BENCHMARKS: [(&str, fn()); 18] = [
     ("bucket", bucket::main),
+    ("bulk", bulk::main),
     ("diff", diff::main),
     ("failing", failing::main),
     ("follow", follow::main),
     ("formats", formats::main),
     ("history", history::main),
     ("keyspace", keyspace::main),
+    ("kubernetes", kubernetes::main),
     ("leases", leases::main),
     ("mirror", mirror::main),
     ("mirror_kills", mirror_kills::main),

@@ -9,7 +9,11 @@ use crate::support::{Cluster, block_on, connection};
 
 /// Writes keys of 200 bytes.
 pub(crate) fn load(cluster: &Cluster, prefix: &str, keys: usize) {
-    write(cluster, prefix, keys, BulkOptions::default());
+    load_pairs(cluster, numbered(prefix, keys));
+}
+
+pub(crate) fn load_pairs(cluster: &Cluster, pairs: impl Iterator<Item = (String, Vec<u8>)>) {
+    write(cluster, pairs, BulkOptions::default());
 }
 
 /// Writes keys of 200 bytes, each in its own revision.
@@ -19,16 +23,18 @@ pub(crate) fn load_singly(cluster: &Cluster, prefix: &str, keys: usize) {
         max_entries: Some(1),
         ..BulkOptions::default()
     };
-    write(cluster, prefix, keys, plan);
+    write(cluster, numbered(prefix, keys), plan);
 }
 
-fn write(cluster: &Cluster, prefix: &str, keys: usize, plan: BulkOptions) {
-    let value = [b'v'; 200];
+fn numbered(prefix: &str, keys: usize) -> impl Iterator<Item = (String, Vec<u8>)> {
+    (0..keys).map(move |number| (format!("{prefix}{number:09}"), vec![b'v'; 200]))
+}
+
+fn write(cluster: &Cluster, pairs: impl Iterator<Item = (String, Vec<u8>)>, plan: BulkOptions) {
     block_on(async {
         let mut bulk = BulkWriter::new(connection(cluster, Duration::from_secs(3600)), plan);
-        for number in 0..keys {
-            let key = format!("{prefix}{number:09}").into_bytes();
-            let (key, value, lease) = (&key[..], &value[..], 0);
+        for (key, value) in pairs {
+            let (key, value, lease) = (key.as_bytes(), &value[..], 0);
             let writes = [Write::Put { key, value, lease }];
             bulk.write(Entry::of(&writes), ()).await.unwrap();
             bulk.results();

@@ -80,7 +80,7 @@ impl Runs {
         self.memory = self.memory.max(memory);
     }
 
-    fn measure_time(&mut self, program: Program) {
+    pub(crate) fn measure_time(&mut self, program: Program) {
         let mut command = program.command();
         command.stdin(Stdio::null()).stdout(Stdio::null());
         command.stderr(Stdio::null());
@@ -92,7 +92,32 @@ impl Runs {
     }
 }
 
-fn median(times: &[Duration]) -> Duration {
+/// The time of one run, and its peak memory in bytes without mapped files, whose pages the system can take back.
+pub(crate) fn time_and_own_memory(program: Program) -> (Duration, u64) {
+    let (mut command, start) = (program.command(), Instant::now());
+    let mut child = command
+        .stdout(Stdio::null())
+        .stderr(Stdio::null())
+        .spawn()
+        .unwrap();
+    let mut peak = 0;
+    loop {
+        std::thread::sleep(Duration::from_millis(5));
+        let status = std::fs::read_to_string(format!("/proc/{}/status", child.id())).unwrap();
+        let own = status
+            .lines()
+            .find_map(|line| line.strip_prefix("RssAnon:")?.strip_suffix("kB"));
+        peak = peak.max(own.map_or(0, |kilobytes| {
+            kilobytes.trim().parse::<u64>().unwrap() << 10
+        }));
+        if let Some(ended) = child.try_wait().unwrap() {
+            assert!(ended.success(), "{command:?}: {ended}");
+            return (start.elapsed(), peak);
+        }
+    }
+}
+
+pub(crate) fn median(times: &[Duration]) -> Duration {
     let mut sorted = times.to_vec();
     sorted.sort();
     sorted[sorted.len() / 2]

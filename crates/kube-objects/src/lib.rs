@@ -7,6 +7,7 @@ mod edit;
 mod encryption;
 mod encryption_config;
 mod error;
+mod json_check;
 mod labels;
 mod managers;
 mod manifest;

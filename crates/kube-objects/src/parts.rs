@@ -1,8 +1,8 @@
 //! Decodes some fields of a protobuf message, and only checks the others. Building a whole pod takes ten times as long.
 
-use serde_json::value::RawValue;
 use serde_json::{Map, Value};
 
+use crate::json_check::is_valid_map;
 use crate::message::{Decoder, MAX_DEPTH};
 use crate::types::{TYPES, ValueType};
 use crate::validation::check;
@@ -49,14 +49,14 @@ fn below<'a>(pointer: &'a str, field: &str) -> Option<&'a str> {
     (rest.is_empty() || rest.starts_with('/')).then_some(rest)
 }
 
-/// Succeeds if the value would be decoded and validated without an error.
+/// Succeeds only if the value would be decoded and validated without an error.
 fn skip(decoder: &mut Decoder, kind: &ValueType, wire: Wire<'_>, depth: usize) -> Option<()> {
     match kind {
         ValueType::Text | ValueType::Bytes => wire.bytes().ok().map(drop),
         ValueType::Boolean | ValueType::Integer => wire.integer().ok().map(drop),
         ValueType::Json => {
             let text = bytes_field(wire.bytes().ok()?, 1).ok()?;
-            serde_json::from_slice::<&RawValue>(text).ok().map(drop)
+            is_valid_map(text).then_some(())
         }
         ValueType::List(item) => skip(decoder, item, wire, depth),
         ValueType::Map(item) => {

@@ -1,7 +1,8 @@
 //! The table of Kubernetes' types. `types/README.md` describes its format.
 
-use std::collections::HashMap;
 use std::sync::LazyLock;
+
+use foldhash::HashMap;
 
 const COMPRESSED: &[u8] = include_bytes!("../types/types.zst");
 const JSON_ONLY: &str = include_str!("../types/json-only.txt");

@@ -53,6 +53,7 @@ impl<'a> Fields<'a> {
         self.0.len()
     }
 
+    #[inline]
     fn field(&mut self) -> Result<(u64, Wire<'a>), Error> {
         let tag = self.varint()?;
         if !i32::try_from(tag >> 3).is_ok_and(|number| number > 0) {
@@ -99,6 +100,7 @@ impl<'a> Fields<'a> {
 impl<'a> Iterator for Fields<'a> {
     type Item = Result<(u64, Wire<'a>), Error>;
 
+    #[inline]
     fn next(&mut self) -> Option<Self::Item> {
         if self.0.is_empty() {
             return None;

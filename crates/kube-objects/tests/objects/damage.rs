@@ -1,6 +1,6 @@
 //! Values that the API server cannot read.
 
-use kube_objects::{Error, decode, is_built_in_kind, validate};
+use kube_objects::{Error, decode, decode_parts, is_built_in_kind, validate};
 use serde_json::{Value, json};
 
 /// The content within nested fields with these numbers, the outermost first.
@@ -9,12 +9,17 @@ fn nested(numbers: &[u8], content: &[u8]) -> Vec<u8> {
         .iter()
         .rev()
         .fold(content.to_vec(), |inner, number| {
-            [
-                vec![number << 3 | 2, inner.len().try_into().unwrap()],
-                inner,
-            ]
-            .concat()
+            let mut field = varint(usize::from(*number) << 3 | 2);
+            field.extend(varint(inner.len()));
+            [field, inner].concat()
         })
+}
+
+fn varint(number: usize) -> Vec<u8> {
+    match u8::try_from(number) {
+        Ok(byte) if byte < 0x80 => vec![byte],
+        _ => [vec![number.to_le_bytes()[0] | 0x80], varint(number >> 7)].concat(),
+    }
 }
 
 /// Reads an object of the core group. `trailer` follows the object in the envelope.
@@ -27,7 +32,10 @@ fn read(kind: &str, object: &[u8], trailer: &[u8]) -> Result<(), Error> {
         trailer,
     ]
     .concat();
-    validate(&decode(&value, 1)?.json)
+    let whole = decode(&value, 1).and_then(|it| validate(&it.json));
+    let parts = decode_parts(&value, 1, &["/metadata/name"]);
+    assert_eq!(parts.and_then(|it| validate(&it.json)), whole);
+    whole
 }
 
 /// Reads a quota with this message as a quantity.
@@ -161,5 +169,17 @@ fn only_the_version_of_a_built_in_kind_can_be_new() {
         "apps.v1/Deployment",
     ] {
         assert!(!is_built_in_kind(name), "{name}");
+    }
+}
+
+#[test]
+fn managed_fields_have_one_verdict_also_if_they_are_skipped() {
+    let read_fields = |text: &str| read("Pod", &nested(&[1, 17, 7, 1], text.as_bytes()), b"");
+    for text in [r#"{"k:{\"name\":\"é\"}":{".":{}}}"#, r#"{"a":[1,null]}"#] {
+        assert_eq!(read_fields(text), Ok(()), "{text}");
+    }
+    let deep = format!("{}{{}}{}", r#"{"a":"#.repeat(130), "}".repeat(130));
+    for text in [r#"{"f:\ud800":{}}"#, r#"{"a":1e999}"#, r#"{"a":{}"#, &deep] {
+        assert!(is_damaged(read_fields(text)), "{text}");
     }
 }

@@ -22,6 +22,11 @@ impl PrefixRewrite {
         &self.to
     }
 
+    /// Whether both prefixes are empty, so that keys stay as they are.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.from.is_empty() && self.to.is_empty()
+    }
+
     pub(crate) fn reversed(&self) -> Self {
         Self::new(self.to.clone(), self.from.clone())
     }

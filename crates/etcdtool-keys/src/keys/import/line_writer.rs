@@ -1,8 +1,9 @@
 //! Writes the changes of a file, and counts the result of each line.
 
-use std::collections::HashSet;
 use std::sync::Arc;
 use std::time::Duration;
+
+use foldhash::HashSet;
 
 use super::stats::{ImportStats, LineProblem};
 use crate::base::error::{Kind, Result};
@@ -73,7 +74,7 @@ impl<C: LineChange> LineWriter<C> {
             timeout,
             stats: ImportStats::default(),
             skips_existing,
-            losing_lease: HashSet::new(),
+            losing_lease: HashSet::default(),
         }
     }
 

@@ -59,16 +59,17 @@ impl ImportOptions {
         if self.write_if == WriteIf::Unchanged && record.mod_revision == 0 {
             return failed("it has no mod_revision, which --if-unchanged needs");
         }
+        if self.rewrite.is_empty() {
+            return Ok(record);
+        }
         if !record.key.starts_with(self.rewrite.from()) {
             return failed("its key does not begin with --strip-prefix");
         }
-        if self.rewrite != PrefixRewrite::default() {
-            let key = self.rewrite.apply(&record.key);
-            if key.is_empty() {
-                return failed("its key would be empty without --strip-prefix");
-            }
-            record.key = key;
+        let key = self.rewrite.apply(&record.key);
+        if key.is_empty() {
+            return failed("its key would be empty without --strip-prefix");
         }
+        record.key = key;
         Ok(record)
     }
 }

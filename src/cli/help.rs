@@ -22,19 +22,18 @@ One tool for etcd: keys, watches, leases, members, users, maintenance
 
 Usage: etcdtool [--endpoints HOST:PORT,...] <COMMAND>
 
-Keys:
-  etcdtool browse                     Look at keys and values
-  etcdtool get shop/ --prefix         Read keys; -o json, or export to a file
-  etcdtool put shop/color blue        Write a key; edit opens an editor
-  etcdtool del shop/color             Delete a key; undelete brings it back
-  etcdtool watch shop/ --prefix       Show changes as they happen
+Keys, watches and leases:
+  etcdtool put app/color blue         Write a key; also edit, del, undelete
+  etcdtool get app/ --prefix          Read keys; also ls, browse, export
+  etcdtool watch app/ --prefix        Show changes as they happen
+  etcdtool lease grant 60             Create a lease; also put --ttl, lock
 
-Cluster:
-  etcdtool member list                Show the members
-  etcdtool health                     Check the cluster; top is a live view
-  etcdtool diagnose                   Find why it is slow or does not start
-  etcdtool backup create backups/     Save a checked backup; see also snapshot
-  etcdtool kube get pods -A           Read Kubernetes objects; kube restore, too
+Cluster, users and maintenance:
+  etcdtool member list                Show the members; add -o json for jq
+  etcdtool user add app --read app/   Add a user; also role, auth
+  etcdtool defrag --cluster           Free disk space; also alarm, snapshot
+  etcdtool health                     Check the cluster; diagnose finds causes
+  etcdtool kube get pods -A           Read Kubernetes objects
 
 More:
   etcdtool --help                     All commands, and the topics of the manual

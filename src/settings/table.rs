@@ -105,7 +105,7 @@ const fn setting(
 const SECTIONS: &[(&str, &[Setting])] = &[
     ("Connection", &[
         setting("config", Path, "", OURS_NO_FILE, "Config file"),
-        setting("context", Text("NAME"), "", OURS_NO_FILE, "Context of the config file; '' for none\nThe current context is the default."),
+        setting("context", Text("NAME"), "", OURS_NO_FILE, "Name of a context in the config file; an empty name selects none\nThe current context is the default."),
         setting("endpoints", Endpoints, "127.0.0.1:2379", ALL, "Endpoints of the cluster, separated by commas"),
         setting("via", Tunnel, "", OURS, "Connect through ssh://[USER@]HOST or kube://NAMESPACE/SERVICE\nIt runs your ssh or kubectl. kube:// needs no --endpoints, and kube://NAMESPACE/pod/NAME reaches one pod. Each form can end with :PORT."),
         setting("discovery-srv", Text("DOMAIN"), "", ALL, "Domain whose SRV records name the endpoints\nOn Windows, the DNS server must be given, too."),
@@ -114,7 +114,7 @@ const SECTIONS: &[(&str, &[Setting])] = &[
         setting("insecure-discovery", Switch, "true", ALL, "Accept discovered endpoints without TLS\n=false also checks that the certificates are for the domain."),
         setting("endpoint-map", EndpointMap, "", OURS, "Connect to REACHABLE instead of the advertised address ADVERTISED\nFor members whose advertised addresses cannot be reached from here."),
         setting("kube-context", Text("NAME"), "", FILE, "Context of kubectl for kube://"),
-        setting("kube-server", Text("SERVER"), "", FILE, "API server of that context, as `config set` has recorded it"),
+        setting("kube-server", Text("SERVER"), "", FILE, "API server of kube-context, recorded by `config set`"),
         setting("follow-kubectl", Switch, "false", FILE, "Use kubectl's current context for kube://"),
         setting("etcd-prefix", Text("PREFIX"), "", FILE, "Key prefix of the Kubernetes API server"),
         setting("encryption-config", Path, "", FILE, "EncryptionConfiguration of the Kubernetes API server"),
@@ -144,16 +144,16 @@ const SECTIONS: &[(&str, &[Setting])] = &[
         setting("protected", Switch, "false", FILE, "Prompt for the name of the context before each write"),
     ]),
     (BACKUPS, &[
-        setting("identity", Path, "", OURS_NO_FILE, "Key file of age, for reading encrypted snapshots"),
+        setting("identity", Path, "", OURS_NO_FILE, "File with the age key that decrypts snapshots"),
     ]),
     ("Timeouts and limits", &[
         setting("dial-timeout", Duration, "2s", ALL, "Timeout for connecting"),
-        setting("command-timeout", Duration, "5s", ALL, "Time limit; unless it is set, only time without progress counts"),
+        setting("command-timeout", Duration, "5s", ALL, "Time limit; by default, only time without progress counts"),
         setting("wait-for-server", Duration, "0s", OURS, "Wait up to DURATION for a server that is starting\nThe command starts as soon as a member answers and has a leader."),
-        setting("retries", Count, "", OURS, "Maximum number of retries; by default until the timeout\nReads are retried, and writes that were certainly not applied."),
+        setting("retries", Count, "", OURS, "Maximum number of retries; by default, retry until the timeout\nReads are retried, and writes that were certainly not applied."),
         setting("keepalive-time", Duration, "10s", ALL, "Interval between keepalive pings, at least 10s"),
         setting("keepalive-timeout", Duration, "6s", ALL, "Timeout for the response to a keepalive ping"),
-        setting("max-request-bytes", Bytes, "", ALL, "Maximum size of a request, if below the limit of the server"),
+        setting("max-request-bytes", Bytes, "", ALL, "Maximum size of a request; the server's own limit applies, too"),
         setting("max-recv-bytes", Bytes, "2147483647", ALL, "Maximum size of a response"),
     ]),
     (OUTPUT, &[

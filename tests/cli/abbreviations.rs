@@ -11,7 +11,7 @@ fn abbreviated_change_asks_on_a_terminal() {
     put(server, "asked", "new");
     for (answer, code, value) in [("n", 5, "new"), ("y", 0, "old")] {
         let mut terminal = Terminal::start(tool(server, words("rev asked")));
-        terminal.wait_for("'revert': Write the earlier state of keys again");
+        terminal.wait_for("'revert': Restore the earlier values of keys");
         terminal.wait_for("Run 'revert'? [y/N] ");
         terminal.type_line(answer);
         assert_eq!(terminal.end().1, code);

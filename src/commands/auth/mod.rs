@@ -25,7 +25,7 @@ use crate::settings::context::Context;
 /// Number of concurrent requests for users or roles.
 const CONCURRENT: usize = 32;
 
-/// Turn authentication on or off, check access, export and apply users
+/// Turn authentication on or off, check access, manage users as a file
 #[derive(Clone, Debug, Subcommand)]
 pub enum AuthCommand {
     // This abbreviation is ambiguous without an alias.

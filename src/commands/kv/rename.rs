@@ -35,7 +35,7 @@ SRC_PREFIX while the command runs keep their names. With --batched, readers see 
 the old prefix and some under the new one; after an interruption, running it again completes the
 rename. On a terminal, the command offers --batched if the keys do not fit into one transaction.";
 
-const HINT: &str = "--batched renames them one by one; until the end, readers see both prefixes";
+const HINT: &str = "--batched uses several transactions; until the end, readers see both prefixes";
 
 /// Move keys to another prefix
 #[derive(Args, Clone, Debug)]
@@ -56,7 +56,7 @@ pub struct RenameArgs {
     /// Overwrite existing keys
     #[arg(long)]
     overwrite: bool,
-    /// Rename the keys one by one instead of in one transaction
+    /// Rename the keys in several transactions instead of one
     #[arg(long)]
     batched: bool,
     #[command(flatten)]

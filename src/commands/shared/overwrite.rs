@@ -22,7 +22,7 @@ pub struct OverwriteOptions {
     /// Fail with exit code 5 if the file exists
     #[arg(long)]
     no_overwrite: bool,
-    /// Replace an existing file without a question
+    /// Replace an existing file without a confirmation prompt
     #[arg(short, long, conflicts_with = "no_overwrite")]
     yes: bool,
 }

@@ -148,7 +148,7 @@ fn a_claim_without_its_volume_gets_a_new_one() {
     let restored = tool(&kubernetes.server, words(line).chain([&*backup]))
         .run()
         .expect(0);
-    let note = "PersistentVolumeClaim files: its volume disk1 no longer exists; a new, empty one will be assigned";
+    let note = "PersistentVolumeClaim files: its PV disk1 no longer exists; a new, empty one will be assigned";
     assert!(restored.stderr_text().contains(note), "{restored}");
     assert!(!restored.stdout_text().contains("disk1"), "{restored}");
 }

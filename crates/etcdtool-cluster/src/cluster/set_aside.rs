@@ -7,7 +7,7 @@ use super::member_files::{History, MemberFiles, State};
 use crate::base::{message, shell_bytes};
 
 /// The files do not show the flags of the next start. The first member of kubeadm lists only itself.
-pub const EMPTY_CLUSTER: &str = "without its data, the member can found an empty cluster: before it starts, give it --initial-cluster-state existing and all members in --initial-cluster";
+pub const EMPTY_CLUSTER: &str = "without its data, the member can bootstrap an empty cluster: before it starts, give it --initial-cluster-state existing and all members in --initial-cluster";
 const NO_WAL: &str = "the data directory has no write-ahead log: if the member has --wal-dir, that directory must be moved, too, or the member starts on its old log";
 
 #[derive(Debug, PartialEq, Eq)]

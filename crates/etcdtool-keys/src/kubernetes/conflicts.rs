@@ -268,12 +268,12 @@ impl Conflicts {
             }
             if let Some(policy) = volume.content.as_ref().ok().and_then(destructive_policy) {
                 let danger = if ending.is_released {
-                    "its claim is gone: its data may be destroyed already"
+                    "its PVC is gone: its data may be destroyed already"
                 } else {
                     "the end of the deletion destroys its data, which is still intact"
                 };
                 self.warnings.push(format!(
-                    "the volume {name} has the reclaim policy {policy}, and {danger}; set Retain first"
+                    "the PV {name} has the reclaim policy {policy}, and {danger}; set Retain first"
                 ));
                 self.commands.push(policy_command(name, "Retain"));
             }
@@ -282,10 +282,12 @@ impl Conflicts {
                 // The manifest would undo the Retain.
                 Some(restored) if destructive_policy(restored.manifest.json()).is_some() => {
                     restored.manifest.retain_volume();
-                    self.notes.push(format!("the volume {name} has the reclaim policy Retain in the manifest"));
+                    self.notes.push(format!(
+                        "the PV {name} has the reclaim policy Retain in the manifest"
+                    ));
                 }
                 None if has_claim && is_terminating(volume) => self.warnings.push(format!(
-                    "the volume {name} is being deleted, and ends with its claim: restore pv/{name}, too"
+                    "the PV {name} is being deleted, and ends with its PVC: restore pv/{name}, too"
                 )),
                 _ => {}
             }
@@ -359,7 +361,7 @@ impl Conflicts {
                 continue;
             };
             let start = format!(
-                "PersistentVolumeClaim {}: its volume {volume}",
+                "PersistentVolumeClaim {}: its PV {volume}",
                 manifest.name().name
             );
             let empty = "a new, empty one will be assigned";
@@ -367,12 +369,12 @@ impl Conflicts {
                 Volume::Free => {}
                 Volume::Reserved(volume) => {
                     self.notes
-                        .push(format!("{start} is still reserved for the deleted claim"));
+                        .push(format!("{start} is still reserved for the deleted PVC"));
                     reserved.push(volume);
                 }
                 Volume::Unreadable => {
                     self.warnings.push(format!(
-                        "{start} cannot be decoded, and may be reserved for the deleted claim"
+                        "{start} cannot be decoded, and may be reserved for the deleted PVC"
                     ));
                 }
                 Volume::Missing => {
@@ -384,7 +386,7 @@ impl Conflicts {
                 }
                 Volume::Taken => {
                     self.warnings
-                        .push(format!("{start} belongs to another claim; {empty}"));
+                        .push(format!("{start} belongs to another PVC; {empty}"));
                     manifest.release_volume();
                 }
             }

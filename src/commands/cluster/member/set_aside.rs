@@ -27,7 +27,7 @@ Examples:
   etcdtool member set-aside 8211f1d0f64f3269 --data-dir /var/lib/etcd
 
 It renames member/ in DIR to member.old, and deletes nothing. Before the member starts again, give
-it --initial-cluster-state existing and all members in --initial-cluster: otherwise it can found an
+it --initial-cluster-state existing and all members in --initial-cluster: otherwise it can bootstrap an
 empty cluster.
 
 Exit code 5 if DIR belongs to another member, if etcd runs on it, if the other members have no

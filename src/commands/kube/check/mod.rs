@@ -29,7 +29,7 @@ Examples:
 
 It finds values that the API server cannot decrypt or decode, webhooks and APIs without endpoints,
 addresses of API servers that never expire, deletions that cannot begin or have not ended after
-5 minutes, and objects whose namespace, owner, definition or version is gone. Exit code 6 if there
+5 minutes, and objects whose namespace, owner, CRD or version is gone. Exit code 6 if there
 is a problem, or if objects cannot be checked.
 
 --wait first waits until the controller manager, the scheduler and all nodes have renewed their

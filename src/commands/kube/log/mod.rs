@@ -109,7 +109,7 @@ pub(super) async fn run(
             let selected = selection.resolve(&reader).await;
             let selected = selected.map_err(|error| match saved {
                 Some(_) if error.kind() == Kind::NotFound => {
-                    error.hint("leave out the kind to see objects whose definition was deleted")
+                    error.hint("leave out the kind to see objects whose CRD was deleted")
                 }
                 _ => error,
             })?;

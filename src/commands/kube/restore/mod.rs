@@ -53,10 +53,10 @@ pub struct KubeRestoreArgs {
     when: WhenOptions,
     #[command(flatten)]
     wal: WalOptions,
-    /// Add the custom resources of each definition, from all namespaces
+    /// Add the custom resources of each CRD, from all namespaces
     #[arg(long)]
     with_resources: bool,
-    /// Free the volumes of deleted claims in the manifest, not with kubectl patch
+    /// Free the PVs of deleted PVCs in the manifest, not with kubectl patch
     #[arg(long)]
     free_volumes: bool,
     #[command(flatten)]

@@ -176,7 +176,7 @@ impl Report<'_> {
         self.list_existing(verb);
         print_first();
         if !plan.new_definitions.is_empty() {
-            self.status("kubectl finds a custom kind only once its definition exists: the first attempt reports errors");
+            self.status("kubectl finds a custom kind only once its CRD exists: the first attempt reports errors");
             let names = Vec::from_iter(plan.new_definitions.iter().map(|name| shell_word(name)));
             let wait = format!(
                 "kubectl wait --for condition=established crd {}",

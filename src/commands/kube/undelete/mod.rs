@@ -22,14 +22,14 @@ use crate::settings::options::{Candidates, GuardOptions, positive};
 
 const EXAMPLES: &str = "\
 Examples:
-  etcdtool kube undelete pvc/data -n shop     # and its volume
+  etcdtool kube undelete pvc/data -n shop     # and its PV
   etcdtool kube undelete ns/shop --dry-run    # and its waiting objects
-  etcdtool kube undelete sts/db -n shop       # and the claims that it owns
+  etcdtool kube undelete sts/db -n shop       # and the PVCs that it owns
   etcdtool kube undelete crd/widgets.example.com
-  etcdtool kube undelete pvc -A               # all claims in Terminating
+  etcdtool kube undelete pvc -A               # all PVCs in Terminating
 
-It edits the objects in etcd, after it has saved their values. A volume with the
-reclaim policy Delete gets Retain first. Warnings name the other volumes in
+It edits the objects in etcd, after it has saved their values. A PV with the
+reclaim policy Delete gets Retain first. Warnings name the other PVs in
 danger, and the workloads that have lost pods. Pods are refused. It does not
 undo the cleanup that the controller of a finalizer has already done.
 
@@ -214,9 +214,9 @@ fn mention_effects(plan: &Plan, after: &Reading, cx: &Context) {
             // The command would also accept a volume whose claim is still being deleted.
             let advice = if is_ok && !after.facts.has_lost_claim(key) {
                 let command = destructive_policy_command(&entry.name.name, policy);
-                format!("to set {policy} again, once its claim is safe: {command}")
+                format!("to set {policy} again, once its PVC is safe: {command}")
             } else {
-                format!("do not set {policy} again before a run that keeps its claim has succeeded")
+                format!("do not set {policy} again before a run that keeps its PVC has succeeded")
             };
             cx.reporter().status_verbatim(&format!(
                 "{name} now has the reclaim policy Retain; {advice}"

@@ -186,7 +186,7 @@ impl Plan {
         let answer = connection.write(&batch).await?;
         if !answer.succeeded {
             return Err(refusal(
-                "another client has written a key after the question",
+                "another client has written a key after the confirmation prompt",
             ));
         }
         Ok(Written {

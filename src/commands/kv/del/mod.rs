@@ -301,7 +301,8 @@ async fn delete_confirmed(
 }
 
 fn changed_since_question() -> Error {
-    let message = "nothing was deleted: keys of the range were written after the question";
+    let message =
+        "nothing was deleted: keys of the range were written after the confirmation prompt";
     Error::new(Kind::ConditionNotMet, message).hint("run the same command again")
 }
 

@@ -96,8 +96,15 @@ pub struct DiffArgs {
 }
 
 fn instead_of_old(at: Arg) -> Arg {
+    let summary = "Compare the last known state before TIME (UTC by default) with the current one";
+    let general = at
+        .get_long_help()
+        .map(ToString::to_string)
+        .unwrap_or_default();
+    let (_, details) = general.split_once("\n\n").unwrap_or_default();
     at.conflicts_with_all(["old", "rev"])
-        .help("Compare the last known state before TIME (UTC by default) with the current one")
+        .help(summary)
+        .long_help(format!("{summary}\n\n{details}"))
 }
 
 pub(crate) fn source() -> impl TypedValueParser<Value = Compared> {

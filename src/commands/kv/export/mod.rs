@@ -46,7 +46,7 @@ that an incomplete copy is detected.";
 /// The name with which a tree on standard output is verified. `import` treats `.json` in the same way.
 const STDOUT_NAME: &str = "keys.yaml";
 
-/// Write keys to a file, with their leases and revisions
+/// Write keys to a file, with their lease IDs and revisions
 ///
 /// The file has a JSON object per line: the source, each key, and at the end the number of keys and a checksum.
 /// A tree in YAML or JSON has only the keys and values. `import` reads all of them.

@@ -37,7 +37,7 @@ out for that. A key whose earlier lease has ended counts as deleted. With --back
 are those that 'history --backups' lists. Printed undo commands have --checksum, so that they fail
 with exit code 5 on another cluster.";
 
-/// Write the earlier state of keys again
+/// Restore the earlier values of keys
 ///
 /// By default it takes the last change of KEY back. Asks for confirmation on a terminal before it changes more than one key.
 #[derive(Args, Clone, Debug)]

@@ -39,7 +39,7 @@ Examples:
 
 The snapshot comes from a healthy member, preferably a follower. It appears in LOCATION once it is
 complete and checked, with a JSON file. Then the --keep options remove old backups of the same
-cluster, without a question: 'backup prune --dry-run' shows their effect. Exit code 6
+cluster, without a confirmation prompt: 'backup prune --dry-run' shows their effect. Exit code 6
 if the member's database is damaged.
 
 With --pipe, LOCATION gets only the JSON file, and can be omitted. If the snapshot is not complete,

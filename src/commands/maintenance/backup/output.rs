@@ -41,9 +41,9 @@ pub(super) struct ListedBackup {
     problem: Option<String>,
     /// The same as `problem`.
     error: Option<String>,
-    /// Time of the last check of all pages, in UTC; null if an earlier release has verified only the checksum.
+    /// Time of the last check of all pages, in UTC; null if a build before 1.0.0 has verified only the checksum.
     checked: Option<String>,
-    /// The public keys for which the snapshot is encrypted; empty if an earlier release has made it.
+    /// The public keys for which the snapshot is encrypted; empty if a build before 1.0.0 has made it.
     recipients: Vec<String>,
     #[serde(skip)]
     age_seconds: i64,

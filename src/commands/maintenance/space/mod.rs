@@ -34,7 +34,7 @@ they are compacted. Free pages are reused by etcd; only a defragmentation return
 If the keys do not explain the space in use, --keys also reads a history of
 up to 256 MB and 20,000 revisions, to count deleted keys. --from always does.";
 
-/// Show what uses the databases, and free the space of old revisions
+/// Show how the database space is used, and reclaim it
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES, args_conflicts_with_subcommands = true)]
 pub struct SpaceArgs {

@@ -33,7 +33,7 @@ fn import_asks_before_it_overwrites_keys() {
     assert_eq!(asking.end().1, 130);
     assert_eq!(start(&["--if-absent"]).end().1, 0);
     assert_eq!(state(server, "asked/"), before);
-    // Keys that were written after the question are conflicts.
+    // Keys that were written after the confirmation prompt are conflicts.
     let mut asking = start(&[]);
     asking.wait_for("Overwrite 2 keys? [y/N] ");
     run(server, "put asked/00001 later").expect(0);

@@ -165,7 +165,7 @@ impl PrunePlan {
             .arg(location)
             .words("--all");
         Some(message!(
-            "keeping {backups} beyond the policy, because an earlier release has not checked the pages of the next one; `{}` does that",
+            "keeping {backups} beyond the policy, because a build before 1.0.0 has not checked the pages of the next one; `{}` does that",
             check
         ))
     }

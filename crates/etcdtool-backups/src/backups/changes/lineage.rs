@@ -85,7 +85,7 @@ impl Lineage {
                 warn_of_gap(file.last, next.after, "are missing", reporter);
             } else if next.parent == 0 {
                 reporter.warn(&format!(
-                    "the follower could not verify that the cluster had the same history at {}; its revision was still {}",
+                    "`backup follow` could not verify that the cluster had the same history at {}; its revision was still {}",
                     date_and_time(next.until / 1000),
                     file.last
                 ));

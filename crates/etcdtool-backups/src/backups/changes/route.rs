@@ -123,7 +123,7 @@ impl Changes {
         let [from, to] = [from, to].map(|time| date_and_time(time / 1000));
         let occurrence = if end < jump { "first" } else { "second" };
         let mut warning = format!(
-            "the follower's clock was set back from {from} to {to}, so this time can mean two states: this is the {occurrence} one"
+            "the clock of `backup follow` was set back from {from} to {to}, so this time can mean two states: this is the {occurrence} one"
         );
         let mut spans = self.spans();
         let other = spans.rfind(|(place, span)| {

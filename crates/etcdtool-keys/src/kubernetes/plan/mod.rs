@@ -138,7 +138,7 @@ impl Plan {
                     format!("{name} is stored as {stored}, which is not served: the manifest has {version}")
                 }
                 VersionProblem::NotServed => format!(
-                    "{name} is stored as {version}, which is not served: kubectl fails until its definition serves that version"
+                    "{name} is stored as {version}, which is not served: kubectl fails until its CRD serves that version"
                 ),
                 VersionProblem::Superseded => format!(
                     "{name} is stored as {version}: if the cluster does not serve that version, change the manifest with `kubectl convert`"

@@ -65,7 +65,7 @@ pub async fn list_gone(
     {
         if let Err(error) = add_claims(reader, plan, before, set, &restore_of).await {
             let (name, reason) = (arguments(&before.facts.name(set)), error.reason());
-            warnings.push(format!("it is unknown whether {name} has lost claims: {reason}").into());
+            warnings.push(format!("it is unknown whether {name} has lost PVCs: {reason}").into());
         }
     }
     let entries = plan.entries.iter_mut();

@@ -235,7 +235,7 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
             Sighting::Quorum(endpoint) if !args.ignore_endpoints.contains(&endpoint) => {
                 let message = format!("the cluster at {endpoint} has a quorum; nothing was changed");
                 return Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
-                    "a recovery would make a second cluster. If that cluster has your keys, start this member again. If its members have founded it again without their data, stop them first. `{}` compares the keys; --ignore-endpoints with that URL is for another cluster, or for a copy that no client will use",
+                    "a recovery would make a second cluster. If that cluster has your keys, start this member again. If its members have bootstrapped it again without their data, stop them first. `{}` compares the keys; --ignore-endpoints with that URL is for another cluster, or for a copy that no client will use",
                     Suggestion::on_cluster("diff").bytes(args.survivor.as_os_str().as_encoded_bytes())
                 )));
             }

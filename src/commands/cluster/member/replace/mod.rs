@@ -96,7 +96,7 @@ impl ReplaceArgs {
             (Some(_), [_, ..]) if self.settings.is_none() => Err(Error::usage(
                 "a command after -- needs --data-dir and --settings",
             )
-            .hint("with its old settings, the member can found an empty cluster")),
+            .hint("with its old settings, the member can bootstrap an empty cluster")),
             (Some(member), start) => Ok((member, start)),
             (None, [member]) if let (Some(member), None) = (member.to_str(), &self.data_dir) => {
                 Ok((member, &[]))

@@ -48,7 +48,7 @@ Examples:
 
 It runs until a signal, and waits for an unreachable cluster or store without a limit. Then
 'backup restore' and all commands with --at have any second of the periods that 'backup status'
-shows. A start, a gap and a change of users each begin with a snapshot.";
+shows. The command saves a snapshot at its start, after a gap, and after a change of users.";
 
 /// The time for the cluster to confirm the last changes after a signal.
 const LAST_POSITION: Duration = Duration::from_secs(2);

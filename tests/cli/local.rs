@@ -3,7 +3,7 @@
 pub(crate) mod completion;
 mod config;
 pub(crate) mod flags;
-mod help;
+pub(crate) mod help;
 mod man;
 mod playground;
 mod short_help;

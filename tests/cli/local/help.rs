@@ -210,7 +210,7 @@ fn long_topic_opens_in_the_pager_on_a_terminal() {
     assert!(shown("restore", &format!("cat | {marking}")).starts_with("paged: "));
     // A pager can end before it has read the text.
     assert!(shown("restore", "true").is_empty());
-    assert!(!shown("rpcs", marking).contains("paged"));
+    assert!(!shown("retries", marking).contains("paged"));
     for unusable in ["", "missing-pager", "false", "'"] {
         assert!(shown("restore", unusable).starts_with("Restore a cluster"));
     }

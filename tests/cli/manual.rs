@@ -1,5 +1,6 @@
 //! The README and the manual are true: their examples run, and print what the pages show.
 
+mod ci_jobs;
 mod examples;
 mod guides;
 mod pages;

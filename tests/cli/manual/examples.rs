@@ -10,7 +10,9 @@ fn examples_print_the_documented_output() {
     // recovery/stories.rs has the others.
     let (undo, _) = undo.split_once("\n## From a backup\n").unwrap();
     let security = page("security");
-    let (security, _) = security.split_once("\n## Users and roles as a file\n").unwrap();
+    let (security, _) = security
+        .split_once("\n## Users and roles as a file\n")
+        .unwrap();
     for text in [
         &page("keys"),
         &page("watching"),

@@ -110,7 +110,17 @@ const MODULES: [(&str, &[&str]); 6] = [
     ("Leases and locks", &["leases"]),
     ("Cluster", &["members", "maintenance", "restore"]),
     ("Auth", &["security"]),
-    ("Maintenance", &["maintenance", "monitoring", "troubleshooting", "backup", "restore", "undo"]),
+    (
+        "Maintenance",
+        &[
+            "maintenance",
+            "monitoring",
+            "troubleshooting",
+            "backup",
+            "restore",
+            "undo",
+        ],
+    ),
 ];
 
 #[test]
@@ -123,7 +133,8 @@ fn each_command_of_the_six_modules_has_an_example_on_their_pages() {
         let names = Vec::from_iter(list.lines().filter_map(|row| row.split('`').nth(1)));
         assert!(!names.is_empty(), "{module}");
         for (path, command) in &all {
-            let is_wanted = !command.has_subcommands() && names.contains(&path.split(' ').next().unwrap());
+            let is_wanted =
+                !command.has_subcommands() && names.contains(&path.split(' ').next().unwrap());
             if is_wanted && !blocks.contains(&format!("etcdtool {path} ")) {
                 missing.push(format!("{module}: {path}"));
             }

@@ -7,8 +7,8 @@ const STOP: &str = "kill $PLAYGROUND_M3_PID";
 /// A person types the next command after the member has stopped.
 const STOPPED: &str = "while etcdtool health --live --endpoints ${ETCDTOOL_ENDPOINTS##*,} >/dev/null 2>&1; do sleep 0.1; done";
 
-/// Runs `before` and the steps in the shell that the tutorial starts, with m1 as the leader.
-fn run_in_playground(before: &str, steps: &[Step]) {
+/// Runs the steps in the shell that the tutorial starts, with m1 as the leader.
+fn run_in_playground(steps: &[Step]) {
     require_etcd(&[3, 7]);
     let start = scripts(&page("tutorial")).remove(0);
     let flags = format!(
@@ -19,8 +19,10 @@ fn run_in_playground(before: &str, steps: &[Step]) {
     let start = format!("{} -c \"$SCRIPT\"", start.trim().replace(" -- ", &flags));
     let folder = tempfile::tempdir().unwrap();
     run_steps(steps, |script| {
-        let script = format!("etcdtool move-leader m1\n{before}\n{script}");
+        let script = format!("etcdtool move-leader m1\n{script}");
         let script = script.replace(STOP, &format!("{STOP}; {STOPPED}"));
+        // A person ends the watch after its two events.
+        let script = script.replace("# until Ctrl-C", "| head -n 6");
         shell(folder.path(), &start).env("SCRIPT", script)
     });
 }
@@ -28,11 +30,11 @@ fn run_in_playground(before: &str, steps: &[Step]) {
 #[test]
 #[ignore = "timed: the verdicts depend on the speed of the members"]
 fn tutorial_prints_the_documented_output() {
-    run_in_playground("", &steps(&page("tutorial")));
+    run_in_playground(&steps(&page("tutorial")));
 }
 
 #[test]
 #[ignore = "timed: the verdicts depend on the speed of the members"]
 fn readme_prints_the_documented_output() {
-    run_in_playground(STOP, &steps(&file("README.md")));
+    run_in_playground(&steps(&file("README.md")));
 }

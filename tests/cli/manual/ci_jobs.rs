@@ -9,7 +9,7 @@ use serde_json::Value;
 use super::file;
 use crate::support::{Cluster, Program, binary, newest};
 
-/// A job whose scripts run in a new directory, on a machine that has only the archive of the program.
+/// A job whose scripts run on a machine that has only the archive of the program.
 struct Job {
     script: String,
     variables: Vec<(String, String)>,
@@ -38,7 +38,7 @@ fn github(cluster: &Cluster, archive: &str) -> Job {
         .filter_map(|it| it["env"].as_object());
     let scripts = Vec::from_iter(steps.iter().map(|step| step["run"].as_str().unwrap()));
     Job {
-        script: "RUNNER_TEMP=$PWD GITHUB_PATH=$PWD/path\n".to_owned()
+        script: "RUNNER_TEMP=$(mktemp -d) GITHUB_PATH=$(mktemp)\n".to_owned()
             + &scripts.join("PATH=$(cat \"$GITHUB_PATH\"):$PATH\n"),
         variables: Vec::from_iter(
             variables

@@ -4,6 +4,7 @@ use std::fs::{File, TryLockError};
 use std::io::{self, Read, Seek};
 use std::ops::Deref;
 use std::path::Path;
+use std::time::SystemTime;
 
 use memmap2::Mmap;
 
@@ -92,6 +93,11 @@ impl MappedFile {
     /// Returns the file, which is still locked.
     pub(crate) fn into_file(self) -> File {
         self.file
+    }
+
+    /// The time of the last write to the file, which can be later than its opening.
+    pub fn modified(&self) -> io::Result<SystemTime> {
+        self.file.metadata()?.modified()
     }
 
     /// Whether another process, such as a running etcd, has locked the file to write to it.

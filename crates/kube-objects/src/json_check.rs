@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use serde::de::{Deserialize, Deserializer, MapAccess, Visitor};
+use serde::de::{Deserialize, Deserializer, Error, MapAccess, Visitor};
 
 /// Whether the text has only maps and strings, as `managedFields` has, and can be parsed into a `Value`. serde's `IgnoredAny` would
 /// also accept lone surrogates and any depth.
@@ -25,7 +25,11 @@ impl<'de> Visitor<'de> for Checked {
         out.write_str("a map or a string")
     }
 
-    fn visit_str<E>(self, _: &str) -> Result<Self, E> {
+    fn visit_str<E: Error>(self, text: &str) -> Result<Self, E> {
+        // `Value` gives a few such keys a meaning of their own.
+        if text.starts_with("$serde_json") {
+            return Err(E::custom("a reserved key"));
+        }
         Ok(self)
     }
 

@@ -31,7 +31,8 @@ pub fn decode(value: &[u8], revision: i64) -> Result<Object, Error> {
 }
 
 /// Like [`decode`], but faster: only the fields at these JSON pointers are certain to have their values. The others are checked,
-/// so that the errors are the same, and [`validate`](crate::validate) finds the same invalid fields. `""` is the whole object.
+/// so that the errors are the same, and [`validate`](crate::validate) finds the same invalid types, quantities and times.
+/// `""` is the whole object.
 pub fn decode_parts(value: &[u8], revision: i64, pointers: &[&str]) -> Result<Object, Error> {
     if let Some(envelope) = Envelope::of(value) {
         return Err(envelope.into());

@@ -178,6 +178,8 @@ fn managed_fields_have_one_verdict_also_if_they_are_skipped() {
     for text in [r#"{"k:{\"name\":\"é\"}":{".":{}}}"#, r#"{"a":[1,null]}"#] {
         assert_eq!(read_fields(text), Ok(()), "{text}");
     }
+    // Its verdict depends on the features of serde_json.
+    let _ = read_fields(r#"{"$serde_json::private::RawValue":"{"}"#);
     let deep = format!("{}{{}}{}", r#"{"a":"#.repeat(130), "}".repeat(130));
     for text in [r#"{"f:\ud800":{}}"#, r#"{"a":1e999}"#, r#"{"a":{}"#, &deep] {
         assert!(is_damaged(read_fields(text)), "{text}");

@@ -9,6 +9,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 use std::thread;
+use std::time::SystemTime;
 
 use etcd_files::{Backend, Checksum, Damage, MappedFile, Record, Summary};
 
@@ -29,7 +30,8 @@ pub struct Snapshot {
     size: Option<u64>,
     storage: Storage,
     opened: OnceLock<Result<Arc<MappedFile>>>,
-    checksum: OnceLock<Checksum>,
+    /// The first result, and the time of the file's last change before it.
+    checksum: OnceLock<(SystemTime, Checksum)>,
 }
 
 /// Which damage a read finds.
@@ -128,10 +130,17 @@ impl Snapshot {
 
     /// A command can read several ranges, and the checksum takes longer than each of these reads.
     fn checksum(&self, file: &MappedFile) -> Checksum {
-        if file.is_in_use() {
-            return Checksum::verify(file);
+        let modified = file.modified().ok().filter(|_| !file.is_in_use());
+        let first = modified.map(|now| {
+            (
+                now,
+                self.checksum.get_or_init(|| (now, Checksum::verify(file))),
+            )
+        });
+        match first {
+            Some((now, &(then, checksum))) if now == then => checksum,
+            _ => Checksum::verify(file),
         }
-        *self.checksum.get_or_init(|| Checksum::verify(file))
     }
 
     /// Fails for damage, and if a running etcd changes the file faster than it can be read.
@@ -227,4 +236,28 @@ pub fn summarize_with(
 ) -> std::result::Result<Summary, etcd_files::Error> {
     let progress = reporter.progress("checking", Some(backend.database().size()), Unit::Bytes);
     Summary::read_with(backend, &|bytes| progress.advance(bytes), &mut on_record)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::{Seek, Write};
+
+    use ring::digest::{SHA256, digest};
+
+    use super::*;
+
+    #[test]
+    fn checksum_is_verified_again_after_the_file_is_overwritten() {
+        let (mut file, content) = (tempfile::NamedTempFile::new().unwrap(), [0; 512]);
+        file.write_all(&content).unwrap();
+        file.write_all(digest(&SHA256, &content).as_ref()).unwrap();
+        file.as_file().set_modified(SystemTime::UNIX_EPOCH).unwrap();
+        let mapped = MappedFile::open(file.path()).unwrap();
+        let snapshot = Snapshot::of_file(file.path(), mapped, &Reporter::silent());
+        let checksum = || snapshot.checksum(&snapshot.file().unwrap());
+        assert_eq!([checksum(), checksum()], [Checksum::Correct; 2]);
+        file.rewind().unwrap();
+        file.write_all(b"new").unwrap();
+        assert_eq!(checksum(), Checksum::Wrong);
+    }
 }

@@ -2,7 +2,6 @@
 
 /// A pipeline in the foreground of the terminal on stderr.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[cfg_attr(not(unix), expect(dead_code))]
 pub enum Pipeline {
     /// A shell has read the line from the terminal.
     Typed,

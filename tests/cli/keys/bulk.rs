@@ -112,10 +112,10 @@ fn many_keys() -> Batch {
 fn server_version_is_requested_once_for_nested_transactions() {
     require_etcd(&[3, 6]);
     let mut server = Cluster::start(&newest(), 1, &["--auth"]);
-    // A call that takes half of this time asks for the status, too.
-    server
-        .environment
-        .insert("ETCDTOOL_DIAL_TIMEOUT".to_owned(), "10m".to_owned());
+    // A call that takes half of the first time, or a third of the second, asks for the status, too.
+    for name in ["ETCDTOOL_DIAL_TIMEOUT", "ETCDTOOL_COMMAND_TIMEOUT"] {
+        server.environment.insert(name.to_owned(), "10m".to_owned());
+    }
     let connection = connections(&server, 1).remove(0);
     let requests = || successful_calls(&server, "Status");
     let before = requests();

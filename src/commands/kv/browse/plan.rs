@@ -185,9 +185,7 @@ impl Plan {
         }
         let answer = connection.write(&batch).await?;
         if !answer.succeeded {
-            return Err(refusal(
-                "another client has written a key after the confirmation prompt",
-            ));
+            return Err(refusal("another client has written a key since the prompt"));
         }
         Ok(Written {
             ranges: self

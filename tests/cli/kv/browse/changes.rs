@@ -3,7 +3,7 @@
 use super::{LEFT, SERVERS, browse, start};
 use crate::support::{Cluster, Screen, Terminal, put, run, stdout_of, tool, words};
 
-const CONFLICT: &str = "another client has written a key after the confirmation prompt";
+const CONFLICT: &str = "another client has written a key since the prompt";
 
 /// Presses keys that lead to a question, and agrees.
 fn confirm(screen: &mut Screen, keys: &str, question: &str, result: &str) {

@@ -7,7 +7,7 @@ use rustix::process::{Pid, Signal, kill_process};
 use serde_json::Value;
 
 use super::file;
-use crate::support::{Cluster, Program, binary, newest};
+use crate::support::{Cluster, Program, binary, newest, run};
 
 /// A job whose scripts run on a machine that has only the archive of the program.
 struct Job {
@@ -87,6 +87,8 @@ fn archive(folder: &Path) -> String {
 #[ignore = "timed: the verdicts depend on the speed of the members"]
 fn ci_jobs_pass_on_a_healthy_cluster_and_name_a_dead_member() {
     let cluster = Cluster::start(&newest(), 3, &["--tls"]);
+    // m3 is killed below. As the leader, it would also cause an election.
+    run(&cluster, "move-leader m1").expect(0);
     let folder = tempfile::tempdir().unwrap();
     let archive = archive(folder.path());
     let jobs = [github(&cluster, &archive), gitlab(&cluster, &archive)];

@@ -418,8 +418,13 @@ fn demo_runs_with_and_without_a_terminal() {
         let demo = || playground(&version, &["--", tour]).env("PATH", &path);
         let expected = [
             "CLIENT URLS",
-            "undelete",
-            "app/replicas 3",
+            "app/color",
+            "PUT",
+            "granted",
+            "User shop created",
+            "Snapshot saved",
+            "last deletion",
+            "kill -KILL",
             "degraded",
             "m3 is down",
         ];

@@ -423,7 +423,7 @@ fn demo_runs_with_and_without_a_terminal() {
             "granted",
             "User shop created",
             "Snapshot saved",
-            "last deletion",
+            "etcdtool undelete",
             "kill -KILL",
             "degraded",
             "m3 is down",

@@ -95,9 +95,20 @@ impl MappedFile {
         self.file
     }
 
-    /// The time of the last write to the file, which can be later than its opening.
-    pub fn modified(&self) -> io::Result<SystemTime> {
-        self.file.metadata()?.modified()
+    /// The time of the file's last change. On Unix this is its ctime, which a copy that keeps the times cannot set back.
+    pub fn changed_at(&self) -> io::Result<SystemTime> {
+        let metadata = self.file.metadata()?;
+        #[cfg(unix)]
+        {
+            use std::os::unix::fs::MetadataExt;
+            use std::time::Duration;
+            let seconds = Duration::from_secs(metadata.ctime().unsigned_abs());
+            let time = seconds + Duration::from_nanos(metadata.ctime_nsec().unsigned_abs());
+            let time = SystemTime::UNIX_EPOCH.checked_add(time);
+            time.ok_or_else(|| io::ErrorKind::InvalidData.into())
+        }
+        #[cfg(not(unix))]
+        metadata.modified()
     }
 
     /// Whether another process, such as a running etcd, has locked the file to write to it.

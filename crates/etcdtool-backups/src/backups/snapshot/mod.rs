@@ -130,17 +130,13 @@ impl Snapshot {
 
     /// A command can read several ranges, and the checksum takes longer than each of these reads.
     fn checksum(&self, file: &MappedFile) -> Checksum {
-        let modified = file.modified().ok().filter(|_| !file.is_in_use());
-        let first = modified.map(|now| {
-            (
-                now,
-                self.checksum.get_or_init(|| (now, Checksum::verify(file))),
-            )
-        });
-        match first {
-            Some((now, &(then, checksum))) if now == then => checksum,
-            _ => Checksum::verify(file),
+        if let Some(now) = file.changed_at().ok().filter(|_| !file.is_in_use()) {
+            let (then, checksum) = *self.checksum.get_or_init(|| (now, Checksum::verify(file)));
+            if then == now {
+                return checksum;
+            }
         }
+        Checksum::verify(file)
     }
 
     /// Fails for damage, and if a running etcd changes the file faster than it can be read.
@@ -239,15 +235,17 @@ pub fn summarize_with(
 }
 
 #[cfg(test)]
+#[cfg(unix)]
 mod tests {
     use std::io::{Seek, Write};
+    use std::time::Instant;
 
     use ring::digest::{SHA256, digest};
 
     use super::*;
 
     #[test]
-    fn checksum_is_verified_again_after_the_file_is_overwritten() {
+    fn checksum_is_verified_again_after_an_overwrite_that_keeps_the_mtime() {
         let (mut file, content) = (tempfile::NamedTempFile::new().unwrap(), [0; 512]);
         file.write_all(&content).unwrap();
         file.write_all(digest(&SHA256, &content).as_ref()).unwrap();
@@ -256,8 +254,14 @@ mod tests {
         let snapshot = Snapshot::of_file(file.path(), mapped, &Reporter::silent());
         let checksum = || snapshot.checksum(&snapshot.file().unwrap());
         assert_eq!([checksum(), checksum()], [Checksum::Correct; 2]);
-        file.rewind().unwrap();
-        file.write_all(b"new").unwrap();
+        // The clock of a file system advances in steps of some milliseconds.
+        let changed_at = || snapshot.file().unwrap().changed_at().unwrap();
+        let (before, start) = (changed_at(), Instant::now());
+        while changed_at() == before && start.elapsed().as_secs() < 5 {
+            file.rewind().unwrap();
+            file.write_all(b"new").unwrap();
+            file.as_file().set_modified(SystemTime::UNIX_EPOCH).unwrap();
+        }
         assert_eq!(checksum(), Checksum::Wrong);
     }
 }

@@ -51,7 +51,7 @@ lint: tools ## Check format, lints and dependencies
 	cargo clippy --quiet --all-targets -- -D warnings
 	scripts/deny
 
-# The builds that `make bench` measures. Only the benchmarks `bulk` and `kubernetes` use more than the first one.
+# The builds that `make bench` measures. Only the benchmarks `startup`, `bulk` and `kubernetes` use more than the first one.
 BUILDS = package cargo-install
 programs = $(BUILDS:%=$(CURDIR)/target/bench/%/etcdtool)
 

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use etcd_files::{Checksum, MappedFile};
 
-use crate::builds::{Builds, print_row};
+use crate::builds::{Builds, print_row, with_speed};
 use crate::load::load_pairs;
 use crate::measure::{Runs, median};
 use crate::support::{Cluster, Program, newest, tool, words};
@@ -162,11 +162,6 @@ impl Bench<'_> {
             );
         }
     }
-}
-
-/// A time, and how many times as fast as the baseline it is.
-fn with_speed(time: Duration, baseline: Duration) -> String {
-    format!("{time:.2?} {:.1}x", baseline.div_duration_f64(time))
 }
 
 fn timed<T>(work: impl FnOnce() -> T) -> Duration {

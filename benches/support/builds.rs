@@ -1,6 +1,7 @@
 //! Several builds of the program, measured in turns.
 
 use std::path::PathBuf;
+use std::time::Duration;
 
 use crate::measure::Runs;
 use crate::support::{Program, binary, words};
@@ -54,6 +55,11 @@ impl Builds {
         }
         runs
     }
+}
+
+/// A time, and how many times as fast as the baseline it is.
+pub(crate) fn with_speed(time: Duration, baseline: Duration) -> String {
+    format!("{time:.2?} {:.1}x", baseline.div_duration_f64(time))
 }
 
 pub(crate) fn print_row(name: &str, cells: impl IntoIterator<Item = String>, baseline: &str) {

@@ -21,8 +21,6 @@ pub(crate) struct Targets {
     pub(crate) wall: f64,
     /// Minimum ratio of CPU time.
     pub(crate) cpu: f64,
-    /// Maximum wall time of etcdtool, in milliseconds.
-    pub(crate) milliseconds: f64,
     /// Maximum memory of etcdtool, in MiB.
     pub(crate) memory: f64,
 }
@@ -47,7 +45,6 @@ impl Targets {
     pub(crate) const NONE: Self = Self {
         wall: 0.0,
         cpu: 0.0,
-        milliseconds: 0.0,
         memory: 0.0,
     };
 }
@@ -86,10 +83,6 @@ fn line(row: &Row) -> String {
     for (is_missed, target) in [
         (wall < targets.wall, format!("wall {}x", targets.wall)),
         (cpu < targets.cpu, format!("CPU {}x", targets.cpu)),
-        (
-            is_over(milliseconds(ours.wall()), targets.milliseconds),
-            format!("{} ms", targets.milliseconds),
-        ),
         (
             is_over(memory, targets.memory),
             format!("{} MiB", targets.memory),

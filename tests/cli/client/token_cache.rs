@@ -247,7 +247,7 @@ fn unknown_cached_token_is_replaced() {
     }
 }
 
-/// Prints the times for docs/measurements.md, but checks only the number of log-ins.
+/// Prints the times, but checks only the number of log-ins.
 #[test]
 fn many_reads_need_one_log_in() {
     let reads = repeats(10, 50) as u64;

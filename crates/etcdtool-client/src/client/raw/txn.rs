@@ -54,7 +54,7 @@ impl<'a> Write<'a> {
         }
     }
 
-    /// The write as etcd's `RequestOp`. etcd-client needs six allocations for that, which is most of the work for a small key.
+    /// The write as etcd's `RequestOp`. etcd-client would copy the key and the value into several allocations first.
     fn encode(&self) -> Vec<u8> {
         let (number, key, value, lease) = match *self {
             Self::Put { key, value, lease } => (PUT, key, value, lease),

@@ -83,12 +83,14 @@ impl Runs {
     pub(crate) fn measure_time(&mut self, program: Program) {
         let mut command = program.command();
         command.stdin(Stdio::null()).stdout(Stdio::null());
-        command.stderr(Stdio::null());
+        let errors = tempfile::NamedTempFile::new().unwrap();
+        command.stderr(errors.reopen().unwrap());
         let start = Instant::now();
         let ended = command.spawn().unwrap().wait4().unwrap();
         self.wall.push(start.elapsed());
         self.cpu.push(ended.rusage.utime + ended.rusage.stime);
-        assert!(ended.status.success(), "{command:?}: {}", ended.status);
+        let (status, errors) = (ended.status, std::fs::read_to_string(&errors).unwrap());
+        assert!(status.success(), "{command:?}: {status}\n{errors}");
     }
 }
 

@@ -62,7 +62,7 @@ bench-package:
 bench-cargo-install: build
 	install -D target/release/etcdtool target/bench/cargo-install/etcdtool
 
-bench: tools etcd minio $(BUILDS:%=bench-%) ## Run the benchmarks; BENCH=startup selects one, BUILDS=package one build
+bench: tools etcd minio $(BUILDS:%=bench-%) ## Run the benchmarks; BENCH="startup bulk" selects some, BUILDS=package one build
 	scripts/install-tools test-slow
 	BENCH_PROGRAM=$(firstword $(programs)) BENCH_BUILDS="$(programs)" cargo bench -- $(BENCH)
 

@@ -28,13 +28,11 @@ const PLAIN: Targets = Targets {
     wall: 2.0,
     cpu: 8.0,
     memory: 64.0,
-    ..Targets::NONE
 };
 const JSON: Targets = Targets {
     wall: 3.0,
     cpu: 10.0,
     memory: 64.0,
-    ..Targets::NONE
 };
 
 pub(crate) fn main() {

@@ -19,7 +19,6 @@ const NEAR: Targets = Targets {
     wall: 1.4,
     cpu: 2.5,
     memory: 24.0,
-    ..Targets::NONE
 };
 const FAR: Targets = Targets {
     wall: 3.0,

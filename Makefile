@@ -1,8 +1,8 @@
 .NOTPARALLEL:
-.PHONY: help tools etcd minio servers build demo test test-slow test-all packages test-packages test-windows lint bench bench-package bench-cargo-install generated clean
+.PHONY: help tools etcd minio servers build demo test test-slow test-all packages test-packages test-windows lint check-oldest-rust bench bench-package bench-cargo-install generated clean
 
 help: ## List the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-14s %s\n", $$1, $$2 }' Makefile
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-19s %s\n", $$1, $$2 }' Makefile
 
 tools: ## Install missing packages for the build
 	scripts/install-tools
@@ -50,6 +50,9 @@ lint: tools ## Check format, lints and dependencies
 	cargo fmt --check
 	cargo clippy --quiet --all-targets -- -D warnings
 	scripts/deny
+
+check-oldest-rust: tools ## Check that the code compiles with the oldest supported Rust
+	scripts/check-oldest-rust
 
 # The builds that `make bench` measures. Only the benchmarks `startup`, `bulk` and `kubernetes` use more than the first one.
 BUILDS = package cargo-install

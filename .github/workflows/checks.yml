@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [lint, demo, test, test-slow]
+        target: [lint, check-oldest-rust, demo, test, test-slow]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:

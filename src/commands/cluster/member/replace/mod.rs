@@ -92,16 +92,17 @@ pub struct ReplaceArgs {
 impl ReplaceArgs {
     /// The member, and the command that starts it. A name that looks like a flag stands alone after `--`.
     fn operands(&self) -> Result<(&str, &[OsString])> {
+        let missing = || Error::usage("the member is missing").hint("name it before --");
         match (&self.member, self.start.as_slice()) {
             (Some(_), [_, ..]) if self.settings.is_none() => Err(Error::usage(
                 "a command after -- needs --data-dir and --settings",
             )
             .hint("with its old settings, the member can bootstrap an empty cluster")),
             (Some(member), start) => Ok((member, start)),
-            (None, [member]) if let (Some(member), None) = (member.to_str(), &self.data_dir) => {
-                Ok((member, &[]))
+            (None, [member]) if self.data_dir.is_none() => {
+                Ok((member.to_str().ok_or_else(missing)?, &[]))
             }
-            (None, _) => Err(Error::usage("the member is missing").hint("name it before --")),
+            (None, _) => Err(missing()),
         }
     }
 

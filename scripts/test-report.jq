@@ -40,7 +40,7 @@ def summary($commands; $time; $log):
   | [$events[] | select(.type == "suite" and .event != "started") | if .event == "ok" then 0 else 101 end] as $expected_codes
   | ($failed[] | "\n---- \(.name) ----", ((.stdout // "") | lines[] | select(startswith("[test] ") | not))),
     section("above 10 s:"; [$results | sort_by(-(.exec_time // 0))[] | select(.exec_time > 10) | "\(.exec_time | round) s  \(.name)"]),
-    section("left to `make test-slow`:"; [[those("ignored")] | group_by(.message)[] | "\(length) \(.[0].message)"]),
+    ([those("ignored")] | length | select(. > 0) | "\n`make test-slow` runs \(.) more tests"),
     section("skipped:"; [$skipped | group_by(.reason)[] | .[0].reason, "  " + .[].name]),
     section("commands that no passed test has run:"; $unused),
     section("failed:"; [$failed[].name]),

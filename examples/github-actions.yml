@@ -41,4 +41,12 @@ jobs:
           echo "$CERT_PEM" > client.pem
           echo "$KEY_PEM" > client-key.pem
           export ETCDTOOL_CACERT=ca.pem ETCDTOOL_CERT=client.pem ETCDTOOL_KEY=client-key.pem
-          etcdtool health --wait 5m || { etcdtool diagnose; exit 1; }
+          # Without --exclude, an old etcd version would fail the check until you upgrade.
+          report=$(etcdtool health --wait 5m --exclude versions) || {
+            code=$?
+            # diagnose exits with code 0 if it has found no cause to add.
+            cause=$(etcdtool diagnose 2>&1) || echo "$cause"
+            echo "$report" | grep -v '(excluded)'
+            exit "$code"
+          }
+          echo "$report"

@@ -413,8 +413,11 @@ fn playground_exports_the_processes_and_outlives_a_member() {
 fn demo_runs_with_and_without_a_terminal() {
     let tour = concat!(env!("CARGO_MANIFEST_DIR"), "/scripts/demo-tour");
     let programs = Path::new(env!("CARGO_BIN_EXE_etcdtool")).parent().unwrap();
-    let path = format!("{}:{}", programs.display(), std::env::var("PATH").unwrap());
     for version in versions() {
+        let etcd = version.program("etcd");
+        let directories = [programs, etcd.parent().unwrap()].map(Path::display);
+        let path = std::env::var("PATH").unwrap();
+        let path = format!("{}:{}:{path}", directories[0], directories[1]);
         let demo = || playground(&version, &["--", tour]).env("PATH", &path);
         let expected = [
             "CLIENT URLS",
@@ -423,6 +426,7 @@ fn demo_runs_with_and_without_a_terminal() {
             "granted",
             "User shop created",
             "Snapshot saved",
+            "--exclude versions",
             "etcdtool undelete",
             "kill -KILL",
             "degraded",
@@ -431,5 +435,12 @@ fn demo_runs_with_and_without_a_terminal() {
         assert_in_order(&screen(demo(), 0), &expected);
         let piped = demo().run().expect(0);
         assert_in_order(&[piped.stdout_text().to_owned()], &expected);
+        assert!(
+            piped.stdout_text().contains("versions\nhealthy\n"),
+            "{piped}"
+        );
+        let last_line = piped.stdout_text().lines().last().unwrap();
+        let pasted = Program::new("bash", ["-c", last_line]).stdin("etcdtool put k v\n");
+        assert_eq!(pasted.run().expect(0).stdout_text(), "OK\n");
     }
 }

@@ -100,7 +100,7 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
     let steps = |upgrade| steps(&seen, upgrade);
     let checked = UpgradeCheckOutput::new(upgrade, findings, steps, cx.connection_flags());
     if checked.allowed {
-        let mut subject = describe_checks(&seen);
+        let mut subject = describe_checks(&seen, &[]);
         if !sources.is_empty() {
             let names: Vec<_> = sources.iter().map(|it| it.source.as_str()).collect();
             subject = format!("{subject}; the flags in {}", names.join(", "));

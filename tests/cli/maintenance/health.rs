@@ -5,6 +5,7 @@ mod backups;
 mod bundle;
 mod certificates;
 mod data;
+mod exclude;
 mod metrics;
 mod probes;
 mod slowness;

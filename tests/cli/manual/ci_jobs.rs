@@ -7,7 +7,7 @@ use rustix::process::{Pid, Signal, kill_process};
 use serde_json::Value;
 
 use super::file;
-use crate::support::{Cluster, Program, binary, newest, run};
+use crate::support::{Cluster, Finished, Program, binary, installed, newest, run};
 
 /// A job whose scripts run on a machine that has only the archive of the program.
 struct Job {
@@ -83,26 +83,53 @@ fn archive(folder: &Path) -> String {
     format!("file://{}/tool.tar.gz", folder.display())
 }
 
+fn last_line(job: &Finished) -> &str {
+    job.stdout_text().lines().last().unwrap()
+}
+
 #[test]
 #[ignore = "timed: the verdicts depend on the speed of the members"]
 fn ci_jobs_pass_on_a_healthy_cluster_and_name_a_dead_member() {
-    let cluster = Cluster::start(&newest(), 3, &["--tls"]);
-    // m3 is killed below. As the leader, it would also cause an election.
-    run(&cluster, "move-leader m1").expect(0);
+    // The oldest version has a warning of its own.
+    for version in [installed(&[3, 4]), newest()] {
+        let cluster = Cluster::start(&version, 3, &["--tls"]);
+        // m3 is killed below. As the leader, it would also cause an election.
+        run(&cluster, "move-leader m1").expect(0);
+        let folder = tempfile::tempdir().unwrap();
+        let archive = archive(folder.path());
+        let jobs = [github(&cluster, &archive), gitlab(&cluster, &archive)];
+        let program = |job: &Job, wait| job.program(wait, folder.path());
+        for job in &jobs {
+            let passed = program(job, "1m").run().expect(0);
+            assert!(passed.stdout_text().starts_with("healthy"), "{passed}");
+        }
+        kill_process(Pid::from_raw(cluster.pids[2]).unwrap(), Signal::KILL).unwrap();
+        for job in &jobs {
+            let failed = program(job, "1s").run().expect(6);
+            assert!(
+                failed.stdout_text().contains("cause: m3 is down"),
+                "{failed}"
+            );
+            assert!(
+                last_line(&failed).contains("m3 does not respond"),
+                "{failed}"
+            );
+        }
+    }
+}
+
+/// `health` warns about two voters, for which `diagnose` has no cause.
+#[test]
+#[ignore = "timed: the verdicts depend on the speed of the members"]
+fn ci_jobs_end_with_the_finding_if_there_is_no_cause() {
+    let cluster = Cluster::start(&newest(), 2, &["--tls"]);
     let folder = tempfile::tempdir().unwrap();
     let archive = archive(folder.path());
-    let jobs = [github(&cluster, &archive), gitlab(&cluster, &archive)];
-    let program = |job: &Job, wait| job.program(wait, folder.path());
-    for job in &jobs {
-        let passed = program(job, "1m").run().expect(0);
-        assert!(passed.stdout_text().starts_with("healthy"), "{passed}");
-    }
-    kill_process(Pid::from_raw(cluster.pids[2]).unwrap(), Signal::KILL).unwrap();
-    for job in &jobs {
-        // The exit code of `diagnose` if it finds a cause.
-        let failed = program(job, "1s").run().expect(6);
+    for job in [github(&cluster, &archive), gitlab(&cluster, &archive)] {
+        let failed = job.program("1s", folder.path()).run().expect(6);
+        assert!(!failed.stdout_text().contains("nothing found"), "{failed}");
         assert!(
-            failed.stdout_text().contains("cause: m3 is down"),
+            last_line(&failed).contains("add a third member"),
             "{failed}"
         );
     }

@@ -6,6 +6,7 @@ pub mod probe;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use clap::builder::PossibleValuesParser;
 use clap::{Args, ValueEnum};
 use tokio::time::{Instant, sleep};
 
@@ -17,10 +18,12 @@ use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::exit::nagios;
 use crate::base::files::Draft;
-use crate::cluster::health::{self, Observation, Scope, Verdict};
+use crate::cluster::health::{
+    self, CHECKS, Finding, Level, Observation, QUORUM, Scope, VERSIONS, Verdict,
+};
 use crate::commands::shared::checked;
 use crate::commands::shared::overwrite::OverwriteOptions;
-use crate::output::Printer;
+use crate::output::{Printer, go_duration};
 use crate::settings::context::Context;
 use crate::settings::options::location;
 use crate::settings::options::{MetricsOptions, not_negative};
@@ -30,7 +33,7 @@ Examples:
   etcdtool health
   etcdtool health --fail-on critical -o json
   etcdtool health -o table             # all checks with their values
-  etcdtool health --wait 5m            # after a deployment
+  etcdtool health --wait 5m --exclude versions   # in CI, also on an old etcd
   etcdtool health --sample 0           # faster, without rates and percentiles
   etcdtool health -o metrics > etcd.prom
   etcdtool health --exit-codes nagios
@@ -52,6 +55,11 @@ pub struct HealthArgs {
     /// Exit with code 6 for findings of this level or worse
     #[arg(long, value_name = "LEVEL", default_value = "warn")]
     fail_on: FailOn,
+    /// Show the findings of CHECK, but leave them out of the verdict
+    ///
+    /// Separate several checks by commas. `etcdtool help monitoring` describes them. The quorum cannot be excluded.
+    #[arg(long, value_name = "CHECK", value_delimiter = ',', value_parser = excludable_check(), hide_possible_values = true)]
+    exclude: Vec<String>,
     /// Meaning of the exit codes
     #[arg(long, value_name = "CODES", default_value = "etcdtool")]
     exit_codes: ExitCodes,
@@ -80,7 +88,7 @@ pub struct HealthArgs {
     /// Check only that one member responds, for a liveness probe
     ///
     /// It also passes without a quorum, and while the member defragments its database.
-    #[arg(long, conflicts_with_all = ["ready", "fail_on", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
+    #[arg(long, conflicts_with_all = ["ready", "fail_on", "exclude", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
     live: bool,
     /// Peer URL of the member, for --live [default: port 2380 if the endpoint has 2379]
     ///
@@ -90,7 +98,7 @@ pub struct HealthArgs {
     /// Check only that one member serves requests, for a readiness probe
     ///
     /// The member must serve linearizable reads, and the alarm CORRUPT must not be raised.
-    #[arg(long, conflicts_with_all = ["fail_on", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
+    #[arg(long, conflicts_with_all = ["fail_on", "exclude", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
     ready: bool,
 }
 
@@ -110,6 +118,10 @@ enum ExitCodes {
     Nagios,
 }
 
+fn excludable_check() -> PossibleValuesParser {
+    PossibleValuesParser::new(CHECKS.iter().filter(|check| **check != QUORUM))
+}
+
 impl HealthArgs {
     /// The time of --wait.
     pub fn patience(&self) -> Duration {
@@ -126,14 +138,40 @@ impl HealthArgs {
         self.live || self.ready
     }
 
-    fn nagios_code(&self, seen: &Observation) -> u8 {
-        let findings = health::judge(seen);
-        match health::verdict(&findings) {
-            _ if self.fail_on == FailOn::Critical && health::is_working(&findings) => nagios::OK,
+    fn nagios_code(&self, findings: &[Finding]) -> u8 {
+        match health::verdict(findings) {
+            _ if self.fail_on == FailOn::Critical && health::is_working(findings) => nagios::OK,
             Verdict::Healthy => nagios::OK,
             Verdict::Degraded => nagios::WARNING,
             Verdict::Unhealthy => nagios::CRITICAL,
             Verdict::Unknown => nagios::UNKNOWN,
+        }
+    }
+
+    /// Names `--exclude` once if the check fails only because of the version of etcd, which no waiting changes. Different
+    /// versions do not count, because they can be an upgrade that is still running.
+    fn suggest_excluding_versions(&self, seen: &Observation, findings: &[Finding], cx: &Context) {
+        const ADVICE: &str =
+            "the etcd version is the only problem: add --exclude versions to ignore it";
+        let others = findings.iter().filter(|it| it.check != VERSIONS).cloned();
+        let others = Vec::from_iter(others);
+        if self.nagios_code(findings) != nagios::OK
+            && self.nagios_code(&others) == nagios::OK
+            && !health::has_different_versions(seen)
+            && !cx.reporter().warnings().iter().any(|it| it == ADVICE)
+        {
+            cx.reporter().warn(ADVICE);
+        }
+    }
+
+    /// Says what `--wait` is waiting for.
+    fn report_waiting(&self, findings: &[Finding], cx: &Context) {
+        let limit = self.wait.flatten();
+        let limit = limit.map_or_else(String::new, |it| format!(" up to {}", go_duration(it)));
+        if let Some(worst) = health::not_excluded(findings).next() {
+            let worst = &worst.message;
+            cx.reporter()
+                .status(&format!("waiting{limit} for a healthy cluster: {worst}"));
         }
     }
 }
@@ -148,20 +186,20 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
         Some(file) => health::load(file)?,
         None => observe(args, cx).await?,
     };
-    let mut findings = health::judge(&seen);
+    let mut findings = health::judge_excluding(&seen, &args.exclude);
     let is_for_person =
         checked::is_read_by_person(printer) || printer.is_terminal_table::<HealthOutput>();
     // `diagnose` cannot look behind the gRPC proxy.
     if is_for_person && seen.proxy.is_none() {
         output::reduce_commands(&mut findings);
     }
-    let mut health = HealthOutput::new(&seen, findings, cx.connection_flags());
+    let mut health = HealthOutput::new(&seen, &findings, cx.connection_flags());
     health.is_for_plugin = args.exit_codes == ExitCodes::Nagios;
-    let code = args.nagios_code(&seen);
+    let code = args.nagios_code(&findings);
     let failure = (code != nagios::OK).then_some(Kind::Unhealthy);
     let outcome = Outcome::of_verdict(printer.print(&health), failure);
     if health.verdict == Verdict::Healthy {
-        let checks = health::describe_checks(&seen);
+        let checks = health::describe_checks(&seen, &args.exclude);
         let subject = match &args.from {
             Some(file) => format!("the measurements in {} of {checks}", file.display()),
             None => checks,
@@ -173,6 +211,7 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
         let checks = health.unmeasured.join(", ").replace('_', " ");
         cx.reporter().status(&format!("not measured: {checks}"));
     }
+    args.suggest_excluding_versions(&seen, &findings, cx);
     match (args.exit_codes, outcome) {
         (ExitCodes::Nagios, Err(error)) if error.kind() == Kind::Unhealthy => {
             Ok(Outcome::exit_code(code))
@@ -208,12 +247,21 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
         Instant::now(),
         args.patience().saturating_sub(waited.unwrap_or_default()),
     );
+    let mut reported = None;
     let seen = loop {
         let seen = health::collect(&scope, cx.connector()).await?;
-        let is_good = args.nagios_code(&seen) == nagios::OK;
-        if is_good || start.elapsed() >= limit {
+        let findings = health::judge_excluding(&seen, &args.exclude);
+        if args.nagios_code(&findings) == nagios::OK || start.elapsed() >= limit {
             break seen;
         }
+        // Messages have measured values, so they would differ each time.
+        let problems = health::not_excluded(&findings).filter(|it| it.level >= Level::Unknown);
+        let problems = Some(Vec::from_iter(problems.map(|it| (it.check, it.level))));
+        if problems != reported {
+            args.report_waiting(&findings, cx);
+            reported = problems;
+        }
+        args.suggest_excluding_versions(&seen, &findings, cx);
         sleep(PAUSE).await;
     };
     for warning in &seen.unanswered {

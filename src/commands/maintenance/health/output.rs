@@ -24,7 +24,7 @@ pub struct HealthOutput {
     /// Time of the measurement in UTC, as in `2027-01-31T12:00:00Z`.
     measured_at: String,
     /// The results of all checks, the worst first.
-    findings: Vec<CheckResult>,
+    findings: Vec<HealthFinding>,
     /// The checks that have no finding, because nothing was measured. They do not count for the verdict.
     pub unmeasured: Vec<&'static str>,
     /// Unix time of the measurement, in seconds.
@@ -33,6 +33,15 @@ pub struct HealthOutput {
     /// Whether the first line has the worst finding, too. Monitoring systems show only that line in lists and notifications.
     #[serde(skip)]
     pub is_for_plugin: bool,
+}
+
+/// The result of a check, and whether it counts for the verdict.
+#[derive(Debug, Serialize, JsonSchema)]
+struct HealthFinding {
+    #[serde(flatten)]
+    result: CheckResult,
+    /// Whether `--exclude` leaves the finding out of the verdict.
+    excluded: bool,
 }
 
 /// The result of a check.
@@ -52,14 +61,24 @@ pub(crate) struct CheckResult {
     command: Option<String>,
     #[serde(skip)]
     is_release_note: bool,
+    /// The level as text and tables show it.
+    #[serde(skip)]
+    label: (String, Tone),
 }
 
 impl CheckResult {
     pub(crate) fn new(finding: Finding, flags: &ConnectionFlags) -> Self {
         let is_release_note = finding.is_release_note();
         let message = finding.sentence().render(flags);
+        let level = finding.level.name();
+        let label = if finding.is_excluded {
+            (format!("{level} (excluded)"), Tone::Plain)
+        } else {
+            (level.to_owned(), tone(finding.level))
+        };
         Self {
             is_release_note,
+            label,
             level: finding.level,
             check: finding.check,
             member: finding.member,
@@ -74,23 +93,24 @@ impl CheckResult {
         let since = since.map_or_else(String::new, |since| format!(" since {since}"));
         let command = self.command.as_ref();
         let command = command.map_or_else(String::new, |command| format!("; run `{command}`"));
-        let (level, message) = (self.level.name(), &self.message);
+        let (level, message) = (&self.label.0, &self.message);
         format!("{level}: {message}{since}{command}")
     }
 }
 
 impl HealthOutput {
-    pub fn new(seen: &Observation, findings: Vec<Finding>, flags: &ConnectionFlags) -> Self {
+    pub fn new(seen: &Observation, findings: &[Finding], flags: &ConnectionFlags) -> Self {
+        let shown = |finding: &Finding| HealthFinding {
+            result: CheckResult::new(finding.clone(), flags),
+            excluded: finding.is_excluded,
+        };
         Self {
-            ok: verdict(&findings) == Verdict::Healthy,
-            verdict: verdict(&findings),
-            unmeasured: unmeasured(seen, &findings),
+            ok: verdict(findings) == Verdict::Healthy,
+            verdict: verdict(findings),
+            unmeasured: unmeasured(seen, findings),
             cluster_id: seen.cluster_id.clone(),
             measured_at: time::date_and_time(seen.taken),
-            findings: findings
-                .into_iter()
-                .map(|finding| CheckResult::new(finding, flags))
-                .collect(),
+            findings: findings.iter().map(shown).collect(),
             taken: seen.taken,
             is_for_plugin: false,
         }
@@ -121,21 +141,22 @@ impl Output for HealthOutput {
         // Scripts compare the output for a healthy cluster with the verdict.
         let shows_notes = out.is_for_people() && !self.is_for_plugin;
         let is_shown =
-            |it: &&CheckResult| it.level != Level::Ok && (shows_notes || !it.is_release_note);
-        let mut findings = self.findings.iter().filter(is_shown);
-        if let Some(worst) = findings.clone().next().filter(|_| self.is_for_plugin) {
-            write!(out, ": {}", worst.message)?;
+            |it: &CheckResult| it.level != Level::Ok && (shows_notes || !it.is_release_note);
+        let mut findings = self.findings.iter().filter(|it| is_shown(&it.result));
+        let worst = findings.clone().find(|it| !it.excluded);
+        if let Some(worst) = worst.filter(|_| self.is_for_plugin) {
+            write!(out, ": {}", worst.result.message)?;
         }
         writeln!(out)?;
-        findings.try_for_each(|finding| out.sentence(&finding.line()))
+        findings.try_for_each(|finding| out.sentence(&finding.result.line()))
     }
 
     fn metrics(&self, out: &mut Text<'_>) -> io::Result<()> {
         let mut levels: BTreeMap<_, u32> = BTreeMap::new();
-        for finding in &self.findings {
-            let member = finding.member.as_deref().unwrap_or_default();
+        for HealthFinding { result, excluded } in &self.findings {
+            let member = result.member.as_deref().unwrap_or_default();
             *levels
-                .entry((finding.check, member, finding.level.name()))
+                .entry((result.check, member, result.level.name(), *excluded))
                 .or_default() += 1;
         }
         let mut text = MetricsText::new("etcdtool_");
@@ -147,11 +168,11 @@ impl Output for HealthOutput {
             );
         }
         text.family("health_findings", "Number of results of a check.");
-        for ((check, member, level), count) in levels {
-            text.sample(
-                &[("check", check), ("member", member), ("level", level)],
-                count,
-            );
+        for ((check, member, level, is_excluded), count) in levels {
+            let mut labels = vec![("check", check), ("member", member), ("level", level)];
+            // A label on all samples would begin new time series for users without --exclude.
+            labels.extend(is_excluded.then_some(("excluded", "true")));
+            text.sample(&labels, count);
         }
         text.single(
             "health_measured_seconds",
@@ -163,7 +184,7 @@ impl Output for HealthOutput {
 
     /// A table of all checks.
     fn table(&self) -> Table {
-        let mut table = finding_rows(&self.findings);
+        let mut table = finding_rows(self.findings.iter().map(|it| &it.result));
         let verdict = Cell::new(self.verdict.name(), tone_of_verdict(self.verdict));
         let others = ["verdict", "", "", ""].map(Cell::from);
         table.row([verdict].into_iter().chain(others));
@@ -172,9 +193,9 @@ impl Output for HealthOutput {
 }
 
 /// A table with a row per finding.
-pub(crate) fn finding_rows(findings: &[CheckResult]) -> Table {
+pub(crate) fn finding_rows<'a>(findings: impl IntoIterator<Item = &'a CheckResult>) -> Table {
     let table = table!(findings, |finding| {
-        "LEVEL" => Cell::new(finding.level.name(), tone(finding.level)),
+        "LEVEL" => Cell::new(&finding.label.0, finding.label.1),
         "CHECK" => finding.check,
         "FINDING" => &finding.message,
         "SINCE" => finding.since.as_deref().unwrap_or_default(),

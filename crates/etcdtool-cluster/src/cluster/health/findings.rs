@@ -17,7 +17,14 @@ pub(super) const LEADER: &str = "leader";
 pub(super) const DATA: &str = "data";
 
 pub const MEMBERS: &str = "members";
-pub(crate) const VERSIONS: &str = "versions";
+pub const VERSIONS: &str = "versions";
+
+/// The names of all checks.
+#[rustfmt::skip]
+pub const CHECKS: &[&str] = &[
+    QUORUM, MEMBERS, "status", LEADER, "alarms", "space", "fragmentation", "raft_lag", "metrics", "disk", "network", "cpu", "reads",
+    "requests", "certificates", "clock", VERSIONS, "backups", DATA,
+];
 
 /// The remedy for a check that the cluster has refused.
 pub const LOG_IN: &str = "log in with --user, best as a user with the role root";
@@ -77,6 +84,8 @@ pub struct Finding {
     pub command: Option<Suggestion>,
     /// A further remedy, which follows the message.
     pub advice: Option<Message>,
+    /// Whether the user has excluded the check from the verdict.
+    pub is_excluded: bool,
 }
 
 impl Finding {
@@ -89,6 +98,7 @@ impl Finding {
             since: None,
             command: None,
             advice: None,
+            is_excluded: false,
         }
     }
 
@@ -196,7 +206,7 @@ impl Verdict {
 }
 
 pub fn verdict(findings: &[Finding]) -> Verdict {
-    let has = |level| findings.iter().any(|finding| finding.level == level);
+    let has = |level| not_excluded(findings).any(|finding| finding.level == level);
     match () {
         () if has(Level::Critical) => Verdict::Unhealthy,
         () if !is_working(findings) => Verdict::Unknown,
@@ -209,13 +219,17 @@ pub fn verdict(findings: &[Finding]) -> Verdict {
 /// Whether the cluster was shown to work. Single members may be down, or not reached from here.
 pub fn is_working(findings: &[Finding]) -> bool {
     let is_open = |check| is_unknown(findings, check);
-    let mut levels = findings.iter().map(|finding| finding.level);
+    let mut levels = not_excluded(findings).map(|finding| finding.level);
     levels.all(|it| it < Level::Critical) && ![QUORUM, LEADER, DATA].into_iter().any(is_open)
 }
 
 fn is_unknown(findings: &[Finding], check: &str) -> bool {
-    let mut findings = findings.iter();
-    findings.any(|it| it.check == check && it.level == Level::Unknown)
+    not_excluded(findings).any(|it| it.check == check && it.level == Level::Unknown)
+}
+
+/// The findings that count for the verdict.
+pub fn not_excluded(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
+    findings.iter().filter(|finding| !finding.is_excluded)
 }
 
 #[cfg(test)]
@@ -242,6 +256,21 @@ mod tests {
             (vec![finding(Level::Unknown, LEADER)], Verdict::Unknown),
         ] {
             assert_eq!(verdict(&findings), expected, "{findings:?}");
+        }
+    }
+
+    #[test]
+    fn excluded_finding_of_any_level_does_not_count() {
+        for level in [Level::Unknown, Level::Warn, Level::Critical] {
+            for check in [MEMBERS, LEADER, DATA] {
+                let excluded = Finding {
+                    is_excluded: true,
+                    ..Finding::new(level, check, "")
+                };
+                let findings = [excluded, Finding::new(Level::Warn, "space", "")];
+                assert_eq!(verdict(&findings[..1]), Verdict::Healthy, "{findings:?}");
+                assert_eq!(verdict(&findings), Verdict::Degraded, "{findings:?}");
+            }
         }
     }
 }

@@ -28,16 +28,18 @@ pub(in crate::cluster) use backups::BACKUPS;
 pub use bundle::{load, save};
 pub(in crate::cluster) use clock::MAX_CLOCK_DIFFERENCE;
 pub use collect::{Scope, Target, collect};
-pub(crate) use findings::VERSIONS;
 pub(in crate::cluster) use findings::readable;
-pub use findings::{Finding, LOG_IN, Level, MEMBERS, QUORUM, Verdict, is_working, verdict};
+pub use findings::{
+    CHECKS, Finding, LOG_IN, Level, MEMBERS, QUORUM, VERSIONS, Verdict, is_working, not_excluded,
+    verdict,
+};
 pub use metrics::Metrics;
 pub use observation::{Member, Observation, Problem, ProblemKind, Reading, Status, has_quorum};
 pub use performance::failure_level;
 pub use replication::leader;
 pub(in crate::cluster) use slowness::{Compared, has_backlog};
 pub use unmeasured::unmeasured;
-pub use versions::risks_of_defragmenting;
+pub use versions::{has_different_versions, risks_of_defragmenting};
 pub use work::Work;
 
 use crate::base::counted;
@@ -60,12 +62,28 @@ pub fn judge(seen: &Observation) -> Vec<Finding> {
     ];
     let mut findings: Vec<_> = checks.iter().flat_map(|check| check(seen)).collect();
     findings.sort_by_key(|finding| std::cmp::Reverse(finding.level));
+    debug_assert!(findings.iter().all(|it| CHECKS.contains(&it.check)));
     findings
 }
 
-/// The members that have responded, and the checks that have a complete result, as in `3 members: quorum, leader`.
-pub fn describe_checks(seen: &Observation) -> String {
+/// Like [`judge`], but marks the findings of the `excluded` checks. The quorum always counts. So do its substitutes: a failed
+/// read of kine, which has no quorum, and endpoints of another cluster, whose quorum was not checked.
+pub fn judge_excluding(seen: &Observation, excluded: &[String]) -> Vec<Finding> {
     let mut findings = judge(seen);
+    for finding in &mut findings {
+        let is_critical = finding.level == Level::Critical;
+        let is_essential =
+            finding.check == QUORUM || is_critical && (seen.is_kine || finding.check == MEMBERS);
+        finding.is_excluded = !is_essential && excluded.iter().any(|it| it == finding.check);
+    }
+    findings
+}
+
+/// The members that have responded, and the checks that have a complete result and are not `excluded`, as in
+/// `3 members: quorum, leader`.
+pub fn describe_checks(seen: &Observation, excluded: &[String]) -> String {
+    let mut findings = judge_excluding(seen, excluded);
+    findings.retain(|finding| !finding.is_excluded);
     // Stable: the checks without a problem keep the order in which they run.
     findings.sort_by_key(|it| it.level);
     let is_open = |check| {

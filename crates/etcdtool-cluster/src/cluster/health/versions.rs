@@ -47,7 +47,8 @@ const FAULTS: &[(&[[u32; 3]], Level, &str)] = &[
 /// The oldest minor version that still gets fixes.
 const OLDEST_SUPPORTED: [u32; 2] = [3, 5];
 
-pub(super) fn check(seen: &Observation) -> Vec<Finding> {
+/// The names of the members that have returned their status, by version.
+fn members_by_version(seen: &Observation) -> BTreeMap<&str, Vec<&str>> {
     let mut members: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for member in seen.members.as_deref().unwrap_or_default() {
         if let Ok(status) = &member.status {
@@ -55,6 +56,15 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
             names.push(member.shown_name());
         }
     }
+    members
+}
+
+pub fn has_different_versions(seen: &Observation) -> bool {
+    members_by_version(seen).len() > 1
+}
+
+pub(super) fn check(seen: &Observation) -> Vec<Finding> {
+    let members = members_by_version(seen);
     let mut findings = Vec::new();
     if members.len() > 1 {
         let versions = members.iter();

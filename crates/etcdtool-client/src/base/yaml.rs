@@ -5,6 +5,15 @@
 use serde_json::Value;
 use serde_saphyr::{DuplicateKeyPolicy, Options};
 
+/// The value of a scalar that is one of YAML's three spellings of true or false.
+pub fn boolean(scalar: &[u8]) -> Option<bool> {
+    match scalar {
+        b"true" | b"True" | b"TRUE" => Some(true),
+        b"false" | b"False" | b"FALSE" => Some(false),
+        _ => None,
+    }
+}
+
 pub fn first_document(text: &str) -> Result<Value, String> {
     let first = documents(text, 1)?.pop();
     first.ok_or_else(|| "the file is empty".to_owned())

@@ -6,7 +6,7 @@ use base64::engine::general_purpose::STANDARD;
 use super::{
     Access, Definitions, Keys, PasswordSource, Permissions, ROOT, TEMPORARY, User, add_permission,
 };
-use crate::base::{nearest, printable};
+use crate::base::{nearest, printable, yaml};
 use crate::client::request::KeyRange;
 use crate::keys::records::{Content, Field, Node};
 
@@ -113,7 +113,7 @@ fn keys(node: &Node) -> Result<Keys> {
     }
     parts.sort();
     let range = match parts.as_slice() {
-        [("all", value)] if value == b"true" => KeyRange::prefix(""),
+        [("all", value)] if yaml::boolean(value) == Some(true) => KeyRange::prefix(""),
         [("prefix", prefix)] => KeyRange::prefix(prefix.clone()),
         [("key", key)] => KeyRange::single(key.clone()),
         [("from", key)] => KeyRange::from_key(key.clone()),
@@ -144,9 +144,11 @@ fn user(node: &Node, file: &Definitions) -> Result<User> {
             ("password_env", name) => PasswordSource::Variable(name.to_owned()),
             ("password_hash", hash) if is_bcrypt(hash) => PasswordSource::Hash(hash.into()),
             ("password_hash", _) => return Err(at(value, "password_hash is not a bcrypt hash")),
-            (_, "true") => PasswordSource::NoPassword,
-            (_, "false") => continue,
-            _ => return Err(at(value, "no_password must be true or false")),
+            (_, text) => match yaml::boolean(text.as_bytes()) {
+                Some(true) => PasswordSource::NoPassword,
+                Some(false) => continue,
+                None => return Err(at(value, "no_password must be true or false")),
+            },
         };
         if user.password.replace(source).is_some() {
             return Err(at(value, "the user has a second source of a password"));

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use regex::Regex;
 
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{printable, unix_word};
+use crate::base::{printable, unix_word, yaml};
 
 const MEMBERS: &str = "initial-cluster";
 const STATE: &str = "initial-cluster-state";
@@ -99,7 +99,7 @@ fn first_word(text: &str) -> &str {
 impl Place<'_> {
     /// Whether the setting is certainly off. A flag needs no value, and that of a pod's variable can be anywhere.
     fn is_off(&self) -> bool {
-        self.value == "false"
+        yaml::boolean(self.value.as_bytes()) == Some(false)
             || self.value.is_empty()
                 && ![Syntax::Flag, Syntax::NamedVariable].contains(&self.syntax)
     }

@@ -102,6 +102,8 @@ fn force_new_cluster_is_found_in_each_form() {
             false,
         ),
         ("force-new-cluster: false", false),
+        ("force-new-cluster: False", false),
+        ("force-new-cluster: FALSE", false),
         ("  - --force-new-cluster=false", false),
         ("  - --force-new-cluster-bump-amount=0", false),
     ] {

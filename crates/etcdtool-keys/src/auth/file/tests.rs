@@ -77,3 +77,20 @@ fn read_and_write_for_the_same_keys_are_one_permission() {
     let permissions = file.definitions.roles["r"].values();
     assert_eq!(Vec::from_iter(permissions), [&Access::Readwrite]);
 }
+
+#[test]
+fn booleans_have_three_spellings() {
+    let parse = |yes: &str, no: &str| {
+        let roles = format!("roles: {{r: {{read: [{{all: {yes}}}]}}}}");
+        let users = format!("users: {{a: {{no_password: {yes}}}, b: {{no_password: {no}}}}}");
+        let file = AuthFile::parse(&format!("{roles}\n{users}"))
+            .unwrap()
+            .definitions;
+        let users = file.users.values();
+        let passwords = users.map(|it| matches!(it.password, Some(PasswordSource::NoPassword)));
+        (Vec::from_iter(passwords), file.roles["r"].len())
+    };
+    for (yes, no) in [("true", "false"), ("True", "False"), ("TRUE", "FALSE")] {
+        assert_eq!(parse(yes, no), (vec![true, false], 1), "{yes}");
+    }
+}

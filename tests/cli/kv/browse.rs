@@ -7,8 +7,8 @@ mod finding;
 use rustix::process::Signal;
 
 use crate::support::{
-    Cluster, Member, Program, Screen, Servers, newest, offline_line, put, run, signal, stdout_of,
-    tool, words,
+    Cluster, Member, Members, Program, Screen, Servers, newest, offline_line, put, run, signal,
+    stdout_of, tool, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -148,6 +148,28 @@ fn frozen_server_is_not_live_and_its_error_leaves_with_it() {
     screen.wait_for("two");
     screen.press("q");
     assert_eq!(screen.end(), 0);
+}
+
+#[test]
+#[ignore = "slow: faults and timeouts"]
+fn error_of_a_change_is_replaced_when_the_quorum_is_back() {
+    let mut members = Members::start(&newest(), 2, &[]);
+    members.tool(words("put k one")).run().expect(0);
+    let line = format!(
+        "browse --command-timeout 2s --endpoints {}",
+        members.client_urls[0]
+    );
+    let mut screen = Screen::with_size(offline_line(&line), 24, 200);
+    screen.wait_for("one");
+    screen.press("d");
+    screen.wait_for("Delete");
+    members.kill(1);
+    screen.wait_for("no connection");
+    screen.press("y\r");
+    screen.wait_for("lost-majority");
+    members.start_one(1, &newest(), &[]);
+    let shown = screen.wait_for("the cluster was unavailable, so the last change");
+    assert!(!shown.contains("lost-majority"), "{shown}");
 }
 
 #[test]

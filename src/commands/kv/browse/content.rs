@@ -233,6 +233,7 @@ fn object_of(kv: &PbKeyValue) -> Option<Value> {
     Some(object.json)
 }
 
+/// A hex dump of 38 columns, which fits beside the matches of a filter on a terminal with 80 columns.
 fn hex(bytes: &[u8]) -> Vec<String> {
     let shown = bytes.get(..MAX_BINARY).unwrap_or(bytes);
     let lines = shown.chunks(BYTES_PER_LINE).enumerate();
@@ -248,7 +249,7 @@ fn hex(bytes: &[u8]) -> Vec<String> {
                 }
             });
             let text: String = text.collect();
-            format!("{:06x}  {digits:24} {text}", number * BYTES_PER_LINE)
+            format!("{:04x}  {digits:24}{text}", number * BYTES_PER_LINE)
         })
         .collect();
     let rest = bytes.len() - shown.len();
@@ -280,8 +281,8 @@ mod tests {
         assert_eq!(
             lines(b"\x00\xffkey \x1b[3"),
             [
-                "000000  00 ff 6b 65 79 20 1b 5b  ..key .[",
-                "000008  33                       3"
+                "0000  00 ff 6b 65 79 20 1b 5b ..key .[",
+                "0008  33                      3"
             ]
         );
         assert_eq!(lines(&vec![0; 70_000]).len(), MAX_BINARY / 8 + 1);

@@ -102,7 +102,13 @@ pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Resu
     };
     // Messages would overwrite the screen.
     cx.reporter().set_silent(true);
-    let ended = Box::pin(Browser::new(heading, reader, first_directory, cx).run()).await;
+    let mut browser = Box::new(Browser::new(heading, reader, first_directory, cx));
+    let ended = Box::pin(browser.run()).await;
     cx.reporter().set_silent(false);
+    // The screen breaks a long command into lines, which cannot be pasted.
+    for command in &browser.undo_commands {
+        let command = command.render(cx.connection_flags());
+        cx.reporter().labelled("undo", &command);
+    }
     ended
 }

@@ -66,14 +66,17 @@ pub(super) fn quoted(name: &[u8]) -> String {
 
 impl Written {
     /// For a deletion of more keys than one transaction can restore.
+    pub(super) fn undelete_command(&self) -> Suggestion {
+        Suggestion::on_cluster("undelete --rev")
+            .arg(self.revision - 1)
+            .words("--prefix")
+            .operand(self.ranges.first().map(KeyRange::key).unwrap_or_default())
+    }
+
     pub(super) fn undelete_hint(&self) -> Message {
-        let revision = self.revision - 1;
-        let prefix = quoted(self.ranges.first().map_or(&[], KeyRange::key));
         message!(
-            "`{}` with {prefix} restores them",
-            Suggestion::on_cluster("undelete --rev")
-                .arg(revision)
-                .words("--prefix")
+            "`{}` restores them; q prints this command in one line",
+            self.undelete_command()
         )
     }
 }

@@ -43,6 +43,8 @@ pub(super) struct State {
     pub(super) prompt: Option<Prompt>,
     /// The result of the last action. It stays until the next key.
     pub(super) notice: Message,
+    /// A notice about an outage, and the text that replaces it when the cluster is back.
+    pub(super) outage: Option<[Message; 2]>,
     /// For the commands in a notice.
     flags: ConnectionFlags,
     /// Why the view is incomplete. It stays as long as its cause.
@@ -95,6 +97,7 @@ impl State {
             is_outdated: false,
             prompt: None,
             notice: Message::default(),
+            outage: None,
             flags,
             problem: None,
             filter: None,
@@ -268,6 +271,15 @@ impl State {
         self.pane
             .show(Some(Subject::Proposal(key.to_vec())), change);
         self.prompt = Some(Prompt::confirmation(Confirmed::Proposal, question));
+    }
+
+    /// Replaces a notice about an outage, whose reason and advice no longer hold.
+    pub(super) fn end_outage(&mut self) {
+        if let Some([during, after]) = self.outage.take()
+            && self.notice == during
+        {
+            self.notice = after;
+        }
     }
 
     pub(super) fn apply(&mut self, change: Change) {

@@ -169,9 +169,10 @@ fn large_deletion_names_the_command_that_restores_it() {
         .nth(1)
         .unwrap()
         .trim_start_matches("etcdtool ");
-    run(server, &format!("{command} large/dir/ --yes")).expect(0);
+    run(server, command).expect(0);
     assert_eq!(stdout_of(server, "count large/ --prefix"), "200\n");
     screen.press("q");
+    screen.wait_for(&format!("undo: etcdtool {command}"));
     assert_eq!(screen.end(), 0);
 }
 

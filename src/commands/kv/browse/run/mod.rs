@@ -24,7 +24,7 @@ use super::previews::Previews;
 use super::reader::Reader;
 use super::state::{Focus, State};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, message};
+use crate::base::{Outcome, Suggestion, message};
 use crate::client;
 use crate::commands::kv::edit::Edit;
 use crate::commands::shared::screen::{Input, Screen};
@@ -49,6 +49,8 @@ pub(super) struct Browser<'c> {
     write: Option<Write<'c>>,
     /// The writes that can be undone, the newest one last.
     written: Vec<Written>,
+    /// The commands for the deletions that are too large for `u`.
+    pub(super) undo_commands: Vec<Suggestion>,
     /// An editor to open.
     opened: Option<Box<Edit>>,
     /// The last filter, whose matches `n` and `N` find.
@@ -80,6 +82,7 @@ impl<'c> Browser<'c> {
             proposal: None,
             write: None,
             written: Vec::new(),
+            undo_commands: Vec::new(),
             opened: None,
             loads: Loads::new(reader),
             search: None,
@@ -90,7 +93,7 @@ impl<'c> Browser<'c> {
         }
     }
 
-    pub(super) async fn run(mut self) -> Result<Outcome> {
+    pub(super) async fn run(&mut self) -> Result<Outcome> {
         // The view asks for the name of a protected context by itself, so the context must be found before the first write.
         self.cx.endless_connection().protection().await;
         let mut screen = Screen::open()?;
@@ -241,6 +244,7 @@ impl<'c> Browser<'c> {
                 // A successful read does not bring back a watch that has ended.
                 if *self.watch.get_or_insert(Status::Live) == Status::Live {
                     self.state.problem = None;
+                    self.state.end_outage();
                 }
                 self.state.fill(page);
                 if let Some(name) = self.first_directory.take() {
@@ -285,6 +289,7 @@ impl<'c> Browser<'c> {
                 }
             }
             Message::Changes(changes) => {
+                self.state.end_outage();
                 for change in changes {
                     self.state.apply(change);
                 }
@@ -310,7 +315,7 @@ impl<'c> Browser<'c> {
                     self.state.reveal(&key, false);
                 }
                 Ok(None) => self.state.notice = "no match".into(),
-                Err(error) => self.state.notice = error.reason().into(),
+                Err(error) => self.report_failure("the search", &error, None),
             },
         }
         Ok(())

@@ -2,7 +2,7 @@
 
 use super::Browser;
 use crate::base::error::{Error, Kind, Result};
-use crate::base::message;
+use crate::base::{Message, message};
 use crate::client::request::KeyRange;
 use crate::client::{OPERATIONS, Protection};
 use crate::commands::kv::browse::changes::{DiffText, diff_line};
@@ -162,6 +162,24 @@ impl Browser<'_> {
         };
     }
 
+    /// Reports that a request for `action` has failed. `lasting_hint` is advice that still holds after an outage.
+    pub(super) fn report_failure(
+        &mut self,
+        action: &str,
+        error: &Error,
+        lasting_hint: Option<&Message>,
+    ) {
+        self.report(error);
+        let result = match error.kind() {
+            Kind::Unreachable => "failed",
+            Kind::OutcomeUnknown => "may have been applied or not",
+            _ => return,
+        };
+        let after = message!("the cluster was unavailable, so {action} {result}");
+        let after = Message::join([after].into_iter().chain(lasting_hint.cloned()), "; ");
+        self.state.outage = Some([self.state.notice.clone(), after]);
+    }
+
     /// Runs the editor, and asks whether to write the new value.
     pub(super) async fn open_editor(
         &mut self,
@@ -223,10 +241,11 @@ impl Browser<'_> {
                     revision: deleted.header.revision,
                     description,
                 };
-                let hint = written.undelete_hint();
+                let (hint, undelete) = (written.undelete_hint(), written.undelete_command());
                 self.record(written);
                 if deleted.deleted > OPERATIONS as i64 {
                     self.state.notice = message!("{done}; {}", hint);
+                    self.undo_commands.push(undelete);
                 }
                 self.state.go_to_tree();
             }
@@ -249,11 +268,15 @@ impl Browser<'_> {
                     self.state.reveal(&kv.key, false);
                 }
             }
-            Step::Edited(edit, Err(error)) => self.report(&edit.keep_text(error)),
+            Step::Edited(edit, Err(error)) => {
+                // The hint names the file with the edited text.
+                let error = edit.keep_text(error);
+                self.report_failure("the edit", &error, error.hint_message());
+            }
             Step::Opened(Err(error))
             | Step::Planned(Err(error))
             | Step::Deleted(_, Err(error))
-            | Step::Written(_, Err(error)) => self.report(&error),
+            | Step::Written(_, Err(error)) => self.report_failure("the last change", &error, None),
         }
         Ok(())
     }

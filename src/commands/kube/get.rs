@@ -3,11 +3,12 @@
 use clap::Args;
 use serde_json::Value;
 
+use super::empty;
 use super::objects::{KubeObject, ShowObjects};
 use super::options::{FilterOptions, ReaderOptions};
 use super::problems::Problems;
 use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::Result;
 use crate::client::request::KeyRange;
 use crate::keys::Purpose;
 use crate::kubernetes::StoredObject;
@@ -105,13 +106,10 @@ pub(super) async fn run(
     show.end()?;
     problems.end()?;
     if let Some(first) = missing.first() {
-        let message = format!("there is no {first}");
-        let error = Error::new(Kind::NotFound, message);
-        return Err(error.hint("-n selects another namespace, -A all of them"));
+        return Err(empty::not_found(format!("there is no {first}"), &selected));
     }
     if found == 0 {
-        cx.reporter()
-            .status("no such objects; -n selects another namespace, -A all of them");
+        empty::report(&selected, cx);
     }
     Ok(Outcome::DONE)
 }

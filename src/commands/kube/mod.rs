@@ -5,6 +5,7 @@ pub mod changes;
 pub mod check;
 mod diff;
 pub mod du;
+mod empty;
 pub mod encryption;
 mod get;
 mod inspection;

@@ -113,7 +113,14 @@ fn a_log_of_several_objects_has_the_recent_changes() {
     assert!(deleted.stdout_text().ends_with("  deleted\n"), "{deleted}");
     let other = log("deploy -n default --since 1d").expect(0);
     assert_eq!(other.stdout_text(), "");
-    assert!(other.stderr_text().contains("no such objects"), "{other}");
+    assert!(
+        other.stderr_text().contains("no such objects; -n"),
+        "{other}"
+    );
+    for kind in ["cm -A", "ns"] {
+        let none = run(&kubernetes.server, &format!("kube get {kind} -l no=such")).expect(0);
+        assert_eq!(none.stderr_text(), "no such objects\n");
+    }
     let older = log("cm -n shop").expect(0);
     let first = format!("2020-01-01T00:00:00Z  kubectl-create  {object}  set data.wall\n");
     assert!(older.stdout_text().starts_with(&first), "{older}");

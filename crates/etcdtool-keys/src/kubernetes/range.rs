@@ -49,6 +49,11 @@ impl ObjectRange {
         }
     }
 
+    /// Whether the range is limited to one namespace.
+    pub fn has_namespace(&self) -> bool {
+        self.namespace.is_some()
+    }
+
     /// Every object of a namespace.
     pub fn namespace(name: &str) -> Self {
         Self {

@@ -12,6 +12,7 @@ use serde_json::Value;
 use self::overview::overview;
 use self::saved::Saved;
 use super::changes::{KubeLogOutput, Logged, LoggedChange, ObjectNames};
+use super::empty;
 use super::options::{FilterOptions, ReaderOptions};
 use super::problems::Problems;
 use crate::backups::Address;
@@ -208,10 +209,10 @@ impl Times {
     }
 }
 
-fn not_found(named: &str) -> Error {
+fn not_found(named: &str, selected: &[Selected]) -> Error {
     let message = format!("there is no {named}, and no earlier version of it");
-    Error::new(Kind::NotFound, message)
-        .hint("-n selects another namespace, --backups earlier versions")
+    let error = empty::not_found(message, selected);
+    error.add_hint("--backups reads earlier versions")
 }
 
 impl KubeLogArgs {
@@ -279,7 +280,10 @@ impl KubeLogArgs {
             versions.remove(&history::UNKNOWN_REVISION);
         }
         if versions.is_empty() {
-            return Err(not_found(object.named.as_deref().unwrap_or("such object")));
+            return Err(not_found(
+                object.named.as_deref().unwrap_or("such object"),
+                std::slice::from_ref(object),
+            ));
         }
         let last = versions.values().rev().flatten().next();
         let name = last.map_or_else(|| ObjectName::of_key(key), ObjectName::of);

@@ -10,6 +10,7 @@ use super::{KubeLogArgs, Times, not_found};
 use crate::backups::changes::{Lineage, Receipt};
 use crate::base::error::{Error, Result};
 use crate::commands::kube::changes::{LoggedChange, ObjectNames};
+use crate::commands::kube::empty;
 use crate::commands::kube::problems::Problems;
 use crate::keys::Purpose;
 use crate::kubernetes::history::{self, ObjectWrite};
@@ -161,10 +162,9 @@ pub(super) async fn overview(
         ] = parts
             && !args.filter.has_labels()
         {
-            return Err(not_found(named));
+            return Err(not_found(named, parts));
         }
-        cx.reporter()
-            .status("no such objects; -n selects another namespace, -A all of them");
+        empty::report(parts, cx);
     }
     log.times.warn_of_late(cx);
     Ok(log.sorted())

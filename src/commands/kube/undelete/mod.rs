@@ -8,6 +8,7 @@ use std::time::Duration;
 use clap::Args;
 
 use self::output::KubeUndeleteOutput;
+use super::empty;
 use super::inspection::no_objects;
 use super::options::{FilterOptions, ReaderOptions};
 use crate::base::error::{Error, Kind, Result};
@@ -71,10 +72,13 @@ pub(super) async fn run(
     if reader.is_empty().await? {
         return Err(no_objects(&reader));
     }
-    let named = selected_keys(&reader, &selection.resolve(&reader).await?).await?;
+    let selected = selection.resolve(&reader).await?;
+    let named = selected_keys(&reader, &selected).await?;
     if named.is_empty() {
-        let error = Error::new(Kind::NotFound, "no such object is being deleted");
-        return Err(error.hint("-n selects another namespace, and -A all"));
+        return Err(empty::not_found(
+            "no such object is being deleted",
+            &selected,
+        ));
     }
     let mut before = Box::pin(Reading::read(&mut reader, &named, &[])).await?;
     let writer = Writer { reader: &reader };

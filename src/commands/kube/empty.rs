@@ -1,0 +1,24 @@
+//! The messages for a selection without objects.
+
+use crate::base::error::{Error, Kind};
+use crate::kubernetes::Selected;
+use crate::settings::context::Context;
+
+/// None with `-A`, and for kinds that have no namespace.
+fn namespace_hint(selected: &[Selected]) -> Option<&'static str> {
+    let has_namespace = selected.iter().any(|it| it.range.has_namespace());
+    has_namespace.then_some("-n selects another namespace, -A all of them")
+}
+
+pub(super) fn report(selected: &[Selected], cx: &Context) {
+    let hint = namespace_hint(selected).map_or_else(String::new, |hint| format!("; {hint}"));
+    cx.reporter().status(&format!("no such objects{hint}"));
+}
+
+/// The error if the selection must have an object.
+pub(super) fn not_found(message: impl Into<String>, selected: &[Selected]) -> Error {
+    let error = Error::new(Kind::NotFound, message);
+    namespace_hint(selected)
+        .into_iter()
+        .fold(error, Error::hint)
+}

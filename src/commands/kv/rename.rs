@@ -5,13 +5,13 @@ use std::ffi::OsString;
 use clap::Args;
 use tokio::sync::watch;
 
-use super::copy::check_refused;
 use super::copy::output::{CopyOutput, Relocation};
 use super::copy::source::{check_names, select};
+use super::copy::{check_refused, slash};
 use super::shared::kubernetes;
 use super::shared::stoppable::{report_interruption, run_until_signal};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Unit, counted, printable};
+use crate::base::{Outcome, Suggestion, Unit, counted, printable};
 use crate::keys::PrefixRewrite;
 use crate::keys::bulk::Stop;
 use crate::keys::copy_rename::{
@@ -64,6 +64,13 @@ pub struct RenameArgs {
 }
 
 impl RenameArgs {
+    /// This command without its two names, for a suggestion.
+    fn without_names(&self) -> Suggestion {
+        Suggestion::on_cluster("rename")
+            .words(if self.batched { "--batched" } else { "" })
+            .words(if self.guard.dry_run { "--dry-run" } else { "" })
+    }
+
     fn request(&self, cx: &Context) -> Result<CopyRequest> {
         let rewrite = PrefixRewrite::new(bytes_of(&self.source), bytes_of(&self.destination));
         check_names(&rewrite, self.exact, true)?;
@@ -84,7 +91,14 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
     let mut request = args.request(cx)?;
     let is_dry = args.guard.dry_run;
     let asks = !is_dry && cx.must_ask(args.guard);
-    let total = Some(select(&mut request, asks, cx).await?.keys);
+    let selection = select(&mut request, asks, cx).await?;
+    let mistake = slash::warn(&request, &selection, args.without_names(), cx).await?;
+    let report_mistake = || {
+        if let Some(mistake) = mistake.as_ref().filter(|_| !is_dry) {
+            mistake.report_renamed(&request, cx);
+        }
+    };
+    let total = Some(selection.keys);
     let progress = cx.reporter().progress("reading", total, Unit::Items);
     let preview = preview_rename(&request, &progress).await?;
     drop(progress);
@@ -112,6 +126,7 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
             (answer.revision, answer.counts) = renamed;
             answer.complete = !*stop.borrow();
             printer.print(&answer)?;
+            report_mistake();
             if !answer.complete {
                 report_interruption(answer.counts.done(), Some(total), "renamed", cx);
             }
@@ -120,6 +135,7 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
         return run_until_signal(Box::pin(work), stopper, cx).await;
     }
     printer.print(&answer)?;
+    report_mistake();
     Ok(Outcome::DONE)
 }
 

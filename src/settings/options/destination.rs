@@ -3,8 +3,10 @@
 use std::path::PathBuf;
 
 use clap::Args;
-use secrecy::SecretString;
+use secrecy::{ExposeSecret, SecretString};
 
+use crate::base::Suggestion;
+use crate::base::files::shown_name;
 use crate::base::golang::boolean;
 
 /// The flags of the destination.
@@ -33,6 +35,32 @@ pub struct DestinationOptions {
     pub dest_password: Option<SecretString>,
 }
 
+impl DestinationOptions {
+    /// Appends the given flags to a suggested command. The password is left out, so that command prompts for it.
+    pub fn add_to(&self, mut command: Suggestion) -> Suggestion {
+        for (flag, file) in [
+            ("--dest-cert", &self.dest_cert),
+            ("--dest-key", &self.dest_key),
+            ("--dest-cacert", &self.dest_cacert),
+        ] {
+            if let Some(file) = file {
+                command = command.words(flag).arg(shown_name(file));
+            }
+        }
+        if let Some(is_insecure) = self.dest_insecure_transport {
+            command = command.arg(format!("--dest-insecure-transport={is_insecure}"));
+        }
+        match self
+            .dest_user
+            .as_ref()
+            .and_then(|it| it.expose_secret().split(':').next())
+        {
+            Some(name) => command.words("--dest-user").arg(name),
+            None => command,
+        }
+    }
+}
+
 /// Reads a secret from the command line.
 pub fn secret(text: &str) -> Result<SecretString, std::convert::Infallible> {
     Ok(text.into())
@@ -40,4 +68,24 @@ pub fn secret(text: &str) -> Result<SecretString, std::convert::Infallible> {
 
 fn switch(text: &str) -> Result<bool, String> {
     boolean::parse(text).ok_or_else(|| boolean::mistake(text))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn suggestion_has_the_flags_of_the_destination_without_its_password() {
+        let options = DestinationOptions {
+            dest_cacert: Some("ca.pem".into()),
+            dest_user: Some("ann:s3cret".into()),
+            dest_password: Some("s3cret".into()),
+            ..DestinationOptions::default()
+        };
+        let command = options.add_to(Suggestion::on_cluster("copy"));
+        assert_eq!(
+            command.quoted_arguments(),
+            "copy --dest-cacert ca.pem --dest-user ann"
+        );
+    }
 }

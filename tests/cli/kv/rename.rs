@@ -132,3 +132,50 @@ fn rename_of_many_keys_offers_batches_in_its_only_question() {
         }
     });
 }
+
+#[test]
+fn missing_or_superfluous_slash_is_reported_with_the_line_that_was_meant() {
+    let server = SERVERS.newest();
+    for key in ["slash/cfg/user", "slash/job-1"] {
+        run(server, &format!("put {key} v")).expect(0);
+    }
+    #[rustfmt::skip]
+    let cases = [
+        ("cp slash/cfg/user slash/to/", Some("copy --dry-run --exact slash/cfg/user slash/to/user")),
+        ("cp slash/cfg slash/to/ --if-absent", Some("copy --if-absent --dry-run slash/cfg/ slash/to/")),
+        ("mv slash/cfg/ slash/to", Some("rename --dry-run slash/cfg/ slash/to/")),
+        ("mv slash/cfg/ slash/to --batched", Some("rename --batched --dry-run slash/cfg/ slash/to/")),
+        ("cp slash/cfg/ slash/to/", None),
+        ("cp slash/cfg/ slash/old-", None),
+        ("cp slash/job- slash/jobs/", None),
+        ("cp slash/cfg/user slash/to/user", None),
+    ];
+    for (line, meant) in cases {
+        let done = run(server, &format!("{line} --dry-run")).expect(0);
+        let suggested = done.stderr_text().split('`').nth(1);
+        assert_eq!(
+            suggested,
+            meant.map(|it| format!("etcdtool {it}")).as_deref(),
+            "{done}"
+        );
+    }
+    // A script with a terminal gets no prompt, and the key gets the name that was typed.
+    let line = ["mv", "slash/cfg/user", "slash/archive/"];
+    let (shown, code) = Terminal::start(tool(server, line).with_columns(200)).end();
+    assert!(code == 0 && shown.contains("you probably meant"), "{shown}");
+    assert_eq!(stdout_of(server, "get slash/archive/ --raw"), "v");
+    let renamed = run(server, "mv slash/archive/ slash/x --dry-run").expect(0);
+    assert_eq!(renamed.stderr_text(), "");
+    let correction = shown.rsplit('`').nth(1).unwrap();
+    run(server, correction.trim_start_matches("etcdtool ")).expect(0);
+    let keys = stdout_of(server, "get slash/archive/ --prefix --keys-only");
+    assert_eq!(keys, "slash/archive/user\n");
+
+    let moved = run(server, "mv slash/archive/ slash/new --quiet").expect(0);
+    assert!(moved.stderr_text().contains("already moved"), "{moved}");
+    let list = moved.stderr_text().rsplit('`').nth(1).unwrap();
+    assert_eq!(
+        stdout_of(server, list.trim_start_matches("etcdtool ")),
+        "slash/newuser\n"
+    );
+}

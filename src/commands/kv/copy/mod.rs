@@ -1,6 +1,7 @@
 //! `copy`: copies keys to another prefix or cluster.
 
 pub mod output;
+pub(super) mod slash;
 pub mod source;
 
 use std::ffi::OsString;
@@ -9,12 +10,12 @@ use clap::Args;
 use tokio::sync::watch;
 
 use self::output::{CopyOutput, Relocation};
-use self::source::{Selection, check_names, select};
+use self::source::{check_names, select};
 use super::mirror::{connect, is_same_cluster};
 use super::shared::kubernetes;
 use super::shared::stoppable::{report_interruption, run_until_signal};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Unit, counted};
+use crate::base::{Outcome, Suggestion, Unit, counted};
 use crate::client::watcher;
 use crate::keys::PrefixRewrite;
 use crate::keys::bulk::Stop;
@@ -70,6 +71,19 @@ impl CopyArgs {
         PrefixRewrite::new(bytes_of(&self.source), bytes_of(&self.destination))
     }
 
+    /// This command without its two names, for a suggestion.
+    fn without_names(&self) -> Suggestion {
+        let command = Suggestion::on_cluster("copy")
+            .words(if self.if_absent { "--if-absent" } else { "" })
+            .words(if self.guard.dry_run { "--dry-run" } else { "" });
+        match &self.to {
+            Some(to) => self
+                .destination_options
+                .add_to(command.words("--to").arg(to)),
+            None => command,
+        }
+    }
+
     async fn request(&self, cx: &Context) -> Result<CopyRequest> {
         let rewrite = self.rewrite();
         let source = cx.endless_connection();
@@ -102,11 +116,10 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
     let mut request = args.request(cx).await?;
     let is_dry = args.guard.dry_run;
     let asks = !is_dry && cx.must_ask(args.guard);
-    let Selection {
-        keys: total,
-        is_ambiguous,
-    } = select(&mut request, asks, cx).await?;
-    if asks && is_ambiguous {
+    let selection = select(&mut request, asks, cx).await?;
+    slash::warn(&request, &selection, args.without_names(), cx).await?;
+    let total = selection.keys;
+    if asks && selection.is_ambiguous {
         cx.agree(&format!("Copy {total} keys?"))?;
     }
     let (stopper, stop) = watch::channel(false);

@@ -12,6 +12,8 @@ pub(crate) struct Selection {
     pub(crate) keys: u64,
     /// Whether the source is a key, and also the prefix of other keys.
     pub(super) is_ambiguous: bool,
+    /// Whether the source is the name of a key.
+    pub(super) is_key: bool,
 }
 
 /// Refuses the names that are wrong whatever keys exist.
@@ -75,11 +77,15 @@ pub(crate) async fn select(
     } else if keys == 0 {
         cx.reporter().status("the source has none of these keys");
     }
-    Ok(Selection { keys, is_ambiguous })
+    Ok(Selection {
+        keys,
+        is_ambiguous,
+        is_key,
+    })
 }
 
 /// Whether the name is certainly meant as a prefix.
-fn is_folder(name: &[u8]) -> bool {
+pub(super) fn is_folder(name: &[u8]) -> bool {
     name.is_empty() || name.ends_with(b"/")
 }
 

@@ -1,0 +1,91 @@
+//! Warns if only one of two names ends with a slash. `copy` and `rename` replace the source by the destination letter for letter,
+//! so `mv cfg/user archive/` writes a key named `archive/`, where a shell would keep the name `user`.
+
+use super::source::{Selection, is_folder};
+use crate::base::error::Result;
+use crate::base::{Suggestion, message, printable};
+use crate::client::request::KeyRange;
+use crate::keys::copy_rename::CopyRequest;
+use crate::settings::context::Context;
+
+/// The mistake that [`warn`] has found.
+pub(crate) enum Mistake {
+    /// One key was probably meant to get this name.
+    Key(Vec<u8>),
+    Prefix,
+}
+
+impl Mistake {
+    /// Says how to go on after a rename. The line in the warning no longer works then, because its source is gone.
+    pub(crate) fn report_renamed(&self, request: &CopyRequest, cx: &Context) {
+        let to = request.rewrite.to();
+        cx.reporter().warn_always(&match self {
+            Self::Key(name) => message!(
+                "the key has already moved: `{}` corrects its name",
+                Suggestion::on_cluster("rename --exact").operand(to).operand(name)
+            ),
+            // Other keys can have the same prefix, so one command for all of them would be a guess.
+            Self::Prefix => message!(
+                "the keys have already moved, so that line no longer finds them: `{}` lists their new names, and rename --exact corrects each",
+                Suggestion::on_cluster("get --keys-only --prefix").operand(to)
+            ),
+        });
+    }
+}
+
+/// Prints the warning with the line that was probably meant. `command` is that line without the two names.
+pub(crate) async fn warn(
+    request: &CopyRequest,
+    selection: &Selection,
+    command: Suggestion,
+    cx: &Context,
+) -> Result<Option<Mistake>> {
+    let (from, to) = (request.rewrite.from(), request.rewrite.to());
+    if from.is_empty() || to.is_empty() || is_folder(from) == is_folder(to) || selection.keys == 0 {
+        return Ok(None);
+    }
+    let with_slash = |name: &[u8]| [name, b"/"].concat();
+    let (source, destination) = (printable(from), printable(to));
+    // Also with --quiet, because the next such copy overwrites this one.
+    let warn = |effect: String, meant: Suggestion| {
+        let warning = message!("{effect}; you probably meant `{}`", meant);
+        cx.reporter().warn_always(&warning);
+    };
+    if selection.is_key && is_folder(to) {
+        let name = from.rsplit(|byte| *byte == b'/').next().unwrap_or(from);
+        let meant = [to, name].concat();
+        warn(
+            format!("'{source}' becomes a key named '{destination}'"),
+            command.words("--exact").operand(from).operand(&meant),
+        );
+        let is_single = selection.keys == 1;
+        return Ok(Some(if is_single {
+            Mistake::Key(meant)
+        } else {
+            Mistake::Prefix
+        }));
+    }
+    if is_folder(to) {
+        // Without such keys, the slash is probably meant, as from `job-1` to `jobs/1`.
+        if request.count(KeyRange::prefix(with_slash(from))).await? == 0 {
+            return Ok(None);
+        }
+        warn(
+            format!("'{source}/NAME' becomes '{destination}/NAME', with two slashes"),
+            command.operand(with_slash(from)).operand(to),
+        );
+    } else {
+        // A destination such as `old-` is meant as a prefix, and a single key named `archive/` is getting a proper name.
+        let is_meant = request.is_exact
+            || to.last().is_some_and(u8::is_ascii_punctuation)
+            || selection.keys == 1 && request.count(KeyRange::single(from)).await? == 1;
+        if is_meant {
+            return Ok(None);
+        }
+        warn(
+            format!("'{source}NAME' becomes '{destination}NAME', without a slash"),
+            command.operand(from).operand(with_slash(to)),
+        );
+    }
+    Ok(Some(Mistake::Prefix))
+}

@@ -14,6 +14,7 @@ mod lost_responses;
 mod members;
 mod network;
 mod one_of_three;
+mod outdated;
 mod soak;
 mod sockets;
 mod watch;

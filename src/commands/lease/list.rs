@@ -1,16 +1,20 @@
 //! `lease list`: lists the leases with their remaining time.
 
 use std::pin::pin;
+use std::time::Duration;
 
 use clap::Args;
 use futures_util::{StreamExt, stream};
 
 use super::output::{Lease, LeaseListOutput};
-use crate::base::error::{Result, ServerError};
+use crate::base::error::{Kind, Result, ServerError};
 use crate::base::{Outcome, Unit, counted, exit};
-use crate::client::{self, Connection};
+use crate::client::{self, Connection, Deadline};
 use crate::output::Printer;
 use crate::settings::context::Context;
+
+/// How long a member may take to catch up with the cluster.
+const CATCH_UP: Duration = Duration::from_secs(2);
 
 const EXAMPLES: &str = "\
 Examples:
@@ -37,6 +41,7 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
     let mut show = printer.list::<LeaseListOutput>()?;
     let only_ids = show.is_etcdctls();
     let connection = cx.endless_connection();
+    let is_current = only_ids || catch_up(&connection).await?;
     let listed = client::list_leases(&connection.with_command_timeout()).await;
     let mut response = listed.map_err(|error| error.etcdctl_code(exit::etcdctl::BAD_CONNECTION))?;
     if !only_ids {
@@ -75,12 +80,26 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
         }
     }
     show.end(&leases)?;
+    if !is_current {
+        let warning = "the list can be outdated: the member lags behind, or has no quorum";
+        cx.reporter().warn(warning);
+    }
     if denied > 0 {
         let denied = counted(denied, "lease", "leases");
         let warning = format!("the user may not read all keys of {denied}: they are not counted");
         cx.reporter().warn(&warning);
     }
     Ok(Outcome::DONE)
+}
+
+/// Lets the member catch up with the cluster, and returns whether it has. The list itself needs no quorum.
+async fn catch_up(connection: &Connection) -> Result<bool> {
+    let connection = connection.with_command_timeout();
+    connection.connect().await?;
+    let read = Box::pin(client::read_from_majority(&connection));
+    let read = Deadline::after(CATCH_UP).limit(read).await;
+    // etcd refuses a user only after the majority has confirmed the read.
+    Ok(read.is_some_and(|read| !read.is_err_and(|error| error.kind() == Kind::Unreachable)))
 }
 
 /// Returns none for a lease that has expired meanwhile.

@@ -159,6 +159,7 @@ pub async fn time_to_live(
     Ok(left)
 }
 
+/// The leases that the member has. A member that lags lacks the newest ones, unless [`read_from_majority`] has waited for it.
 pub async fn list_leases(connection: &Connection) -> Result<PbLeaseLeasesResponse> {
     connection.call(rpc::LEASE_LEASES, ()).await
 }

@@ -134,7 +134,11 @@ impl<C: LineChange> LineWriter<C> {
     /// False only if the cluster is known to have no lease.
     pub(super) async fn may_have_leases(&mut self) -> bool {
         let connection = self.connection.with_command_timeout();
-        let listed = unless_stopped(&mut self.stop, client::list_leases(&connection)).await;
+        let list = async {
+            client::read_from_majority(&connection).await?;
+            client::list_leases(&connection).await
+        };
+        let listed = unless_stopped(&mut self.stop, list).await;
         !matches!(listed, Some(Ok(listed)) if listed.leases.is_empty())
     }
 

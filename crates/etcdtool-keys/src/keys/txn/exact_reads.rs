@@ -1,8 +1,8 @@
-//! Gives the reads of a transaction the results of `get`, where etcd's own ones differ.
+//! Gives the reads and conditions of a transaction the results of `get`, where etcd's own ones differ.
 
 use etcd_client::proto::{PbTxnOpResponse, PbTxnResponse};
 
-use crate::client::request::{GetRequest, Operation, TxnRequest};
+use crate::client::request::{GetRequest, KeyRange, Operation, TxnRequest};
 
 /// The server's count ignores bounds on revisions.
 fn is_counted_here(get: &GetRequest) -> bool {
@@ -22,6 +22,17 @@ pub fn widened(request: &TxnRequest, needs_leases: bool) -> TxnRequest {
             (get.count_only, get.keys_only, get.limit) = (false, true, 0);
         }
     }
+    // A member answers a transaction without requests from its own data, which can be outdated. One read in either part makes
+    // the transaction linearizable, and a condition's key needs no further permission.
+    if let Some(compare) = request.compares.first()
+        && request.success.is_empty()
+        && request.failure.is_empty()
+    {
+        sent.failure.push(Operation::Get(GetRequest {
+            count_only: true,
+            ..GetRequest::of(KeyRange::single(compare.key.as_slice()))
+        }));
+    }
     sent
 }
 
@@ -32,6 +43,7 @@ pub fn narrow(response: &mut PbTxnResponse, request: &TxnRequest) {
     } else {
         &request.failure
     };
+    response.responses.truncate(operations.len());
     for (operation, response) in operations.iter().zip(&mut response.responses) {
         let (Operation::Get(get), Some(PbTxnOpResponse::ResponseRange(found))) =
             (operation, &mut response.response)

@@ -1,0 +1,66 @@
+//! A member that is cut off from the others must not decide anything from its own data.
+
+use super::members::{self, Members};
+use super::network::Network;
+use crate::support::{Running, metric, newest, offline, wait_for, words};
+
+#[test]
+#[ignore = "slow: faults and timeouts"]
+fn conditions_and_leases_are_not_judged_on_outdated_data() {
+    let network = Network::default();
+    let members = Members::start(&newest(), members::DEFAULT, |index, url| {
+        network.proxy(index, url)
+    });
+    let leader = members.leader();
+    let lagging = (leader + 1) % 3;
+    let at = |index: usize, line: &str| {
+        offline(words(line)).env("ETCDTOOL_ENDPOINTS", &members.endpoints[index])
+    };
+    let owner_is = |owner: &str, flags: &str| {
+        let conditions = format!("val(\"owner\") = \"{owner}\"\n\n\n\n");
+        at(lagging, &format!("txn {flags}")).stdin(conditions).run()
+    };
+    at(lagging, "put owner first").run().expect(0);
+    let partition = network.partition(lagging, members.pid(lagging));
+    at(leader, "put owner second --ttl 1h").run().expect(0);
+
+    let undecided = owner_is("first", "--command-timeout 1s");
+    assert!(
+        undecided.code != 0 && undecided.stdout.is_empty(),
+        "{undecided}"
+    );
+    let listed = at(lagging, "lease list --command-timeout 1s")
+        .run()
+        .expect(0);
+    assert!(listed.stderr_text().contains("can be outdated"), "{listed}");
+
+    let calls = || {
+        let count = |(service, method)| {
+            let labels = format!(
+                r#"grpc_method="{method}",grpc_service="etcdserverpb.{service}",grpc_type="unary""#
+            );
+            metric(
+                &members.endpoints[lagging],
+                &format!("grpc_server_started_total{{{labels}}}"),
+            )
+        };
+        count(("KV", "Range")) + count(("Lease", "LeaseLeases"))
+    };
+    let before = calls();
+    let (import, mut stdin) =
+        Running::start_with_stdin(at(lagging, "import - --command-timeout 60s"));
+    std::io::Write::write_all(&mut stdin, br#"{"key":"owner","value":"third"}"#).unwrap();
+    drop(stdin);
+    wait_for("the import to look for leases", || calls() > before);
+    drop(partition);
+    let (code, _, stderr) = import.end();
+    assert!(
+        code == 0 && stderr.contains("removes the lease"),
+        "{stderr}"
+    );
+
+    // The read that makes the conditions current is no part of the output.
+    assert_eq!(owner_is("first", "").expect(5).stdout_text(), "FAILURE\n");
+    let failed = owner_is("first", "-o json").expect(5).json();
+    assert_eq!(failed["responses"], serde_json::json!([]));
+}

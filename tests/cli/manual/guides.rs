@@ -253,7 +253,9 @@ fn keys_are_moved_to_another_cluster_as_documented() {
     assert_eq!(count_keys(&new, "__etcdtool/"), 0);
     assert_eq!(stdout_of(&new, "get app/1 --raw"), "changed");
     assert_eq!(stdout_of(&new, "get unrelated --raw"), "new");
-    assert!(stdout_of(&new, "lease timetolive app/leased").contains("TTL(3600s)"));
+    let lease = run(&new, "lease timetolive app/leased -o json").expect(0);
+    let left = lease.json()["ttl"].as_i64().unwrap();
+    assert!((35_000..=36_000).contains(&left), "{lease}");
     // The first step finds that the prefix is in use.
     carry_out(&steps[..1]).expect(5);
 }

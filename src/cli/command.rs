@@ -214,7 +214,7 @@ impl Command {
             Self::Revert(args) => Box::pin(revert::run(args, cx, printer)),
             Self::Undelete(args) => Box::pin(undelete::run(args, cx, printer)),
             Self::Watch(args) => Box::pin(watch::run(args, cx, printer)),
-            Self::Wait(args) => Box::pin(printer.run(wait::run(args, cx))),
+            Self::Wait(args) => Box::pin(wait::run(args, cx, printer)),
             Self::Lease(command) => Box::pin(command.run(cx, printer)),
             Self::Member(command) => Box::pin(command.run(cx, printer)),
             Self::MoveLeader(args) => Box::pin(printer.run(move_leader::run(args, cx))),

@@ -65,6 +65,16 @@ pub enum Format {
     Etcdctl(WriteOut),
 }
 
+impl Format {
+    /// Whether keys and values are printed as lines of text.
+    pub fn is_plain(self) -> bool {
+        matches!(
+            self,
+            Self::Etcdctl(WriteOut::Simple) | Self::Ours(OutputChoice::Auto | OutputChoice::Plain)
+        )
+    }
+}
+
 #[derive(Clone, Debug)]
 pub struct OutputSettings {
     pub format: Format,

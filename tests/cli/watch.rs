@@ -6,6 +6,7 @@ mod interactive;
 mod lost_events;
 mod resume;
 mod resync;
+mod timeout;
 mod wait;
 
 use rustix::process::Signal;

@@ -17,10 +17,11 @@ use clap::Args;
 
 use self::burst::Burst;
 use self::output::WatchOutput;
-use self::watches::Watches;
+use self::watches::{Watches, not_established};
 use crate::base::error::{Error, Result};
 use crate::base::golang::{duration, integer};
 use crate::base::{Outcome, process};
+use crate::client::Deadline;
 use crate::client::request::{EventKind, KeyRange, WatchRequest};
 use crate::client::watcher::RetryPolicy;
 use crate::commands::kv::shared::missing::mention_prefix_if_missing;
@@ -37,6 +38,7 @@ Examples:
   etcdtool watch jobs/ --prefix
   etcdtool watch jobs/ --prefix --match 'jobs/*/state'
   etcdtool watch services/ --prefix --only delete  # also expired keys
+  etcdtool watch jobs/ --prefix --timeout 30s      # then exits
   etcdtool watch config --rev 4711 -o jsonl        # from that revision on
   etcdtool watch config -- sh -c 'systemctl reload app'
   etcdtool watch config/ --prefix --debounce 1s -- systemctl reload app
@@ -45,8 +47,8 @@ Examples:
   etcdtool watch jobs/ --prefix --cursor at.json --resync -o jsonl
 
 --cursor saves the position at most every 100 ms, after each revision if there is a COMMAND, and at
-the end on SIGINT, SIGTERM and SIGHUP. No event is lost. After a crash, the events of the last
-moment are repeated, in whole revisions. `etcdtool help watching` describes --resync.
+the end on --timeout, SIGINT, SIGTERM and SIGHUP. No event is lost. After a crash, the events of the
+last moment are repeated, in whole revisions. `etcdtool help watching` describes --resync.
 
 COMMAND gets the event as a line of JSON on standard input, and ETCD_WATCH_REVISION,
 ETCD_WATCH_EVENT_TYPE, ETCD_WATCH_KEY and ETCD_WATCH_VALUE in its environment; the last three are
@@ -78,6 +80,9 @@ pub struct WatchArgs {
     /// Exit with code 1 after a compaction (default)
     #[arg(long, conflicts_with_all = ["interactive", "resync"])]
     exit_on_compaction: bool,
+    /// Exit after DURATION: with code 0, or 3 if no member serves the watch then
+    #[arg(long, value_name = "DURATION", value_parser = positive, conflicts_with = "interactive")]
+    timeout: Option<Duration>,
     /// Exit with code 3 after DURATION without any reachable member [default: never]
     #[arg(long, value_name = "DURATION", value_parser = duration::parse_time)]
     give_up_after: Option<Duration>,
@@ -92,16 +97,20 @@ pub(crate) struct OneWatchArgs {
     /// Key [default: ETCDTOOL_WATCH_KEY]
     #[arg(add = Candidates::Keys)]
     pub(crate) key: Option<OsString>,
-    /// End of the range, not included; with --prefix, another prefix
+    /// End of the range, not included; or another prefix
     #[arg(add = Candidates::Keys)]
     range_end: Option<OsString>,
     /// With --prefix, more prefixes
     #[arg(value_name = "PREFIX", add = Candidates::Keys)]
     more: Vec<OsString>,
-    /// Run COMMAND for each event; with -i, only for watches without their own COMMAND
+    /// Run COMMAND for each event
+    ///
+    /// With -i, it runs only for watches without their own COMMAND.
     #[arg(last = true, value_name = "COMMAND")]
     pub(crate) command: Vec<OsString>,
-    /// Watch all keys with the prefix KEY, or with one of several
+    /// Watch all keys with the prefix KEY
+    ///
+    /// The further arguments are prefixes then, too.
     #[arg(long)]
     pub(crate) prefix: bool,
     /// Start at REVISION, which may be in the past
@@ -146,6 +155,7 @@ impl OneWatchArgs {
 
 pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let watch = &args.watch;
+    let deadline = args.timeout.map_or_else(Deadline::never, Deadline::after);
     if args.decode {
         printer.decode_objects();
     }
@@ -175,6 +185,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
         ));
     }
     let mut watches = Watches::new(cx, printer.stream::<WatchOutput>()?, retry_policy);
+    watches.deadline = deadline;
     watches.filter = args.filter.patterns();
     watches.is_filtered = is_filtered;
     watches.burst = args.debounce.map(Burst::new);
@@ -195,7 +206,9 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
         let cursors = cursors.collect::<Result<Vec<_>>>()?;
         for (cursor, request) in cursors.into_iter().zip(&mut requests) {
             let connection = cx.endless_connection();
-            let tracker = Tracker::start(cursor, args.resync, request, &connection).await?;
+            let start = Box::pin(Tracker::start(cursor, args.resync, request, &connection));
+            let tracker = deadline.limit(start).await;
+            let tracker = tracker.ok_or_else(|| not_established(&deadline))??;
             watches.track(tracker);
         }
     }

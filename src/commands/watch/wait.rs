@@ -12,14 +12,14 @@ use serde::Serialize;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::golang::duration;
 use crate::base::pattern::Pattern;
-use crate::base::{counted, printable};
+use crate::base::{Outcome, counted, printable};
 use crate::client::request::{GetRequest, KeyRange, WatchRequest};
 use crate::client::watcher::{RetryPolicy, Watcher};
 use crate::client::{DELETE, Deadline, Event, Pair, Position, refusal};
 use crate::commands::kv::shared::missing::mention_prefix;
 use crate::keys::{ReadMode, Scan, ScanOptions};
 use crate::output::key_value::{self, OwnedKeyValue, write_key_value};
-use crate::output::{Header, Output, Table, Text, go_duration, table};
+use crate::output::{Header, Output, Printer, Table, Text, go_duration, table};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, bytes_of};
 
@@ -28,6 +28,7 @@ Examples:
   etcdtool wait leader                             # until the key exists
   etcdtool wait maintenance --absent --timeout 5m
   etcdtool wait jobs/7 --value done && ./report
+  leader=$(etcdtool wait leader --print-value-only)
   etcdtool wait config --grep '\"version\": *[3-9]'
   etcdtool wait services/ --prefix --count 3       # prints the number of keys
 
@@ -59,7 +60,7 @@ pub struct WaitArgs {
     /// Wait until the key has the value VALUE
     #[arg(long, value_name = "VALUE", group = "condition")]
     value: Option<OsString>,
-    /// Wait until the value matches the regular expression REGEX
+    /// Wait until the value matches REGEX
     #[arg(long = "grep", alias = "match", value_name = "REGEX", group = "condition", value_parser = Pattern::parse)]
     pattern: Option<Pattern>,
     /// Wait until a key with the prefix KEY exists; with --absent, until none does
@@ -72,6 +73,12 @@ pub struct WaitArgs {
     /// Exit with code 5 after DURATION; 0s only checks the key [default: never]
     #[arg(long, value_name = "DURATION", value_parser = duration::parse_time)]
     timeout: Option<Duration>,
+    /// Print only the value, with a line break
+    #[arg(long, conflicts_with_all = ["absent", "prefix"])]
+    print_value_only: bool,
+    /// Print only the value, byte for byte
+    #[arg(long, conflicts_with_all = ["absent", "prefix"])]
+    raw: bool,
 }
 
 impl WaitArgs {
@@ -113,7 +120,26 @@ impl WaitArgs {
     }
 }
 
-pub async fn run(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
+pub async fn run(args: &WaitArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    if !args.print_value_only && !args.raw {
+        return Box::pin(printer.run(wait(args, cx))).await;
+    }
+    if !printer.requested_format().is_plain() {
+        let message = "--print-value-only and --raw are for plain output: remove -o and -w";
+        return Err(Error::usage(message));
+    }
+    if let Some(OwnedKeyValue(kv)) = wait(args, cx).await?.kv {
+        if args.raw {
+            printer.allow_controls();
+            printer.piece(&kv.value)?;
+        } else {
+            printer.text(|out| write_key_value(out, &kv, true))?;
+        }
+    }
+    Ok(Outcome::DONE)
+}
+
+async fn wait(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
     let limit = args.timeout.map_or_else(Deadline::never, Deadline::after);
     // A read needs some time, but without a quorum its response never comes.
     let patience = args.timeout.filter(|timeout| !timeout.is_zero());

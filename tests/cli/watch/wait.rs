@@ -36,6 +36,19 @@ fn wait_ends_at_once_if_the_condition_holds() {
 }
 
 #[test]
+fn wait_prints_only_the_value_on_request() {
+    let server = SERVERS.newest();
+    put(server, "valued", "db-1");
+    for (flag, printed) in [("--print-value-only", "db-1\n"), ("--raw", "db-1")] {
+        let wait = |flags| run(server, &format!("wait valued {flag} {flags}"));
+        assert_eq!(wait("").expect(0).stdout_text(), printed);
+        for wrong in ["-o json", "--prefix", "--absent"] {
+            assert_eq!(wait(wrong).expect(2).stdout_text(), "");
+        }
+    }
+}
+
+#[test]
 fn wait_exits_with_5_after_the_timeout() {
     let server = SERVERS.newest();
     put(server, "late", "1");

@@ -17,7 +17,7 @@ use crate::output::{Printer, ShowList};
 use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::{
-    FilterOptions, OrderOptions, OutputChoice, ReadRangeOptions, SourceOptions, WriteOut,
+    FilterOptions, OrderOptions, ReadRangeOptions, SourceOptions, WriteOut,
 };
 
 const EXAMPLES: &str = "\
@@ -186,11 +186,7 @@ impl GetArgs {
     }
 
     pub(crate) fn check_format(&self, format: Format) -> Result<()> {
-        let plain = matches!(
-            format,
-            Format::Etcdctl(WriteOut::Simple)
-                | Format::Ours(OutputChoice::Auto | OutputChoice::Plain)
-        );
+        let plain = format.is_plain();
         if let Format::Etcdctl(format) = format
             && self.count_only
             && format != WriteOut::Fields

@@ -17,7 +17,7 @@ impl Watches<'_> {
         missing: Missing,
     ) -> Result<Option<End>> {
         self.save()?;
-        let delivery = self.delivery();
+        let (delivery, retry_policy) = (self.delivery(), self.resync_policy());
         let (tracker, watch) = (self.trackers.get_mut(number), self.watches.get(number));
         let (Some(tracker), Some(watch)) = (tracker, watch) else {
             return Ok(None);
@@ -26,7 +26,7 @@ impl Watches<'_> {
         let (cx, show) = (self.cx, &mut self.show);
         let resync = Resync {
             connector: cx.connector(),
-            retry_policy: self.retry_policy,
+            retry_policy,
             missing,
         };
         let report = async |response, gap: Option<Gap>| {

@@ -1,6 +1,7 @@
 //! Running watches: shows their events and runs their commands.
 
 mod ended;
+mod timeout;
 
 use std::collections::VecDeque;
 use std::ffi::OsString;
@@ -13,6 +14,7 @@ use futures_util::future::BoxFuture;
 use futures_util::stream::FuturesUnordered;
 use tokio::time::{Interval, MissedTickBehavior, interval, sleep};
 
+pub(super) use self::timeout::not_established;
 use super::burst::{Burst, Shown};
 use super::exec::{self, Delivery, FailedCommand};
 use super::output::WatchOutput;
@@ -21,7 +23,7 @@ use crate::base::error::{Error, Kind, Result};
 use crate::base::process::Signals;
 use crate::client::request::WatchRequest;
 use crate::client::watcher::{Message, ProxyCare, RetryPolicy, WatchNumber, Watcher};
-use crate::client::{Pair, WatchResponse};
+use crate::client::{Deadline, Pair, WatchResponse};
 use crate::commands::next_signal;
 use crate::keys::KeyFilter;
 use crate::keys::watch::{Missing, Tracker};
@@ -32,6 +34,8 @@ use crate::settings::context::Context;
 const MAX_WAITING: usize = 16;
 /// Minimum time between two saves of the cursor.
 const SAVE_INTERVAL: Duration = Duration::from_millis(100);
+/// The least time that `--timeout` leaves after a resync, so that its watch begins again and the next prefix gets its turn.
+const AFTER_RESYNC: Duration = Duration::from_secs(1);
 
 pub(crate) struct Watches<'a> {
     cx: &'a Context,
@@ -51,6 +55,10 @@ pub(crate) struct Watches<'a> {
     pub(super) is_filtered: bool,
     /// With `--debounce`, the events that wait for the command. All watches use the first queue then.
     pub(super) burst: Option<Burst>,
+    /// The end of `--timeout`.
+    pub(super) deadline: Deadline,
+    /// The revision of the oldest event that has arrived since this field was last cleared.
+    oldest_received: Option<i64>,
     save_interval: Interval,
     /// The watches that need a resync.
     missing: VecDeque<(WatchNumber, Missing)>,
@@ -107,6 +115,8 @@ impl<'a> Watches<'a> {
             filter: KeyFilter::default(),
             is_filtered: false,
             burst: None,
+            deadline: Deadline::never(),
+            oldest_received: None,
             save_interval,
             missing: VecDeque::new(),
             reader_gone: Box::pin(reader_gone()),
@@ -153,35 +163,60 @@ impl<'a> Watches<'a> {
         self.watcher.is_idle() && self.commands.is_empty()
     }
 
-    /// Runs until a watch or a command ends. Signals end the run too, if there is a cursor to save or a document to end.
+    /// Runs until a watch or a command ends, or until the deadline. Signals end the run too, if there is a cursor to save or a
+    /// document to end.
     pub(super) async fn run(mut self) -> Result<Outcome> {
         self.watcher.follow_progress();
         self.watcher.expect_proxy(ProxyCare::Warn);
         let needs_end = self.is_tracked() || self.show.needs_end();
         let signals = needs_end.then(Signals::for_command);
         let mut signals = signals.transpose()?;
-        let ended = loop {
-            tokio::select! {
-                signal = next_signal(&mut signals) => {
-                    break Ok(Outcome::exit_code(signal.exit_code()));
-                }
-                step = self.step() => match step {
-                    Ok(None) => {}
-                    Ok(Some(End::Command(failed))) => break Ok(failed.outcome(self.cx)),
-                    Ok(Some(End::Watch(canceled))) => {
-                        self.save()?;
-                        self.end()?;
-                        return Err(canceled.error);
-                    }
-                    Err(error) => break Err(error),
-                },
-            }
+        let ended = tokio::select! {
+            signal = next_signal(&mut signals) => Ok(Ok(Outcome::exit_code(signal.exit_code()))),
+            ended = self.run_to_end() => ended,
         };
         let saved = self.save();
         let outcome = ended?;
         saved?;
         self.end()?;
-        Ok(outcome)
+        outcome
+    }
+
+    /// After the inner error, the output is still completed.
+    async fn run_to_end(&mut self) -> Result<Result<Outcome>> {
+        match self.run_until(self.deadline).await? {
+            Some(end) => Ok(self.outcome(end)),
+            None => Box::pin(self.end_at_timeout()).await,
+        }
+    }
+
+    /// Returns none at the deadline.
+    async fn run_until(&mut self, mut deadline: Deadline) -> Result<Option<End>> {
+        let mut extensions = 0..self.watches.len();
+        loop {
+            // A resync is not interrupted: that would kill its command, and the next run would begin it again.
+            let is_resync = self.commands.is_empty() && !self.missing.is_empty();
+            let step = tokio::select! {
+                // First, because the next step is always ready during a flood of events.
+                biased;
+                () = deadline.over(), if !is_resync => return Ok(None),
+                step = self.step() => step?,
+            };
+            if step.is_some() {
+                return Ok(step);
+            }
+            let is_late = || deadline.left().is_some_and(|left| left < AFTER_RESYNC);
+            if is_resync && is_late() && extensions.next().is_some() {
+                deadline = Deadline::after(AFTER_RESYNC);
+            }
+        }
+    }
+
+    fn outcome(&self, end: End) -> Result<Outcome> {
+        match end {
+            End::Command(failed) => Ok(failed.outcome(self.cx)),
+            End::Watch(canceled) => Err(canceled.error),
+        }
     }
 
     fn is_tracked(&self) -> bool {
@@ -257,12 +292,19 @@ impl<'a> Watches<'a> {
         let Some(number) = queue else {
             return Ok(None);
         };
-        let is_tracked = self.is_tracked();
+        let first = message
+            .response
+            .events
+            .first()
+            .and_then(|it| it.kv.as_ref());
+        let revisions = first.map(|kv| kv.mod_revision).into_iter();
+        self.oldest_received = revisions.chain(self.oldest_received).min();
+        let ends_between_revisions = self.is_tracked() || self.deadline.end().is_some();
         let Some(watch) = self.watches.get_mut(number) else {
             return Ok(None);
         };
-        // The cursor moves on after the commands of each revision.
-        if is_tracked && !watch.command.is_empty() {
+        // The cursor moves on, and --timeout can end the watch, after the commands of each revision.
+        if ends_between_revisions && !watch.command.is_empty() {
             watch.waiting.extend(message.by_revision());
         } else {
             watch.waiting.push_back(message);

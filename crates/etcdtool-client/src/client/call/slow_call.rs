@@ -157,6 +157,17 @@ impl Connection {
         Some(!self.ask_status(within).await?.is_err_and(is_late))
     }
 
+    /// Whether the connected server responds in time, and does not report that it has no leader.
+    pub(in crate::client) async fn has_leader(&self, within: Duration) -> bool {
+        match self.ask_status(within).await {
+            // kine has neither a leader nor a term.
+            Some(Ok(status)) => status.leader != 0 || status.raft_term == 0,
+            // Newer versions return the status only to some users.
+            Some(Err(error)) => error.is_refusal(),
+            None => false,
+        }
+    }
+
     /// The status of the connected member, without a retry, a log-in or a message.
     pub async fn status_of_member(&self, within: Duration) -> Option<PbStatusResponse> {
         self.ask_status(within).await?.ok()

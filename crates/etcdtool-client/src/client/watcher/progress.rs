@@ -7,7 +7,7 @@ use std::time::Duration;
 use etcd_client::proto::PbResponseHeader;
 use tokio::time::Instant;
 
-use super::{Watch, Watcher};
+use super::{Watch, WatchNumber, Watcher};
 use crate::client::has_fix;
 
 /// Earlier members answer a request for progress also while events are still due.
@@ -41,6 +41,28 @@ impl Watcher {
     /// [`Watcher::request_progress`], whose responses look the same.
     pub fn follow_progress(&mut self) {
         self.polling = Some(Polling::new());
+    }
+
+    /// Makes the next call of [`Watcher::next`] request progress at once.
+    pub fn poll_progress_now(&mut self) {
+        if let Some(polling) = &mut self.polling {
+            polling.due = Instant::now();
+        }
+    }
+
+    /// Whether a watch may still get events up to `revision`; none if the member cannot report its progress reliably.
+    pub fn is_behind(&self, revision: i64) -> Option<bool> {
+        let mut watches = self.watches.iter().flatten();
+        if self.ready.is_empty() && watches.all(|watch| watch.resume_revision() > revision) {
+            return Some(false);
+        }
+        self.polling.as_ref()?.ordered_member.map(|_| true)
+    }
+
+    /// The revision before which [`Watcher::next`] has returned all events of a watch; none while messages are waiting.
+    pub fn next_revision(&self, number: WatchNumber) -> Option<i64> {
+        let watch = self.watches.get(number)?.as_ref()?;
+        self.ready.is_empty().then_some(watch.next_revision)
     }
 
     pub(super) async fn poll_progress(&mut self) {

@@ -10,7 +10,7 @@ use super::message::Fragments;
 use super::progress::Polling;
 use super::{Message, Watch, Watcher};
 use crate::base::error::{Error, Result, Stage};
-use crate::client::{CallError, Connection, Failure, WatchResponse, rpc};
+use crate::client::{CallError, Connection, Deadline, Failure, WatchResponse, rpc};
 
 const PAUSE: Duration = Duration::from_millis(100);
 const LONGEST_PAUSE: Duration = Duration::from_secs(1);
@@ -79,6 +79,27 @@ impl Watcher {
         };
         self.last_response = Instant::now();
         response
+    }
+
+    /// Whether a member has confirmed all watches, and none has ended.
+    pub fn is_confirmed(&self) -> bool {
+        let is_confirmed = |watch: &Option<Watch>| watch.as_ref().is_some_and(|it| it.id.is_some());
+        self.watches.iter().all(is_confirmed)
+    }
+
+    /// The cluster's revision, if one member serves all watches and has applied that revision `within` this time.
+    pub async fn current_revision(&self, within: Duration) -> Option<i64> {
+        let watch = self.watches.iter().flatten().next()?;
+        let check = async {
+            // This member must respond first, because the read could go on to another one.
+            if !self.is_confirmed() || !self.connection.has_leader(within).await {
+                return None;
+            }
+            super::now(&self.connection, &watch.request.range)
+                .await
+                .ok()
+        };
+        Some(Deadline::after(within).limit(check).await??.revision)
     }
 
     pub(super) async fn reconnect(&mut self, error: CallError) -> Result<()> {

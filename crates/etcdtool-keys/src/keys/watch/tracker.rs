@@ -157,6 +157,10 @@ impl Tracker {
         self.position.next_revision
     }
 
+    pub fn has_cursor(&self) -> bool {
+        self.cursor.is_some()
+    }
+
     pub fn needs_save(&self) -> bool {
         self.cursor.is_some() && !self.is_saved
     }

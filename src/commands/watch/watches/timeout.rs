@@ -1,0 +1,128 @@
+//! The end of a watch with `--timeout`.
+
+use std::ops::ControlFlow;
+use std::time::Duration;
+
+use futures_util::StreamExt;
+
+use super::{End, Watches};
+use crate::base::Outcome;
+use crate::base::error::{Error, Kind, Result};
+use crate::client::watcher::RetryPolicy;
+use crate::client::{Deadline, WatchResponse};
+use crate::output::go_duration;
+
+/// The least time for the last check of the member, with a shorter `--timeout`.
+const MIN_CHECK: Duration = Duration::from_secs(1);
+/// How long the watch waits for further events at a time after that check. etcd sends past events every 100 ms.
+const ROUND: Duration = Duration::from_millis(250);
+
+impl Watches<'_> {
+    /// Takes the last events, and runs the command for all events that were shown. After the inner error, the output is still
+    /// completed.
+    pub(super) async fn end_at_timeout(&mut self) -> Result<Result<Outcome>> {
+        self.flush()?;
+        // Without this check, the silence of a dead or lagging member would look like a time without changes.
+        let limit = self
+            .deadline
+            .allowed()
+            .max(MIN_CHECK)
+            .min(self.cx.command_timeout());
+        let current = self.watcher.current_revision(limit).await;
+        let is_behind = match current {
+            Some(current) => match self.catch_up(current).await? {
+                ControlFlow::Break(end) => return Ok(self.outcome(end)),
+                ControlFlow::Continue(is_behind) => is_behind,
+            },
+            None => false,
+        };
+        let is_established = current.is_some() && self.watcher.is_confirmed();
+        let waiting = self.watches.iter_mut().flat_map(|it| it.waiting.drain(..));
+        let has_backlog = waiting.filter(|it| !it.response.events.is_empty()).count() > 0;
+        if self.has_burst() {
+            self.end_burst()?;
+        }
+        if !self.commands.is_empty() {
+            let message = "the time is up: waiting for the command to end";
+            self.cx.reporter().status(message);
+        }
+        while let Some(finished) = self.commands.next().await {
+            if let Some(end) = self.command_finished(finished?)? {
+                return Ok(self.outcome(end));
+            }
+        }
+        if !is_established {
+            return Ok(Err(not_established(&self.deadline)));
+        }
+        if !has_backlog && self.missing.is_empty() {
+            self.advance_cursors();
+        }
+        if has_backlog || is_behind {
+            let advice = if self.has_cursor() {
+                "the next run continues with them, unless they are compacted first"
+            } else {
+                "use a longer --timeout, or --cursor to continue in the next run"
+            };
+            let warning =
+                format!("the time was up while earlier events were still waiting: {advice}");
+            self.cx.reporter().warn(&warning);
+        }
+        Ok(Ok(Outcome::DONE))
+    }
+
+    /// Briefly goes on, so that the events up to the revision `current` can arrive. Continues with whether some are still missing.
+    async fn catch_up(&mut self, current: i64) -> Result<ControlFlow<End, bool>> {
+        let (limit, mut is_first) = (Deadline::after(self.cx.command_timeout()), true);
+        loop {
+            self.oldest_received = None;
+            self.watcher.poll_progress_now();
+            if let Some(end) = self.run_until(Deadline::after(ROUND)).await? {
+                return Ok(ControlFlow::Break(end));
+            }
+            let has_received = self.oldest_received.is_some_and(|it| it <= current);
+            // Without a report of progress, a round without such events has to do as evidence.
+            let is_behind = self.watcher.is_behind(current).unwrap_or(has_received);
+            // A member can need seconds for its first events. Ending before them, each short run would achieve nothing.
+            let is_stalled = !has_received && self.commands.is_empty() && !self.has_burst();
+            let goes_on = std::mem::take(&mut is_first) || is_stalled;
+            if !is_behind || !goes_on || limit.left() == Some(Duration::ZERO) {
+                return Ok(ControlFlow::Continue(is_behind));
+            }
+        }
+    }
+
+    /// Moves the cursors past the revisions without events, so that the next run survives a compaction of those. Every message
+    /// that the watcher has returned must have been handled.
+    fn advance_cursors(&mut self) {
+        for (number, tracker) in self.trackers.iter_mut().enumerate() {
+            if let Some(next) = self.watcher.next_revision(number) {
+                tracker.advance(&WatchResponse::default(), next);
+            }
+        }
+    }
+
+    /// How long a resync waits for a member. It is not interrupted, so with `--timeout` it must give up by itself.
+    pub(super) fn resync_policy(&self) -> RetryPolicy {
+        match (self.retry_policy, self.deadline.left()) {
+            (RetryPolicy::Native { give_up_after }, Some(left)) => {
+                let limit = left.max(self.cx.command_timeout());
+                let give_up_after = Some(give_up_after.map_or(limit, |own| own.min(limit)));
+                RetryPolicy::Native { give_up_after }
+            }
+            (policy, _) => policy,
+        }
+    }
+
+    fn has_cursor(&self) -> bool {
+        self.trackers.iter().any(|tracker| tracker.has_cursor())
+    }
+}
+
+/// The error if no member serves the watch when the time is up.
+pub(in crate::commands::watch) fn not_established(deadline: &Deadline) -> Error {
+    let after = go_duration(deadline.allowed());
+    let message =
+        format!("timed out after {after} without a working watch: changes may have been missed");
+    Error::new(Kind::Unreachable, message)
+        .hint("the member is down or lags behind, or the timeout is too short to connect")
+}

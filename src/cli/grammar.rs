@@ -7,6 +7,7 @@ use clap::{Args, Command as Grammar};
 
 use super::groups::{Entry, GROUPS, OURS_BELOW, Origin, UNLISTED};
 use super::placement::{find, first_argument, takes_value};
+use super::yes::with_yes;
 use crate::base::mode::Mode;
 use crate::settings::options::GlobalOptions;
 use crate::settings::table::{self, Setting};
@@ -93,7 +94,7 @@ fn is_available((_, origin, _): &Entry, mode: Mode) -> bool {
 
 /// The grammar of one command.
 pub(super) fn build(&(name, _, augment): &Entry, mode: Mode) -> Grammar {
-    let command = augment(Grammar::new(name));
+    let command = with_yes(augment(Grammar::new(name)), name, mode);
     // Such a command can run without a subcommand.
     let is_runnable = command.is_args_conflicts_with_subcommands_set();
     if !command.has_subcommands() || is_runnable {

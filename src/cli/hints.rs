@@ -5,14 +5,22 @@ mod wrong_line;
 
 pub(super) use self::wrong_line::for_wrong_line;
 use super::{Cli, Command};
-use crate::base::error::{Error, ServerError};
+use crate::base::error::{Error, Kind, ServerError};
+use crate::commands::auth::user::UserCommand;
 
 /// Names the flag of this command that avoids the failure.
-pub(super) fn for_failure(command: &Command, error: Error) -> Error {
+pub(super) fn for_failure(cli: &Cli, error: Error) -> Error {
+    let command = &cli.command;
+    if let Some(hint) = for_new_password(cli).filter(|_| error.kind() == Kind::Usage) {
+        return error.hint(hint);
+    }
     let lacks_quorum = error.lacks_quorum() && !error.is(ServerError::TooManyRequests);
     match command {
         Command::Put(put) if put.lease != 0 && error.is(ServerError::LeaseNotFound) => {
             error.add_hint("--lease takes an ID, and --ttl a duration")
+        }
+        Command::Put(_) | Command::Txn(_) if error.is(ServerError::NoSpace) => {
+            error.add_hint("the write that has exceeded the quota may have been applied")
         }
         _ if lacks_quorum && command.reads_with_quorum() => {
             error.add_hint("--consistency s needs no quorum, but can return old data")
@@ -21,8 +29,27 @@ pub(super) fn for_failure(command: &Command, error: Error) -> Error {
     }
 }
 
+/// The hint for an error in the settings, if one of their flags was probably meant as another flag.
+pub(super) fn for_wrong_setting(cli: &Cli) -> Option<&'static str> {
+    for_output_file(cli).or_else(|| for_new_password(cli))
+}
+
+/// The hint for `user add --password-file`, which names the password for the log-in.
+fn for_new_password(cli: &Cli) -> Option<&'static str> {
+    let Command::User(UserCommand::Add(_) | UserCommand::Passwd(_)) = &cli.command else {
+        return None;
+    };
+    let has = |name| cli.options.settings.get(name).is_some();
+    let has_password = ["password", "password-file", "password-stdin"]
+        .into_iter()
+        .any(has);
+    (has_password && !has("user")).then_some(
+        "the flags that begin with --password are for your own log-in; for the new password, use --new-password-file or --new-password-stdin",
+    )
+}
+
 /// The hint for `-o FILE`, with which many programs write a file.
-pub(super) fn for_output_file(cli: &Cli) -> Option<&'static str> {
+fn for_output_file(cli: &Cli) -> Option<&'static str> {
     let value = cli.options.settings.get("output")?;
     // kubectl's formats have templates.
     let is_file = value.contains(['.', '/']) && !value.contains('=');

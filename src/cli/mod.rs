@@ -10,6 +10,7 @@ mod grammar;
 mod groups;
 mod help;
 mod hints;
+mod lock_command;
 mod own_flags;
 mod parse;
 mod placement;
@@ -18,6 +19,7 @@ mod respell;
 pub mod run;
 pub mod schema;
 mod snapshot_of_etcdctl;
+mod yes;
 
 use crate::base::mode::Mode;
 use crate::settings::options::GlobalOptions;
@@ -34,6 +36,8 @@ pub struct Cli {
     /// How the command works: natively, or as etcdctl's.
     pub mode: Mode,
     abbreviation: Option<abbreviation::Abbreviation>,
+    /// Whether the line has `--yes`.
+    yes: bool,
 }
 
 /// The grammar of etcdtool with all commands.

@@ -12,7 +12,7 @@ use super::hints::for_wrong_line;
 use super::own_flags::has_own_flag;
 use super::placement::command_first;
 use super::respell::readings;
-use super::{Cli, Command};
+use super::{Cli, Command, yes};
 use crate::base::error::Error;
 use crate::base::mode::Mode;
 use crate::commands::kv::put::PutArgs;
@@ -160,6 +160,7 @@ fn read(grammar: Grammar, words: &[OsString], mode: Mode) -> Result<Cli, clap::E
     } else {
         mode
     };
+    let yes = yes::is_given(&matches);
     let options = GlobalOptions::from_arg_matches_mut(&mut matches);
     let command = Command::from_arg_matches_mut(&mut matches);
     options
@@ -169,6 +170,7 @@ fn read(grammar: Grammar, words: &[OsString], mode: Mode) -> Result<Cli, clap::E
                 command: command?,
                 mode,
                 abbreviation,
+                yes,
             })
         })
         .map_err(|error| error.format(&mut grammar))

@@ -9,10 +9,10 @@ use crate::base::error::{Error, Result};
 use crate::base::exit;
 use crate::base::mode::Mode;
 use crate::base::runtime::block_on;
-use crate::cli::hints::{for_failure, for_output_file};
+use crate::cli::hints::{for_failure, for_wrong_setting};
 use crate::cli::placement::command_first;
 use crate::cli::process::{Process, mode, show_text};
-use crate::cli::{self, Cli, Command, Parsed, complete, snapshot_of_etcdctl};
+use crate::cli::{self, Cli, Command, Parsed, complete, lock_command, snapshot_of_etcdctl};
 use crate::etcdctl::{self, Failure};
 use crate::etcdutl;
 use crate::output::{Printer, Style, report, requested_color, wants_structure};
@@ -21,7 +21,7 @@ use crate::settings::options::{ColorChoice, GlobalOptions, OutputChoice};
 use crate::settings::{Rank, Settings};
 
 /// Runs the command line of the process and returns the exit code.
-pub fn run(mut process: Process) -> u8 {
+pub fn run(process: Process) -> u8 {
     let mode = mode(&process.words);
     if mode == Mode::Etcdutl {
         return run_etcdutl(process);
@@ -46,12 +46,15 @@ pub fn run(mut process: Process) -> u8 {
     };
     let colorful = requested_color(&raw, &process.environment);
     style.color = colorful.unwrap_or(process.terminals.stderr) && mode.is_native();
-    let words = std::mem::take(&mut process.words);
+    let words = process.words.clone();
     let resembled = words.first().and_then(|it| Mode::resembled_by(it));
     match cli::parse(words, mode, colorful.unwrap_or(process.terminals.stdout)) {
         Parsed::Text(text) => {
             let reporter = Reporter::new(process.stderr, mode.program(), false, 0);
             warn_of_name(resembled, style, &reporter);
+            if let Some(warning) = lock_command::warning_for_help(&process.words, mode) {
+                reporter.structured(style.structured).warn_always(&warning);
+            }
             show_text(process.stdout, &text)
         }
         Parsed::Wrong(error) => {
@@ -97,6 +100,16 @@ fn resolve_and_run(
         process.environment = process.environment.without_cluster();
     }
     let terminals = process.terminals;
+    let warn_of_line = |style, reporter: &Reporter| {
+        warn_of_name(resembled, style, reporter);
+        // Also with --quiet, which may be one of the flags that were meant for the command.
+        if let Some(warning) = lock_command::warning(&cli.command, &process.words, mode) {
+            reporter
+                .clone()
+                .structured(style.structured)
+                .warn_always(&warning);
+        }
+    };
     let resolved = settings(cli, mode, &process.environment);
     let resolved = resolved.map(|settings| {
         if cli.command.needs_cluster() {
@@ -111,8 +124,8 @@ fn resolve_and_run(
             let reporter = Reporter::new(process.stderr, mode.program(), false, 0)
                 .with_connection_flags(cli.options.settings.connection_flags(false))
                 .on_terminal(terminals.stderr);
-            warn_of_name(resembled, style, &reporter);
-            let error = match for_output_file(cli).filter(|_| mode.is_native()) {
+            warn_of_line(style, &reporter);
+            let error = match for_wrong_setting(cli).filter(|_| mode.is_native()) {
                 Some(hint) => error.add_hint(hint),
                 None => error,
             };
@@ -133,7 +146,7 @@ fn resolve_and_run(
         .with_connection_flags(settings.connection_flags())
         .on_terminal(terminals.stderr)
         .structured(style.structured);
-    warn_of_name(resembled, style, &reporter);
+    warn_of_line(style, &reporter);
     if cli.command.needs_cluster() {
         print_warnings(&settings, &reporter);
         if mode.is_drop_in()
@@ -190,7 +203,8 @@ fn resolve_and_run(
         terminals,
         process.stdin,
         process.prompts,
-    );
+    )
+    .with_yes(cli.yes);
     if let Some(abbreviation) = &cli.abbreviation
         && let Err(error) = abbreviation.confirm(&context)
     {
@@ -209,7 +223,7 @@ fn resolve_and_run(
         return etcdctl::finish(ended, &reporter);
     }
     let outcome = ready.and_then(|()| block_on(cli.command.run(&context, &mut printer)));
-    let outcome = outcome.map_err(|error| for_failure(&cli.command, error));
+    let outcome = outcome.map_err(|error| for_failure(cli, error));
     finish(outcome, mode, style, &reporter)
 }
 

@@ -62,14 +62,14 @@ pub(super) fn check_bounds(args: &GetArgs) -> Result<()> {
 pub async fn put(args: &PutArgs, cx: &Context) -> Result<PutOutput> {
     let is_piped = lacks_value(args);
     let value = if is_piped {
-        cx.read_stdin()?
+        cx.read_stdin(cx.request_limit())?
     } else {
         Vec::new()
     };
     if is_piped && value.is_empty() {
         return Err(no_value());
     }
-    let request = args.request(|| Ok(value))?;
+    let request = args.request(cx.request_limit(), || Ok(value))?;
     Ok(put::put(&cx.connection(), &request).await?)
 }
 

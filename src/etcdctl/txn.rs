@@ -27,6 +27,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result 
 async fn read(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<TxnRequest> {
     let mut reader = Reader::new(ScriptInput::Stdin);
     let mut prompted = None;
+    let mut read_line = cx.line_reader(cx.request_limit());
     while reader.step() != Step::Done {
         if args.interactive
             && prompted != Some(reader.step())
@@ -35,7 +36,7 @@ async fn read(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<Txn
             printer.raw(format!("{prompt}\n").as_bytes())?;
         }
         prompted = Some(reader.step());
-        let line = cx.read_line()?;
+        let line = read_line()?;
         if !line.ends_with(b"\n") {
             break;
         }
@@ -66,7 +67,7 @@ async fn operations(lines: &[Line], cx: &Context) -> Result<Vec<Operation>> {
         if let Request::Del(del) = &request {
             wait_before_range(del, cx).await;
         }
-        operations.push(request.operation(line)?);
+        operations.push(request.operation(line, cx.request_limit())?);
     }
     Ok(operations)
 }

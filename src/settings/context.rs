@@ -54,6 +54,8 @@ pub struct Context {
     stdin: Mutex<Stdin>,
     /// Whether standard input has the data of this command. A secret does not count.
     reads_stdin: AtomicBool,
+    /// Whether `--yes` has answered all confirmation prompts.
+    yes: bool,
     /// The warning of [`Context::must_ask`].
     unasked: Once,
     etcdctls_prompts: Mutex<Box<dyn Write + Send>>,
@@ -77,9 +79,15 @@ impl Context {
             terminals,
             stdin: Mutex::new(stdin),
             reads_stdin: AtomicBool::new(false),
+            yes: false,
             unasked: Once::new(),
             etcdctls_prompts: Mutex::new(etcdctls_prompts),
         }
+    }
+
+    #[must_use]
+    pub fn with_yes(self, yes: bool) -> Self {
+        Self { yes, ..self }
     }
 
     pub fn settings(&self) -> &Settings {
@@ -113,6 +121,11 @@ impl Context {
     /// Whether a person types standard input, and sees stderr.
     pub fn is_interactive(&self) -> bool {
         self.terminals.stdin && self.terminals.stderr
+    }
+
+    /// Whether a person is at the terminal, and has not skipped the prompts with `--yes`.
+    pub fn can_ask(&self) -> bool {
+        self.is_interactive() && !self.yes
     }
 
     /// The origin of the pipe on standard input. Some CI systems give their jobs a terminal.
@@ -295,27 +308,23 @@ impl Context {
         }
     }
 
-    pub fn read_stdin(&self) -> Result<Vec<u8>> {
-        files::read_at_most(files::REQUEST, &mut *self.lock_input()).map_err(unreadable)
+    /// The limit for a value or a transaction that is read from a file or from standard input.
+    pub fn request_limit(&self) -> u64 {
+        let allowed = self.settings.connection.max_request_bytes;
+        files::LARGE.max(allowed.unwrap_or(0) as u64)
     }
 
-    /// The next line of standard input with its line break, if it has one; empty at the end.
-    ///
-    /// The drop-in reads byte by byte, so that a child process can read the rest.
-    pub fn read_line(&self) -> Result<Vec<u8>> {
-        let mut stdin = self.lock_input();
-        if !self.settings.mode.is_drop_in() {
-            return files::read_line(&mut *stdin).map_err(unreadable);
-        }
-        let mut line = Vec::new();
-        let mut byte = [0];
-        while stdin.read(&mut byte).map_err(unreadable)? > 0 {
-            line.extend_from_slice(&byte);
-            if byte == *b"\n" {
-                break;
-            }
-        }
-        Ok(line)
+    /// All of standard input, which must not be larger than `limit`.
+    pub fn read_stdin(&self, limit: u64) -> Result<Vec<u8>> {
+        files::read_at_most(limit, &mut *self.lock_input()).map_err(unreadable)
+    }
+
+    /// A function that returns the next line of standard input with its line break, and an empty line at the end. All lines
+    /// together must not be larger than `limit`. It reads ahead, so a later reader can miss bytes unless they are typed later.
+    pub fn line_reader(&self, limit: u64) -> impl FnMut() -> Result<Vec<u8>> {
+        let mut stdin = BufReader::new(files::Limited::new(SharedStdin(self), limit));
+        let is_drop_in = self.settings.mode.is_drop_in();
+        move || read_line(&mut stdin, is_drop_in).map_err(unreadable)
     }
 
     /// The lines of standard input with their line breaks. Standard input is empty for later readers.
@@ -325,19 +334,16 @@ impl Context {
         let (sender, receiver) = mpsc::unbounded_channel();
         // Reading cannot be cancelled: the thread ends with the input or with the process.
         std::thread::spawn(move || {
-            let mut stdin = BufReader::new(stdin);
+            let mut stdin = BufReader::new(files::Limited::new(stdin, files::SMALL));
             loop {
-                let mut line = Vec::new();
-                let read = if is_drop_in {
-                    stdin.read_until(b'\n', &mut line).map(|_| line)
-                } else {
-                    files::read_line(&mut stdin)
-                };
+                let read = read_line(&mut stdin, is_drop_in);
+                // The limit applies to each line, because the input can go on for days.
+                stdin.get_mut().renew();
                 let is_over = match &read {
                     // etcdctl drops a last line without a break.
                     Ok(line) if is_drop_in => !line.ends_with(b"\n"),
                     Ok(line) => line.is_empty(),
-                    Err(_) => is_drop_in,
+                    Err(error) => is_drop_in && error.kind() != std::io::ErrorKind::FileTooLarge,
                 };
                 if is_over || sender.send(read.map_err(unreadable)).is_err() {
                     return;
@@ -355,7 +361,7 @@ impl Context {
     /// Whether a destructive command must ask for confirmation. The drop-in never asks. Warns once if the question is left
     /// out although a person may have typed the line.
     pub fn must_ask(&self, guard: GuardOptions) -> bool {
-        if !self.settings.mode.is_native() || guard.yes {
+        if !self.settings.mode.is_native() || guard.yes || self.yes {
             return false;
         }
         // A pipe that the command does not read belongs to a script, as in `while read` and `yes |`.
@@ -368,12 +374,16 @@ impl Context {
         self.is_interactive() || pipeline == Some(Pipeline::Typed)
     }
 
-    /// Asks for confirmation. Any answer but `y` or `yes` is an error.
+    /// Asks for confirmation, unless the line has `--yes`. Any answer but `y` or `yes` is an error.
     pub fn agree(&self, question: &str) -> Result<()> {
+        if self.yes {
+            return Ok(());
+        }
         let ask = || self.reporter.prompt(&format!("{question} [y/N] "));
         let answer = if self.terminals.stdin {
             ask();
-            String::from_utf8_lossy(&self.read_line()?).into_owned()
+            // A terminal passes on one line at a time, so no further input is taken.
+            String::from_utf8_lossy(&self.line_reader(files::SMALL)()?).into_owned()
         } else {
             prompt::line_from_terminal(ask)?
         };
@@ -383,11 +393,16 @@ impl Context {
         Err(Error::declined("not confirmed: nothing was changed"))
     }
 
-    /// Offers on a terminal to remove the reason of an error, and returns whether a person has accepted. The offer expires,
-    /// so that an unattended job with a terminal still gets the error.
+    /// Offers on a terminal to remove the reason of an error, and returns whether a person or `--yes` has accepted. The offer
+    /// expires, so that an unattended job with a terminal still gets the error.
     pub fn offer(&self, question: &str) -> bool {
         if !self.is_interactive() || self.environment.is_ci() || !is_foreground_job() {
             return false;
+        }
+        if self.yes {
+            self.reporter
+                .warn(&format!("accepted by --yes: {question}"));
+            return true;
         }
         let (reporter, prompt) = (self.reporter.clone(), format!("{question} [y/N] "));
         let (sender, answer) = std::sync::mpsc::channel();
@@ -409,6 +424,24 @@ impl Context {
     }
 }
 
+/// Reads the standard input of a context, which stays available to other readers between two calls.
+struct SharedStdin<'a>(&'a Context);
+
+impl Read for SharedStdin<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> std::io::Result<usize> {
+        self.0.lock_input().read(buffer)
+    }
+}
+
+/// The next line with its line break. The drop-in does not decode UTF-16, because etcdctl does not.
+fn read_line(input: &mut dyn BufRead, is_drop_in: bool) -> std::io::Result<Vec<u8>> {
+    if !is_drop_in {
+        return files::read_line(input);
+    }
+    let mut line = Vec::new();
+    input.read_until(b'\n', &mut line).map(|_| line)
+}
+
 fn is_yes(answer: &str) -> bool {
     matches!(answer.trim().to_lowercase().as_str(), "y" | "yes")
 }
@@ -423,5 +456,9 @@ fn is_anonymous(identity: &Identity) -> bool {
 }
 
 fn unreadable(error: std::io::Error) -> Error {
-    Error::failed("reading standard input failed").local_cause(error.to_string())
+    match error.kind() {
+        std::io::ErrorKind::FileTooLarge => Error::usage("cannot read standard input"),
+        _ => Error::failed("reading standard input failed"),
+    }
+    .local_cause(error.to_string())
 }

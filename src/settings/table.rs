@@ -289,6 +289,11 @@ impl Setting {
         }
     }
 
+    /// Whether the word after the flag is its value.
+    pub fn takes_next_word(&self) -> bool {
+        !matches!(self.kind, Switch)
+    }
+
     /// The value without its secrets.
     pub fn redacted(&self, value: &str) -> String {
         let hidden = "(hidden)";

@@ -89,6 +89,22 @@ fn auth_enable_offers_to_create_root_on_a_terminal() {
 }
 
 #[test]
+fn auth_enable_with_yes_acts_on_a_terminal_as_in_a_script() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let enable = || Terminal::start(tool(&cluster, words("auth enable --yes"))).end();
+    let (shown, code) = enable();
+    assert!(
+        code == 5 && shown.contains("there is no user root"),
+        "{shown}"
+    );
+    let add = tool(&cluster, words("user add root --new-password-stdin"));
+    add.stdin("pw\n").run().expect(0);
+    assert_eq!(enable().1, 0);
+    as_user(&cluster, "root:pw", "user list").run().expect(0);
+    run(&cluster, "get a").expect(7);
+}
+
+#[test]
 fn auth_enable_needs_the_user_root_and_grants_its_role() {
     for version in versions() {
         let cluster = Cluster::start(&version, 1, &[]);

@@ -24,6 +24,19 @@ fn hints_for_commands_of_other_tools_change_no_more_than_those() {
     }
 }
 
+#[test]
+fn password_for_a_new_user_has_flags_of_its_own() {
+    for line in [
+        "user add a --password-stdin",
+        "user add a --password pw",
+        "user passwd a --password-file pw.txt",
+    ] {
+        let refused = stderr_of(tool(SERVERS.newest(), words(line)).without_terminal(), 2);
+        let hint = "use --new-password-file or --new-password-stdin";
+        assert!(refused.contains(hint), "{refused}");
+    }
+}
+
 /// The error of a line that is refused before it runs, and its hint.
 fn refusal(line: &str) -> (String, String) {
     let all = ["etcdtool"].into_iter().chain(words(line));
@@ -41,6 +54,13 @@ fn wrong_flags_and_subcommands_lead_on() {
         // A value for a switch.
         ("get --prefix=app/", "with a space: --prefix app/"),
         ("del k --dry-run=client", "--dry-run alone turns it on"),
+        // A flag that does not do what its name suggests.
+        ("user add a --readonly app/", "did you mean --read PREFIX?"),
+        ("user add a --new-password pw", "--new-password-file"),
+        ("top --timeout 5s", "--count ends"),
+        ("lease keep-alive 1 --timeout 5s", "runs until a signal"),
+        ("mirror b:2379 --timeout 5s", "--once exits"),
+        ("bench put --timeout 5s", "--duration"),
         // A flag for an argument.
         ("mirror --to b:2379", "usage: etcdtool mirror DESTINATION"),
         ("lease grant --ttl 60", "usage: etcdtool lease grant TTL"),

@@ -32,6 +32,9 @@ const SYNONYMS: &[(&str, &str)] = &[
     ("--glob --pattern --filter --include", "--match"),
     ("--regex --regexp", "--grep"),
     ("--keep --retain", "--keep-last"),
+    ("--readonly --read-only --ro", "--read"),
+    ("--writeonly --write-only --wo", "--write"),
+    ("--rw", "--readwrite"),
     // The kinds of superfluous arguments.
     ("VERSION", "--to --target-version"),
     ("NUMBER", "--rev --size"),

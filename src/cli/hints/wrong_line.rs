@@ -52,7 +52,10 @@ pub(in crate::cli) fn for_wrong_line(
         ErrorKind::InvalidValue => {
             // kubectl's -w watches.
             let is_format = argument.starts_with("--write-out");
-            typed.advice("--watch").filter(|_| is_format).or_else(|| {
+            let flag = argument.split(' ').next().unwrap_or_default();
+            let advice = typed.advice("--watch").filter(|_| is_format);
+            let advice = advice.or_else(|| typed.advice(&format!("{flag}={value}")));
+            advice.or_else(|| {
                 let ContextValue::Strings(known) = error.get(ContextKind::ValidValue)? else {
                     return None;
                 };

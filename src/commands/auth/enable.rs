@@ -14,7 +14,9 @@ use crate::settings::context::Context;
 
 /// Turn authentication on: only users who log in have access
 ///
-/// It needs a user root, and grants that user the role root. On a terminal, it asks first, and offers to create the user.
+/// It needs a user root with the role root. If that user exists with that role, the command does not ask. Otherwise it
+/// asks on a terminal whether to create the user or grant the role. With --yes or without a terminal, it grants the
+/// role, and fails if the user is missing.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -26,7 +28,7 @@ pub struct EnableArgs {}
 pub(super) async fn enable(cx: &Context) -> Result<DoneTextOutput> {
     let mut auth = connect(cx).await?;
     if let Some(missing) = MissingRoot::find(&mut auth).await? {
-        if cx.is_interactive() {
+        if cx.can_ask() {
             auth = missing.offer(cx).await?;
         } else if missing.lacks_user {
             let error = "authentication was not enabled: there is no user root";

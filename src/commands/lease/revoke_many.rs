@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use super::list;
 use crate::base::error::{Error, Kind, Result, ServerError};
-use crate::base::files::SavedFile;
+use crate::base::files::{LARGE, SavedFile};
 use crate::base::{Outcome, Unit, counted};
 use crate::client::lease::lease_id;
 use crate::client::{self, Connection};
@@ -128,7 +128,7 @@ fn ids(arguments: &[LeaseArgument], cx: &Context) -> Result<Vec<i64>> {
             LeaseArgument::Id(id) => ids.push(*id),
             LeaseArgument::Stdin => {
                 cx.announce_stdin("the lease IDs");
-                let text = SavedFile::new("standard input", cx.read_stdin()?).text()?;
+                let text = SavedFile::new("standard input", cx.read_stdin(LARGE)?).text()?;
                 for (line, number) in text.lines().zip(1_u64..) {
                     let invalid =
                         |why| Error::usage(format!("line {number} of standard input: {why}"));
@@ -144,7 +144,7 @@ fn ids(arguments: &[LeaseArgument], cx: &Context) -> Result<Vec<i64>> {
 
 /// The ID that stands alone in the line, or is in a line of `lease list`.
 fn id_in(line: &str) -> Option<std::result::Result<i64, String>> {
-    match Vec::from_iter(line.split_whitespace()).as_slice() {
+    match Vec::from_iter(line.split_whitespace().take(4)).as_slice() {
         [] | ["found", _, "leases"] => None,
         [id] | ["lease", id, "granted", ..] => Some(lease_id(id)),
         _ => Some(Err("expected one lease ID in hex".to_owned())),

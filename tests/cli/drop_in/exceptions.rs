@@ -41,6 +41,10 @@ pub(super) const EXCEPTIONS: &[(&str, &[&str])] = &[
         ],
     ),
     (
+        "lock warns on stderr if its command does not get a flag that follows it",
+        &["lock l/1 echo a --ttl 3 b"],
+    ),
+    (
         "`--` as first argument is an error; etcdctl prints help",
         &["-- get a"],
     ),

@@ -309,6 +309,10 @@ fn other_data_over_kubernetes_objects_needs_a_confirmation() {
             !stdout_of(server, &format!("get {object}")).contains("text"),
             "{line}"
         );
+        let (shown, code) = Terminal::start(tool(server, words(&line).chain(["--yes"]))).end();
+        assert!(code == 0 && shown.contains(&warning), "{line}: {shown}");
+        restore();
+        run(server, "put /other/pods/default/web text").expect(0);
         let warned = run(server, &line).expect(0);
         assert!(warned.stderr_text().contains(&warning), "{line}: {warned}");
         assert!(

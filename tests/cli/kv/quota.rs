@@ -52,7 +52,9 @@ fn import_stops_at_the_quota() {
             let words = ["import", "-"].into_iter().chain(flags.split_whitespace());
             tool(&server, words).stdin(text).run().expect(1)
         };
-        assert_full(&server, import(text("plain/", KEYS), "").stderr_text());
+        let first = import(text("plain/", KEYS), "");
+        assert_full(&server, first.stderr_text());
+        assert!(first.stderr_text().contains(", perhaps more;"), "{first}");
         // The NOSPACE alarm now refuses every other write.
         for flags in ["", "--if-absent", "--skip-equal"] {
             assert_full(&server, import(text("other/", 300), flags).stderr_text());

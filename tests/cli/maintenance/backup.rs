@@ -113,6 +113,17 @@ fn offered(directory: &Path) -> Terminal {
 }
 
 #[test]
+fn missing_directory_is_created_with_yes_only_on_a_terminal() {
+    let folder = tempfile::tempdir().unwrap();
+    let directory = folder.path().join("new");
+    let line = ["backup", "create", directory.to_str().unwrap(), "--yes"];
+    assert_ne!(tool(SERVERS.newest(), line).run().code, 0);
+    assert!(!directory.exists());
+    assert_eq!(Terminal::start(tool(SERVERS.newest(), line)).end().1, 0);
+    assert_eq!(std::fs::read_dir(directory).unwrap().count(), 2);
+}
+
+#[test]
 fn missing_directory_is_created_if_a_person_agrees() {
     let folder = tempfile::tempdir().unwrap();
     let directory = folder.path().join("backups/etcd");

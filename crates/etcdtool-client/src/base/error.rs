@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use crate::base::exit;
 pub use crate::base::server_error::ServerError;
-use crate::base::{ConnectionFlags, Message, message};
+use crate::base::{ConnectionFlags, Message, message, shortened};
 
 pub type Result<T> = std::result::Result<T, Error>;
 
@@ -152,7 +152,7 @@ impl Error {
     pub fn new(kind: Kind, message: impl Into<String>) -> Self {
         Self(Box::new(Inner {
             kind,
-            message: message.into(),
+            message: shortened(message.into()),
             causes: Vec::new(),
             server_error: None,
             is_unconnected: false,
@@ -209,7 +209,7 @@ impl Error {
         self.0.causes.push(Cause {
             stage,
             endpoint,
-            message: as_ours(message.into()),
+            message: shortened(as_ours(message.into())),
         });
         self
     }
@@ -253,6 +253,11 @@ impl Error {
         self.hint(Message::join(hints, "; "))
     }
 
+    /// Whether the write that has failed with this error may have been applied.
+    pub fn may_have_written(&self) -> bool {
+        self.kind() == Kind::OutcomeUnknown || self.is(ServerError::NoSpace)
+    }
+
     /// Adds how many keys had been written. If any were, the error must not say that nothing changed.
     #[must_use]
     pub fn after_writing(self, keys: u64) -> Self {
@@ -266,7 +271,12 @@ impl Error {
                 "keys written: {keys}, perhaps more; run the command again to write the others, which --dry-run counts"
             ));
         }
-        let far = format!("keys written: {keys}; run the command again to write the others");
+        let more = if self.may_have_written() {
+            ", perhaps more"
+        } else {
+            ""
+        };
+        let far = format!("keys written: {keys}{more}; run the command again to write the others");
         let hint = match self.hint_message() {
             Some(advice) => message!("{}; {far}", advice),
             None => far.into(),

@@ -31,7 +31,7 @@ pub use nearest::nearest;
 pub use outcome::Outcome;
 pub use printable::{
     counted, go_duration, no_response_within, printable, printable_lines, readable_duration,
-    rounded, shell_bytes, shell_word, to_hex, unix_word, without_controls,
+    rounded, shell_bytes, shell_word, shortened, to_hex, unix_word, without_controls,
 };
 pub use progress::{BAR_DELAY, Progress, Unit, grouped};
 pub use prometheus::MetricsText;

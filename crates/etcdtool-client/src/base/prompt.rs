@@ -64,11 +64,11 @@ pub fn from_stdin(stdin: &mut dyn Read, is_terminal: bool) -> Result<SecretStrin
 /// Reads the first line of a file or a pipe, in UTF-8 or UTF-16. The rest stays for the next reader.
 pub fn first_line(input: &mut dyn Read) -> Result<SecretString> {
     let mut limited = input.take(MAX_SECRET + 1);
-    let mut line = files::read_line(&mut limited).map_err(unreadable)?;
+    // A larger buffer would take the bytes of the next reader.
+    let line = files::read_line(&mut BufReader::with_capacity(1, &mut limited));
+    let mut line = line.map_err(unreadable)?;
     if limited.limit() == 0 {
-        let reason = format!("its line is longer than {} KiB", MAX_SECRET >> 10);
-        let error = Error::usage("cannot read the password");
-        return Err(error.cause(Stage::Settings, None, reason));
+        return Err(too_long());
     }
     if line.ends_with(b"\n") {
         line.pop();
@@ -133,6 +133,7 @@ pub fn word(input: &mut dyn Read) -> Result<SecretString> {
         let [byte] = byte;
         match byte {
             b'\n' => break,
+            _ if word.len() as u64 > MAX_SECRET => return Err(too_long()),
             _ if !byte.is_ascii_whitespace() => word.push(byte),
             _ if word.is_empty() => {}
             _ => break,
@@ -149,6 +150,7 @@ fn read_line(input: &mut dyn Read) -> Result<SecretString> {
         match byte {
             [b'\n'] => break,
             [INTERRUPT] => return Err(Error::already_reported(Kind::Interrupted)),
+            _ if line.len() as u64 > MAX_SECRET => return Err(too_long()),
             [byte] => line.push(byte),
         }
     }
@@ -166,6 +168,12 @@ fn text(bytes: Vec<u8>) -> Result<SecretString> {
     })?;
     Ok(text.into())
 }
+
+fn too_long() -> Error {
+    let reason = format!("its line is longer than {} KiB", MAX_SECRET >> 10);
+    Error::usage("cannot read the password").cause(Stage::Settings, None, reason)
+}
+
 fn no_terminal(error: &io::Error) -> Error {
     Error::usage("there is no terminal for the password prompt").local_cause(error.to_string())
 }
@@ -249,5 +257,13 @@ mod tests {
         assert_eq!((end.kind(), end.is_silent()), (Kind::Interrupted, true));
         let binary = read_line(&mut &b"\xff\n"[..]).unwrap_err();
         assert_eq!(binary.kind(), Kind::Usage);
+    }
+
+    #[test]
+    fn endless_password_is_refused() {
+        for read in [first_line, word, read_line] {
+            let error = read(&mut io::repeat(b'x')).unwrap_err();
+            assert!(error.reason().contains("longer than 64 KiB"), "{error}");
+        }
     }
 }

@@ -23,6 +23,8 @@ pub enum ServerError {
     DuplicateKey,
     Compacted,
     FutureRevision,
+    /// The database has reached its quota. etcd refuses the write that exceeds it only after applying it.
+    NoSpace,
     TooLarge,
     TooManyOperations,
     TooManyRequests,

@@ -16,7 +16,7 @@ use crate::auth::change::Change;
 use crate::auth::plan::{Caller, Options, Plan, plan};
 use crate::auth::{AuthFile, Definitions};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::files::SavedFile;
+use crate::base::files::{SMALL, SavedFile};
 use crate::base::{Outcome, Unit, counted, message};
 use crate::client::{self, Connection, Identity};
 use crate::keys::records::STDIN;
@@ -127,7 +127,7 @@ pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -
 fn read(args: &ApplyArgs, cx: &Context) -> Result<Definitions> {
     let saved = if args.file() == Path::new("-") {
         cx.announce_stdin("users and roles");
-        SavedFile::new(STDIN, cx.read_stdin()?)
+        SavedFile::new(STDIN, cx.read_stdin(SMALL)?)
     } else {
         SavedFile::open(args.file())?
     };

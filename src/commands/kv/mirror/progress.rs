@@ -84,7 +84,7 @@ pub(crate) async fn show_until_end<T>(
     if stats.get().is_lower_bound {
         let keys = counted(stats.get().puts + stats.get().deletes, "key", "keys");
         reporter.status(&format!(
-            "at least {keys}: a response was lost, and the number of keys in it is unknown"
+            "at least {keys}: more may have been written by a request that failed or got no response"
         ));
     }
     ended

@@ -45,7 +45,8 @@ A key that another client has written meanwhile is neither overwritten nor delet
 
 /// Write a key
 ///
-/// Without VALUE and --file, the value is read from standard input.
+/// Without VALUE and --file, the value is read from standard input. Input above 256 MiB is refused, unless --max-request-bytes
+/// is higher.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct PutArgs {
@@ -90,12 +91,16 @@ pub struct PutArgs {
 }
 
 impl PutArgs {
-    /// `stdin` returns the value if the arguments have none.
-    pub fn request(&self, stdin: impl FnOnce() -> Result<Vec<u8>>) -> Result<PutRequest> {
+    /// `stdin` returns the value if the arguments have none. `limit` is the maximum size of a file.
+    pub fn request(
+        &self,
+        limit: u64,
+        stdin: impl FnOnce() -> Result<Vec<u8>>,
+    ) -> Result<PutRequest> {
         let value = match (&self.value, &self.file) {
             _ if self.ignore_value => Vec::new(),
             (Some(value), _) => bytes_of(value),
-            (None, Some(file)) => read(file)?,
+            (None, Some(file)) => read(file, limit)?,
             (None, None) => not_empty(stdin()?)?,
         };
         Ok(PutRequest {
@@ -117,8 +122,8 @@ impl PutArgs {
     }
 }
 
-fn read(file: &PathBuf) -> Result<Vec<u8>> {
-    let read = File::open(file).and_then(|file| files::read_at_most(files::REQUEST, file));
+fn read(file: &PathBuf, limit: u64) -> Result<Vec<u8>> {
+    let read = File::open(file).and_then(|file| files::read_at_most(limit, file));
     read.map_err(|error| {
         Error::usage(format!("cannot read {}", file.display())).local_cause(error.to_string())
     })
@@ -142,14 +147,14 @@ pub async fn run(args: &PutArgs, cx: &Context, printer: &mut Printer) -> Result<
         printer.check::<PutOutput>()?;
     }
     process::check_command(&args.command)?;
-    let request = args.request(|| {
+    let request = args.request(cx.request_limit(), || {
         if cx.is_interactive() && bytes_of(&args.key).contains(&b'=') {
             cx.reporter().status(
                 "note: '=' is a part of this key; write KEY VALUE with a space between them",
             );
         }
         cx.announce_stdin("the value");
-        cx.read_stdin()
+        cx.read_stdin(cx.request_limit())
     })?;
     let fence = &args.conditions.fence;
     fence.check()?;
@@ -240,7 +245,7 @@ async fn put_with_ttl(
     let is_unwritten = match &put {
         Ok(put) => !put.written,
         // The key may have the lease.
-        Err(error) => error.kind() != Kind::OutcomeUnknown,
+        Err(error) => !error.may_have_written(),
     };
     if is_unwritten {
         // It expires anyway.

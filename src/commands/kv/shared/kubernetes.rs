@@ -34,7 +34,7 @@ pub(crate) async fn connect_to_put<'a>(
     let writes = writes.map(|put| (put.key.as_slice(), put.value.as_slice()));
     let broken = BrokenObjects::find(&connection, cx.command_timeout(), writes).await?;
     warn(&broken, cx);
-    if broken.count() == 0 || !cx.is_interactive() {
+    if broken.count() == 0 || !cx.can_ask() {
         return Ok(connection);
     }
     cx.agree("Write it anyway?")?;

@@ -15,7 +15,7 @@ use super::put::PutArgs;
 use super::shared::fence::FenceOptions;
 use super::shared::kubernetes::connect_to_put;
 use crate::base::error::{Error, Kind, Result, Stage};
-use crate::base::files::{REQUEST, SavedFile};
+use crate::base::files::{LARGE, SavedFile};
 use crate::base::mode::Mode;
 use crate::base::{Outcome, exit, printable};
 use crate::client::request::{Operation, TxnRequest};
@@ -39,7 +39,8 @@ const EXAMPLES: &str = r#"Examples:
 
 The first part has the conditions: ver, create, mod, val or lease of a key, then =, !=, < or >, and
 a value. If all conditions hold, the requests of the second part are executed, otherwise those of
-the third. A blank line ends each part.
+the third. A blank line ends each part. The conditions are checked on current data, unless every
+request is a get with --consistency s.
 
 The same in JSON:
   {"compare": [{"key": "lock", "target": "mod_revision",
@@ -88,7 +89,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
     printer.check::<TxnOutput>()?;
     args.fence.check()?;
     let request = match &args.file {
-        Some(file) => read_file(file)?,
+        Some(file) => read_file(file, cx.request_limit())?,
         None => read_stdin(args, cx)?,
     };
     if !args.all && deletes_everything(&request) {
@@ -136,14 +137,14 @@ fn deletes_everything(request: &TxnRequest) -> bool {
     })
 }
 
-fn read_file(file: &Path) -> Result<TxnRequest> {
+fn read_file(file: &Path, limit: u64) -> Result<TxnRequest> {
     let name = file.display().to_string();
-    let text = SavedFile::read(&name, File::open(file), REQUEST)?.text()?;
+    let text = SavedFile::read(&name, File::open(file), limit)?.text()?;
     let parsed = if text.trim_start().starts_with('{') {
         json::parse(&text).map_err(|error| syntax_error(&error))
     } else {
         let script = script::parse(&text, ScriptInput::File).map_err(|error| syntax_error(&error));
-        script.and_then(|script| requests(&script))
+        script.and_then(|script| requests(&script, limit))
     };
     parsed.map_err(|error| error.cause(Stage::Settings, None, format!("in the file {name}")))
 }
@@ -154,6 +155,7 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
     let mut prompted = None;
     let typed = cx.is_interactive();
     let mut is_wrong = false;
+    let mut read_line = cx.line_reader(cx.request_limit());
     while reader.step() != Step::Done {
         let prompt = reader
             .step()
@@ -165,7 +167,7 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
         {
             cx.reporter().line(prompt);
         }
-        let line = cx.read_line()?;
+        let line = read_line()?;
         if !line.ends_with(b"\n") {
             break;
         }
@@ -190,7 +192,7 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
     let script = reader.finish().map_err(|error| {
         syntax_error(&error).hint("a blank line ends each of the three parts, also an empty one")
     })?;
-    requests(&script)
+    requests(&script, cx.request_limit())
 }
 
 fn push(reader: &mut Reader, line: Vec<u8>) -> Result<()> {
@@ -201,8 +203,12 @@ fn push(reader: &mut Reader, line: Vec<u8>) -> Result<()> {
     pushed.map(drop).map_err(|error| syntax_error(&error))
 }
 
-fn requests(script: &Script) -> Result<TxnRequest> {
-    let operations = |lines: &[Line]| lines.iter().map(operation).collect::<Result<_>>();
+/// `limit` is the maximum size of a file that a request names.
+fn requests(script: &Script, limit: u64) -> Result<TxnRequest> {
+    let operations = |lines: &[Line]| {
+        let operations = lines.iter().map(|line| operation(line, limit));
+        operations.collect::<Result<_>>()
+    };
     Ok(TxnRequest {
         compares: script.compares.clone(),
         success: operations(&script.success)?,
@@ -210,19 +216,19 @@ fn requests(script: &Script) -> Result<TxnRequest> {
     })
 }
 
-fn operation(line: &Line) -> Result<Operation> {
+fn operation(line: &Line, limit: u64) -> Result<Operation> {
     let request = Request::parse(line, Mode::Native);
     let request = request.map_err(|(_, error)| {
         let reason = line::reason(&error);
         invalid(&format!("line {}: {reason}", line.number))
     })?;
     request.check(line)?;
-    request.operation(line)
+    request.operation(line, limit)
 }
 
 /// Parses all requests.
 pub fn check(script: &Script) -> Result<()> {
-    requests(script).map(drop)
+    requests(script, LARGE).map(drop)
 }
 
 impl Request {
@@ -262,10 +268,10 @@ impl Request {
         Ok(())
     }
 
-    pub(crate) fn operation(&self, line: &Line) -> Result<Operation> {
+    pub(crate) fn operation(&self, line: &Line, limit: u64) -> Result<Operation> {
         Ok(match self {
             // The value cannot be on standard input, which has the transaction.
-            Self::Put(put) => Operation::Put(put.request(|| {
+            Self::Put(put) => Operation::Put(put.request(limit, || {
                 let message = format!("line {}: put has no value", line.number);
                 Err(Error::usage(message))
             })?),

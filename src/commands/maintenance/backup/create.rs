@@ -45,6 +45,9 @@ if the member's database is damaged.
 With --pipe, LOCATION gets only the JSON file, and can be omitted. If the snapshot is not complete,
 the command and its children are killed, so that an upload is not completed.
 
+On a terminal, the command offers to create a missing directory, and --yes accepts that. Elsewhere,
+a missing directory is an error, because it can be a disk that is not mounted.
+
 A restore of Kubernetes also needs the cluster's CA, its service account key and
 its EncryptionConfiguration. A backup has none of them: save them separately.";
 

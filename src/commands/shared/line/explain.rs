@@ -72,7 +72,7 @@ pub fn may_be_secret(error: &clap::Error) -> bool {
 }
 
 /// Whether it is written as our long flags are, and as hardly any password is.
-fn is_in_words(flag: &str) -> bool {
+pub fn is_in_words(flag: &str) -> bool {
     let is_word = |word: &str| {
         (1..=12).contains(&word.len()) && word.bytes().all(|it| it.is_ascii_lowercase())
     };

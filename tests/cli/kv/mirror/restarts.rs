@@ -305,7 +305,7 @@ fn mirror_count_is_a_minimum_after_a_lost_response() {
         let mirror = tool(&source, line).run().expect(0);
         let stderr = mirror.stderr_text();
         assert!(
-            stderr.contains("\nat least 0 keys: a response was lost"),
+            stderr.contains("\nat least 0 keys: more may have been written"),
             "{mirror}"
         );
         assert_eq!(keys(&source, "k/"), keys(&destination, "k/"));

@@ -1,7 +1,7 @@
-//! Names of locks and elections that were probably meant as a subcommand.
+//! Lines of `lock` and `elect` that are valid, but were probably meant otherwise.
 
 use super::SERVERS;
-use crate::support::{Terminal, run, tool, words};
+use crate::support::{Terminal, drop_in, run, tool, words};
 
 #[test]
 fn name_like_a_subcommand_asks_on_a_terminal() {
@@ -31,4 +31,38 @@ fn name_like_a_subcommand_warns_in_a_script() {
     let done = run(SERVERS.newest(), "lock show true").expect(0);
     let warning = "warning: 'show' is read as the name of a lock";
     assert!(done.stderr_text().starts_with(warning), "{done}");
+}
+
+#[test]
+fn flag_after_the_command_is_reported_before_the_command_runs() {
+    let server = SERVERS.newest();
+    let line = ["lock", "flags", "bash", "/dev/fd/9", "-q", "apply"];
+    // The job writes to stderr, so that the order shows.
+    let with_job = ["bash", "-c", r#""$@" 9<<< 'echo "got $*" >&2'"#, "bash"];
+    for program in [tool(server, line), drop_in(server, line)] {
+        let done = program.started_by(&with_job).run().expect(0);
+        let stderr = done.stderr_text();
+        assert!(
+            stderr.starts_with("warning: lock takes '-q' for itself"),
+            "{done}"
+        );
+        assert!(stderr.contains(" lock flags -- bash <…>`"), "{done}");
+        assert!(stderr.ends_with("\ngot apply\n"), "{done}");
+    }
+}
+
+#[test]
+fn help_instead_of_the_command_is_reported() {
+    let server = SERVERS.newest();
+    let line = ["lock", "backup", "./dump", "-h", "db"];
+    for program in [tool(server, line), drop_in(server, line)] {
+        let done = program.run().expect(0);
+        let stderr = done.stderr_text();
+        assert!(
+            stderr.starts_with("warning: './dump' was not run"),
+            "{done}"
+        );
+        assert!(stderr.contains(" lock backup -- ./dump -h <…>`"), "{done}");
+    }
+    assert_eq!(run(server, "lock backup -h").expect(0).stderr_text(), "");
 }

@@ -76,7 +76,7 @@ fn dead_endpoints_do_not_hold_up_a_lock() {
     let (refusing, silent) = (Refusing::new(), BlackHole::new());
     let endpoints = [refusing.url(), silent.url(), server.endpoint_list()].join(",");
     let line =
-        format!("lock dead true --dial-timeout 1m --command-timeout 1m --endpoints {endpoints}");
+        format!("lock dead --dial-timeout 1m --command-timeout 1m --endpoints {endpoints} true");
     let (locked, _) = run_within(Duration::from_secs(30), tool(server, words(&line)));
     assert_eq!(locked.expect(0).stderr_text(), "");
 }

@@ -4,7 +4,7 @@ use std::fs::{File, TryLockError};
 use std::io;
 use std::path::{Path, PathBuf};
 
-use super::{Draft, behind_links, open_private};
+use super::{Draft, LARGE, behind_links, open_private, read_at_most};
 use crate::base::error::Result;
 
 #[derive(Debug)]
@@ -50,7 +50,7 @@ impl Locked {
     }
 
     pub fn read(&self) -> io::Result<Option<Vec<u8>>> {
-        match std::fs::read(&self.path) {
+        match File::open(&self.path).and_then(|file| read_at_most(LARGE, file)) {
             Ok(bytes) => Ok(Some(bytes)),
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
             Err(error) => Err(error),

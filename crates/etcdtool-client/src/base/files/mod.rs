@@ -23,7 +23,7 @@ pub use links::behind_links;
 pub use locked::Locked;
 pub use peek::{Peeked, peek, peek_until};
 pub use private::{open_private, private};
-pub use saved::{REQUEST, SMALL, SavedFile, read_at_most};
+pub use saved::{LARGE, Limited, SMALL, SavedFile, read_at_most};
 pub use secret_name::{shown_name, shown_password_file, without_url_secrets};
 pub use target::{Target, is_stdout, is_stream};
 pub use text::{Decoded, NotText, SAMPLE, encoding_of, read_line};

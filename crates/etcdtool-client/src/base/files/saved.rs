@@ -10,18 +10,42 @@ use crate::base::error::{Error, Result, Stage, system_reason};
 
 /// The limit for settings, certificates and the like.
 pub const SMALL: u64 = 16 << 20;
-/// The limit for the content of a request: gRPC has no larger messages.
-pub const REQUEST: u64 = i32::MAX as u64;
+/// The limit for a value, a transaction or a list. It is far above the 1.5 MiB that etcd accepts by default.
+pub const LARGE: u64 = 256 << 20;
 
 /// The whole content, which must not be larger than `limit`.
 pub fn read_at_most(limit: u64, from: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    from.take(limit + 1).read_to_end(&mut bytes)?;
-    if bytes.len() as u64 > limit {
-        let limit = limit.div_ceil(1 << 20);
-        Err(io::Error::other(format!("it is larger than {limit} MiB")))
-    } else {
-        Ok(bytes)
+    Limited::new(from, limit).read_to_end(&mut bytes)?;
+    Ok(bytes)
+}
+
+/// A reader that fails with [`io::ErrorKind::FileTooLarge`] once it has read more than its limit.
+pub struct Limited<R> {
+    input: io::Take<R>,
+    limit: u64,
+}
+
+impl<R: Read> Limited<R> {
+    pub fn new(input: R, limit: u64) -> Self {
+        let input = input.take(limit.saturating_add(1));
+        Self { input, limit }
+    }
+
+    /// Allows as many bytes again as at the start.
+    pub fn renew(&mut self) {
+        self.input.set_limit(self.limit.saturating_add(1));
+    }
+}
+
+impl<R: Read> Read for Limited<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let read = self.input.read(buffer)?;
+        if self.input.limit() > 0 {
+            return Ok(read);
+        }
+        let reason = format!("it is larger than {} MiB", self.limit >> 20);
+        Err(io::Error::new(io::ErrorKind::FileTooLarge, reason))
     }
 }
 

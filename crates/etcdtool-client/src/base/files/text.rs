@@ -46,13 +46,15 @@ pub(super) fn decode_lossy(bytes: &[u8]) -> String {
     encoding.decode_with_bom_removal(bytes).0.into_owned()
 }
 
-/// Reads one line with its line break and returns it as UTF-8, or unchanged if it is not text. Reads
-/// no byte beyond the line, so that the rest stays for the next reader.
-pub fn read_line(input: &mut dyn Read) -> io::Result<Vec<u8>> {
+/// Reads one line with its line break and returns it as UTF-8, or unchanged if it is not text.
+pub fn read_line(input: &mut dyn BufRead) -> io::Result<Vec<u8>> {
     let mut line = Vec::new();
-    let mut byte = [0];
-    while !is_line(&line) && input.read(&mut byte)? > 0 {
-        line.extend_from_slice(&byte);
+    while !is_line(&line) {
+        // In UTF-16LE, the line break has one more byte.
+        let most = if line.ends_with(b"\n") { 1 } else { u64::MAX };
+        if input.take(most).read_until(b'\n', &mut line)? == 0 {
+            break;
+        }
     }
     Ok(decode(&line).map_or(line, String::into_bytes))
 }

@@ -186,7 +186,7 @@ impl<T: Send + 'static> BulkWriter<T> {
 
     /// Whether writes may have been applied without a result.
     pub(crate) fn has_unknown_results(&self) -> bool {
-        !self.in_flight.is_empty() || self.failure.as_ref().is_some_and(is_outcome_unknown)
+        !self.in_flight.is_empty() || self.failure.as_ref().is_some_and(Error::may_have_written)
     }
 
     /// Whether writes may have been applied at a revision that no result has.

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use crate::base::printable;
+use crate::base::{printable, shortened};
 use crate::client::{Pair, Write};
 use crate::keys::records::RecordError;
 use crate::keys::{Revisions, WriteChecksum};
@@ -110,7 +110,7 @@ impl LineProblem {
             line,
             key: key.to_vec(),
             kind: ProblemKind::Failed,
-            reason: reason.into(),
+            reason: shortened(reason.into()),
         }
     }
 

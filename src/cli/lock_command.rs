@@ -1,0 +1,247 @@
+//! Warns if `lock` takes words of its COMMAND for its own flags: `lock deploy ./job --context staging` runs `./job` alone.
+
+use std::ffi::OsString;
+
+use super::{Command, Parsed, parse};
+use crate::base::files::without_url_secrets;
+use crate::base::mode::Mode;
+use crate::base::shell_bytes;
+use crate::commands::shared::line::is_in_words;
+use crate::settings::table::{Setting, setting_named};
+
+/// The warning for the command line `words`, which was parsed as `command`.
+pub(super) fn warning(command: &Command, words: &[OsString], mode: Mode) -> Option<String> {
+    let job = job_of(command)?;
+    let line = Line::new(job, words, mode)?;
+    let taken = line.arguments.iter().filter(|it| it.is_own_flag);
+    let taken = Vec::from_iter(taken.map(|it| format!("'{}'", it.flag_name())));
+    (!taken.is_empty()).then(|| {
+        format!(
+            "lock takes {} for itself, and runs '{}' without that: if it is meant for lock, write it before the command; otherwise write {}",
+            taken.join(", "),
+            line.program,
+            line.with_separator()
+        )
+    })
+}
+
+/// The warning for a line that shows the help of `lock` instead of running COMMAND, as `lock backup pg_dump -h db` does.
+pub(super) fn warning_for_help(words: &[OsString], mode: Mode) -> Option<String> {
+    let help = words.iter().position(|it| it == "-h" || it == "--help")?;
+    let (before, rest) = words.split_at_checked(help)?;
+    let Parsed::Run(cli) = parse(before.to_vec(), mode, false) else {
+        return None;
+    };
+    let line = Line::new(&[job_of(&cli.command)?, rest].concat(), words, mode)?;
+    Some(format!(
+        "'{}' was not run, because lock has shown its own help: to pass the flag on, write {}",
+        line.program,
+        line.with_separator()
+    ))
+}
+
+/// A command line in which no `--` precedes COMMAND. The words are quoted for a shell.
+struct Line {
+    before: Vec<String>,
+    program: String,
+    arguments: Vec<Argument>,
+}
+
+/// A word after the program of COMMAND.
+struct Argument {
+    text: String,
+    /// Whether it is a flag or a `--` that the program does not get.
+    is_own_flag: bool,
+}
+
+impl Line {
+    /// `job` is the program with the arguments that it gets.
+    fn new(job: &[OsString], words: &[OsString], mode: Mode) -> Option<Self> {
+        let (program, passed) = job.split_first()?;
+        let start = start_of(program, words, mode)?;
+        let mut before = without_secrets(words);
+        let mut shown = before.split_off(start).into_iter();
+        let program = shown.next()?;
+        let (mut left, mut arguments) = (passed.iter().peekable(), Vec::new());
+        for ((index, word), text) in words.iter().enumerate().skip(start + 1).zip(shown) {
+            let is_first = left.len() == passed.len();
+            let is_passed = left.next_if_eq(&word).is_some();
+            // Before all arguments or before a flag, `--` was typed for lock, and not for the program.
+            let is_separator =
+                word == "--" && (is_first || words.get(index + 1).is_some_and(is_flag));
+            if is_passed || !is_separator {
+                let is_own_flag = !is_passed && is_flag(word);
+                arguments.push(Argument { text, is_own_flag });
+            }
+        }
+        Some(Self {
+            before,
+            program,
+            arguments,
+        })
+    }
+
+    /// The line with `--` before COMMAND. It ends before the first argument that may be a secret, because the warning can end up
+    /// in a log. A shell fails on the placeholder, so a pasted line does not run without the rest.
+    fn with_separator(&self) -> String {
+        let mut line = format!("{} -- {}", self.before.join(" "), self.program);
+        let mut follows_other_flag = false;
+        for argument in &self.arguments {
+            if follows_other_flag || !argument.is_plain() {
+                return format!("`{line} <…>`, with the remaining arguments in place of <…>");
+            }
+            follows_other_flag = argument.text.starts_with('-') && !argument.is_own_flag;
+            line = format!("{line} {}", argument.text);
+        }
+        format!("`{line}`")
+    }
+}
+
+impl Argument {
+    /// The flag without its value.
+    fn flag_name(&self) -> String {
+        if self.text.starts_with("--") {
+            self.text.chars().take_while(|it| *it != '=').collect()
+        } else {
+            self.text.chars().take(2).collect()
+        }
+    }
+
+    /// Whether it is very short or consists of lowercase words, as hardly any password does.
+    fn is_plain(&self) -> bool {
+        let is_plain = |part: &str| part.len() <= 3 || is_in_words(&format!("--{part}"));
+        match self.text.strip_prefix("--") {
+            Some(flag) if self.is_own_flag => flag.splitn(2, '=').all(is_plain),
+            Some(flag) => is_plain(flag),
+            None if self.text.starts_with('-') => self.text.len() <= 2,
+            None => is_plain(&self.text),
+        }
+    }
+}
+
+fn job_of(command: &Command) -> Option<&[OsString]> {
+    match command {
+        Command::Lock(lock) if !lock.command.is_empty() => Some(&lock.command),
+        _ => None,
+    }
+}
+
+/// The index of the word with which COMMAND begins, unless `--` precedes it. The name of the lock or the value of a flag can be
+/// the same word, so the parser decides.
+fn start_of(program: &OsString, words: &[OsString], mode: Mode) -> Option<usize> {
+    let ends_with_job = |index: usize| {
+        let line = words.iter().take(index + 1).cloned().collect();
+        matches!(parse(line, mode, false), Parsed::Run(cli) if job_of(&cli.command).is_some())
+    };
+    let mut before_separator = words.iter().take_while(|word| *word != "--").enumerate();
+    before_separator.position(|(index, word)| word == program && ends_with_job(index))
+}
+
+fn is_flag(word: &OsString) -> bool {
+    word.as_encoded_bytes().starts_with(b"-")
+}
+
+/// The setting whose flag this is, if the next word is its value.
+fn value_follows(word: &OsString) -> Option<&'static Setting> {
+    let setting = setting_named(word.to_str()?.strip_prefix("--")?);
+    setting.filter(|it| it.takes_next_word())
+}
+
+/// Each word quoted for a shell, with the secrets of settings such as `--password` hidden.
+fn without_secrets(words: &[OsString]) -> Vec<String> {
+    let mut previous = None;
+    let show = |word: &OsString| {
+        let text = word.to_string_lossy();
+        let joined = text.split_once('=').and_then(|(flag, value)| {
+            Some((
+                flag,
+                setting_named(flag.strip_prefix("--")?)?.redacted(value),
+            ))
+        });
+        let quoted = |value: &str| shell_bytes(without_url_secrets(value).as_bytes());
+        match (
+            std::mem::replace(&mut previous, value_follows(word)),
+            joined,
+        ) {
+            (Some(setting), _) => quoted(&setting.redacted(&text)),
+            (None, Some((flag, value))) => format!("{flag}={}", quoted(&value)),
+            (None, None) => shell_bytes(word.as_encoded_bytes()),
+        }
+    };
+    words.iter().map(show).collect()
+}
+
+#[cfg(test)]
+#[cfg(unix)]
+mod tests {
+    use super::*;
+
+    fn warning_for(line: &str) -> Option<String> {
+        let words = Vec::from_iter(format!("etcdtool {line}").split(' ').map(OsString::from));
+        match parse(words.clone(), Mode::Native, false) {
+            Parsed::Run(cli) => warning(&cli.command, &words, Mode::Native),
+            Parsed::Text(_) => warning_for_help(&words, Mode::Native),
+            Parsed::Wrong(error) => panic!("{line}: {error}"),
+        }
+    }
+
+    #[test]
+    fn warning_names_the_flags_and_the_line_that_passes_them_on() {
+        #[rustfmt::skip]
+        let cases = [
+            ("lock a ./job --context staging apply", "'--context'", "lock a -- ./job --context staging apply"),
+            ("--retries 1 lock --ttl 5 a job -y --wait=0", "'-y', '--wait'", "--retries 1 lock --ttl 5 a -- job -y --wait=0"),
+            ("lock a job --ttl 5 -- -x", "'--ttl'", "lock a -- job --ttl 5 -x"),
+            ("lock a job --ttl 5 -- shop", "'--ttl'", "lock a -- job --ttl 5 shop"),
+            ("lock a a --user a", "'--user'", "lock a -- a --user a"),
+            ("lock a kubectl exec pod -- ls", "'--'", "lock a -- kubectl exec pod -- ls"),
+        ];
+        for (line, flags, meant) in cases {
+            let warning = warning_for(line).unwrap();
+            assert!(
+                warning.contains(&format!("takes {flags} for itself")),
+                "{warning}"
+            );
+            assert!(
+                warning.ends_with(&format!("`etcdtool {meant}`")),
+                "{warning}"
+            );
+        }
+    }
+
+    #[test]
+    fn warning_has_no_secret() {
+        for line in [
+            "--password hunter lock a job --user=b:hunter",
+            "--endpoints http://u:hunter@a:1 lock a job --password hunter",
+            "lock a env PW=hunter job -q",
+            "lock a job Hunter2 -q",
+            "lock a job --key hunter2",
+            "lock a job -whunter",
+            "lock a job -v -- -p hunter",
+            "lock a job -v -- -phunter",
+            "lock a job -v -- --token=hunter",
+            "lock a dump -h db -phunter",
+            "lock a dump --help --token=hunter",
+        ] {
+            let warning = warning_for(line).unwrap();
+            assert!(!warning.contains("unter"), "{warning}");
+            assert!(warning.contains(" <…>`, with the remaining"), "{warning}");
+        }
+    }
+
+    #[test]
+    fn command_that_gets_all_its_words_has_no_warning() {
+        for line in [
+            "lock a",
+            "lock a --ttl 5",
+            "lock a --ttl 5 job apply",
+            "lock job --context job -- job --wait",
+            "lock a sh -- -c true",
+            "lock a job -- shop -f x",
+            "lock a expr 1 - -1",
+        ] {
+            assert_eq!(warning_for(line), None, "{line}");
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! A wrong file of any size is refused before anything is sent, and without being read to its end.
+
+use std::fs::File;
+
+use crate::support::{Program, Servers, drop_in, file, tool, words};
+
+static SERVERS: Servers = Servers::new();
+
+/// Gives the program an endless standard input.
+fn with_endless_input(program: Program) -> Program {
+    program.started_by(&["sh", "-c", r#"exec "$@" </dev/zero"#, "sh"])
+}
+
+#[test]
+#[ignore = "slow: size"]
+fn endless_input_is_refused_with_its_limit() {
+    for (line, limit) in [
+        ("put k", "256 MiB"),
+        ("put k --file /dev/zero", "256 MiB"),
+        ("put k --max-request-bytes 314572800", "300 MiB"),
+        ("txn", "256 MiB"),
+        ("txn --file /dev/zero", "256 MiB"),
+        ("lease revoke -", "256 MiB"),
+        ("auth apply -", "16 MiB"),
+        ("watch -i", "16 MiB"),
+    ] {
+        let refused = with_endless_input(tool(SERVERS.newest(), words(line)))
+            .run()
+            .expect(2);
+        let reason = format!("it is larger than {limit}");
+        assert!(refused.stderr_text().contains(&reason), "{refused}");
+    }
+    for line in ["put k", "txn", "watch -i"] {
+        let refused = with_endless_input(drop_in(SERVERS.newest(), words(line))).run();
+        assert!(
+            refused.code != 0 && refused.stderr_text().contains("it is larger than"),
+            "{refused}"
+        );
+    }
+}
+
+#[test]
+fn huge_cursor_file_is_refused_and_kept() {
+    let path = file("huge-cursor", "");
+    File::create(&path).unwrap().set_len(3 << 30).unwrap();
+    let refused = tool(
+        SERVERS.newest(),
+        ["watch", "k", "--cursor", path.to_str().unwrap()],
+    )
+    .run();
+    assert!(
+        refused.code != 0 && refused.stderr_text().contains("256 MiB"),
+        "{refused}"
+    );
+    assert_eq!(path.metadata().unwrap().len(), 3 << 30);
+    std::fs::remove_file(path).unwrap();
+}
+
+#[test]
+fn error_quotes_only_the_beginning_of_a_long_line() {
+    let long = "x".repeat(100_000);
+    for (line, input) in [
+        ("txn", format!("{long}\n")),
+        ("txn", format!("\n{long}\n\n\n")),
+        ("txn", format!("\nput a b --{long}\n\n\n")),
+        ("txn", format!("\nput {long} 1\nput {long} 2\n\n\n")),
+        ("txn --file /dev/stdin", format!(r#"{{"{long}": 1}}"#)),
+        ("lease revoke -", long.clone()),
+        ("auth apply -", format!("{{\"{long}\": 1}}")),
+        ("auth apply -", format!("users: {{a: {{roles: [{long}]}}}}")),
+        ("watch -i", format!("{long}\n")),
+        (
+            "import - --dry-run",
+            format!(r#"{{"key": "a", "{long}": 1}}"#),
+        ),
+    ] {
+        let refused = tool(SERVERS.newest(), words(line)).stdin(input).run();
+        let size = refused.stderr_text().len();
+        assert!(
+            refused.code != 0 && (1..2_000).contains(&size),
+            "{line}: {size} bytes"
+        );
+    }
+}

@@ -182,7 +182,8 @@ impl<'a> Watches<'a> {
         outcome
     }
 
-    /// After the inner error, the output is still completed.
+    /// Runs the watches until they end or time out. The inner error is a watch that has ended, after which the caller still
+    /// closes the output's document. The outer error aborts the output.
     async fn run_to_end(&mut self) -> Result<Result<Outcome>> {
         match self.run_until(self.deadline).await? {
             Some(end) => Ok(self.outcome(end)),
@@ -190,7 +191,7 @@ impl<'a> Watches<'a> {
         }
     }
 
-    /// Returns none at the deadline.
+    /// Handles messages until a watch or a command ends. Returns none if the deadline comes first.
     async fn run_until(&mut self, mut deadline: Deadline) -> Result<Option<End>> {
         let mut extensions = 0..self.watches.len();
         loop {

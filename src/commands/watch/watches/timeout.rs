@@ -18,8 +18,8 @@ const MIN_CHECK: Duration = Duration::from_secs(1);
 const ROUND: Duration = Duration::from_millis(250);
 
 impl Watches<'_> {
-    /// Takes the last events, and runs the command for all events that were shown. After the inner error, the output is still
-    /// completed.
+    /// Takes the last events, and runs the command for all events that were shown. The two errors are as for
+    /// [`Watches::run_to_end`].
     pub(super) async fn end_at_timeout(&mut self) -> Result<Result<Outcome>> {
         self.flush()?;
         // Without this check, the silence of a dead or lagging member would look like a time without changes.
@@ -70,7 +70,8 @@ impl Watches<'_> {
         Ok(Ok(Outcome::DONE))
     }
 
-    /// Briefly goes on, so that the events up to the revision `current` can arrive. Continues with whether some are still missing.
+    /// Keeps watching briefly, so that the events up to the revision `current` can arrive. Returns `Break` if the watch has ended
+    /// meanwhile, and otherwise whether some of those events are still missing.
     async fn catch_up(&mut self, current: i64) -> Result<ControlFlow<End, bool>> {
         let (limit, mut is_first) = (Deadline::after(self.cx.command_timeout()), true);
         loop {
@@ -80,9 +81,9 @@ impl Watches<'_> {
                 return Ok(ControlFlow::Break(end));
             }
             let has_received = self.oldest_received.is_some_and(|it| it <= current);
-            // Without a report of progress, a round without such events has to do as evidence.
+            // Without a report of progress, a round without such events is the only evidence.
             let is_behind = self.watcher.is_behind(current).unwrap_or(has_received);
-            // A member can need seconds for its first events. Ending before them, each short run would achieve nothing.
+            // A member can need seconds for its first events. Wait for them, or repeated short runs would never get any.
             let is_stalled = !has_received && self.commands.is_empty() && !self.has_burst();
             let goes_on = std::mem::take(&mut is_first) || is_stalled;
             if !is_behind || !goes_on || limit.left() == Some(Duration::ZERO) {

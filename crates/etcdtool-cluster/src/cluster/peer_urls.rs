@@ -4,8 +4,8 @@ use etcd_client::proto::PbMember;
 
 use super::naming;
 use crate::base::error::{Error, Result};
-use crate::base::exit;
 use crate::base::golang::quote::quote;
+use crate::base::{Suggestion, exit, message};
 
 /// Splits a list that is separated by commas. etcd would also accept URLs that no peer can reach, so they are checked here.
 pub fn parse(list: &str) -> Result<Vec<String>> {
@@ -33,8 +33,10 @@ pub fn check_unused<'a>(
         return Ok(());
     };
     let name = naming::name(member);
-    Err(Error::usage(format!(
-        "--peer-urls: member {name} has the same URL"
+    let error = Error::usage(format!("--peer-urls: member {name} has the same URL"));
+    Err(error.hint(message!(
+        "choose another URL; or, if that member is lost for good, remove it first with `{}`",
+        Suggestion::on_cluster("member remove")
     )))
 }
 

@@ -88,6 +88,8 @@ pub enum Refusal {
     Responds,
     /// Another voter is down. Older versions of etcd then refuse to add a member.
     OtherVoterDown,
+    /// etcd accepts no further member while these voters are down, so the command would wait without end.
+    TooFewVoters,
     /// There is another learner. By default, etcd refuses a second one.
     OtherLearner,
     /// etcd would list the learner as a voter that never votes.

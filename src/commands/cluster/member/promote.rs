@@ -9,9 +9,9 @@ use tokio::time::Instant;
 use super::change::{ChangeOptions, finish};
 use super::output::{MemberChange, MemberChangeOutput};
 use super::waiting::Waiting;
-use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::golang::duration;
+use crate::base::{Outcome, Suggestion, message, printable};
 use crate::client::Connection;
 use crate::cluster::plan::Plan;
 use crate::cluster::{Presence, Survey, naming};
@@ -44,11 +44,24 @@ pub struct PromoteArgs {
     /// Whether the learner has just been added.
     #[arg(skip)]
     pub(super) is_added: bool,
+    /// Whether its settings are in a unit of systemd, which reads an edited unit only on request.
+    #[arg(skip)]
+    pub(super) has_unit: bool,
     #[command(flatten)]
     pub(super) change: ChangeOptions,
 }
 
 pub(super) async fn run(
+    args: &PromoteArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    run_after(async || Ok(()), args, cx, printer).await
+}
+
+/// Promotes the learner, if `check` passes once the learner has started.
+pub(super) async fn run_after(
+    check: impl AsyncFnOnce() -> Result<()>,
     args: &PromoteArgs,
     cx: &Context,
     printer: &mut Printer,
@@ -61,27 +74,18 @@ pub(super) async fn run(
     if !member.is_learner {
         return already_voter(survey, &member, cx, printer);
     }
+    if survey
+        .find(&args.member)
+        .is_ok_and(|it| it.is_healthy() || it.presence == Presence::Unknown)
+    {
+        check().await?;
+    }
     let is_awaited = args.is_added && args.change.is_dry_run();
     let plan = Plan::promote(survey, member, is_awaited);
     if args.change.confirm(&plan, cx, printer)?.is_none() {
         return Ok(Outcome::DONE);
     }
-    // The learner may have taken longer to start than the command's time limit.
-    let mut connection = cx
-        .connector()
-        .connection_within(cx.connector().fresh_deadline());
-    let mut answer = promote(id, &connection).await;
-    while let Err(error) = &answer
-        && is_behind(error)
-        && waiting
-            .pause("waiting for the learner to catch up", cx)
-            .await
-    {
-        connection = cx
-            .connector()
-            .connection_within(cx.connector().fresh_deadline());
-        answer = promote(id, &connection).await;
-    }
+    let (answer, connection) = promote_when_ready(id, &plan.survey, &mut waiting, cx).await;
     let is_voter = |members: &[PbMember]| {
         let mut members = members.iter();
         members.any(|member| member.id == id && !member.is_learner)
@@ -123,6 +127,15 @@ fn already_voter(
 /// Waits until the learner is healthy, if that was requested. A member has no name before its first start.
 async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Result<Survey> {
     let start = Instant::now();
+    let reload = if args.has_unit {
+        "run `systemctl daemon-reload`, and "
+    } else {
+        ""
+    };
+    let advice = message!(
+        "{reload}start etcd on the learner's machine. If etcd runs already, check that it listens at its peer URLs, and give its log output to `{}`",
+        Suggestion::on_cluster("diagnose --log").arg("FILE")
+    );
     loop {
         let survey = Survey::of(cx.connector(), cx.connector().fresh_deadline()).await?;
         let is_started = match survey.find(&args.member) {
@@ -143,7 +156,10 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
             // A learner that has received a snapshot lacks the token, and accepts no log-in.
             cx.connector().renew_log_in();
         }
-        if !waiting.pause("waiting for the learner to start", cx).await {
+        if !waiting
+            .pause("waiting for the learner to start", &advice, cx)
+            .await
+        {
             // Without a name, it can't be found by name.
             return if waiting.is_on() && survey.find(&args.member).is_ok() {
                 let message = "the learner has not started in time";
@@ -155,6 +171,54 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
             };
         }
     }
+}
+
+/// Repeats the request until the learner has caught up. Returns the last answer, and a connection to all endpoints.
+///
+/// The request goes to the leader if that can be reached, because older versions of etcd drop the user's token when a follower
+/// forwards the request, which then times out.
+async fn promote_when_ready(
+    id: u64,
+    survey: &Survey,
+    waiting: &mut Waiting,
+    cx: &Context,
+) -> (Result<PbMemberListResponse>, Connection) {
+    let advice = message!(
+        "a large database takes minutes to arrive; `{}` shows whether the learner makes progress",
+        Suggestion::on_cluster("endpoint status --cluster")
+    );
+    let mut leader = survey.leader().and_then(|it| it.endpoint().ok());
+    loop {
+        // The learner may have taken longer to start than the command's time limit.
+        let deadline = cx.connector().fresh_deadline();
+        let connection = cx.connector().connection_within(deadline);
+        let to_leader = leader.map(|it| cx.connector().connection_to([it.clone()], deadline));
+        match promote(id, to_leader.as_ref().unwrap_or(&connection)).await {
+            Err(error) if error.kind() == Kind::Unreachable && leader.is_some() => leader = None,
+            Err(error) if is_behind(&error) => {
+                let message = "waiting for the learner to catch up";
+                if !waiting.pause(message, &advice, cx).await {
+                    return (Err(error), connection);
+                }
+            }
+            Err(error) if error.kind() == Kind::OutcomeUnknown && leader.is_none() => {
+                return (Err(with_leader_hint(error, survey)), connection);
+            }
+            answer => return (answer, connection),
+        }
+    }
+}
+
+/// Names the leader's endpoint in the error of a request that another member had to forward.
+fn with_leader_hint(error: Error, survey: &Survey) -> Error {
+    let Some(leader) = survey.leader().map(|it| &it.member) else {
+        return error;
+    };
+    let (name, urls) = (naming::short_name(leader), leader.client_ur_ls.join(","));
+    let hint = format!(
+        "with authentication, older versions of etcd promote a learner only at the leader: connect to {name}, which advertises {urls}"
+    );
+    error.add_hint(printable(hint.as_bytes()).into_owned())
 }
 
 async fn promote(id: u64, connection: &Connection) -> Result<PbMemberListResponse> {

@@ -5,6 +5,7 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep};
 
 use crate::base::error::{Error, Result, ServerError};
+use crate::base::{Message, Suggestion, message};
 use crate::client::Connection;
 use crate::cluster::plan::Plan;
 use crate::settings::context::Context;
@@ -12,12 +13,16 @@ use crate::settings::context::Context;
 const PAUSE: Duration = Duration::from_millis(250);
 /// Longer than the 5 seconds for which etcd wants its members to be connected before a change.
 const SETTLING_TIME: Duration = Duration::from_secs(10);
+/// After this time, a wait is no longer the usual one, so the user gets advice.
+const LONG_WAIT: Duration = Duration::from_secs(15);
 
 /// Waiting with an optional end, from the start of the command.
 pub(super) struct Waiting {
     is_on: bool,
     end: Option<Instant>,
     last_message: &'static str,
+    /// When the current wait gets its advice; none once that is printed.
+    advice_due: Option<Instant>,
 }
 
 impl Waiting {
@@ -30,6 +35,7 @@ impl Waiting {
             is_on: wait.is_some(),
             end,
             last_message: "",
+            advice_due: None,
         }
     }
 
@@ -45,14 +51,28 @@ impl Waiting {
         self.is_on
     }
 
-    /// Waits a moment, with a message the first time. Returns false at once if the time is over.
-    pub(super) async fn pause(&mut self, message: &'static str, cx: &Context) -> bool {
+    /// Waits a moment. Prints the message the first time, and what the user can do once the wait lasts. Returns false at once if
+    /// the time is over.
+    pub(super) async fn pause(
+        &mut self,
+        message: &'static str,
+        advice: &Message,
+        cx: &Context,
+    ) -> bool {
         if !self.is_on || self.end.is_some_and(|end| Instant::now() >= end) {
             return false;
         }
         if self.last_message != message {
             cx.reporter().status(message);
-            self.last_message = message;
+            (self.last_message, self.advice_due) = (message, Some(Instant::now() + LONG_WAIT));
+        }
+        if self
+            .advice_due
+            .take_if(|due| *due <= Instant::now())
+            .is_some()
+        {
+            cx.reporter()
+                .warn(&message!("still {message}: {}", advice.clone()));
         }
         sleep(PAUSE).await;
         true
@@ -66,11 +86,16 @@ impl Waiting {
         is_temporary: fn(&Error) -> bool,
         change: impl AsyncFn(&Connection) -> Result<T>,
     ) -> Result<T> {
+        let advice = message!(
+            "etcd refuses the change while too many voters are down. Start the voters that `{}` does not reach, or remove those that are lost for good with `{}`",
+            Suggestion::on_cluster("health"),
+            Suggestion::on_cluster("member remove")
+        );
         let mut answer = change(connection).await;
         while let Err(error) = &answer
             && is_temporary(error)
             && self
-                .pause("waiting until etcd accepts the change", cx)
+                .pause("waiting until etcd accepts the change", &advice, cx)
                 .await
         {
             answer = change(&connection.with_command_timeout()).await;

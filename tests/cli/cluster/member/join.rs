@@ -4,9 +4,11 @@ use std::fs;
 
 use rustix::process::Signal;
 
+use crate::manual::{scripts, section};
 use crate::recovery::assert_ends;
 use crate::support::{
-    Finished, Members, Program, Running, free_url, newest, signal, wait_for, words,
+    Finished, Members, Program, Running, binary, free_url, newest, signal, versions, wait_for,
+    words,
 };
 
 /// Three members, of which m3 is dead.
@@ -31,6 +33,12 @@ impl Site {
 
     fn write(&self, file: &str, text: &str) {
         fs::write(self.0.folder().join(file), text).unwrap();
+    }
+
+    fn is_learner(&self, name: &str) -> bool {
+        let list = self.run("member list -o json").expect(0).json();
+        let mut members = list["members"].as_array().unwrap().iter();
+        members.find(|it| it["name"] == name).unwrap()["is_learner"] == true
     }
 
     fn has(&self, file: &str) -> bool {
@@ -70,6 +78,15 @@ fn wrong_machine_changes_nothing() {
             "the settings have /",
         ),
         ("m3 --data-dir .", 2, "is no data directory"),
+        ("m3 --data-dir m3 --settings elsewhere", 2, "in a container"),
+        (
+            "m3 --data-dir m3 --settings missing",
+            2,
+            "leave out --settings",
+        ),
+        ("m3 --data-dir missing/m3", 2, "check the path"),
+        ("m4", 4, "member add"),
+        ("m4 --peer-urls http://127.0.0.1:2", 4, "member add"),
         ("m3 --data-dir m3 --settings with-log", 2, "--wal-dir"),
         (
             "m4 --data-dir m4 --settings stranger --peer-urls http://127.0.0.1:2",
@@ -100,7 +117,9 @@ fn wrong_machine_changes_nothing() {
         ),
         ("--dry-run -- m3", 0, ""),
     ] {
-        assert_ends(site.run(&format!("member replace {flags}")), code, &[text]);
+        let way_forward = if code == 0 { "" } else { "hint:" };
+        let finished = site.run(&format!("member replace {flags}"));
+        assert_ends(finished, code, &[text, way_forward]);
         assert!(
             !site.has("m3/member.old") && !site.has("m2/member.old") && !site.has("own.old"),
             "{flags}"
@@ -191,4 +210,158 @@ fn start_with_other_data_is_an_error() {
             .stderr_text()
             .contains("as the only member")
     });
+}
+
+#[test]
+fn new_name_is_refused_before_any_change_while_a_dead_voter_blocks_it() {
+    let site = Site::start();
+    site.write("own", "ETCD_NAME=m4\n");
+    let url = free_url();
+    let line = format!("member replace m4 --data-dir m4 --settings own --peer-urls {url}");
+    assert_ends(
+        site.run(&line),
+        5,
+        &["while m3 is down", "member remove m3"],
+    );
+    site.run(&format!("{line} --dry-run")).expect(5);
+    assert!(!site.has("own.old"));
+    let mut waiting = Running::start(site.tool(&format!("{line} --wait")));
+    waiting.wait_for_stderr("waiting until etcd accepts the change");
+}
+
+#[test]
+#[ignore = "slow: a wait gets its advice after 15 s"]
+fn long_waits_say_what_to_do() {
+    let site = Site::start();
+    let url = free_url();
+    let line = format!("member replace m4 --data-dir m4 --peer-urls {url} --settings unit --wait");
+    let unit = "[Service]\nEnvironment=ETCD_NAME=m4\n".to_owned();
+    site.write("unit", &unit);
+    let refused = assert_ends(site.run(&line), 5, &["systemctl daemon-reload"]);
+    let added = refused.stderr_text().lines();
+    let added = added.filter_map(|line| line.strip_prefix("  add "));
+    site.write("unit", &added.fold(unit, |unit, line| unit + line + "\n"));
+    let mut waiting = Running::start(site.tool(&line));
+    waiting.wait_for_stderr("remove those that are lost for good");
+    wait_for("the removal", || site.run("member remove m3").code == 0);
+    waiting.wait_for_stderr("and then run `systemctl daemon-reload`, and start etcd");
+    waiting
+        .wait_for_stderr("still waiting for the learner to start: run `systemctl daemon-reload`");
+}
+
+#[test]
+#[ignore = "slow: etcd adds a member only 5 s after a change"]
+fn member_that_does_not_listen_at_its_peer_url_stays_a_learner() {
+    let mut site = Site::start();
+    let other = free_url();
+    site.write(
+        "own",
+        &format!("ETCD_NAME=m3\nETCD_LISTEN_PEER_URLS={other}\n"),
+    );
+    let line = "member replace m3 --data-dir m3 --settings own";
+    let mut first = Running::start(site.tool(line));
+    first.wait_for_stderr("start etcd now");
+    let listen = format!("--listen-peer-urls={other}");
+    let flags = ["--initial-cluster-state=existing", &listen];
+    site.0.start_one(2, &newest(), &flags);
+    let (code, _, stderr) = first.end();
+    let correction = format!("ETCD_LISTEN_PEER_URLS={}", site.0.peer_urls[2]);
+    assert!(code == 5 && stderr.contains(&correction), "{stderr}");
+
+    // The corrected file has no effect until etcd restarts.
+    site.write("own", &format!("ETCD_NAME=m3\n{correction}\n"));
+    assert_ends(site.run(line), 5, &["stays a learner", "restart etcd"]);
+    assert!(site.is_learner("m3"));
+    assert_ends(
+        site.run(&format!("{line} --force")),
+        0,
+        &["does not listen"],
+    );
+    wait_for("the promotion", || !site.is_learner("m3"));
+}
+
+#[test]
+#[ignore = "slow: starts a separate cluster twice with each version"]
+fn data_of_a_separate_cluster_is_set_aside_only_without_writes() {
+    let site = Site::start();
+    for version in versions() {
+        // Its member is called m1, which is the name of another member here.
+        let mut separate = Members::start(&version, 1, &[]);
+        let data_dir = separate.folder().join("m1");
+        let line = format!(
+            "member replace m3 --data-dir {} --dry-run",
+            data_dir.display()
+        );
+        assert_ends(site.run(&line), 5, &["stop that etcd"]);
+        separate.stop(0);
+        assert_ends(site.run(&line), 0, &["member.old"]);
+
+        let mut with_role = Members::start(&version, 1, &[]);
+        with_role.tool(words("role add reader")).run().expect(0);
+        with_role.kill(0);
+        let other_dir = with_role.folder().join("m1");
+        let refused = site.run(&format!(
+            "member replace m3 --data-dir {} --dry-run",
+            other_dir.display()
+        ));
+        assert_ends(refused, 5, &["belongs to m1"]);
+
+        // After the kill, the write is usually only in the write-ahead log.
+        separate.start_one(0, &version, &["--backend-batch-interval=1h"]);
+        wait_for("a write", || {
+            separate.tool(words("put k v")).run().code == 0
+        });
+        separate.kill(0);
+        assert_ends(site.run(&line), 5, &["belongs to m1", "member set-aside"]);
+    }
+}
+
+#[test]
+#[ignore = "slow: etcd adds a member only 5 s after a change"]
+fn entrypoint_of_the_manual_joins_with_an_emptied_volume() {
+    let site = Site::start();
+    let script = scripts(&section("members", "Run a member in a container")).remove(0);
+    let (peers, client) = (&site.0.peer_urls, &site.0.client_urls[2]);
+    let (etcd, volume) = (newest().program("etcd"), site.0.folder().join("m3"));
+    let folders = [binary(), &etcd].map(|it| it.parent().unwrap().display().to_string());
+    let path = format!("{}:{}", folders.join(":"), std::env::var("PATH").unwrap());
+    let members = format!("m1={},m2={},m3={}", peers[0], peers[1], peers[2]);
+    let container = |others: &str| {
+        Program::new("sh", ["-c", &script])
+            .env("PATH", &path)
+            .env("TMPDIR", site.0.folder())
+            .env("ETCDTOOL_ENDPOINTS", others)
+            .env("ETCD_NAME", "m3")
+            .env("ETCD_DATA_DIR", &volume)
+            .env("ETCD_LOG_LEVEL", "error")
+            .env("ETCD_INITIAL_CLUSTER", &members)
+            .env("ETCD_INITIAL_ADVERTISE_PEER_URLS", &peers[2])
+            .env("ETCD_LISTEN_PEER_URLS", &peers[2])
+            .env("ETCD_ADVERTISE_CLIENT_URLS", client)
+            .env("ETCD_LISTEN_CLIENT_URLS", client)
+    };
+    let others = site.0.client_urls[..2].join(",");
+    let serves = || {
+        site.run(&format!("get k --endpoints {client}"))
+            .stdout_text()
+            == "k\nw\n"
+    };
+
+    // With its data, the member only starts.
+    let running = Running::start(container(&others));
+    wait_for("the old member", serves);
+    assert!(!running.signal(Signal::KILL).2.contains("added learner"));
+    let wal = site.0.folder().join("wal");
+    fs::rename(volume.join("member/wal"), &wal).unwrap();
+    let running = Running::start(container(&others).env("ETCD_WAL_DIR", &wal));
+    wait_for("the old member with a separate log", serves);
+    assert!(!running.signal(Signal::KILL).2.contains("added learner"));
+
+    fs::remove_dir_all(volume.join("member")).unwrap();
+    // Without the other members, it must not bootstrap a cluster.
+    assert_ne!(container(&free_url()).run().code, 0);
+    assert!(!volume.join("member").exists());
+    let mut running = Running::start(container(&others));
+    assert!(running.line().contains("promoted"));
+    wait_for("the new member", serves);
 }

@@ -1,7 +1,7 @@
 //! `member promote`
 
 use crate::support::{
-    Cluster, NewMember, Running, USUAL_ELECTIONS, free_url, newest, run, tool, words,
+    Cluster, NewMember, Running, USUAL_ELECTIONS, free_url, installed, newest, run, tool, words,
 };
 
 #[test]
@@ -21,4 +21,27 @@ fn member_promote_waits_for_a_learner_that_has_not_started() {
     let (code, stdout, stderr) = waiting.end();
     assert_eq!(code, 0, "{stderr}");
     assert!(stdout.contains(" promoted in cluster "), "{stdout}");
+}
+
+#[test]
+#[ignore = "slow: etcd adds a member only 5 s after a change"]
+fn promotion_with_a_user_succeeds_through_a_follower_of_an_old_version() {
+    let version = installed(&[3, 4]);
+    let cluster = Cluster::start(&version, 3, &[USUAL_ELECTIONS]);
+    let peer_url = free_url();
+    let add = format!("member add m4 --peer-urls {peer_url} --learner");
+    let added = run(&cluster, &add).expect(0);
+    let _newcomer = NewMember::start(&version, added.stdout_text(), &peer_url);
+    for line in [
+        "move-leader m2",
+        "user add root:secret",
+        "user grant-role root root",
+        "auth enable",
+    ] {
+        run(&cluster, line).expect(0);
+    }
+    let endpoints = cluster.endpoint_list();
+    let follower = endpoints.split(',').next().unwrap();
+    let line = format!("member promote m4 --wait=1m --user root:secret --endpoints {follower}");
+    run(&cluster, &line).expect(0);
 }

@@ -1,6 +1,6 @@
 //! Reads the newest writes from the database and the write-ahead log of a member.
 
-use etcd_files::{Backend, LogContent, MappedFile, Request};
+use etcd_files::{Action, Backend, LogContent, MappedFile, Request, V2Data};
 
 use super::tail::{LoggedWrites, NewestRecords, Tail};
 use crate::cluster::member_files::{MemberFiles, State};
@@ -45,6 +45,24 @@ pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
     });
     writes.finish(&mut tail);
     (read.is_ok() || log.damage.is_some()).then_some(tail)
+}
+
+/// Whether the files have data that makes no revision: keys of the v2 API, users, roles or leases. `None` if they cannot be read.
+pub(super) fn has_other_data(files: &MemberFiles) -> Option<bool> {
+    let v2 = V2Data::find(&files.data_dir, files.wal_dir.as_deref()).ok()?;
+    let file = MappedFile::open(files.database()).ok()?;
+    let backend = Backend::parse(&file).ok()?;
+    let is_stored = backend.users().next().is_some()
+        || backend.roles().next().is_some()
+        || backend.leases().next().is_some();
+    let log = LogContent::read_intact(&files.wal(), None).ok()?;
+    let mut is_logged = false;
+    let read = log.entries_after(files.applied_index, |entry| {
+        let action = Request::decode(entry.request).map(|it| it.action);
+        is_logged |= !matches!(action, Some(Action::None | Action::Other));
+    });
+    read.ok()?;
+    Some(v2.in_snapshot || v2.in_log || is_stored || is_logged)
 }
 
 /// Returns whether authentication is enabled; `None` if the database is missing or damaged.

@@ -41,6 +41,17 @@ pub async fn compare(files: &MemberFiles, cluster_id: &str, connection: &Connect
     })
 }
 
+/// Whether the database and the write-ahead log could both be read, and neither has any write: no key of either API, and no
+/// user, role or lease.
+pub fn is_unwritten(files: &MemberFiles) -> bool {
+    let is_empty = |tail: Tail| {
+        tail.revision <= 1 && tail.writes.is_empty() && !tail.is_partial && !tail.has_unread_entries
+    };
+    files.state == State::Sound
+        && files::read_tail(files).is_some_and(is_empty)
+        && files::has_other_data(files) == Some(false)
+}
+
 async fn compare_tail(tail: &Tail, cluster_id: &str, connection: &Connection) -> Result<History> {
     // After this read the member's status is current.
     client::read_from_majority(&connection.with_command_timeout()).await?;

@@ -1,18 +1,21 @@
 //! The rules of `member replace` on the member's own machine: which member is replaced, what its old files are, and which settings change.
 
+mod listener;
 mod settings;
 #[cfg(test)]
 mod tests;
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use etcd_client::proto::PbMember;
 
+pub use self::listener::ClosedPeerPort;
 pub use self::settings::{Change, Settings};
 use super::member_files::{MemberFiles, State};
 use super::{naming, peer_urls};
 use crate::base::error::{Error, Kind, Result};
-use crate::base::printable;
+use crate::base::{Suggestion, message, printable};
 
 pub struct Facts<'a> {
     pub name: &'a str,
@@ -24,6 +27,8 @@ pub struct Facts<'a> {
     pub files: Option<&'a MemberFiles>,
     /// The revision of their database; 0 if that cannot be read.
     pub own_revision: i64,
+    /// Whether their database and their write-ahead log are known to have no write.
+    pub is_unwritten: bool,
     /// The peer URLs of the cluster that the settings describe.
     pub configured_urls: Vec<String>,
     pub is_forced: bool,
@@ -33,7 +38,7 @@ pub struct Facts<'a> {
 pub enum OldData {
     /// There are no files, or they are those of the new member.
     Stays,
-    /// A database without any write, as a start without a log leaves it.
+    /// Files without any write, as a failed start or the first start of Debian's package leaves them.
     Blank,
     /// The files of a cluster that a recovery has replaced. Their writes cannot be compared, so a person must agree.
     OfEarlierCluster,
@@ -48,14 +53,6 @@ pub struct Join {
     /// The member that an earlier run has added.
     pub new: Option<PbMember>,
     pub data: OldData,
-}
-
-fn wrong_machine(reason: &str) -> Error {
-    let error = Error::new(
-        Kind::ConditionNotMet,
-        format!("{reason}; nothing was changed"),
-    );
-    error.hint("run the command on the machine of that member")
 }
 
 impl Facts<'_> {
@@ -140,6 +137,10 @@ impl Facts<'_> {
             return Ok(OldData::Stays);
         }
         let (id, directory) = (files.ids.map(|ids| ids.member), files.data_dir.display());
+        let is_separate = files.ids.is_some() && self.owner().is_none() && files.members.len() <= 1;
+        if is_separate && self.is_unwritten {
+            return Ok(OldData::Blank);
+        }
         let listed = files
             .members
             .iter()
@@ -147,17 +148,13 @@ impl Facts<'_> {
             .map(|it| &it.name);
         if let Some(other) = listed.filter(|it| !it.is_empty() && *it != self.name) {
             let names = [other, self.name].map(|name| printable(name.as_bytes()).into_owned());
-            return Err(wrong_machine(&format!(
-                "{directory} belongs to {}, not to {}",
-                names[0], names[1]
-            )));
+            let reason = format!("{directory} belongs to {}, not to {}", names[0], names[1]);
+            return Err(self.other_member(&reason, files));
         }
         let mut others = self.members.iter().filter(|it| Some(*it) != old);
         if let Some(other) = others.find(|it| Some(it.id) == self.owner()) {
-            return Err(wrong_machine(&format!(
-                "{directory} belongs to {}",
-                naming::name(other)
-            )));
+            let reason = format!("{directory} belongs to {}", naming::name(other));
+            return Err(self.other_member(&reason, files));
         }
         let has_no_log = matches!(files.state, State::NoWalDir | State::NoWalFiles);
         if has_no_log && files.applied_index == 0 && self.own_revision <= 1 {
@@ -173,6 +170,38 @@ impl Facts<'_> {
         } else {
             OldData::OfMember(id.or(old.map(|it| it.id)).unwrap_or_default())
         })
+    }
+
+    /// The refusal of files that belong to another member, of this cluster or of another one.
+    fn other_member(&self, reason: &str, files: &MemberFiles) -> Error {
+        let name = printable(self.name.as_bytes());
+        let error = Error::new(
+            Kind::ConditionNotMet,
+            format!("{reason}; nothing was changed"),
+        )
+        .hint(format!(
+            "run the command on the machine of {name}, with the --data-dir of {name}"
+        ));
+        let Some(ids) = files.ids.filter(|ids| ids.cluster != self.cluster_id) else {
+            return error;
+        };
+        if files.state == State::InUse {
+            return error.add_hint(
+                "if this is that machine, an etcd of another cluster runs on the directory, as after the installation of a package: stop that etcd, and run the same command again",
+            );
+        }
+        let path = |path: &Path| path.as_os_str().as_encoded_bytes().to_vec();
+        let mut set_aside = Suggestion::on_cluster("member set-aside")
+            .arg(format!("{:x}", ids.member))
+            .words("--data-dir")
+            .bytes(path(&files.data_dir));
+        if let Some(wal_dir) = &files.wal_dir {
+            set_aside = set_aside.words("--wal-dir").bytes(path(wal_dir));
+        }
+        error.add_hint(message!(
+            "if this is that machine, the directory has the data of another cluster: check that nobody needs its keys, and move it aside with `{}`",
+            set_aside.words("--force")
+        ))
     }
 
     /// Whether the cluster can come from that of the files: one of their machines votes in it, and it has reached their revision.

@@ -9,6 +9,7 @@ use regex::Regex;
 
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{printable, unix_word, yaml};
+use crate::cluster::new_members::split;
 
 const MEMBERS: &str = "initial-cluster";
 const STATE: &str = "initial-cluster-state";
@@ -267,6 +268,29 @@ impl Settings {
         Some(place.value).filter(|value| !value.is_empty())
     }
 
+    /// Whether the file lacks a setting, although the member's peer URLs are in this file.
+    pub(super) fn leaves_unset(&self, flag: &str) -> bool {
+        self.place(PEER_URLS).is_some() && self.places(flag).iter().all(Place::is_off)
+    }
+
+    /// The name of a setting, as a variable if the file uses variables.
+    pub(super) fn name_of(&self, flag: &str) -> String {
+        let model = [flag, PEER_URLS, NAME]
+            .into_iter()
+            .find_map(|it| self.place(it));
+        match model.map_or(Syntax::Flag, |place| place.syntax) {
+            Syntax::Flag => format!("--{flag}"),
+            Syntax::Yaml => flag.to_owned(),
+            _ => variable(flag),
+        }
+    }
+
+    /// Whether the file is a unit of systemd, or a drop-in for one.
+    pub fn is_unit(&self) -> bool {
+        self.used_lines()
+            .any(|(_, line)| line.trim() == "[Service]")
+    }
+
     pub fn peer_urls(&self) -> Option<Vec<String>> {
         Some(
             self.value(PEER_URLS)?
@@ -284,6 +308,17 @@ impl Settings {
     /// The peer URLs of all members in the settings.
     pub fn member_urls(&self) -> Vec<String> {
         self.members().map(|(_, url)| url.to_owned()).collect()
+    }
+
+    /// The hosts in the peer URLs of the other members in the settings.
+    pub fn other_hosts(&self) -> Vec<String> {
+        let own = self.peer_urls().unwrap_or_default();
+        let others = self
+            .members()
+            .filter(|(_, url)| !own.iter().any(|it| it == url));
+        others
+            .filter_map(|(_, url)| Some(split(url)?.1.to_owned()))
+            .collect()
     }
 
     /// Fails unless these are the settings of this member, as far as they show that.

@@ -136,6 +136,7 @@ fn files_show_a_survivor_that_joined_after_the_settings_were_written() {
             members: &members,
             files,
             own_revision: 20,
+            is_unwritten: false,
             configured_urls: [urls("a"), urls("c")].concat(),
             is_forced: false,
         };
@@ -307,6 +308,7 @@ fn files_move_without_a_comparison_only_after_a_recovery() {
             members: &members,
             files: Some(&files),
             own_revision: 20,
+            is_unwritten: false,
             configured_urls: Vec::new(),
             is_forced: false,
         };
@@ -425,4 +427,13 @@ fn each_place_that_etcd_can_get_must_be_right() {
             "{text}"
         );
     }
+}
+
+#[test]
+fn settings_name_the_hosts_of_the_other_members() {
+    let text = "    - --initial-advertise-peer-urls=https://10.0.0.2:2380\n    - --initial-cluster=a=https://10.0.0.1:2380,b=https://10.0.0.2:2380,c=https://[fd00::3]:2380\n";
+    assert_eq!(
+        super::Settings::new(text).other_hosts(),
+        ["10.0.0.1", "[fd00::3]"]
+    );
 }

@@ -36,6 +36,18 @@ impl Plan {
         Self::new(survey, change, member, None)
     }
 
+    /// The learner of a replacement whose old member is gone, or has another name. `waits` is whether the user has asked to wait
+    /// until etcd accepts it.
+    pub fn add_replacement(survey: Survey, name: &str, peer_urls: &[String], waits: bool) -> Self {
+        let mut plan = Self::add(survey, name, peer_urls, true);
+        // A member that only this machine cannot reach may well be up.
+        let is_blocked = !plan.is_acceptable() && !plan.has_unknown_members();
+        if is_blocked && !waits {
+            plan.assessment.refusal.get_or_insert(Refusal::TooFewVoters);
+        }
+        plan
+    }
+
     /// Whether a new member has the name of another one. etcd accepts that.
     pub(crate) fn has_name_in_use(&self) -> bool {
         let name = &self.member.name;

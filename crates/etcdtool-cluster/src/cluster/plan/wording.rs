@@ -1,5 +1,7 @@
 //! The sentences for a planned change of a member: its refusal, its warnings, and the text before a prompt.
 
+use etcd_client::proto::PbMember;
+
 use super::Plan;
 use crate::base::error::Error;
 use crate::base::{Message, Suggestion, counted, message, printable};
@@ -52,6 +54,12 @@ impl Plan {
             Refusal::Responds => "it still responds, and its data would be lost".to_owned(),
             Refusal::OtherVoterDown => {
                 "another voter is down, and etcd could then refuse to add the new member".to_owned()
+            }
+            Refusal::TooFewVoters => {
+                let names = Vec::from_iter(self.voters_down().map(naming::short_name));
+                let verb = if names.len() == 1 { "is" } else { "are" };
+                let names = printable(names.join(" and ").as_bytes()).into_owned();
+                format!("etcd accepts no new member while {names} {verb} down")
             }
             Refusal::OtherLearner => {
                 "there is another learner, and etcd could then refuse to add the new member"
@@ -133,6 +141,7 @@ impl Plan {
             (_, Some(Refusal::OtherVoterDown)) => {
                 "first start the other voter, or remove it with 'member remove'; --force does it anyway"
             }
+            (_, Some(Refusal::TooFewVoters)) => return self.how_to_make_room(),
             (_, Some(Refusal::OtherLearner)) => {
                 "first promote the other learner, or remove it; --force does it anyway, for a cluster with a higher --max-learners"
             }
@@ -142,7 +151,23 @@ impl Plan {
         advice.into()
     }
 
-    fn has_unknown_members(&self) -> bool {
+    /// What the user can do while etcd refuses to add a member.
+    fn how_to_make_room(&self) -> Message {
+        let first = self.voters_down().next().map(naming::short_name);
+        let name = first.unwrap_or_default();
+        message!(
+            "start {}, or, if it is lost for good, remove it first with `{}`; then run the same command again. --wait waits for that; --force is for a cluster with --strict-reconfig-check=false",
+            printable(name.as_bytes()),
+            Suggestion::on_cluster("member remove").operand(&name)
+        )
+    }
+
+    fn voters_down(&self) -> impl Iterator<Item = &PbMember> {
+        let down = self.survey.members.iter().filter(|it| !it.is_healthy());
+        down.map(|it| &it.member).filter(|it| !it.is_learner)
+    }
+
+    pub(super) fn has_unknown_members(&self) -> bool {
         let mut members = self.survey.members.iter();
         members.any(|it| it.presence == Presence::Unknown)
     }

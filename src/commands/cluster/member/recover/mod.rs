@@ -165,7 +165,14 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
     let etcd = write::etcd_if_needed(&files, end, &args.etcd, reporter).await?;
     confirm(args, &files, cx)?;
     let written = write::run(files, etcd, end, (cluster, target), old, cx);
-    output.set_recovered(Box::pin(written).await?);
+    let recovered = Box::pin(written).await?;
+    if recovered.has_other_members() {
+        reporter.status(&message!(
+            "run the steps in the printed order, beginning with the survivor. Each printed `etcd` command works only after the members before it have joined. If a machine is still missing, skip its steps, and let the others join with `{}`",
+            Suggestion::on_cluster("member replace").without_endpoints().arg("NAME").words("--data-dir").arg("DIR").words("--endpoints").arg("SURVIVOR")
+        ));
+    }
+    output.set_recovered(recovered);
     Ok(output)
 }
 

@@ -63,6 +63,13 @@ pub(super) struct Recovered {
     pub manual_notes: Vec<String>,
 }
 
+impl Recovered {
+    /// Whether the steps add further members.
+    pub(super) fn has_other_members(&self) -> bool {
+        self.steps.iter().any(|step| step.member != self.name)
+    }
+}
+
 impl MemberRecoverOutput {
     pub(super) fn of_survivors(survivors: Vec<Survivor>) -> Result<Self> {
         let best = recovery::best(&survivors)?;
@@ -78,8 +85,7 @@ impl MemberRecoverOutput {
 
     pub(super) fn set_recovered(&mut self, mut recovered: Recovered) {
         recovered.notes.insert(0, NOT_KNOWN.to_owned());
-        if self.survivors.len() == 1 && recovered.steps.iter().any(|it| it.member != recovered.name)
-        {
+        if self.survivors.len() == 1 && recovered.has_other_members() {
             recovered.notes.insert(1, NOT_COMPARED.to_owned());
         }
         (self.dry_run, self.recovered) = (false, Some(recovered));

@@ -10,8 +10,7 @@ use etcd_client::proto::PbMember;
 
 use super::super::change::endpoints_without;
 use super::super::set_aside::{compare, exists, move_aside, refusal, shown};
-use super::super::waiting::Waiting;
-use super::settings_file::SettingsFile;
+use super::settings_file::{SettingsFile, WITHOUT_SETTINGS};
 use super::{CONTINUE, ReplaceArgs, replace, start};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, Suggestion, message, printable, process};
@@ -22,7 +21,7 @@ use crate::cluster::join::{Facts, Join, OldData};
 use crate::cluster::joining_member::initial_cluster;
 use crate::cluster::member_files::{History, MemberFiles, State};
 use crate::cluster::plan::Plan;
-use crate::cluster::{Survey, naming, set_aside};
+use crate::cluster::{Survey, history, naming, set_aside};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -36,7 +35,9 @@ pub(super) async fn run(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    process::check_command(start)?;
+    process::check_command(start).map_err(|error| {
+        error.add_hint("correct the command after --, or leave it out and start etcd yourself")
+    })?;
     let mut file = args
         .settings
         .as_deref()
@@ -67,6 +68,7 @@ pub(super) async fn run(
         members: &members,
         files: files.as_ref(),
         own_revision: files.as_ref().map_or(0, MemberFiles::revision),
+        is_unwritten: files.as_ref().is_some_and(history::is_unwritten),
         configured_urls: file.settings.member_urls(),
         is_forced: args.change.is_forced(),
     };
@@ -81,7 +83,7 @@ pub(super) async fn run(
             "etcd runs on {} already: nothing is replaced",
             shown(data_dir)
         ));
-        return args.promote(new, cx, printer).await;
+        return args.promote(new, Some(&file.settings), cx, printer).await;
     }
     let is_other = |it: &PbMember| {
         ![&old, &new]
@@ -112,14 +114,10 @@ pub(super) async fn run(
     steps.extend(file.describe(&changes));
 
     let endpoints = endpoints_without(old.as_ref().map_or(0, |old| old.id), &survey, cx);
-    let plan = match (&old, &new) {
-        (_, Some(_)) => None,
-        (Some(old), None) => Some(Plan::replace(survey, old.clone(), &urls)),
-        (None, None) => Some(Plan::add(survey, name, &urls, true)),
-    };
+    let plan = (new.is_none()).then(|| args.plan(survey, old.as_ref(), name, &urls));
     if !confirm(args, plan.as_ref(), &steps, cx, printer)? {
         return match &new {
-            Some(new) => args.promote(new, cx, printer).await,
+            Some(new) => args.promote(new, Some(&file.settings), cx, printer).await,
             None => Ok(Outcome::DONE),
         };
     }
@@ -131,7 +129,7 @@ pub(super) async fn run(
         .connector()
         .connection_to(endpoints, cx.connector().fresh_deadline());
     let joined = async {
-        let mut waiting = Waiting::new(Some(args.wait));
+        let mut waiting = args.waiting();
         let new = match new {
             Some(new) => new,
             None => replace(old.as_ref(), &others, &urls, &connection, &mut waiting, cx).await?,
@@ -143,19 +141,24 @@ pub(super) async fn run(
         others.retain(|it| it.id != new.id && old.as_ref().is_none_or(|old| old.id != it.id));
         Ok::<_, Error>((new, initial_cluster(&others, name, &urls)))
     };
-    let (new, all) = joined.await.map_err(|error| error.hint(CONTINUE))?;
+    let (new, all) = joined.await.map_err(|error| error.add_hint(CONTINUE))?;
     let left = file.apply(file.settings.changes(name, &urls, &all), cx)?;
     if !left.is_empty() {
-        file.instruct(&left, ", and then start etcd", cx);
+        file.instruct(
+            &left,
+            &format!(", and then {}start etcd", file.reload_step()),
+            cx,
+        );
     } else if start.is_empty() {
-        cx.reporter().line("start etcd now");
+        cx.reporter()
+            .line(&format!("{}start etcd now", file.reload_step()));
     }
     let start = if left.is_empty() { start } else { &[] };
     let wal = wal_dir.unwrap_or_else(|| data_dir.join("member/wal"));
     tokio::select! {
         error = start::failure_of(start, &new, cx) => Err(error),
         error = start::other_member(&new, &wal, cx) => Err(error),
-        promoted = args.promote(&new, cx, printer) => promoted,
+        promoted = args.promote(&new, Some(&file.settings), cx, printer) => promoted,
     }
 }
 
@@ -229,7 +232,9 @@ fn check_directories(
                 shown(given),
                 shown(own)
             );
-            return Err(Error::usage(message));
+            return Err(Error::usage(message).hint(format!(
+                "give the directory that etcd uses; if etcd runs in a container that has the directory under another path, {WITHOUT_SETTINGS}"
+            )));
         }
     }
     match (
@@ -260,7 +265,11 @@ fn read_files(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Option<MemberFi
     if is_missing(data_dir) && has_parent && !has_log {
         return Ok(None);
     }
-    let files = MemberFiles::read(data_dir, wal_dir)?;
+    let files = MemberFiles::read(data_dir, wal_dir).map_err(|error| {
+        error.hint(
+            "check the path and its mount, and run the command as root or as the user of etcd",
+        )
+    })?;
     let is_empty = files.ids.is_none()
         && !matches!(files.state, State::Unreadable(_))
         && is_missing(&files.data_dir.join("member"));
@@ -280,7 +289,7 @@ fn peer_urls(
             "with --data-dir, give the name of the member, not the ID of {}",
             naming::name(member)
         );
-        return Err(Error::usage(message));
+        return Err(Error::usage(message).hint("use the --name with which etcd starts here"));
     }
     let stored = files.and_then(|files| files.members.iter().find(|it| it.name == name));
     match (given, listed, stored) {

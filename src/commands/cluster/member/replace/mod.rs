@@ -25,6 +25,7 @@ use crate::base::error::{Error, Kind, Result};
 use crate::base::files::Draft;
 use crate::base::{Message, Outcome, Suggestion, message, printable, shell_word};
 use crate::client::{Connection, read_from_majority};
+use crate::cluster::join::Settings;
 use crate::cluster::joining_member::{EnvironmentFile, JoiningMember};
 use crate::cluster::plan::Plan;
 use crate::cluster::{Survey, naming, peer_urls};
@@ -46,8 +47,8 @@ It removes the member, adds a learner with the same name, waits until that has s
 up, and promotes it. With --data-dir, it also sets the old data aside, after the checks of 'member
 set-aside'. It can be interrupted at any time: the same command continues.
 Exit code 5 if the member still responds, if the cluster would lose its quorum, or if etcd could
-refuse the new member: because of another learner or, in older versions, of another voter that is
-down.";
+refuse the new member, because of another learner or another voter that is down. With --data-dir,
+also if the new member does not listen at its peer URL: it then stays a learner.";
 
 const CONTINUE: &str = "run the same command again to continue";
 
@@ -65,8 +66,10 @@ pub struct ReplaceArgs {
     #[arg(long, value_name = "FILE")]
     env: Option<PathBuf>,
     /// Wait at most DURATION for the new member [default: no limit]
+    ///
+    /// With this flag, the command also waits while etcd accepts no new member because another voter is down.
     #[arg(long, value_name = "DURATION", num_args = 0..=1, value_parser = not_negative)]
-    wait: Option<Duration>,
+    wait: Option<Option<Duration>>,
     /// Data directory of the member on this machine, which is set aside
     #[arg(long, value_name = "DIR", conflicts_with = "env", value_hint = clap::ValueHint::DirPath)]
     data_dir: Option<PathBuf>,
@@ -106,26 +109,46 @@ impl ReplaceArgs {
         }
     }
 
-    /// Waits for the learner, and promotes it.
+    fn waiting(&self) -> Waiting {
+        Waiting::new(Some(self.wait.flatten()))
+    }
+
+    /// The plan for the change of the cluster. `old` is none if an earlier run has removed it, or if the name is a new one.
+    fn plan(&self, survey: Survey, old: Option<&PbMember>, name: &str, urls: &[String]) -> Plan {
+        match old {
+            Some(old) => Plan::replace(survey, old.clone(), urls),
+            None => Plan::add_replacement(survey, name, urls, self.wait.is_some()),
+        }
+    }
+
+    /// Waits for the learner, and promotes it. `settings` are given on the learner's own machine.
     async fn promote(
         &self,
         new: &PbMember,
+        settings: Option<&Settings>,
         cx: &Context,
         printer: &mut Printer,
     ) -> Result<Outcome> {
         let is_dry_run = self.change.is_dry_run();
         let promote = PromoteArgs {
             member: format!("{:x}", new.id),
-            wait: (!is_dry_run).then_some(self.wait),
+            wait: (!is_dry_run).then_some(self.wait.flatten()),
             is_added: true,
+            has_unit: settings.is_some_and(Settings::is_unit),
             change: self.change.confirmed(),
         };
-        let promoted = promote::run(&promote, cx, printer).await;
+        let check = async || match settings {
+            Some(settings) => {
+                start::check_peer_urls(new, settings, self.change.is_forced(), cx).await
+            }
+            None => Ok(()),
+        };
+        let promoted = Box::pin(promote::run_after(check, &promote, cx, printer)).await;
         promoted.map_err(|error| {
             if is_dry_run {
                 error
             } else {
-                error.hint(CONTINUE)
+                error.add_hint(CONTINUE)
             }
         })
     }
@@ -230,10 +253,7 @@ pub(super) async fn run(
     }
     let endpoints = endpoints_without(old.as_ref().map_or(0, |old| old.id), &survey, cx);
     if new.is_none() {
-        let plan = match &old {
-            Some(old) => Plan::replace(survey, old.clone(), &urls),
-            None => Plan::add(survey, &joining.name, &urls, true),
-        };
+        let plan = args.plan(survey, old.as_ref(), &joining.name, &urls);
         if args.change.confirm(&plan, cx, printer)?.is_none() {
             return Ok(Outcome::DONE);
         }
@@ -245,7 +265,7 @@ pub(super) async fn run(
         file.write(joining.environment(cluster_id, &others).as_bytes())?;
         file.finish()?;
     }
-    let mut waiting = Waiting::new(Some(args.wait));
+    let mut waiting = args.waiting();
     let new = match new {
         Some(new) => new,
         None => {
@@ -253,13 +273,13 @@ pub(super) async fn run(
                 .connector()
                 .connection_to(endpoints, cx.connector().fresh_deadline());
             let replaced = replace(old.as_ref(), &others, &urls, &connection, &mut waiting, cx);
-            replaced.await.map_err(|error| error.hint(CONTINUE))?
+            replaced.await.map_err(|error| error.add_hint(CONTINUE))?
         }
     };
     if !is_started && !is_dry_run {
         explain_start(&path, &urls, cx);
     }
-    args.promote(&new, cx, printer).await
+    args.promote(&new, None, cx, printer).await
 }
 
 /// The member in the file of an earlier run, unless that run was in another cluster.
@@ -309,8 +329,16 @@ fn default_urls(
         (Err(error), Some(earlier)) if error.kind() == Kind::NotFound => {
             Ok(earlier.peer_urls.clone())
         }
+        (Err(error), _) if error.kind() == Kind::NotFound => Err(no_such_member(error)),
         (Err(error), _) => Err(error),
     }
+}
+
+fn no_such_member(error: Error) -> Error {
+    error.add_hint(message!(
+        "name the dead one, or add a member with a new name with `{}`",
+        Suggestion::on_cluster("member add")
+    ))
 }
 
 impl Progress {
@@ -339,7 +367,7 @@ impl Progress {
                 if new.is_some() || earlier.is_some() {
                     None
                 } else {
-                    return Err(error);
+                    return Err(no_such_member(error));
                 }
             }
             Err(error) => return Err(error),

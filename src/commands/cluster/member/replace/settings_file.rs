@@ -10,6 +10,10 @@ use crate::cluster::join::{Change, Settings};
 use crate::cluster::set_aside::free_name;
 use crate::settings::context::Context;
 
+/// The way forward if this command cannot use the file.
+pub(super) const WITHOUT_SETTINGS: &str =
+    "leave out --settings and the start command: the command then prints the settings to change";
+
 /// Without the flag, it has no path and no settings.
 #[derive(Default)]
 pub(super) struct SettingsFile {
@@ -22,7 +26,7 @@ pub(super) struct SettingsFile {
 
 impl SettingsFile {
     pub(super) fn read(path: &Path) -> Result<Self> {
-        let file = SavedFile::open(path)?;
+        let file = SavedFile::open(path).map_err(or_without_settings)?;
         let settings = Settings::new(&file.lossy_text());
         Ok(Self {
             path: Some(path.to_owned()),
@@ -59,14 +63,17 @@ impl SettingsFile {
                     .hint(super::CONTINUE),
             );
         }
-        let write = |mut draft: Draft, text: &str| {
-            draft.keep_access_of(path);
-            draft.write(text.as_bytes())?;
-            draft.finish()
+        let write = |draft: Result<Draft>, text: &str| {
+            let written = draft.and_then(|mut draft| {
+                draft.keep_access_of(path);
+                draft.write(text.as_bytes())?;
+                draft.finish()
+            });
+            written.map_err(or_without_settings)
         };
         if !std::mem::replace(&mut self.has_copy, true) {
             let copy = free_name(path, exists);
-            write(Draft::instead_of(&copy)?.without_replacing(), old)?;
+            write(Draft::instead_of(&copy).map(Draft::without_replacing), old)?;
             let word = |path: &Path| {
                 shell_bytes(
                     std::path::absolute(path)
@@ -81,7 +88,7 @@ impl SettingsFile {
                 .status_verbatim(&format!("  cp -p {} {}", word(&copy), word(path)));
         }
         let new = self.settings.edited(&changes);
-        write(Draft::beside(path)?, &new)?;
+        write(Draft::beside(path), &new)?;
         (self.settings, self.editable) = (Settings::new(&new), Some(new));
         Ok(Vec::new())
     }
@@ -100,8 +107,22 @@ impl SettingsFile {
             "{} is no plain file of variables, and needs these changes first; nothing was changed",
             shown(path)
         );
-        Err(Error::new(Kind::ConditionNotMet, message)
-            .hint("make them, and run the same command again"))
+        Err(Error::new(Kind::ConditionNotMet, message).hint(format!(
+            "make them, {}run the same command again",
+            Some(self.reload_step())
+                .filter(|step| !step.is_empty())
+                .unwrap_or("and ")
+        )))
+    }
+
+    /// The words for the step between an edit of the file and the next step; empty unless the file is a unit. systemd would start
+    /// etcd with the old settings otherwise.
+    pub(super) fn reload_step(&self) -> &'static str {
+        if self.settings.is_unit() {
+            "run `systemctl daemon-reload`, and "
+        } else {
+            ""
+        }
     }
 
     /// Also with --quiet: nothing continues without these changes.
@@ -117,4 +138,10 @@ impl SettingsFile {
                 .verbatim(&format!("  {}", self.settings.instruction(change)));
         }
     }
+}
+
+fn or_without_settings(error: Error) -> Error {
+    error.add_hint(format!(
+        "if this command cannot use the file, as in a container, {WITHOUT_SETTINGS}"
+    ))
 }

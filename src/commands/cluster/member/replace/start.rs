@@ -1,7 +1,9 @@
-//! The start of the new member on this machine. Each function ends only if the start has gone wrong.
+//! Starts the new member on this machine, and detects a start that has gone wrong.
 
 use std::ffi::OsString;
 use std::future::pending;
+use std::io::ErrorKind;
+use std::net::{Ipv4Addr, TcpListener, UdpSocket};
 use std::path::Path;
 use std::process::Stdio;
 use std::time::Duration;
@@ -11,9 +13,10 @@ use tokio::time::sleep;
 
 use super::super::set_aside::shown;
 use super::CONTINUE;
-use crate::base::error::{Error, Kind, system_reason};
-use crate::base::{Suggestion, message, process};
-use crate::client::{Endpoint, PeerPort};
+use crate::base::error::{Error, Kind, Result, system_reason};
+use crate::base::{Suggestion, message, printable, process};
+use crate::client::{Connection, Endpoint, PeerPort};
+use crate::cluster::join::{ClosedPeerPort, Settings};
 use crate::cluster::member_files::read_ids;
 use crate::settings::context::Context;
 
@@ -23,7 +26,7 @@ const STRIKES: usize = 3;
 /// A start can take longer, as for the download of an image.
 const USUAL_START: Duration = Duration::from_secs(10);
 
-/// Runs the command, if there is one. It can be etcd itself, so it is never killed.
+/// Runs the command, if there is one, and returns only if it fails. It can be etcd itself, so it is never killed.
 pub(super) async fn failure_of(start: &[OsString], new: &PbMember, cx: &Context) -> Error {
     let Some((program, arguments)) = start.split_first() else {
         return pending().await;
@@ -38,7 +41,7 @@ pub(super) async fn failure_of(start: &[OsString], new: &PbMember, cx: &Context)
         Ok(status) if status.success() => {
             sleep(USUAL_START).await;
             if peer_port(new, cx).await == PeerPort::Closed {
-                cx.reporter().warn_always("the start command has succeeded, but etcd is not running: read its log output, and start it again");
+                cx.reporter().warn_always("the start command has succeeded, but etcd is not running, or does not listen at its peer URL: read its log output, and start it again");
             }
             return pending().await;
         }
@@ -51,7 +54,7 @@ pub(super) async fn failure_of(start: &[OsString], new: &PbMember, cx: &Context)
     ))
 }
 
-/// Notices an etcd at the member's peer URL that does not write the log of that member in `wal`.
+/// Returns only if there is an etcd at the member's peer URL that does not write the log of that member in `wal`.
 pub(super) async fn other_member(new: &PbMember, wal: &Path, cx: &Context) -> Error {
     let mut strikes = 0;
     while strikes < STRIKES {
@@ -74,13 +77,65 @@ pub(super) async fn other_member(new: &PbMember, wal: &Path, cx: &Context) -> Er
     )
 }
 
+/// Tries the peer URLs of a learner that runs. Fails if the other members certainly cannot connect, and warns if that is unclear.
+pub(super) async fn check_peer_urls(
+    learner: &PbMember,
+    settings: &Settings,
+    is_forced: bool,
+    cx: &Context,
+) -> Result<()> {
+    let closed = || ClosedPeerPort {
+        urls: &learner.peer_ur_ls,
+        settings,
+        has_default_listener: is_default_port_taken(),
+    };
+    let is_own = |address| UdpSocket::bind((address, 0)).is_ok();
+    let (problem, reason) = match peer_port(learner, cx).await {
+        PeerPort::Responds => return Ok(()),
+        PeerPort::Closed => ("connection refused".to_owned(), closed().reason(is_own)),
+        PeerPort::Silent(problem) => (problem, None),
+    };
+    let urls = printable(learner.peer_ur_ls.join(",").as_bytes()).into_owned();
+    let Some(reason) = reason else {
+        cx.reporter().warn_always(&format!(
+            "this machine cannot reach the new member at its peer URL {urls} ({problem}): check that the other members can, because the cluster otherwise tolerates fewer failures"
+        ));
+        return Ok(());
+    };
+    let problem = format!("the new member does not listen at its peer URL {urls}: {reason}");
+    if is_forced {
+        cx.reporter().warn_always(&problem);
+        return Ok(());
+    }
+    let error = Error::new(
+        Kind::ConditionNotMet,
+        format!("{problem}; it stays a learner"),
+    );
+    let reload = if settings.is_unit() {
+        "run `systemctl daemon-reload`, "
+    } else {
+        ""
+    };
+    Err(error.hint(format!(
+        "set {} where etcd gets its settings, {reload}restart etcd, and run the same command again. --force promotes the member anyway, but the cluster then tolerates fewer failures",
+        closed().correction()
+    )))
+}
+
+/// Whether a program of this machine listens at etcd's default peer URL. The check connects to nothing, since that program need not
+/// be the member.
+fn is_default_port_taken() -> bool {
+    let bound = TcpListener::bind((Ipv4Addr::LOCALHOST, 2380));
+    bound.is_err_and(|error| error.kind() == ErrorKind::AddrInUse)
+}
+
+/// The best result among the member's peer URLs.
 async fn peer_port(member: &PbMember, cx: &Context) -> PeerPort {
-    let urls = member
-        .peer_ur_ls
-        .iter()
-        .flat_map(|url| Endpoint::parse(url, false));
-    let connection = cx
-        .connector()
-        .connection_to(Vec::from_iter(urls), cx.connector().fresh_deadline());
-    connection.peer_port().await
+    let urls = member.peer_ur_ls.iter();
+    let urls = Vec::from_iter(urls.flat_map(|url| Endpoint::parse(url, false)));
+    let (connector, probe) = (cx.connector(), async |it: Connection| it.peer_port().await);
+    let results = connector.ask_each_within(connector.fresh_deadline(), &urls, probe);
+    let results = results.await.into_iter().map(|(_, result)| result);
+    let best = results.min_by_key(|it| (*it != PeerPort::Responds, *it == PeerPort::Closed));
+    best.unwrap_or_else(|| PeerPort::Silent("the URL is not supported".to_owned()))
 }

@@ -4,6 +4,8 @@ mod files;
 pub mod output;
 mod prefix;
 
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -11,9 +13,9 @@ use clap::Args;
 
 use self::files::FileOptions;
 use self::output::DiagnoseOutput;
-use crate::base::Outcome;
 use crate::base::error::Result;
-use crate::cluster::causes::Diagnosis;
+use crate::base::{Outcome, counted};
+use crate::cluster::causes::{Diagnosis, NoteKind};
 use crate::cluster::describe_copy;
 use crate::cluster::health::{self, Observation, Scope};
 use crate::commands::shared::checked;
@@ -32,6 +34,9 @@ Examples:
 
 Prints the causes, the most likely first, each with its evidence and a remedy. It changes nothing.
 Exit code 0 if nothing was found, 6 for a cause or if too little could be checked.";
+
+/// How many repeated messages without a rule are printed on stderr.
+const MAX_MESSAGES: usize = 10;
 
 /// Find out why the cluster is slow, or why a member does not start
 #[derive(Args, Clone, Debug)]
@@ -79,10 +84,31 @@ pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Re
         // Scripts compare stdout with `nothing found`.
         cx.reporter().status(&format!("health: {}", finding.line()));
     }
+    report_notes(&output, cx);
     if output.failure().is_none() {
         checked::report(&files.with(seen.as_ref()).describe(), cx, printer);
     }
     Outcome::of_verdict(shown, output.failure())
+}
+
+/// Prints the notes about the logs on stderr; of the repeated messages, only the most frequent ones.
+fn report_notes(output: &DiagnoseOutput, cx: &Context) {
+    let notes = || output.log_notes.iter().enumerate();
+    let mut messages =
+        Vec::from_iter(notes().filter(|(_, it)| it.kind == NoteKind::RepeatedMessage));
+    messages.sort_by_key(|(_, it)| Reverse(it.count));
+    let omitted = BTreeSet::from_iter(messages.iter().skip(MAX_MESSAGES).map(|(index, _)| *index));
+    for (_, note) in notes().filter(|(index, _)| !omitted.contains(index)) {
+        cx.reporter().status(&format!("note: {}", note.line()));
+    }
+    if !omitted.is_empty() {
+        let count = counted(
+            omitted.len(),
+            "further repeated message",
+            "further repeated messages",
+        );
+        cx.reporter().status(&format!("note: -o json has {count}"));
+    }
 }
 
 async fn observe(args: &DiagnoseArgs, cx: &Context) -> Result<Observation> {

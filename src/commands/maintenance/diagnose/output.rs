@@ -6,8 +6,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::error::Kind;
-use crate::base::{ConnectionFlags, printable};
-use crate::cluster::causes::{Cause, Diagnosis, Step};
+use crate::base::{ConnectionFlags, printable, time};
+use crate::cluster::causes::{Cause, Diagnosis, LogNote, NoteKind, Step};
 use crate::commands::maintenance::health::output::CheckResult;
 use crate::output::{Cell, Output, Table, Text, Tone, table};
 
@@ -24,6 +24,51 @@ pub struct DiagnoseOutput {
     not_checked: Vec<NotChecked>,
     /// The warnings of `health` that no cause and no open question names. They do not count for the result.
     pub(super) findings: Vec<CheckResult>,
+    /// What the logs show besides the causes, for each log the oldest first. It does not count for the result.
+    pub(super) log_notes: Vec<LogNoteView>,
+}
+
+/// Something in a log that is no cause of the present state, but can explain an earlier problem.
+#[derive(Debug, Serialize, JsonSchema)]
+pub(super) struct LogNoteView {
+    /// What the note reports.
+    pub(super) kind: NoteKind,
+    /// Name of the log.
+    source: String,
+    /// What happened, and when.
+    summary: String,
+    /// Time of the first line, in UTC; a time without a zone is taken as UTC. Null if the log has no times.
+    first: Option<String>,
+    /// Time of the last line.
+    last: Option<String>,
+    /// Number of lines.
+    pub(super) count: u64,
+    /// The last message; empty if it can contain keys or values.
+    message: String,
+}
+
+impl LogNoteView {
+    fn new(note: LogNote) -> Self {
+        Self {
+            kind: note.kind,
+            source: note.source,
+            summary: note.summary,
+            first: note.first.map(time::date_and_time),
+            last: note.last.map(time::date_and_time),
+            count: note.count,
+            message: note.line,
+        }
+    }
+
+    /// The note as a line for stderr.
+    pub(super) fn line(&self) -> String {
+        let colon = if self.message.is_empty() { "" } else { ": " };
+        let line = format!(
+            "in {}: {}{colon}{}",
+            self.source, self.summary, self.message
+        );
+        printable(line.as_bytes()).into_owned()
+    }
 }
 
 /// Whether a cause was found.
@@ -87,7 +132,12 @@ impl DiagnoseOutput {
     /// `flags` select the cluster, for the commands in the output.
     pub fn new(diagnosis: Diagnosis, flags: &ConnectionFlags) -> Self {
         let findings = diagnosis.further_findings().into_iter();
-        let Diagnosis { causes, gaps, .. } = diagnosis;
+        let Diagnosis {
+            causes,
+            gaps,
+            notes,
+            ..
+        } = diagnosis;
         let result = match () {
             () if !causes.is_empty() => Conclusion::Found,
             () if gaps.iter().any(|gap| gap.is_essential) => Conclusion::Unknown,
@@ -104,6 +154,7 @@ impl DiagnoseOutput {
             causes: causes.collect(),
             not_checked: gaps.collect(),
             findings: findings.map(|it| CheckResult::new(it, flags)).collect(),
+            log_notes: notes.into_iter().map(LogNoteView::new).collect(),
         }
     }
 }

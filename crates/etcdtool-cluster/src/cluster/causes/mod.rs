@@ -2,9 +2,13 @@
 
 mod live;
 pub mod safety;
+mod separate;
 mod start;
 #[cfg(test)]
 mod tests;
+
+use schemars::JsonSchema;
+use serde::Serialize;
 
 pub use self::start::Sources;
 use super::health::{Finding, Level, MEMBERS, Member, Observation, QUORUM};
@@ -106,12 +110,43 @@ pub struct Gap {
     pub is_essential: bool,
 }
 
+/// Something in a log that is no cause of the present state, but can explain an earlier problem.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LogNote {
+    pub kind: NoteKind,
+    /// The name of the log.
+    pub source: String,
+    /// What happened, and when.
+    pub summary: String,
+    /// Unix times of the first and the last line.
+    pub first: Option<i64>,
+    pub last: Option<i64>,
+    /// The number of lines.
+    pub count: u64,
+    /// The last message; empty if it can have keys or values.
+    pub line: String,
+}
+
+/// What a note about a log reports.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum NoteKind {
+    /// A series of known warnings that has ended, or that belongs to an earlier start.
+    Incident,
+    /// A repeated warning or error for which there is no rule.
+    RepeatedMessage,
+    /// A request to a peer that failed during an unfinished start, or a failed transfer of the database.
+    FailedRequest,
+}
+
 /// The result of all sources.
 #[derive(Clone, Debug, Default)]
 pub struct Diagnosis {
     /// The most likely first.
     pub causes: Vec<Cause>,
     pub gaps: Vec<Gap>,
+    /// For each log, the oldest first.
+    pub notes: Vec<LogNote>,
     /// What `health` finds in the same measurements.
     findings: Vec<Finding>,
 }

@@ -31,6 +31,12 @@ impl Flags {
         Some(names.any(|it| it != first))
     }
 
+    /// Whether its `--initial-cluster` has a member with this name.
+    pub(crate) fn lists(&self, name: &str) -> bool {
+        let mut pairs = self.initial_cluster.iter().flat_map(|it| it.split(','));
+        pairs.any(|pair| pair.split_once('=').is_some_and(|(own, _)| own == name))
+    }
+
     /// Reads the command line, which etcd logs since 3.5. Other arguments can be secrets, and are not kept.
     pub(super) fn read_arguments(&mut self, entry: &Entry<'_>) {
         let Some(arguments) = entry.field::<Vec<String>>("args") else {

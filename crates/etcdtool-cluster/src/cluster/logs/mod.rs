@@ -3,8 +3,10 @@
 mod crash;
 mod entry;
 mod flags;
+mod incidents;
 mod input;
 mod order;
+mod peer_requests;
 mod prefix;
 mod refusals;
 mod requests;
@@ -21,8 +23,11 @@ use std::io::{self, Read};
 
 use self::crash::Crash;
 pub use self::flags::Flags;
+pub(crate) use self::incidents::Incident;
+use self::incidents::Incidents;
 pub use self::order::Order;
 use self::order::Parts;
+use self::peer_requests::Transfers;
 pub(crate) use self::prefix::Precision;
 pub use self::refusals::Fault;
 pub(crate) use self::refusals::{Refusal, Refusals, Side};
@@ -70,6 +75,12 @@ pub struct LogOutput {
     signs: Signs,
     pub refusals: Refusals,
     pub unexplained: Unexplained,
+    /// The last request to a peer that has failed before the member was ready.
+    pub failed_request: Option<Tally>,
+    /// By the ID of the receiver; none for the log's own member.
+    pub transfers: BTreeMap<Option<String>, Transfers>,
+    /// Covers the earlier starts, too.
+    incidents: Incidents,
     pub restarts: Restarts,
     pub resets: Resets,
     /// Whether a pager has cut off messages.
@@ -185,6 +196,7 @@ impl LogOutput {
         });
         self.requests.retain(is_recent);
         self.refusals.retain(|_, it| is_retried(it));
+        self.transfers.retain(|_, it| is_recent(&it.failed));
         if !is_retried(&self.restarts.tally) {
             self.restarts = Restarts::default();
         }
@@ -206,6 +218,7 @@ impl LogOutput {
         let is_unsolved = self.has(Sign::Start) || (self.has_info && !is_crash);
         if is_recent && is_unsolved && !has_result {
             earlier.expire(earlier.end, CURRENT, RETRY);
+            earlier.incidents = std::mem::take(&mut self.incidents);
             earlier.source = std::mem::take(&mut self.source);
             (earlier.read_error, earlier.order) = (self.read_error.take(), self.order);
             (earlier.lines, earlier.is_of_earlier_start) = (self.lines, true);

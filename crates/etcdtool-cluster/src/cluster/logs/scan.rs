@@ -10,7 +10,7 @@ use crate::base::golang::duration;
 
 /// The number of lines at the end of each block that are searched for the time.
 const TAIL: usize = 32;
-const MAX_PEERS: usize = 64;
+pub(super) const MAX_PEERS: usize = 64;
 /// A response of this size can be slow on any disk.
 const LARGE_RESPONSE: f64 = 1e6;
 /// The words of a request that has timed out.
@@ -128,6 +128,7 @@ impl LogOutput {
         let next = Self {
             restarts,
             resets,
+            incidents: std::mem::take(&mut self.incidents),
             is_cut: self.is_cut,
             service: self.service.clone(),
             has_info: self.has_info,
@@ -218,6 +219,14 @@ impl LogOutput {
                     self.note(Sign::Timeout, entry);
                 } else if matches!(sign, None | Some(Sign::Handshake)) && !is_refusal {
                     self.unexplained.add(entry);
+                    if entry.level != Level::Fatal {
+                        self.incidents.add_other(entry, self.end);
+                    }
+                } else if is_refusal {
+                    (self.incidents).add_sign(Sign::Handshake, self.end, 0.0, &entry.message);
+                }
+                if !is_request {
+                    self.add_peer_request(entry);
                 }
                 sign.and_then(|sign| self.add_sign(sign, entry));
             }
@@ -259,8 +268,7 @@ impl LogOutput {
         let has_reason = self.signs.keys().any(|it| it.is_failure());
         for sign in [Sign::Fatal, sign] {
             if !has_reason && !self.has(sign) {
-                let tally = self.signs.entry(sign).or_default();
-                tally.add(self.end, 0.0, &crash.text);
+                self.count(sign, self.end, 0.0, &crash.text);
             }
         }
     }
@@ -277,11 +285,14 @@ impl LogOutput {
         let has_failed = response.starts_with("error:") || entry.field::<String>("error").is_some();
         if entry.message.ends_with(NO_SPACE) || response.ends_with(NO_SPACE) {
             // The message can have the request.
-            let tally = self.signs.entry(Sign::Quota).or_default();
-            tally.add(self.end, 0.0, NO_SPACE);
+            self.count(Sign::Quota, self.end, 0.0, NO_SPACE);
         } else if has_failed && entry.mentions("etcdserver: request timed out") {
-            let tally = self.signs.entry(Sign::Timeout).or_default();
-            tally.add(self.end, 0.0, "etcdserver: request timed out");
+            self.count(
+                Sign::Timeout,
+                self.end,
+                0.0,
+                "etcdserver: request timed out",
+            );
         } else if !has_failed && size.unwrap_or(0.0) < LARGE_RESPONSE {
             self.add_delay(seconds(entry, "took", ("took too long (", ")")));
         }
@@ -300,7 +311,7 @@ impl LogOutput {
             if tally.is_older(CURRENT, self.end) && tally.count < 10 && self.lines > MAX_EXCERPT {
                 *tally = Tally::default();
             }
-            tally.add(self.end, seconds, "");
+            self.count(sign, self.end, seconds, "");
         }
     }
 
@@ -372,6 +383,8 @@ impl LogOutput {
                 self.note(sign, entry);
             }
             Sign::Elected => {
+                // Only the leader sends its database, so the log says no more about those transfers.
+                self.transfers.retain(|to, _| to.is_none());
                 (self.signs).retain(|it, _| !matches!(it, Sign::Campaign | Sign::Timeout))
             }
             // Without levels, the last complaint is the reason.
@@ -393,6 +406,9 @@ impl LogOutput {
             Sign::Waits if is_ready => {}
             Sign::Ready => {
                 self.signs.remove(&Sign::Waits);
+                if let Some(own) = self.transfers.get_mut(&None) {
+                    (own.failed, own.succeeded) = (Tally::default(), self.end);
+                }
                 self.note(sign, entry);
             }
             // Once etcd runs, these are more likely the words of another program, or about a client.
@@ -421,13 +437,23 @@ impl LogOutput {
 
     fn note(&mut self, sign: Sign, entry: &Entry<'_>) {
         let took = seconds(entry, "took", ("duration of ", ","));
-        let tally = self.signs.entry(sign).or_default();
-        tally.add(entry.time.or(self.end), took, &entry.message);
+        self.count(sign, entry.time.or(self.end), took, &entry.message);
+    }
+
+    fn count(&mut self, sign: Sign, time: Option<i64>, amount: f64, text: &str) {
+        self.signs.entry(sign).or_default().add(time, amount, text);
+        // A member that starts before its peers begins elections until they are up.
+        let is_usual = sign == Sign::Campaign && !self.has(Sign::Ready);
+        // `add` has counted the refused connections already.
+        if sign != Sign::Handshake && !is_usual {
+            self.incidents.add_sign(sign, time, amount, text);
+        }
     }
 
     fn add_peer(&mut self, sign: Sign, entry: &Entry<'_>) -> Option<()> {
         let id = entry.peer()?;
         if sign == Sign::PeerUnlisted {
+            self.transfers.remove(&Some(id.clone()));
             return self.peers.remove(&id).map(drop);
         }
         if self.peers.len() >= MAX_PEERS && !self.peers.contains_key(&id) {
@@ -462,6 +488,7 @@ impl LogOutput {
                 let drift = seconds(entry, "clock-drift", ("too high [", " "));
                 let tally = peer.signs.entry(sign).or_default();
                 tally.add(entry.time, drift, &entry.message);
+                (self.incidents).add_sign(sign, entry.time, 0.0, &entry.message);
             }
         }
         Some(())

@@ -368,8 +368,10 @@ const STEPS: &[(&str, Sign)] = &[
     ("error setting up initial cluster", Sign::BadFlags),
 ];
 
-/// What any warning, error or fatal line has, also without a level, and a slow request of etcd 3.4 whose quotes Docker has escaped.
-const OTHER_MARKS: [&str; 15] = [
+/// What any warning, error or fatal line has, also without a level. Also a transfer of the database, and a slow request of
+/// etcd 3.4 whose quotes Docker has escaped.
+const OTHER_MARKS: [&str; 16] = [
+    "database snapshot",
     "Failed with result",
     "fatal",
     "FATA",

@@ -12,20 +12,30 @@ pub struct Tally {
     /// Unix time of the last message.
     pub time: Option<i64>,
     /// Unix time of the first message.
-    first: Option<i64>,
+    pub first: Option<i64>,
     /// The last message, or the part of it that may be shown.
     pub text: String,
 }
 
 impl Tally {
     pub(super) fn add(&mut self, time: Option<i64>, amount: f64, text: &str) {
-        if self.is_older(MAX_PAUSE, time) {
+        if self.has_ended(time) {
             *self = Self::default();
         }
+        self.extend(time, amount, text);
+    }
+
+    /// Adds a message to the series, however long the pause was.
+    pub(super) fn extend(&mut self, time: Option<i64>, amount: f64, text: &str) {
         self.count += 1;
         self.largest = self.largest.max(amount);
         (self.first, self.time) = (self.first.or(time), time);
         text.clone_into(&mut self.text);
+    }
+
+    /// Whether a message at this time would begin a new series.
+    pub(super) fn has_ended(&self, time: Option<i64>) -> bool {
+        self.is_older(MAX_PAUSE, time)
     }
 
     /// The seconds from the first message to the last one.

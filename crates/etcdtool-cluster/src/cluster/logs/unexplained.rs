@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::entry::{Entry, Level, has_any};
 use super::tally::Tally;
 
-const MAX_KINDS: usize = 200;
+pub(super) const MAX_KINDS: usize = 200;
 const MAX_TEXT: usize = 400;
 /// The number of letters by which messages are told apart.
 const KIND: usize = 60;
@@ -29,9 +29,45 @@ const HARMLESS: &[&str] = &[
     "learner is not ready", "server is likely overloaded", "avoid queries with large", "grpc service status changed",
     // A connection that is only opened, as by a probe.
     ": EOF", "\"EOF\"",
-    // These can have secrets or values.
-    "environment variable", "token", "password", "request content",
 ];
+/// A secret or a value can follow these words.
+const BEFORE_SECRETS: [&str; 4] = [
+    "environment variable",
+    "token",
+    "password",
+    "request content",
+];
+
+/// Whether a line is a warning or an error.
+pub(super) fn is_complaint(entry: &Entry<'_>) -> bool {
+    match entry.level {
+        Level::Fatal | Level::Error | Level::Warning => true,
+        Level::Unknown => has_any(&entry.message, &COMPLAINTS),
+        Level::Other => false,
+    }
+}
+
+pub(super) fn is_harmless(message: &str) -> bool {
+    has_any(message, HARMLESS) || has_any(message, &BEFORE_SECRETS)
+}
+
+/// The beginning of a message, up to the place where a secret or a value can follow.
+pub(super) fn without_secrets(message: &str) -> String {
+    let ends = BEFORE_SECRETS.iter();
+    let end = ends
+        .filter_map(|word| Some(message.find(word)? + word.len()))
+        .min();
+    let shown = end.and_then(|end| message.get(..end)).unwrap_or(message);
+    shown.chars().take(MAX_TEXT).collect()
+}
+
+/// The letters by which messages are told apart. Words with digits are left out, because IDs, addresses and durations differ from
+/// line to line.
+pub(super) fn kind_of(message: &str) -> String {
+    let words = message.split(' ');
+    let words = words.filter(|word| !word.contains(|it: char| it.is_ascii_digit()));
+    words.flat_map(str::chars).take(KIND).collect()
+}
 
 #[derive(Debug, Default)]
 pub struct Unexplained {
@@ -43,19 +79,11 @@ pub struct Unexplained {
 impl Unexplained {
     pub(super) fn add(&mut self, entry: &Entry<'_>) {
         let message = entry.message.as_str();
-        let is_warning = match entry.level {
-            Level::Fatal | Level::Error => false,
-            Level::Warning => true,
-            Level::Unknown if has_any(message, &COMPLAINTS) => true,
-            _ => return,
-        };
-        if has_any(message, HARMLESS) {
+        if !is_complaint(entry) || is_harmless(message) {
             return;
         }
-        // IDs, addresses and durations differ from line to line.
-        let words = message.split(' ');
-        let words = words.filter(|word| !word.contains(|it: char| it.is_ascii_digit()));
-        let kind = (is_warning, words.flat_map(str::chars).take(KIND).collect());
+        let is_warning = !matches!(entry.level, Level::Fatal | Level::Error);
+        let kind = (is_warning, kind_of(message));
         // Warnings must not take the room of errors.
         let limit = if is_warning { MAX_KINDS / 2 } else { MAX_KINDS };
         if self.all.len() >= limit && !self.all.contains_key(&kind) {

@@ -350,3 +350,72 @@ fn signal_to_a_pod_is_a_cause_only_soon_after_its_start() {
         "stopped-by-signal",
     );
 }
+
+#[test]
+fn stall_of_last_night_is_mentioned_beside_nothing_found() {
+    let line = |time: &str, rest: &str| {
+        format!(
+            r#"{{"level":"warn","ts":"2026-01-31T{time}:00Z","caller":"wal/wal.go:1","msg":{rest}}}"#
+        ) + "\n"
+    };
+    let log =
+        line("02:10", r#""slow fdatasync","took":"12s""#) + &line("08:00", r#""skipped a step""#);
+    let plain = offline(["diagnose", "-"])
+        .stdin(log.clone())
+        .run()
+        .expect(0);
+    assert!(
+        plain.stdout_text().starts_with("nothing found\n"),
+        "{plain}"
+    );
+    let note = "slow disk syncs at 2026-01-31 02:10:00 (1 line, up to 12s)";
+    assert!(
+        plain.stderr_text().contains(note) && !plain.stdout_text().contains("sync"),
+        "{plain}"
+    );
+    let json = diagnose(["-"]).stdin(log).run().expect(0).json();
+    assert_eq!(json["log_notes"][0]["last"], "2026-01-31T02:10:00Z");
+}
+
+#[test]
+#[ignore = "slow: incident"]
+fn members_that_were_restored_apart_are_named_by_their_endpoints_and_by_their_logs() {
+    let mut members = Members::planned(2);
+    let is_up = |members: &Members, place: usize| {
+        offline(["get", "k", "--endpoints", &members.client_urls[place]])
+            .run()
+            .code
+            == 0
+    };
+    for place in 0..2 {
+        let alone = format!(
+            "--initial-cluster=m{}={}",
+            place + 1,
+            members.peer_urls[place]
+        );
+        members.start_one(place, &newest(), &[&alone]);
+        wait_for("a cluster of its own", || is_up(&members, place));
+    }
+    let logs = [0, 1].map(|place| text(&members.log(place)));
+    let of_logs = || diagnose(logs.iter().map(String::as_str)).run();
+    assert!(!of_logs().stdout_text().contains("separate-clusters"));
+    // The usual flags list both members, but the data wins.
+    for place in 0..2 {
+        members.stop(place);
+        members.start_one(place, &newest(), &[]);
+        wait_for("the restart", || is_up(&members, place));
+    }
+    assert!(
+        of_logs()
+            .expect(6)
+            .stdout_text()
+            .contains("separate-clusters")
+    );
+    assert!(
+        of_logs()
+            .stdout_text()
+            .contains("export --endpoints STRAY-MEMBER")
+    );
+    let endpoints = members.client_urls.join(",");
+    find(&["--endpoints", &endpoints], "separate-clusters");
+}

@@ -10,7 +10,7 @@ mod subject;
 
 use self::SymptomOf::{Leader, Nothing, Own};
 use self::subject::Subject;
-use super::{Cause, Diagnosis, MEMBER_DOWN};
+use super::{Cause, Diagnosis, MEMBER_DOWN, separate};
 use crate::cluster::health::{Compared, Member, Observation, judge, leader};
 
 /// The earlier causes that explain the sign of a rule, so that it is no further cause.
@@ -62,6 +62,7 @@ pub(super) fn diagnose(seen: &Observation) -> Diagnosis {
     let lost_quorum = outages::no_quorum(seen);
     let has_rules = lost_quorum.is_none() && seen.proxy.is_none() && !seen.is_kine;
     let mut causes = Vec::from_iter(lost_quorum);
+    causes.extend(separate::of_endpoints(seen));
     causes.extend(outages::alarms(&findings));
     if has_rules {
         causes.extend(apply_rules(seen));
@@ -70,6 +71,7 @@ pub(super) fn diagnose(seen: &Observation) -> Diagnosis {
     Diagnosis {
         causes,
         gaps,
+        notes: Vec::new(),
         findings,
     }
 }

@@ -8,6 +8,7 @@ mod environment;
 mod gaps;
 mod handshakes;
 mod messages;
+mod notes;
 mod open;
 mod peers;
 mod remedy;
@@ -15,10 +16,11 @@ mod resets;
 mod running;
 mod slow_start;
 mod slowness;
+mod transfers;
 
 use self::case::Case;
 pub use self::case::Sources;
-use super::{Cause, Diagnosis, MEMBER_DOWN, NO_QUORUM, live};
+use super::{Cause, Diagnosis, MEMBER_DOWN, NO_QUORUM, live, separate};
 use crate::cluster::logs::{LogOutput, Sign};
 
 type Rule = fn(&Case<'_>) -> Option<Cause>;
@@ -56,6 +58,9 @@ const RULES: &[Rule] = &[
     slow_start::opens_database,
 ];
 
+/// The causes that say why a member has another cluster ID.
+const OF_OTHER_CLUSTER: [&str; 3] = ["cluster-id-mismatch", "empty-start", "forced-new-cluster"];
+
 impl Diagnosis {
     /// Adds what logs and files show to the diagnosis of the cluster.
     pub fn add(&mut self, sources: Sources<'_>) {
@@ -92,6 +97,15 @@ impl Diagnosis {
             }
         }
         self.causes.splice(..0, causes);
+        for case in &unexplained {
+            transfers::add(case, &mut self.causes);
+        }
+        let is_receiver = |case: &Case<'_>| {
+            self.causes
+                .iter()
+                .any(|it| it.id == transfers::ID && it.member == case.name)
+        };
+        unexplained.retain(|case| !is_receiver(case));
         if let Some(seen) = sources.seen {
             self.gaps = live::gaps::find(seen, &self.findings, &self.causes);
         }
@@ -101,6 +115,9 @@ impl Diagnosis {
             self.gaps.extend(open::order(case));
             self.gaps
                 .extend(case.log.into_iter().flat_map(open::of_log));
+        }
+        if sources.seen.is_none() {
+            self.causes.extend(separate::of_logs(sources.logs));
         }
         for case in &unexplained {
             self.causes.extend(running::last_resort(case, &self.causes));
@@ -121,6 +138,19 @@ impl Diagnosis {
         self.gaps
             .extend(unexplained.into_iter().flat_map(gaps::of_case));
         self.gaps.extend(gaps::of_sources(sources));
+        self.drop_repetitions();
+        self.notes = Vec::from_iter(cases.iter().flat_map(|it| notes::of_case(it, self)));
+    }
+
+    /// Drops what a more specific cause explains.
+    fn drop_repetitions(&mut self) {
+        let causes = &mut self.causes;
+        if causes.iter().any(|it| OF_OTHER_CLUSTER.contains(&it.id)) {
+            causes.retain(|it| it.id != separate::ID);
+        }
+        let transfers = causes.iter().filter(|it| it.id == transfers::ID);
+        let lines = Vec::from_iter(transfers.flat_map(|it| &it.evidence));
+        (self.gaps).retain(|gap| !lines.iter().any(|line| gap.subject.ends_with(*line)));
     }
 
     /// Adds the slowness in the log of a member, and no longer asks for that log.

@@ -3,8 +3,9 @@
 use std::time::Duration;
 
 use super::case::Case;
+use super::notes::shown_time;
 use crate::base::golang::humanize;
-use crate::base::{counted, rounded, time};
+use crate::base::{counted, rounded};
 use crate::cluster::causes::{Cause, Step, THROTTLE};
 use crate::cluster::logs::{Sign, Tally};
 use crate::cluster::quorum::majority;
@@ -171,11 +172,8 @@ fn duration(seconds: f64) -> String {
     )
 }
 
-/// Without a zone, because etcd 3.4 logs none.
 fn until(tally: &Tally) -> String {
-    let time = tally
-        .time
-        .map(|it| time::date_and_time(it).replace('T', " ").replace('Z', ""));
+    let time = tally.time.map(shown_time);
     time.map(|time| format!(", last at {time}"))
         .unwrap_or_default()
 }

@@ -20,7 +20,7 @@ fn lines(minute: u32, messages: &[(&str, &str)]) -> String {
     (0..).zip(messages).map(line).collect()
 }
 
-fn diagnose(log: &str) -> Diagnosis {
+pub(super) fn diagnose(log: &str) -> Diagnosis {
     let mut log = LogOutput::read("log", log.as_bytes());
     log.use_failed_start();
     let mut diagnosis = Diagnosis::default();

@@ -1,6 +1,7 @@
 //! The rules on recordings of real incidents, in `tests/incidents/`. The tests in `tests/cli/maintenance/diagnose/` make them.
 
 mod journals;
+mod notes;
 mod remedies;
 
 use std::collections::BTreeSet;

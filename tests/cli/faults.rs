@@ -15,6 +15,7 @@ mod members;
 mod network;
 mod one_of_three;
 mod outdated;
+mod raft_snapshot;
 mod soak;
 mod sockets;
 mod watch;

@@ -303,7 +303,7 @@ async fn back_up(
         (None, None) => return Err(Error::usage("the directory is missing")),
     };
     if let Some(next) = next_history(samples.earlier.as_ref()) {
-        record.history = next.number;
+        (record.history, record.predecessor) = (next.number, next.predecessor);
         if let Some(warning) = &next.warning {
             cx.reporter().warn_always(warning);
         }

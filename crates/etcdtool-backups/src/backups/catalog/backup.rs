@@ -9,7 +9,7 @@ use etcd_files::{Backend, MappedFile};
 use super::last_writes::LastWrites;
 use super::location::{Files, Found, Location};
 use super::name::BackupName;
-use super::record::{BackupRecord, RaftPosition};
+use super::record::{BackupRecord, Predecessor, RaftPosition};
 use crate::backups::Storage;
 use crate::backups::save::Stored;
 use crate::backups::snapshot::Snapshot;
@@ -46,6 +46,9 @@ pub struct Backup {
     pub revision: Option<i64>,
     pub raft: Option<RaftPosition>,
     pub last_writes: Option<LastWrites>,
+    pub predecessor: Option<Predecessor>,
+    /// The previous backup, if only other files show that this one has the same history.
+    pub confirmed_predecessor: Option<BackupName>,
     /// Size of the snapshot's file in bytes.
     pub size: Option<u64>,
     pub etcd_version: Option<String>,
@@ -87,6 +90,19 @@ impl Backup {
             .min_surplus
             .or(self.revision.map(i64::saturating_neg));
         position
+    }
+
+    /// The predecessor for its JSON file, with the evidence of the other files.
+    pub(crate) fn known_predecessor(&self) -> Option<Predecessor> {
+        let Some(name) = self.confirmed_predecessor else {
+            return self.predecessor.clone();
+        };
+        let recorded_start = self.predecessor.as_ref().map(|it| it.history_start);
+        Some(Predecessor {
+            name: name.to_string(),
+            history_start: recorded_start.or(self.revision)?,
+            is_confirmed: true,
+        })
     }
 
     /// Its snapshot. A download with another size is then an error of the store, such as a maintenance page, and no damage.
@@ -230,6 +246,8 @@ impl Backup {
             revision: Some(record.revision),
             raft: record.raft,
             last_writes: record.last_writes.clone(),
+            predecessor: record.predecessor.clone(),
+            confirmed_predecessor: None,
             size: Some(record.file_size()),
             etcd_version: Some(record.etcd_version),
             history: record.history,
@@ -312,10 +330,10 @@ impl Location {
         Ok(self.sha256(&backup.file(), record.file_size())? == record.file_sha256())
     }
 
-    /// Writes the number of its history into the JSON file of a backup.
+    /// Writes the number of its history and its predecessor into the JSON file of a backup.
     pub fn record_history(&self, backup: &Backup) -> Result<()> {
         let mut record = self.read_record(backup.name)?.map_err(Error::failed)?;
-        record.history = backup.history;
+        (record.history, record.predecessor) = (backup.history, backup.known_predecessor());
         self.write_record(backup.name, &record)
     }
 

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use super::{Backup, OVERLAP};
-use crate::client::{Continuity, Position};
+use super::{Backup, BackupName, OVERLAP};
+use crate::client::Continuity;
 
 /// The backups of one cluster so far.
 #[derive(Default)]
@@ -12,12 +12,21 @@ struct Past {
     number: u32,
     /// The last backup that shows a revision.
     last: Option<Backup>,
-    /// The last position of each earlier history.
-    ends: Vec<Position>,
+    /// The last backup of each earlier history.
+    ends: Vec<Backup>,
 }
 
 /// The backups are sorted by name.
 pub(super) fn number_histories(backups: &mut [Backup]) {
+    number_histories_with(backups, |_| None);
+}
+
+/// Like [`number_histories`]. `confirmed_predecessor` returns an earlier backup that is known to have the same history as the given
+/// one, for example because the files of `backup follow` connect the two without a gap.
+pub(crate) fn number_histories_with(
+    backups: &mut [Backup],
+    confirmed_predecessor: impl Fn(BackupName) -> Option<BackupName>,
+) {
     let mut clusters = BTreeMap::<u64, Past>::new();
     for backup in backups
         .iter_mut()
@@ -26,9 +35,15 @@ pub(super) fn number_histories(backups: &mut [Backup]) {
         let past = clusters.entry(backup.name.cluster).or_default();
         past.number = past.number.max(backup.recorded_history);
         if let Some(last) = past.last.as_ref().filter(|_| backup.shows_history()) {
-            let is_new = begins_history(backup, last, &past.ends);
+            let is_in_doubt = looks_rolled_back(backup, last, &past.ends)
+                && !is_recorded_as_next(backup, last, &past.ends);
+            // Retention records this evidence, so it is kept only where it decides.
+            backup.confirmed_predecessor =
+                confirmed_predecessor(backup.name).filter(|name| is_in_doubt && *name == last.name);
+            let is_new = begins_history(backup, last)
+                || is_in_doubt && backup.confirmed_predecessor.is_none();
             past.number = past.number.max(last.history.saturating_add(is_new.into()));
-            past.ends.extend(is_new.then(|| last.position()));
+            past.ends.extend(is_new.then(|| last.clone()));
         }
         backup.history = past.number;
         if backup.shows_history() {
@@ -37,21 +52,44 @@ pub(super) fn number_histories(backups: &mut [Backup]) {
     }
 }
 
-fn begins_history(backup: &Backup, last: &Backup, ends: &[Position]) -> bool {
+fn begins_history(backup: &Backup, last: &Backup) -> bool {
     let (now, before) = (backup.position(), last.position());
     let distance = backup.name.time.as_second() - last.name.time.as_second();
     // Of two jobs that ran together in one history, one position continues the other.
     let ran_together = backup.is_compared && distance <= OVERLAP && !before.has_left(&now);
-    // The data from before a restore is usually ahead of the restored cluster in all numbers. Its start needs an election.
-    let is_taken_back = ends.iter().any(|end| {
-        before.has_left(end)
-            && now.continues(end) == Continuity::Yes
-            && end.term.is_some()
-            && now.term > end.term
-    });
     // If the clock of `backup follow` is N minutes ahead, retention keeps each backup of the N minutes after a restore, as it
     // keeps the backups of another cluster.
-    backup.recorded_history > last.recorded_history
-        || now.has_left(&before) && !ran_together
-        || is_taken_back
+    backup.recorded_history > last.recorded_history || now.has_left(&before) && !ran_together
+}
+
+/// Whether the cluster has passed the end of an earlier history since the `last` backup. The data from before a restore is usually
+/// ahead of the restored cluster in all numbers, and its start needs an election.
+fn looks_rolled_back(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
+    let (now, before) = (backup.position(), last.position());
+    // Builds before 1.0.0 did not record the raft log.
+    let mut ends = ends
+        .iter()
+        .map(Backup::position)
+        .filter(|end| end.term.is_some() || end.max_surplus.is_some());
+    ends.any(|end| {
+        before.has_left(&end)
+            && now.continues(&end) == Continuity::Yes
+            && now.term.zip(end.term).is_none_or(|(now, end)| now > end)
+    })
+}
+
+/// Whether a backup's JSON file shows that it continues the `last` one. The numbers alone cannot tell a rollback from a restored
+/// cluster that has overtaken the old one.
+fn is_recorded_as_next(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
+    backup.predecessor.as_ref().is_some_and(|predecessor| {
+        // Writes that a client has repeated after the restore are in the old data, too, so they prove nothing.
+        let has_same_writes = |end: &Backup| {
+            let compared = last.last_writes.as_ref().zip(end.last_writes.as_ref());
+            compared
+                .is_some_and(|(own, old)| own.shares_writes_after(predecessor.history_start, old))
+        };
+        predecessor.is_confirmed
+            && predecessor.name == last.name.to_string()
+            && !ends.iter().any(has_same_writes)
+    })
 }

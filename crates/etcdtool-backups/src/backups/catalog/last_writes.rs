@@ -12,6 +12,8 @@ const REVISIONS: usize = 64;
 const WRITES: usize = 8;
 /// The digits of a write that the snapshot lacks.
 const ABSENT: &str = "--";
+/// The number of equal hashes that show the same history. A single hash has only 8 bits, so it can be equal by chance.
+const MIN_MATCHES: usize = 2;
 
 /// Short hashes of the last writes up to a revision.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
@@ -23,6 +25,10 @@ pub struct LastWrites {
     /// A word for each revision, from that one backwards, with two hex digits for each of its first writes; `--` for a write that
     /// the snapshot lacks.
     short_hashes: String,
+    /// A bit for each revision, from that one backwards, whose first write has changed an existing key. Only the sample of a new
+    /// snapshot for an earlier backup has these bits.
+    #[serde(skip)]
+    updates: u64,
 }
 
 impl LastWrites {
@@ -32,6 +38,7 @@ impl LastWrites {
             revision,
             with_values,
             short_hashes: [ABSENT; REVISIONS].join(" "),
+            updates: 0,
         }
     }
 
@@ -58,7 +65,7 @@ impl LastWrites {
             hash.update(&number.to_be_bytes());
         }
         hash.update(record.key);
-        if self.with_values || age < 2 && write == 0 {
+        if self.hashes_value(age, write) {
             hash.update(record.value);
         }
         let digits = format!("{:02x}", hash.finish().as_ref().first().unwrap_or(&0));
@@ -79,6 +86,35 @@ impl LastWrites {
         })?;
         Some(self.revision.saturating_sub(age as i64))
     }
+
+    /// Whether several writes after a revision are in both. Hashes without the value do not count, because a client can write the
+    /// same keys in another history.
+    pub(crate) fn shares_writes_after(&self, revision: i64, other: &Self) -> bool {
+        let others = Vec::from_iter(other.first_writes());
+        let shared = self
+            .first_writes()
+            .filter(|it| it.0 > revision && others.contains(it));
+        shared.count() >= MIN_MATCHES
+    }
+
+    /// The revisions whose first write is hashed with its value, each with that hash. Known updates are left out, because a
+    /// heartbeat can be the same in two histories.
+    fn first_writes(&self) -> impl Iterator<Item = (i64, &str)> {
+        let words = self.short_hashes.split(' ').take(REVISIONS).enumerate();
+        words
+            .filter(|(age, _)| self.updates & (1 << age) == 0)
+            .filter_map(|(age, word)| {
+                let digits = word
+                    .get(..2)
+                    .filter(|it| *it != ABSENT && self.hashes_value(age, 0))?;
+                Some((self.revision.saturating_sub(age as i64), digits))
+            })
+    }
+
+    /// Whether the hash of a write includes its value. `age` counts revisions backwards.
+    fn hashes_value(&self, age: usize, write: usize) -> bool {
+        self.with_values || age < 2 && write == 0
+    }
 }
 
 /// What a backup reads from its snapshot.
@@ -95,6 +131,11 @@ impl Samples {
         self.own.add(record);
         if let Some(earlier) = &mut self.earlier {
             earlier.add(record);
+            let age = usize::try_from(earlier.revision.saturating_sub(record.revision.main));
+            if let Ok(age @ ..REVISIONS) = age {
+                earlier.updates |=
+                    u64::from(record.revision.sub == 0 && record.version != 1) << age;
+            }
         }
     }
 }
@@ -121,6 +162,39 @@ mod tests {
             });
         }
         writes
+    }
+
+    #[test]
+    fn only_several_writes_with_values_after_the_restore_show_the_same_history() {
+        let all = [(90, "a", "1"), (99, "b", "1"), (100, "c", "1")];
+        let saved = writes(&all);
+        assert!(saved.shares_writes_after(98, &writes(&all[1..])));
+        assert!(!saved.shares_writes_after(99, &writes(&all)));
+        assert!(!saved.shares_writes_after(1, &writes(&all[..2])));
+    }
+
+    #[test]
+    fn heartbeats_do_not_show_the_same_history() {
+        for (version, is_evidence) in [(1, true), (7, false)] {
+            let own = LastWrites::up_to(100, true);
+            let mut samples = Samples {
+                earlier: Some(own.emptied()),
+                own,
+            };
+            for main in 90..=100 {
+                samples.add(&Record {
+                    revision: Revision { main, sub: 0 },
+                    is_deletion: false,
+                    key: b"k",
+                    value: b"alive",
+                    create_revision: 2,
+                    version,
+                    lease: 0,
+                });
+            }
+            let earlier = samples.earlier.unwrap();
+            assert_eq!(samples.own.shares_writes_after(1, &earlier), is_evidence);
+        }
     }
 
     #[test]

@@ -1,9 +1,9 @@
 //! Which backups and files of changes are removed, and what must be verified before that.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use super::retention::{Kept, RetentionPolicy, UNCHECKED};
-use super::{Backup, BackupName, Catalog, Location, OVERLAP};
+use super::{Backup, BackupName, Catalog, Location, OVERLAP, number_histories_with};
 use crate::backups::changes::{ChangeFile, ChangeListing, Changes};
 use crate::backups::store::is_archived;
 use crate::base::error::{Error, Result};
@@ -99,7 +99,27 @@ impl RetentionPolicy {
         for (kept, judged) in backups.iter_mut().zip(judged) {
             kept.reasons = judged.reasons;
         }
+        confirm_new_neighbours(&mut backups);
         PrunePlan { backups, changes }
+    }
+}
+
+/// Confirms the predecessor of each kept backup that would look like a rollback once the backups before it are removed.
+fn confirm_new_neighbours(backups: &mut [Kept]) {
+    let kept = backups.iter_mut().filter(|it| !it.reasons.is_empty());
+    let kept = Vec::from_iter(kept.map(|it| &mut it.backup));
+    let (mut last, mut predecessors) = (HashMap::new(), BTreeMap::new());
+    for backup in kept.iter().filter(|it| it.shows_history()) {
+        let previous = last.insert((backup.name.cluster, backup.history), backup.name);
+        predecessors.extend(previous.map(|previous| (backup.name, previous)));
+    }
+    let mut after = Vec::from_iter(kept.iter().map(|backup| Backup {
+        recorded_history: backup.history,
+        ..Backup::clone(backup)
+    }));
+    number_histories_with(&mut after, |name| predecessors.get(&name).copied());
+    for (backup, after) in kept.into_iter().zip(after) {
+        backup.confirmed_predecessor = after.confirmed_predecessor;
     }
 }
 
@@ -145,12 +165,14 @@ impl PrunePlan {
     }
 
     /// The kept backups whose JSON files must first record their history: the removed files may be the only ones that show a
-    /// restore of the cluster.
+    /// restore of the cluster, or that rule one out.
     pub fn unrecorded(&self) -> impl Iterator<Item = &Backup> {
         let removes_files = self.removed().next().is_some() || !self.changes.is_empty();
         self.kept().filter(move |backup| {
             let is_writable = backup.has_record && backup.shows_history();
-            removes_files && is_writable && backup.history != backup.recorded_history
+            let has_news =
+                backup.history != backup.recorded_history || backup.confirmed_predecessor.is_some();
+            removes_files && is_writable && has_news
         })
     }
 

@@ -53,6 +53,9 @@ pub struct BackupRecord {
     /// Shows a restore that the revision and the raft log hide. Earlier releases have not recorded it.
     #[serde(default)]
     pub last_writes: Option<LastWrites>,
+    /// The backup that this one continues; null for the first backup of a history, and in files of version 1.0.0.
+    #[serde(default)]
+    pub predecessor: Option<Predecessor>,
     /// Time of the last check of all pages, in UTC. Earlier releases have not recorded it, and checked only snapshots with `keys`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checked: Option<String>,
@@ -77,6 +80,17 @@ struct StoredFile {
     /// The public keys for which it is encrypted; absent in files of earlier releases.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     recipients: Vec<String>,
+}
+
+/// The previous backup of the same history.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+pub struct Predecessor {
+    /// Its name.
+    pub(crate) name: String,
+    /// Revision of the first backup of this history. No other history has the writes after it.
+    pub(crate) history_start: i64,
+    /// Whether there was evidence for one history: the same writes after `history_start`, or files between the two backups.
+    pub(crate) is_confirmed: bool,
 }
 
 /// Numbers that never fall within one history of a cluster.
@@ -143,6 +157,7 @@ impl BackupRecord {
             compared: false,
             raft: None,
             last_writes: None,
+            predecessor: None,
             checked: Some(time::date_and_time(time::now())),
             damage: None,
         }

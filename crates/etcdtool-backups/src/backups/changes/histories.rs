@@ -54,7 +54,10 @@ impl Changes {
     /// The file before this one in its history.
     fn before(&self, node: &Node) -> Option<&Node> {
         match node.parent {
-            Some(parent) => self.node(parent),
+            // A follower cannot verify a link across missing revisions, so the snapshots can still show a restore there.
+            Some(parent) => self.node(parent).filter(|parent| {
+                parent.file.last == node.file.after || !self.backups_show_restore(parent, node)
+            }),
             None => self
                 .before_loss(node)
                 .or_else(|| self.before_resumption(node)),
@@ -71,6 +74,18 @@ impl Changes {
 
     /// Whether the names show a restore before `first`, which continues no file.
     fn is_restored_between(&self, last: &Node, first: &Node) -> bool {
+        first.file.start().has_left(&last.file.position()) || self.backups_show_restore(last, first)
+    }
+
+    /// Whether the only sign of a restore between two files is that the cluster has overtaken an abandoned history.
+    fn is_rollback_assumed(&self, last: &Node, first: &Node) -> bool {
+        let (before, after) = (last.file.position(), first.file.start());
+        let mut ends = self.abandoned_positions().into_iter();
+        !after.has_left(&before) && ends.any(|end| before.has_left(&end) && !after.has_left(&end))
+    }
+
+    /// Whether the backups put two files into different histories.
+    fn backups_show_restore(&self, last: &Node, first: &Node) -> bool {
         // The snapshot that shows a restore follows the first file of the new history.
         let mut later = self
             .nodes
@@ -79,8 +94,7 @@ impl Changes {
         let history = later
             .find_map(|it| self.snapshot_of(it))
             .map(|it| it.history);
-        first.file.start().has_left(&last.file.position())
-            || self.history_of(last).is_some_and(|it| Some(it) < history)
+        self.history_of(last).is_some_and(|it| Some(it) < history)
     }
 
     /// Whether the backups or the cluster's position show a restore after a file.
@@ -104,7 +118,10 @@ impl Changes {
             let last = earlier()
                 .last()
                 .filter(|_| earlier().any(|it| it.file.last > it.file.after))?;
-            Some((last.file, self.is_restored_between(last, first)))
+            Some((
+                last.file,
+                self.is_restored_between(last, first) && !self.is_rollback_assumed(last, first),
+            ))
         });
         let snapshots = nodes.iter().filter_map(|it| self.snapshot_of(it));
         let history = snapshots.clone().next_back().map(|it| it.history);

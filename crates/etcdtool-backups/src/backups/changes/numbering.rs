@@ -1,9 +1,11 @@
 //! The restores that separate backups, as far as the cluster's position and the files of a follower show them.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use super::{ChangeFile, ChangeListing, Changes};
-use crate::backups::catalog::{Backup, BackupName, Catalog, LastWrites};
+use crate::backups::catalog::{
+    Backup, BackupName, Catalog, LastWrites, Predecessor, number_histories_with,
+};
 use crate::client::{Break, Continuity, Position};
 
 const QUESTION: &str = "was the cluster restored or started empty";
@@ -15,6 +17,8 @@ pub struct NextHistory {
     pub number: u32,
     /// Set if the history is a new one.
     pub warning: Option<String>,
+    /// None if the history is a new one.
+    pub predecessor: Option<Predecessor>,
 }
 
 impl Catalog {
@@ -80,8 +84,10 @@ impl Catalog {
             ))
         };
         let warning = by_backups.or_else(by_changes).or_else(by_keys);
+        let continued = last.filter(|last| warning.is_none() && last.shows_history());
         NextHistory {
             number: number.saturating_add(warning.is_some().into()),
+            predecessor: continued.and_then(|last| as_predecessor(last, writes)),
             warning,
         }
     }
@@ -98,7 +104,26 @@ fn is_known(backup: &Backup) -> bool {
     backup.problem.is_none() || backup.has_revision_with_problem()
 }
 
+/// What a new backup records about the `last` one, which it continues. `writes` are as in [`Catalog::next_history`].
+fn as_predecessor(last: &Backup, writes: Option<&LastWrites>) -> Option<Predecessor> {
+    let recorded_start = last.predecessor.as_ref().map(|it| it.history_start);
+    let history_start = recorded_start.or(last.revision)?;
+    let compared = last.last_writes.as_ref().zip(writes);
+    Some(Predecessor {
+        name: last.name.to_string(),
+        history_start,
+        is_confirmed: compared
+            .is_some_and(|(saved, new)| saved.shares_writes_after(history_start, new)),
+    })
+}
+
 impl Changes {
+    /// The last position of each history that a follower has left.
+    pub fn abandoned_positions(&self) -> Vec<Position> {
+        let files = Vec::from_iter(self.nodes.iter().map(|node| node.file));
+        breaks(&files).map(|(last, _)| last.position()).collect()
+    }
+
     /// The files after a backup. Those of its own second can be from before it.
     fn files_since(&self, backup: BackupName) -> impl Iterator<Item = ChangeFile> {
         let files = self.nodes.iter().map(|node| node.file);
@@ -107,24 +132,50 @@ impl Changes {
 }
 
 impl ChangeListing {
-    /// Raises the numbers after each restore that no position shows: a follower has found other events at its last revision.
-    /// The backups are sorted by name.
+    /// Corrects the numbers with what a follower has seen: an unbroken chain of files rules out a rollback, and a new chain shows a
+    /// restore that no position shows. The backups are sorted by name.
     pub(crate) fn number_histories(&self, backups: &mut [Backup]) {
-        let parents = HashSet::<u64>::from_iter(self.files.iter().map(|file| file.parent));
+        let chained = self.chained_snapshots();
+        if !chained.is_empty() {
+            number_histories_with(backups, |name| chained.get(&name).copied());
+        }
         for cluster in BTreeSet::from_iter(backups.iter().map(|it| it.name.cluster)) {
             let files = self.files.iter().filter(|file| file.cluster == cluster);
+            let files = Vec::from_iter(files.copied());
             let own = backups
                 .iter_mut()
                 .filter(|it| it.name.cluster == cluster && it.shows_history());
             let mut own = Vec::from_iter(own);
-            for (last, first) in files.clone().zip(files.skip(1)) {
-                // Two followers that begin together have no common file either, but both continue.
-                if first.parent == 0 && !parents.contains(&last.id) && !first.resumes(last) {
-                    separate(&mut own, last, first);
-                }
+            for (last, first) in breaks(&files) {
+                separate(&mut own, last, first);
             }
         }
     }
+
+    /// For each snapshot that a file names, the previous snapshot in the same chain of files, if no revision is missing between them.
+    fn chained_snapshots(&self) -> BTreeMap<BackupName, BackupName> {
+        // By the ID and the last revision of a file.
+        let mut latest = HashMap::<(u64, i64), BackupName>::new();
+        let mut chained = BTreeMap::new();
+        for file in &self.files {
+            let previous = latest.get(&(file.parent, file.after)).copied();
+            chained.extend(file.snapshot.zip(previous));
+            if let Some(snapshot) = file.snapshot.or(previous) {
+                latest.insert((file.id, file.last), snapshot);
+            }
+        }
+        chained
+    }
+}
+
+/// The last file of each history and the first file of the next one, among the files of one cluster.
+fn breaks(files: &[ChangeFile]) -> impl Iterator<Item = (&ChangeFile, &ChangeFile)> {
+    let parents = HashSet::<u64>::from_iter(files.iter().map(|file| file.parent));
+    let pairs = files.iter().zip(files.iter().skip(1));
+    // Two followers that begin together have no common file either, but both continue.
+    pairs.filter(move |(last, first)| {
+        first.parent == 0 && !parents.contains(&last.id) && !first.resumes(last)
+    })
 }
 
 /// Gives the backups after the `first` file of a history another number than those before the `last` one of the old history. The

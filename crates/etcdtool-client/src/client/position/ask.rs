@@ -20,23 +20,19 @@ impl Position {
         let connection = connection.with_command_timeout();
         let before = raft_status(&connection).await?;
         let now = watcher::now(&connection, range).await?;
-        let mut position = Self::from(&now);
         let Some(before) = before else {
-            return Ok(position);
+            return Ok(Self::from(&now));
         };
-        let surplus = |index: u64| index.cast_signed().saturating_sub(now.revision);
-        position.min_surplus = Some(surplus(before.raft_applied_index));
         // A proxy passes each call to another member, which can be behind.
         for _ in 0..MAX_MEMBERS {
             let Some(after) = raft_status(&connection).await? else {
                 break;
             };
             if after.header.is_some_and(|it| it.member_id == now.member_id) {
-                position.max_surplus = Some(surplus(after.raft_index));
-                break;
+                return Ok(Self::of_read(&before, &now, Some(&after)));
             }
         }
-        Ok(position)
+        Ok(Self::of_read(&before, &now, None))
     }
 }
 

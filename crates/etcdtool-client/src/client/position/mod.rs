@@ -7,6 +7,9 @@
 //! | the revision | a restore that does not raise it, until the cluster has caught up |
 //! | the raft term | each restore, if there was an election before |
 //! | the surplus: the raft index minus the revision | each restore, which counts entries from 1 again. An entry makes at most one revision |
+//!
+//! A member reports the term and the index of the last entry that it has applied. After it has caught up from a raft snapshot, both
+//! are outdated until the next write, so a term counts only if the member's status shows that it is current.
 
 mod ask;
 mod witness;
@@ -47,6 +50,29 @@ pub enum Break {
 }
 
 impl Position {
+    /// The position at a linearizable read. `before` is any member's status before the read, and `after` is the status of the
+    /// member that served the read.
+    pub fn of_read(
+        before: &PbStatusResponse,
+        read: &PbResponseHeader,
+        after: Option<&PbStatusResponse>,
+    ) -> Self {
+        let surplus = |index: u64| index.cast_signed().saturating_sub(read.revision);
+        // A member under load always has entries to apply, so its progress counts as well.
+        let has_current_term = |after: &PbStatusResponse| {
+            let applied = after.raft_applied_index;
+            applied >= after.raft_index
+                || applied >= before.raft_index && applied > before.raft_applied_index
+        };
+        let mut position = Self::from(read);
+        if let Some(after) = after {
+            position.term = Some(after.raft_term).filter(|_| has_current_term(after));
+        }
+        position.min_surplus = Some(surplus(before.raft_index));
+        position.max_surplus = after.map(|after| surplus(after.raft_index));
+        position
+    }
+
     /// `earlier` must have been known before this position was asked for.
     pub fn continues(&self, earlier: &Self) -> Continuity {
         let clusters = [self.cluster, earlier.cluster];
@@ -84,7 +110,8 @@ impl From<&PbResponseHeader> for Position {
         Self {
             cluster: header.cluster_id,
             revision: header.revision,
-            term: Some(header.raft_term),
+            // A member that has applied no entry since its start reports 0.
+            term: Some(header.raft_term).filter(|term| *term > 0),
             ..Self::default()
         }
     }
@@ -95,9 +122,11 @@ impl From<&PbStatusResponse> for Position {
     fn from(status: &PbStatusResponse) -> Self {
         let header = status.header.unwrap_or_default();
         let index = Some(status.raft_index.cast_signed()).filter(|index| *index > 0);
+        let position = Self::from(&header);
         Self {
+            term: (position.term).filter(|_| status.raft_applied_index >= status.raft_index),
             max_surplus: index.map(|index| index.saturating_sub(header.revision)),
-            ..Self::from(&header)
+            ..position
         }
     }
 }
@@ -134,6 +163,27 @@ mod tests {
             ),
         ] {
             assert_eq!(later.continues(&earlier), expected, "{later:?}");
+        }
+    }
+
+    #[test]
+    fn term_counts_only_if_the_member_applies_entries() {
+        let status = |(applied, committed)| PbStatusResponse {
+            raft_term: 2,
+            raft_applied_index: applied,
+            raft_index: committed,
+            ..PbStatusResponse::default()
+        };
+        for (before, after, is_current) in [
+            ((900, 900), (900, 900), true),
+            ((898, 900), (903, 905), true),
+            // The raft snapshot has arrived before the read, and during the read.
+            ((10, 900), (10, 900), false),
+            ((10, 10), (10, 900), false),
+        ] {
+            let read = PbResponseHeader::default();
+            let position = Position::of_read(&status(before), &read, Some(&status(after)));
+            assert_eq!(position.term.is_some(), is_current, "{before:?} {after:?}");
         }
     }
 

@@ -15,7 +15,9 @@ use tokio::time::{Instant, timeout};
 use super::{Message, Watch, WatchNumber, Watcher, Witness, current_state, reconnect};
 use crate::base::error::{Kind, Result};
 use crate::client::request::KeyRange;
-use crate::client::{CallError, Position, WatchResponse, status, version_numbers};
+use crate::client::{
+    Break, CallError, Continuity, Position, WatchResponse, status, version_numbers,
+};
 
 /// Some patches of older versions send deletions too. Treating them as older costs a comparison of all keys. After an
 /// upgrade, a deletion that the older version left out is still missed.
@@ -90,9 +92,13 @@ impl Watcher {
         };
         let range = &watch.request.range;
         let mut now = Position::from(&current_state(&self.connection, range).await?);
-        if self.furthest.min_surplus.is_some() {
+        let has_surplus = self.furthest.min_surplus.is_some();
+        // Only the member's status shows whether a lower term is current.
+        if has_surplus || now.continues(&self.furthest) == Continuity::No(Break::Term) {
             let exact = Box::pin(Position::ask_for(&self.connection, range)).await;
             now = exact.map_err(|_| reconnect::ended())?;
+            // A known surplus would turn on the regular checks.
+            now.min_surplus = now.min_surplus.filter(|_| has_surplus);
         }
         let missing = Box::pin(self.missing_write()).await;
         let missing = missing.map_err(|_| reconnect::ended())?;

@@ -40,7 +40,12 @@ pub struct Scope {
 
 /// Measures all members at the same time. Only wrong settings are an error.
 pub async fn collect(scope: &Scope, connector: &Connector) -> Result<Observation> {
-    let seen = Box::pin(measure_all(scope, connector)).await?;
+    let seen = if connector.settings().tls.lacks_host_files() {
+        let reason = "the certificates could not be read from the SSH host".to_owned();
+        Observation::new(Err(Problem::failed(reason)), Duration::ZERO)
+    } else {
+        Box::pin(measure_all(scope, connector)).await?
+    };
     Ok(seen.unless_tunnel_is_broken(connector).await)
 }
 
@@ -210,12 +215,14 @@ impl Target<'_> {
         let listed = &self.0.member;
         let alarms = survey.alarms().into_iter();
         let alarms = alarms.filter(|alarm| alarm.member == listed.id);
+        let leader = survey.leader().and_then(MemberStatus::status);
+        let is_serving = read_seconds.is_ok() || listed.is_learner;
         let status = self.0.answer.as_ref().map(|(_, status)| Status {
             version: status.version.clone(),
             leader: (status.leader != 0).then(|| hex(status.leader)),
             raft_term: status.raft_term,
             raft_index: status.raft_index,
-            raft_applied_index: status.raft_applied_index,
+            raft_applied_index: applied_index(status, leader.filter(|_| is_serving)),
             db_size: unsigned(status.db_size),
             db_size_in_use: unsigned(status.db_size_in_use),
             db_size_quota: unsigned(status.db_size_quota),
@@ -238,6 +245,15 @@ impl Target<'_> {
             presence: self.0.presence,
         }
     }
+}
+
+/// The index of the last entry that a member has applied. After catching up from a raft snapshot, a member reports its old index
+/// until the next write, so the leader's index counts if both have the same log and the same revision.
+fn applied_index(status: &PbStatusResponse, leader: Option<&PbStatusResponse>) -> u64 {
+    let state = |it: &PbStatusResponse| (it.raft_index, it.header.map(|it| it.revision));
+    let leader = leader.filter(|leader| state(leader) == state(status));
+    let of_leader = leader.map_or(0, |leader| leader.raft_applied_index);
+    status.raft_applied_index.max(of_leader)
 }
 
 fn hex(id: u64) -> String {

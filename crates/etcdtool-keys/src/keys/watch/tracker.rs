@@ -61,7 +61,9 @@ impl Tracker {
                 (Cursor::new(start.cluster, &range, first), false)
             }
         };
-        (position.raft_term, position.min_surplus) = (start.term.unwrap_or(0), start.min_surplus);
+        let known_term = if is_restored { 0 } else { position.raft_term };
+        position.raft_term = start.term.unwrap_or(known_term);
+        position.min_surplus = start.min_surplus;
         position.only = request.only;
         let next = position.next_revision;
         request.revision = next;

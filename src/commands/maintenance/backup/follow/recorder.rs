@@ -239,7 +239,8 @@ impl<'a> Recorder<'a> {
             let listing =
                 Follower::in_folder(&location, |folder| ChangeListing::read(folder, true));
             let changes = Changes::new(&listing.await?, &[], asked.position.cluster);
-            self.handle(Event::Listed(changes.last_file()))?;
+            let abandoned = changes.abandoned_positions();
+            self.handle(Event::Listed(changes.last_file(), abandoned))?;
             // Another follower may have been further than the first position.
             asked = ask(cluster).await?;
         }

@@ -259,3 +259,60 @@ fn way_back_to_compacted_data_keeps_the_backup_of_the_abandoned_history() {
         );
     }
 }
+
+#[test]
+fn restored_cluster_that_overtakes_the_old_one_is_restored_only_once() {
+    let mut it = Followed::start();
+    let add_entries = |it: &Followed, count| {
+        (0..count).for_each(|_| drop(it.run("lease grant 1000").expect(0)));
+    };
+    it.write("put old 1");
+    add_entries(&it, 6);
+    it.back_up("");
+    it.member.restart_empty();
+    it.back_up("--keep-last 1");
+    for key in ["a", "b", "order"] {
+        it.write(&format!("put {key} paid"));
+    }
+    it.back_up("--keep-last 1");
+    it.member.end(Signal::TERM);
+    it.member.restart();
+    it.member.wait_until_ready();
+    it.run(&format!("compact {} --yes", it.write("del order")))
+        .expect(0);
+    add_entries(&it, 10);
+    it.back_up("");
+    let history = it.run("history order --backups b").expect(0);
+    assert!(history.stdout_text().contains("paid"), "{history}");
+    assert_ends(history, 0, &["reading history 2 of 2"]);
+}
+
+#[test]
+#[ignore = "slow: runs three followers"]
+fn follower_begins_a_new_chain_after_a_rollback_to_compacted_data() {
+    let mut it = Followed::start();
+    let follow = |it: &Followed, values: &[&str]| {
+        let follower = it.follow("");
+        for value in values {
+            it.wait_until_saved(it.write(&format!("put config {value}")));
+        }
+        follower.signal(Signal::TERM).2
+    };
+    follow(&it, &["1", "2", "3", "4", "final"]);
+    it.run("compact 6 --yes").expect(0);
+    let old = it.folder.path("old");
+    it.member.exchange_data(&old);
+    let follower = it.follow("");
+    it.write("put config abandoned");
+    wait_for("the file", || {
+        it.files().last().is_some_and(|it| it.last == 2)
+    });
+    follower.signal(Signal::TERM);
+    it.member.exchange_data(&old);
+    let log = follow(&it, &["later"]);
+    assert!(log.contains("may have been rolled back"), "{log}");
+    let history = it.run("history config --backups b").expect(0);
+    assert!(!history.stdout_text().contains("abandoned"), "{history}");
+    it.run("revert config --changes 3 --backups b --yes");
+    assert_eq!(it.value("config"), "later");
+}

@@ -53,8 +53,9 @@ pub struct TimedPosition {
 }
 
 pub enum Event {
-    /// The store was listed, as [`FollowState::needs_listing`] demands: the result of `Changes::last_file`.
-    Listed(Option<(ChangeFile, i64)>),
+    /// The store was listed, as [`FollowState::needs_listing`] demands: the results of `Changes::last_file` and
+    /// `Changes::abandoned_positions`.
+    Listed(Option<(ChangeFile, i64)>, Vec<Position>),
     /// A watch was started after this position.
     Started(TimedPosition, Start),
     Received(WatchedRevision),
@@ -108,6 +109,8 @@ pub struct FollowState {
     options: FollowOptions,
     /// The last file, which may not be stored yet.
     tip: Option<ChangeFile>,
+    /// The last position of each earlier history. A rollback can bring one of them back.
+    abandoned: Vec<Position>,
     /// The mark of `tip` with values, if this process has received its last revision.
     digest: Option<u32>,
     /// The next file so far. Its `until` is the time of the last confirmation.
@@ -137,6 +140,7 @@ impl FollowState {
         Self {
             options,
             tip: None,
+            abandoned: Vec::new(),
             digest: None,
             next: ChangeFile::default(),
             batch: Batch::default(),
@@ -181,7 +185,8 @@ impl FollowState {
     /// After an error, the watch must be started again.
     pub fn handle(&mut self, event: Event, now: Now) -> Result<Vec<Action>> {
         match event {
-            Event::Listed(last) => {
+            Event::Listed(last, abandoned) => {
+                self.abandoned = abandoned;
                 (self.tip, self.digest, self.awaited) = (last.map(|(file, _)| file), None, None);
                 let (tip, order) = last.unwrap_or_default();
                 (self.time, self.order) = (tip.until, order);
@@ -241,10 +246,17 @@ impl FollowState {
             self.snapshots.resume(tip.last);
             return;
         }
+        let may_be_rolled_back = self.may_be_rolled_back(&tip, position);
         // Without missing revisions, a parent would mean that the history is verified.
-        let is_linked = start != Start::Unrelated && revision > tip.last;
+        let is_linked = start != Start::Unrelated && revision > tip.last && !may_be_rolled_back;
         if self.tip.is_some() {
+            if start == Start::Unrelated || may_be_rolled_back {
+                self.abandoned.push(tip.position());
+            }
             let reason = match start {
+                Start::Compacted | Start::Unmarked if may_be_rolled_back => {
+                    "that revision cannot be verified, and the cluster may have been rolled back to its data from before a restore"
+                }
                 Start::Compacted if is_linked => "the changes since then were compacted",
                 Start::Compacted => "that revision was compacted, and cannot be verified",
                 Start::Unmarked => "that revision had no events, and cannot be verified",

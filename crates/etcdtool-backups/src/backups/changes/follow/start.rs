@@ -1,6 +1,7 @@
 //! Whether a new watch continues the last file. A restored cluster reuses revisions, so the events of one are compared.
 
 use super::FollowState;
+use crate::backups::changes::ChangeFile;
 use crate::backups::changes::content::EncodedEvents;
 use crate::client::Position;
 
@@ -38,6 +39,17 @@ impl FollowState {
             Some(_) => Err(Start::Unmarked),
             None => Err(Start::Unrelated),
         }
+    }
+
+    /// Whether the cluster has passed an abandoned history that was still ahead of the last file. A rollback to that history looks
+    /// like this, so only matching events could justify a link to the file.
+    pub(super) fn may_be_rolled_back(&self, tip: &ChangeFile, position: &Position) -> bool {
+        let before = Position {
+            revision: tip.last,
+            ..tip.start()
+        };
+        let mut ends = self.abandoned.iter();
+        ends.any(|end| before.has_left(end) && !position.has_left(end))
     }
 
     /// Whether a watch from the [`FollowState::resume_revision`] with this first revision has the history of the last file.

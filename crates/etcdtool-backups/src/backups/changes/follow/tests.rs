@@ -57,7 +57,7 @@ impl Follower {
             uptime: Duration::ZERO,
             files: Vec::new(),
         };
-        follower.handle(100, Event::Listed(None));
+        follower.handle(100, Event::Listed(None, Vec::new()));
         follower.handle(100, Event::Started(position(100, 2), Start::Unrelated));
         follower.receive(100, 2);
         assert_eq!(follower.ask(100, 2), "snapshot 2; 100000 2..2");

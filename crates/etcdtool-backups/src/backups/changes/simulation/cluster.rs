@@ -1,10 +1,15 @@
 //! The truth of the simulation: three members, a record of all that they have confirmed, and a clock that can jump.
 
+use etcd_client::proto::{PbResponseHeader, PbStatusResponse};
+use etcd_files::{Record, Revision};
 use fastrand::Rng;
 
 use crate::backups::changes::content::EncodedEvents;
 use crate::backups::changes::follow::WatchedRevision;
 use crate::client::{Event, KeyValue, Position};
+
+/// The number of keys that clients write in turn.
+const KEYS: usize = 16;
 
 /// The keys at a revision, as a hash of all writes that have led to them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -120,6 +125,8 @@ pub(super) struct Cluster {
     pub last_id: u64,
     /// For each member, by how many milliseconds it applies entries later.
     pub lags: [i64; 3],
+    /// The era and the index at which the member that answers has caught up from a raft snapshot.
+    snapshot_at: Option<(usize, i64)>,
     pub record: Vec<Confirmed>,
     pub eras: Vec<Origin>,
 }
@@ -135,6 +142,7 @@ impl Cluster {
             set_aside: None,
             last_id: 1,
             lags: [0; 3],
+            snapshot_at: None,
             record: Vec::new(),
             eras: vec![Origin::Empty],
         };
@@ -180,7 +188,7 @@ impl Cluster {
     /// Each write is unique.
     pub(super) fn write(&mut self, lease: i64) {
         let pair = KeyValue {
-            key: "key".into(),
+            key: format!("key{}", self.record.len() % KEYS).into(),
             value: self.record.len().to_be_bytes().to_vec().into(),
             mod_revision: self.state().revision + 1,
             lease,
@@ -205,6 +213,39 @@ impl Cluster {
     pub(super) fn elect(&mut self) {
         self.data.term += 1;
         self.data.entries += 1;
+    }
+
+    /// Adds entries that make no revision.
+    pub(super) fn grant_leases(&mut self, count: i64) {
+        self.data.entries += count;
+    }
+
+    /// Until the next entry, the member that answers reports the term and the applied index of its first start.
+    pub(super) fn catch_up_from_snapshot(&mut self) {
+        self.snapshot_at = Some((self.eras.len(), self.data.entries));
+    }
+
+    /// The writes that a snapshot has. A compaction keeps the last write of each key.
+    pub(super) fn stored_writes(&self) -> impl Iterator<Item = Record<'_>> {
+        let pairs = self.data.past.iter();
+        let pairs = pairs.filter_map(|(_, event)| event.as_ref()?.kv.as_ref());
+        let all = pairs.clone();
+        let kept = pairs.filter(move |pair| {
+            let compacted = pair.mod_revision + 1..=self.data.compacted;
+            !(all.clone()).any(|it| it.key == pair.key && compacted.contains(&it.mod_revision))
+        });
+        kept.map(|pair| Record {
+            revision: Revision {
+                main: pair.mod_revision,
+                sub: 0,
+            },
+            is_deletion: false,
+            key: &pair.key,
+            value: &pair.value,
+            create_revision: 2,
+            version: 1,
+            lease: pair.lease,
+        })
     }
 
     /// The revision of one of its earlier states.
@@ -253,14 +294,24 @@ impl Cluster {
 
     /// The result of a linearizable read between two status requests.
     pub(super) fn position(&self) -> Position {
-        let revision = self.state().revision;
-        Position {
-            cluster: self.data.id,
-            revision,
-            term: Some(self.data.term),
-            min_surplus: Some(self.data.entries - revision),
-            max_surplus: Some(self.data.entries - revision),
-        }
+        let Data {
+            id, entries, term, ..
+        } = self.data;
+        let is_outdated = self.snapshot_at == Some((self.eras.len(), entries));
+        let (raft_term, applied) = if is_outdated { (2, 4) } else { (term, entries) };
+        let header = PbResponseHeader {
+            cluster_id: id,
+            revision: self.state().revision,
+            raft_term,
+            ..PbResponseHeader::default()
+        };
+        let status = PbStatusResponse {
+            raft_term,
+            raft_index: entries as u64,
+            raft_applied_index: applied as u64,
+            ..PbStatusResponse::default()
+        };
+        Position::of_read(&status, &header, Some(&status))
     }
 
     /// None for a revision that a restore has made.

@@ -111,7 +111,8 @@ impl Follower {
                 return;
             }
             let changes = store.view(cluster.id(), time).changes;
-            self.handle(Event::Listed(changes.last_file()), cluster);
+            let abandoned = changes.abandoned_positions();
+            self.handle(Event::Listed(changes.last_file(), abandoned), cluster);
         }
         let is_continued = |first: i64| {
             let first = cluster.watched(first.max(2));

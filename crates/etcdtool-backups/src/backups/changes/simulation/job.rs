@@ -5,7 +5,7 @@ use jiff::Timestamp;
 
 use super::cluster::{Cluster, Confirmed};
 use super::store::{FUTURE, Store, StoredSnapshot};
-use crate::backups::catalog::{Backup, BackupName, RaftPosition};
+use crate::backups::catalog::{Backup, BackupName, LastWrites, RaftPosition};
 
 /// A snapshot on its way to the store.
 pub(super) struct Job {
@@ -41,17 +41,23 @@ impl Job {
         let view = store.view(cluster.id(), cluster.clock.read());
         // The linearizable read lets the member catch up.
         let (position, content) = (cluster.position(), cluster.now());
-        let history = view
-            .recent()
-            .next_history(Some(&view.changes), &position, None)
-            .number;
+        let sampled = |mut writes: LastWrites| {
+            cluster.stored_writes().for_each(|it| writes.add(&it));
+            writes
+        };
+        let recent = view.recent();
+        let earlier = recent.last_writes().map(|(_, it)| sampled(it.emptied()));
+        let next = recent.next_history(Some(&view.changes), &position, earlier.as_ref());
+        let own = || sampled(LastWrites::up_to(position.revision, true));
         Self {
             backup: Backup {
                 name,
                 has_record: true,
                 revision: Some(content.state.revision),
                 raft: Some(RaftPosition::of(&position)),
-                recorded_history: history,
+                last_writes: store.compares_writes.then(own),
+                predecessor: next.predecessor,
+                recorded_history: next.number,
                 is_compared: true,
                 checked: Some(0),
                 ..Backup::default()

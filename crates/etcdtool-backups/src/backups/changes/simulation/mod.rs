@@ -6,6 +6,7 @@
 mod checks;
 mod cluster;
 mod follower;
+mod histories;
 mod job;
 mod retention;
 mod service;
@@ -36,6 +37,7 @@ enum Fault {
     Stall,
     Users,
     Election,
+    RaftSnapshot,
     Kill,
     Disconnect,
     SecondFollower,
@@ -49,11 +51,11 @@ enum Fault {
 }
 
 #[rustfmt::skip]
-const FAULTS: [Fault; 19] = [
+const FAULTS: [Fault; 20] = [
     Fault::Replaced(Origin::Empty), Fault::Replaced(Origin::Restore), Fault::Replaced(Origin::RaisedRestore),
     Fault::Replaced(Origin::WayBack), Fault::Compaction, Fault::Lag, Fault::Stall, Fault::Users, Fault::Election, Fault::Kill,
     Fault::Disconnect, Fault::SecondFollower, Fault::ClockJump, Fault::StoreOutage, Fault::LostFile, Fault::DamagedFile,
-    Fault::Expiry, Fault::OtherBackup, Fault::Prune,
+    Fault::Expiry, Fault::OtherBackup, Fault::Prune, Fault::RaftSnapshot,
 ];
 
 const HARM_TO_FILES: [Fault; 4] = [
@@ -170,6 +172,7 @@ impl World {
             Fault::Stall => self.paused_until[0] = cluster.clock.real + rng.i64(0..20_000),
             Fault::Users => cluster.change_users(),
             Fault::Election => cluster.elect(),
+            Fault::RaftSnapshot => cluster.catch_up_from_snapshot(),
             Fault::Kill | Fault::Disconnect => {
                 let follower = self.followers[0].get_or_insert_with(Follower::new);
                 follower.disconnect(cluster);

@@ -21,7 +21,7 @@ fn world(rng: &mut Rng) -> World {
 }
 
 impl World {
-    fn run(&mut self, time: Duration, faults: &[Fault], rng: &mut Rng) {
+    pub(super) fn run(&mut self, time: Duration, faults: &[Fault], rng: &mut Rng) {
         let end = self.cluster.clock.real + time.as_millis() as i64;
         while self.cluster.clock.real < end {
             self.step(faults, &mut Outcomes::default(), rng);

@@ -34,6 +34,8 @@ pub(super) struct StoredSnapshot {
 #[derive(Default)]
 pub(super) struct Store {
     pub is_away: bool,
+    /// Whether jobs record and compare the last writes. Without that, the numbers alone must be enough.
+    pub compares_writes: bool,
     /// In the order of their arrival.
     pub files: Vec<StoredFile>,
     pub snapshots: BTreeMap<BackupName, StoredSnapshot>,
@@ -46,7 +48,7 @@ pub(super) struct Store {
 /// What the commands read of one cluster.
 pub(super) struct View<'a> {
     store: &'a Store,
-    catalog: Catalog,
+    pub catalog: Catalog,
     listing: ChangeListing,
     pub changes: Changes,
 }
@@ -102,6 +104,7 @@ impl Store {
         for backup in plan.unrecorded() {
             let stored = self.snapshots.get_mut(&backup.name).unwrap();
             stored.backup.recorded_history = backup.history;
+            stored.backup.predecessor = backup.known_predecessor();
         }
         self.files.retain(|file| !plan.changes.contains(&file.name));
         for backup in plan.removed() {

@@ -8,6 +8,8 @@ use crate::keys::PrefixRewrite;
 
 const FORMAT: &str = "etcdtool-mirror";
 const FORMAT_VERSION: u32 = 1;
+/// The `source_term` that records a restore of the source. No cluster reaches it, so version 1.0.0 sees a restore, too.
+const RESTORED: u64 = u64::MAX;
 
 #[derive(Clone, Debug, Deserialize, PartialEq, Eq, Serialize)]
 pub(in crate::keys::mirror) struct CheckpointData {
@@ -146,6 +148,15 @@ impl CheckpointData {
         }
     }
 
+    /// Whether the source, which is at this position now, was restored since the checkpoint.
+    pub(in crate::keys::mirror) fn is_source_restored(&self, now: &Position) -> bool {
+        self.source_term == RESTORED || now.has_left(&self.source())
+    }
+
+    pub(super) fn mark_source_restored(&mut self) {
+        (self.source_term, self.source_surplus) = (RESTORED, None);
+    }
+
     pub(super) fn set_source(&mut self, source: &Position) {
         (self.source_term, self.source_surplus) = (source.term.unwrap_or(0), source.min_surplus);
     }
@@ -166,6 +177,14 @@ mod tests {
         assert!(is_checkpoint(&serde_json::to_vec(&data).unwrap()));
         let others: [&[u8]; 3] = [b"", br#"{"format":"etcdtool-mirrored"}"#, b"{\"a\":1}"];
         assert!(!others.into_iter().any(is_checkpoint));
+    }
+
+    #[test]
+    fn recorded_restore_does_not_depend_on_the_term_of_the_source() {
+        let mut data = CheckpointData::new(1, &PrefixRewrite::new("a", "b"));
+        assert!(!data.is_source_restored(&Position::default()));
+        data.mark_source_restored();
+        assert!(data.is_source_restored(&Position::default()));
     }
 
     #[test]

@@ -309,10 +309,7 @@ impl Checkpoint {
     /// Makes every run with --prune fail until a run without --prune has compared all keys. The source's revision alone would not
     /// show for long that the source was restored.
     pub(super) async fn save_restored_source(&mut self) -> Result<()> {
-        self.data.set_source(&Position {
-            term: Some(u64::MAX),
-            ..Position::default()
-        });
+        self.data.mark_source_restored();
         self.save(self.data.revision).await
     }
 

@@ -141,7 +141,7 @@ impl ContinuousMirror {
         let (saved, cluster) = (checkpoint.data(), self.cluster(&self.source));
         let lacks_write = cluster.lacks(saved.last_writes.as_ref()).await;
         let is_restored = lacks_write.map_err(|error| error.about("querying the source"))?
-            || source.has_left(&saved.source())
+            || saved.is_source_restored(&source)
             || source.has_left(last);
         *last = source;
         if is_restored {

@@ -11,6 +11,7 @@ mod groups;
 mod help;
 mod hints;
 mod lock_command;
+mod other_members;
 mod own_flags;
 mod parse;
 mod placement;

@@ -5,14 +5,16 @@ use std::time::Duration;
 use crate::base::Outcome;
 use crate::base::Reporter;
 use crate::base::env::Environment;
-use crate::base::error::{Error, Result};
+use crate::base::error::{Error, Kind, Result};
 use crate::base::exit;
 use crate::base::mode::Mode;
 use crate::base::runtime::block_on;
 use crate::cli::hints::{for_failure, for_wrong_setting};
 use crate::cli::placement::command_first;
 use crate::cli::process::{Process, mode, show_text};
-use crate::cli::{self, Cli, Command, Parsed, complete, lock_command, snapshot_of_etcdctl};
+use crate::cli::{
+    self, Cli, Command, Parsed, complete, lock_command, other_members, snapshot_of_etcdctl,
+};
 use crate::etcdctl::{self, Failure};
 use crate::etcdutl;
 use crate::output::{Printer, Style, report, requested_color, wants_structure};
@@ -223,7 +225,8 @@ fn resolve_and_run(
         return etcdctl::finish(ended, &reporter);
     }
     let outcome = ready.and_then(|()| block_on(cli.command.run(&context, &mut printer)));
-    let outcome = outcome.map_err(|error| for_failure(cli, error));
+    let outcome =
+        outcome.map_err(|error| other_members::add_hint(for_failure(cli, error), &context));
     finish(outcome, mode, style, &reporter)
 }
 
@@ -241,7 +244,12 @@ fn discover(command: &Command, settings: &mut Settings, reporter: &Reporter) -> 
         _ => connection.wait_for_server,
     };
     let opened = block_on(connection.open_tunnel(patience, reporter));
+    let is_closed = opened
+        .as_ref()
+        .is_err_and(|it| it.kind() == Kind::Unreachable);
     match command {
+        // A monitor needs a verdict, because it would otherwise keep showing the last one.
+        Command::Health(args) if is_closed && !args.is_probe() => Ok(()),
         // Without its certificates, no command can connect.
         _ if !connection.tls.settings().paths_on_host().is_empty() => opened,
         // These report a failed connection in their output.

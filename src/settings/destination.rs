@@ -45,13 +45,26 @@ impl Settings {
         flags: &DestinationOptions,
         environment: &Environment,
     ) -> Result<ConnectionSettings> {
+        match self.of_context(name, flags, environment)? {
+            Some(settings) => Ok(settings.connection),
+            None => self.destination(name, flags, environment),
+        }
+    }
+
+    /// The settings of another context. None if a name without `@` is no context.
+    pub fn of_context(
+        &self,
+        name: &str,
+        flags: &DestinationOptions,
+        environment: &Environment,
+    ) -> Result<Option<Self>> {
         let path = self.contexts.file.clone().unwrap_or_default();
         let file = ConfigFile::read(&path)?.unwrap_or_else(|| ConfigFile::empty(&path));
         let context = match name.strip_prefix('@') {
             Some(context) => file.context(context)?,
             None => match file.context(name) {
                 Ok(context) => context,
-                Err(_) => return self.destination(name, flags, environment),
+                Err(_) => return Ok(None),
             },
         };
         let mut options = options(flags, environment);
@@ -62,17 +75,16 @@ impl Settings {
         let confirmed = self.confirmed.clone();
         options.confirm_context = confirmed.filter(|confirmed| *confirmed == context.name);
         let without_cluster = environment.clone().without_cluster();
-        let settings = Self::resolve(&options, &without_cluster, self.mode)?;
+        let mut settings = Self::resolve(&options, &without_cluster, self.mode)?;
         settings.check_password()?;
         // A suggested command finds the same file without the flag.
         if self.given.settings.get("config").is_none() {
             options.settings.remove("config");
         }
-        Ok(ConnectionSettings {
-            own_flags: Some(self.own_flags(options, &settings.connection, environment)),
-            command_timeout: self.connection.command_timeout,
-            ..settings.connection
-        })
+        let own_flags = self.own_flags(options, &settings.connection, environment);
+        settings.connection.own_flags = Some(own_flags);
+        settings.connection.command_timeout = self.connection.command_timeout;
+        Ok(Some(settings))
     }
 
     /// These settings with other `--endpoints`. The user of a context applies only to its own endpoints.

@@ -8,6 +8,7 @@ mod comparing;
 mod completeness;
 mod control_plane;
 mod dangers;
+mod disks;
 mod encrypting;
 mod from_log;
 mod judging;

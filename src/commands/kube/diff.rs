@@ -7,9 +7,9 @@ use kube_objects::{LeftOut, changes};
 
 use super::changes::{KubeDiffOutput, ObjectChange};
 use super::options::ReaderOptions;
-use crate::base::Outcome;
 use crate::base::error::{Error, Kind, Result};
-use crate::commands::kv::diff::{Compared, source};
+use crate::base::{Outcome, counted};
+use crate::commands::kv::diff::{Compared, connect, of_context, source};
 use crate::commands::kv::shared::reading;
 use crate::keys::diff::{DiffOptions, DiffSource, KeyDiff, KeyDifference};
 use crate::kubernetes::{ObjectRange, ObjectReader, StoredObject};
@@ -59,9 +59,44 @@ impl KubeDiffArgs {
         self.old.is_file() && self.new_source().is_file()
     }
 
-    async fn open(&self, source: &Compared, cx: &Context) -> Result<(DiffSource, ObjectReader)> {
-        let mut keys = source.open(Vec::new(), cx).await?;
-        let reader = self.reader.open(keys.keys.clone(), false, cx).await?;
+    /// Opens one side. A file is read with the Kubernetes settings of the `other` side's context, if that has any.
+    async fn open(
+        &self,
+        source: &Compared,
+        other: &Compared,
+        cx: &Context,
+    ) -> Result<(DiffSource, ObjectReader)> {
+        let (mut keys, reader) = if let Compared::Context(name) = source {
+            let own = of_context(name, cx)?;
+            let keys = connect(own.connection.clone(), cx).await?;
+            let reader = self.reader.open_context(keys.clone(), &own, cx).await?;
+            let (prefix, revision) = (Vec::new(), 0);
+            (
+                DiffSource {
+                    keys,
+                    prefix,
+                    revision,
+                },
+                reader,
+            )
+        } else {
+            let keys = source.open(Vec::new(), cx).await?;
+            let settings = match other {
+                Compared::Context(name) if source.is_file() => Some(of_context(name, cx)?),
+                _ => None,
+            };
+            let reader = match settings
+                .filter(|it| it.etcd_prefix.is_some() || it.encryption_config.is_some())
+            {
+                Some(settings) => {
+                    self.reader
+                        .open_context(keys.keys.clone(), &settings, cx)
+                        .await?
+                }
+                None => self.reader.open(keys.keys.clone(), false, cx).await?,
+            };
+            (keys, reader)
+        };
         keys.prefix = format!("{}/", reader.prefix()).into_bytes();
         Ok((keys, reader))
     }
@@ -103,8 +138,8 @@ pub(super) async fn run(
 ) -> Result<Outcome> {
     let mut show = printer.stream::<KubeDiffOutput>()?;
     let ((old, old_reader), (new, new_reader)) = (
-        args.open(&args.old, cx).await?,
-        args.open(&args.new_source(), cx).await?,
+        Box::pin(args.open(&args.old, &args.new_source(), cx)).await?,
+        Box::pin(args.open(&args.new_source(), &args.old, cx)).await?,
     );
     let excluded = ["events", "leases", "masterleases"]
         .iter()
@@ -121,7 +156,7 @@ pub(super) async fn run(
     let mut diff = KeyDiff::start(&old, &new, &options)
         .await?
         .with_progress(progress);
-    let mut differ = 0_u64;
+    let (mut differ, mut undecoded) = (0_u64, 0_u64);
     while let Some(difference) = diff.next().await? {
         if range
             .as_ref()
@@ -132,6 +167,9 @@ pub(super) async fn run(
         let KeyDifference { old, new } = difference;
         let old = old.map(|kv| old_reader.object(&(&kv).into()));
         let new = new.map(|kv| new_reader.object(&(&kv).into()));
+        let both = old.as_ref().zip(new.as_ref());
+        undecoded +=
+            u64::from(both.is_some_and(|(old, new)| old.content.is_err() || new.content.is_err()));
         if let Some(output) = args.difference(old, new) {
             differ += 1;
             show.add(&output)?;
@@ -140,6 +178,12 @@ pub(super) async fn run(
     let stats = diff.stats();
     // Removes the progress bar.
     drop(diff);
+    if undecoded > 0 {
+        let objects = counted(undecoded, "object is", "objects are");
+        cx.reporter().warn(&format!(
+            "{objects} shown as changed without being decoded, because the stored bytes differ: set encryption-config in each context, or pass --encryption-config"
+        ));
+    }
     if stats.equal + stats.different() == 0 {
         let message = format!("neither source has objects below {}", new_reader.prefix());
         return Err(

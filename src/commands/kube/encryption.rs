@@ -148,6 +148,9 @@ pub(super) async fn run(args: &KubeEncryptionArgs, cx: &Context) -> Result<KubeE
     }
     let rewrite = rewrite(&groups);
     report(&groups, rewrite.as_deref(), cx);
+    if rewrite.is_some() && args.source.file().is_none() {
+        super::kubectl_context::warn(cx);
+    }
     Ok(KubeEncryptionOutput {
         kinds: groups.into_iter().map(EncryptedKind::of).collect(),
         rewrite,

@@ -9,6 +9,7 @@ mod empty;
 pub mod encryption;
 mod get;
 mod inspection;
+pub(in crate::commands) mod kubectl_context;
 mod log;
 pub mod objects;
 mod options;

@@ -11,6 +11,7 @@ use crate::keys::KeySource;
 use crate::kubernetes::{KeyRing, ObjectReader, Selected, Selection};
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;
+use crate::settings::{Explained, Origin, Settings};
 
 /// Namespaces and labels, as for kubectl.
 #[derive(Args, Clone, Debug)]
@@ -51,22 +52,6 @@ pub(super) struct PrefixOptions {
     /// The API server's --etcd-prefix [default: /registry or /kubernetes.io]
     #[arg(long, value_name = "PREFIX")]
     etcd_prefix: Option<String>,
-}
-
-impl PrefixOptions {
-    async fn open_with(
-        &self,
-        key_ring: KeyRing,
-        source: KeySource,
-        serializable: bool,
-        wanted: Option<&str>,
-        cx: &Context,
-    ) -> Result<ObjectReader> {
-        let (prefix, timeout) = (self.etcd_prefix.as_deref(), cx.command_timeout());
-        let prefix = prefix.or(cx.settings().etcd_prefix.as_deref());
-        let reader = ObjectReader::open(source, serializable, timeout, prefix, wanted, key_ring);
-        Ok(reader.await?.with_progress(cx.reporter()))
-    }
 }
 
 /// How keys are found and values are decrypted.
@@ -138,17 +123,62 @@ impl ReaderOptions {
         cx: &Context,
     ) -> Result<ObjectReader> {
         let settings = cx.settings();
+        let prefix = self
+            .prefix
+            .etcd_prefix
+            .as_deref()
+            .or(settings.etcd_prefix.as_deref());
+        let (key_ring, timeout) = (self.key_ring(settings, cx)?, cx.command_timeout());
+        let reader = ObjectReader::open(source, serializable, timeout, prefix, wanted, key_ring);
+        Ok(reader.await?.with_progress(cx.reporter()))
+    }
+
+    /// A reader for the cluster of another context, with the Kubernetes settings of that context unless flags override them.
+    pub(super) async fn open_context(
+        &self,
+        source: KeySource,
+        own: &Settings,
+        cx: &Context,
+    ) -> Result<ObjectReader> {
+        let current = cx.settings();
+        // The prefix in the current context is that of another cluster, but a variable is meant for all.
+        let is_variable = |it: &Explained| {
+            it.setting == "etcd-prefix" && matches!(it.origin, Origin::Variable(_))
+        };
+        let of_variable = current
+            .etcd_prefix
+            .as_ref()
+            .filter(|_| current.explained.iter().any(is_variable));
+        let prefix = self
+            .prefix
+            .etcd_prefix
+            .as_ref()
+            .or(own.etcd_prefix.as_ref())
+            .or(of_variable);
+        let has_own_keys = self.encryption_config.is_none() && own.encryption_config.is_some();
+        let key_ring = match has_own_keys.then(|| self.key_ring(own, cx)) {
+            Some(Ok(key_ring)) => key_ring,
+            // Equal values can be compared without keys.
+            Some(Err(error)) => {
+                cx.reporter().warn(&format!(
+                    "the encryption keys of the context cannot be used: {error}"
+                ));
+                self.key_ring(current, cx)?
+            }
+            None => self.key_ring(current, cx)?,
+        };
+        let prefix = prefix.map(String::as_str);
+        let reader =
+            ObjectReader::open(source, false, cx.command_timeout(), prefix, None, key_ring);
+        Ok(reader.await?.with_progress(cx.reporter()))
+    }
+
+    fn key_ring(&self, settings: &Settings, cx: &Context) -> Result<KeyRing> {
         let config = self
             .encryption_config
             .as_ref()
             .or(settings.encryption_config.as_ref());
-        let key_ring = KeyRing::open(
-            config.map(PathBuf::as_path),
-            settings.connection.tunnel.as_ref(),
-            cx.reporter(),
-        )?;
-        self.prefix
-            .open_with(key_ring, source, serializable, wanted, cx)
-            .await
+        let tunnel = settings.connection.tunnel.as_ref();
+        KeyRing::open(config.map(PathBuf::as_path), tunnel, cx.reporter())
     }
 }

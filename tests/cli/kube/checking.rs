@@ -72,10 +72,11 @@ fn each_kind_of_problem_is_found() {
         .iter()
         .map(|it| it["problem"].clone())
         .collect();
-    assert_eq!(
-        kinds,
-        ["unreadable", "terminating", "no_definition", "no_owner"]
-    );
+    assert_eq!(kinds, ["unreadable", "terminating", "no_definition"]);
+    assert_eq!(document["warnings"][0]["problem"], "no_owner");
+    let warning =
+        "its owner web no longer exists: it will be deleted, unless you keep it: kubectl patch";
+    assert!(found.stderr_text().contains(warning), "{found}");
 }
 
 #[test]

@@ -200,3 +200,54 @@ fn encrypted_objects_are_counted_by_key() {
     .run();
     assert_eq!(file.expect(0).stdout, found.stdout);
 }
+
+#[test]
+fn each_context_of_a_diff_has_its_own_prefix_and_keys() {
+    let (one, other) = (Kubernetes::start(), Kubernetes::start());
+    run(&other.server, "rename /registry/ /other/ --prefix --yes").expect(0);
+    // The stored bytes differ, so only the keys of `other` can show that the Secret is the same.
+    let secret = one
+        .kube("get secret/plain-1 -n shop -o json")
+        .expect(0)
+        .json();
+    tool(
+        &other.server,
+        ["put", "/other/secrets/shop/plain-1", &secret.to_string()],
+    )
+    .run()
+    .expect(0);
+    let config = one.path("config.toml");
+    let with_config = |line: &str| offline(words(line)).env("ETCDTOOL_CONFIG", &config).run();
+    let keys = KEYS.trim_start_matches("--").replacen(' ', "=", 1);
+    for (name, kubernetes, prefix) in [("one", &one, "/registry"), ("other", &other, "/other")] {
+        let endpoints = kubernetes.server.endpoint_list();
+        with_config(&format!(
+            "config set {name} endpoints={endpoints} etcd-prefix={prefix} {keys}"
+        ))
+        .expect(0);
+    }
+    assert_eq!(
+        with_config("kube diff @one @other").expect(0).stdout_text(),
+        ""
+    );
+    let file = other.backup();
+    other.save();
+    assert_eq!(
+        with_config(&format!("kube diff {file} @other"))
+            .expect(0)
+            .stdout_text(),
+        ""
+    );
+    let endpoints = one.server.endpoint_list();
+    with_config(&format!(
+        "config set lost endpoints={endpoints} encryption-config={file}"
+    ))
+    .expect(0);
+    std::fs::remove_file(&file).unwrap();
+    with_config("kube diff @lost @one").expect(0);
+    let flagged = with_config("kube diff @one @other --etcd-prefix /registry");
+    assert!(
+        flagged.stdout_text().contains("- secret/plain-1"),
+        "{flagged}"
+    );
+}

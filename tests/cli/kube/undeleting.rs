@@ -349,24 +349,23 @@ fn restore_of_an_owner_begins_with_retain() {
 }
 
 #[test]
-fn owner_reference_is_patched_only_for_a_gone_owner_and_after_retain() {
+fn owner_reference_is_patched_only_after_retain() {
     let kubernetes = Kubernetes::start();
     kubernetes.store_owned_disk("v1 Pod", false);
     let orphan = kubernetes.undelete("pvc/data --dry-run").expect(5);
     assert_prints(&orphan, &[&format!("`{RETAIN} && kubectl patch")]);
     kubernetes.store("pods/shop/db", "v1 Pod", held("db", true));
     let scaled = kubernetes.undelete("pvc/data --dry-run").expect(5);
-    assert_prints(&scaled, &["persistentVolumeClaimRetentionPolicy"]);
-    assert!(!scaled.stdout_text().contains("kubectl patch"), "{scaled}");
+    assert_prints(&scaled, &[&format!("`{RETAIN} && kubectl patch")]);
 
     let assert_remedy = |text: &str| assert_prints(&kubernetes.kube("check").expect(6), &[text]);
     assert_remedy(&format!("{RETAIN} && kubectl patch pod/db"));
     run(&kubernetes.server, "del /registry/pods/shop/db").expect(0);
-    assert_remedy(&format!(
-        "{RETAIN} && kubectl patch persistentvolumeclaim/data"
-    ));
+    let keep = format!("{RETAIN} && kubectl patch persistentvolumeclaim/data");
+    assert_says(&kubernetes.kube("check").expect(0), &[&keep]);
     kubernetes.store_owned_disk("v1 Pod", true);
-    assert_remedy("# to cancel its deletion: etcdtool kube undelete");
+    let cancel = "if this deletion is a mistake: etcdtool kube undelete";
+    assert_says(&kubernetes.kube("check").expect(6), &[cancel]);
 }
 
 #[test]

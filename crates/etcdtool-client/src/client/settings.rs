@@ -3,8 +3,6 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures_util::future::try_join_all;
-
 use super::login::token_cache::TokenCache;
 use super::{
     Deadline, Discovery, Endpoint, EndpointMap, PasswordCommand, ProtectedContexts, Proxy, Secret,
@@ -91,8 +89,11 @@ impl ConnectionSettings {
     pub(super) async fn read_host_files(&self) -> Result<()> {
         if let Some(tunnel) = &self.tunnel {
             let paths = self.tls.settings().paths_on_host();
-            let reads = paths.iter().map(|path| tunnel.read_on_host(path, &paths));
-            self.tls.set_host_files(try_join_all(reads).await?);
+            let mut contents = Vec::new();
+            for path in &paths {
+                contents.push(tunnel.read_on_host(path, &paths).await?);
+            }
+            self.tls.set_host_files(contents);
         }
         Ok(())
     }

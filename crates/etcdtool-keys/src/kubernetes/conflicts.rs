@@ -14,6 +14,9 @@ use super::{ObjectRange, ObjectReader, StoredObject};
 use crate::base::error::Result;
 use crate::base::shell_word;
 
+/// The annotation of `kubectl rollout restart`.
+const RESTARTED: &str = "/spec/template/metadata/annotations/kubectl.kubernetes.io~1restartedAt";
+
 /// An object that is about to be created.
 pub struct Planned {
     /// The key below the API server's prefix.
@@ -51,6 +54,8 @@ pub struct Conflicts {
     pub(super) definitions: BTreeMap<String, Value>,
     /// The keys of the controllers of left-out objects that the cluster has, and is not deleting.
     pub(super) controllers: BTreeSet<String>,
+    /// The workloads that were restarted since, each with whether its manifest has the time of an earlier restart.
+    pub(super) restarted: Vec<(ObjectName, bool)>,
     /// Whether an object exists that the cluster could not make again.
     has_current_data: bool,
 }
@@ -198,6 +203,10 @@ impl Conflicts {
             let Ok(current) = current.content else {
                 return;
             };
+            let [now, then] = [&current, object.manifest.json()].map(|it| text(it, RESTARTED));
+            if !now.is_empty() && now != then {
+                self.restarted.push((object.manifest.name(), !then.is_empty()));
+            }
             self.needs_merge |= !Manifest::can_replace(&current);
             if let Some(field) = object.manifest.immutable_difference(&current) {
                 self.is_immutable = true;

@@ -13,6 +13,8 @@ use crate::client::Tunnel;
 pub struct EtcdAccess {
     /// Where the values were found.
     pub origin: String,
+    /// Whether they are the flags of an API server, so that each named file must exist.
+    pub is_of_server: bool,
     /// Separated by commas.
     pub endpoints: String,
     pub cacert: Option<PathBuf>,
@@ -61,6 +63,14 @@ pub async fn find_on_host(tunnel: &Tunnel) -> Result<Vec<EtcdAccess>> {
     }))
 }
 
+/// The file with the settings of etcd on a node that has its CA certificate at this path.
+pub fn settings_of_etcd(cacert: &str) -> Option<&'static str> {
+    INSTALLATIONS
+        .iter()
+        .find(|it| it.cacerts.contains(&cacert))?
+        .etcd_settings
+}
+
 /// `existing` returns the sorted files that match a pattern.
 fn find_among(
     servers: impl Iterator<Item = ApiServer>,
@@ -88,6 +98,7 @@ fn of_server(server: &ApiServer) -> Option<EtcdAccess> {
     let file = |flag| server.flag(flag).map(PathBuf::from);
     Some(EtcdAccess {
         origin: "the flags of the API server".to_owned(),
+        is_of_server: true,
         endpoints: server.flag("etcd-servers")?.to_owned(),
         cacert: file("etcd-cafile"),
         cert: file("etcd-certfile"),
@@ -105,6 +116,7 @@ fn of_files(
     let first = |pattern| existing(pattern).into_iter().next();
     Some(EtcdAccess {
         origin: format!("the certificates of {}", installation.name),
+        is_of_server: false,
         endpoints: installation.endpoint.to_owned(),
         cacert: Some(installation.cacerts.iter().copied().find_map(first)?),
         cert: Some(first(installation.cert)?),
@@ -221,6 +233,7 @@ mod tests {
         let expected = EtcdAccess {
             encryption_config: None,
             origin: "the flags of the API server".to_owned(),
+            is_of_server: true,
             endpoints: "https://10.0.0.1:2379,https://10.0.0.2:2379".to_owned(),
             cacert: Some("/ca.crt".into()),
             cert: None,

@@ -13,6 +13,8 @@ pub(super) struct Installation {
     pub(super) key: &'static str,
     /// The API server's `EncryptionConfiguration`, unless only the flags of the API server name it.
     pub(super) encryption_config: Option<&'static str>,
+    /// The file with the settings of the node's etcd, if that lists the members.
+    pub(super) etcd_settings: Option<&'static str>,
 }
 
 pub(super) const INSTALLATIONS: &[Installation] = &[
@@ -23,6 +25,7 @@ pub(super) const INSTALLATIONS: &[Installation] = &[
         cert: "/etc/kubernetes/pki/etcd/healthcheck-client.crt",
         key: "/etc/kubernetes/pki/etcd/healthcheck-client.key",
         encryption_config: None,
+        etcd_settings: Some("/etc/kubernetes/manifests/etcd.yaml"),
     },
     Installation {
         name: "k3s",
@@ -31,6 +34,7 @@ pub(super) const INSTALLATIONS: &[Installation] = &[
         cert: "/var/lib/rancher/k3s/server/tls/etcd/server-client.crt",
         key: "/var/lib/rancher/k3s/server/tls/etcd/server-client.key",
         encryption_config: Some("/var/lib/rancher/k3s/server/cred/encryption-config.json"),
+        etcd_settings: Some("/var/lib/rancher/k3s/server/db/etcd/config"),
     },
     Installation {
         name: "rke2",
@@ -39,6 +43,7 @@ pub(super) const INSTALLATIONS: &[Installation] = &[
         cert: "/var/lib/rancher/rke2/server/tls/etcd/server-client.crt",
         key: "/var/lib/rancher/rke2/server/tls/etcd/server-client.key",
         encryption_config: Some("/var/lib/rancher/rke2/server/cred/encryption-config.json"),
+        etcd_settings: Some("/var/lib/rancher/rke2/server/db/etcd/config"),
     },
     Installation {
         name: "kops",
@@ -47,6 +52,7 @@ pub(super) const INSTALLATIONS: &[Installation] = &[
         cert: "/etc/kubernetes/pki/kube-apiserver/etcd-client.crt",
         key: "/etc/kubernetes/pki/kube-apiserver/etcd-client.key",
         encryption_config: Some("/srv/kubernetes/kube-apiserver/encryptionconfig.yaml"),
+        etcd_settings: None,
     },
     Installation {
         name: "OpenShift",
@@ -60,6 +66,7 @@ pub(super) const INSTALLATIONS: &[Installation] = &[
         encryption_config: Some(
             "/etc/kubernetes/static-pod-resources/kube-apiserver-pod-*/secrets/encryption-config/encryption-config",
         ),
+        etcd_settings: None,
     },
 ];
 

@@ -3,6 +3,7 @@
 pub(crate) mod api_server;
 pub mod check;
 pub mod conflicts;
+mod consequences;
 pub mod deletion;
 mod encryption;
 pub mod etcd_access;

@@ -3,14 +3,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kube_objects::Manifest;
-use serde_json::{Value, json};
+use kube_objects::{Manifest, ObjectName};
+use serde_json::Value;
 
 use super::deletion::is_terminating;
-use super::fields::text;
+use super::fields::{list, text};
+use super::wording::free_command;
 use super::{ObjectRange, ObjectReader, StoredObject};
 use crate::base::error::Result;
-use crate::base::shell_word;
 
 /// The state of the volume of a claim.
 pub(super) enum Volume {
@@ -50,23 +50,60 @@ impl Volume {
 }
 
 impl Reserved {
-    /// The command that frees it. It fails once the new claim is bound, which would otherwise lose the volume.
     pub(super) fn free_command(&self) -> String {
-        let path = "/spec/claimRef/uid";
-        let patch = json!([{"op": "test", "path": path, "value": text(&self.0, path)}, {"op": "remove", "path": path}]);
-        let (name, patch) = (
-            shell_word(text(&self.0, "/metadata/name")),
-            patch.to_string(),
-        );
-        format!(
-            "kubectl patch pv {name} --type json -p {}",
-            shell_word(&patch)
+        free_command(
+            text(&self.0, "/metadata/name"),
+            text(&self.0, "/spec/claimRef/uid"),
         )
     }
 
     /// The manifest that frees it; none if it is still bound, and will therefore change.
     pub(super) fn free_manifest(&self) -> Option<Manifest> {
         (text(&self.0, "/status/phase") == "Released").then(|| Manifest::freeing(&self.0))
+    }
+}
+
+/// The claims that the pods of some manifests mount.
+#[derive(Default)]
+pub(super) struct UsedClaims {
+    /// The namespace and the name of each claim that a pod template names.
+    named: BTreeSet<(Option<String>, String)>,
+    /// The namespace and the name without the ordinal, for each claim template of a StatefulSet.
+    templates: BTreeSet<(Option<String>, String)>,
+}
+
+impl UsedClaims {
+    pub(super) fn add(&mut self, manifest: &Manifest) {
+        let (name, json) = (manifest.name(), manifest.json());
+        let pods = [
+            "/spec",
+            "/spec/template/spec",
+            "/spec/jobTemplate/spec/template/spec",
+        ];
+        let volumes = pods
+            .iter()
+            .flat_map(|pod| list(json, &format!("{pod}/volumes")));
+        let claims = volumes.map(|volume| text(volume, "/persistentVolumeClaim/claimName"));
+        for claim in claims.filter(|claim| !claim.is_empty()) {
+            self.named
+                .insert((name.namespace.clone(), claim.to_owned()));
+        }
+        for template in list(json, "/spec/volumeClaimTemplates") {
+            let stem = format!("{}-{}", text(template, "/metadata/name"), name.name);
+            self.templates.insert((name.namespace.clone(), stem));
+        }
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.named.is_empty() && self.templates.is_empty()
+    }
+
+    pub(super) fn contains(&self, claim: &ObjectName) -> bool {
+        let entry = |name: &str| (claim.namespace.clone(), name.to_owned());
+        let is_ordinal = |(_, ordinal): &(&str, &str)| ordinal.parse::<u64>().is_ok();
+        let stem = claim.name.rsplit_once('-').filter(is_ordinal);
+        self.named.contains(&entry(&claim.name))
+            || stem.is_some_and(|(stem, _)| self.templates.contains(&entry(stem)))
     }
 }
 

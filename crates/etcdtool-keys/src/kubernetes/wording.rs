@@ -52,8 +52,17 @@ pub(crate) fn after_retain<'a>(
     first.collect::<String>() + command
 }
 
-/// The command that sets a policy which destroys the disk of a volume without a claim. It fails unless the volume is bound.
-pub fn destructive_policy_command(volume: &str, policy: &str) -> String {
+/// The command that frees a volume from the deleted claim with this UID. It fails once a new claim is bound, which would otherwise
+/// lose the volume.
+pub(crate) fn free_command(volume: &str, claim_uid: &str) -> String {
+    let path = "/spec/claimRef/uid";
+    let patch = serde_json::json!([{"op": "test", "path": path, "value": claim_uid}, {"op": "remove", "path": path}]);
+    let (volume, patch) = (word(volume), word(&patch.to_string()));
+    format!("kubectl patch pv {volume} --type json -p {patch}")
+}
+
+/// Like [`policy_command`], but fails unless the volume is bound: Delete would destroy the disk of a volume without a claim.
+pub fn policy_command_if_bound(volume: &str, policy: &str) -> String {
     let patch = serde_json::json!([
         {"op": "test", "path": "/status/phase", "value": "Bound"},
         {"op": "replace", "path": "/spec/persistentVolumeReclaimPolicy", "value": policy},

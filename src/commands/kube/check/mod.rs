@@ -9,12 +9,12 @@ use clap::Args;
 use self::output::KubeCheckOutput;
 use super::inspection::{configuration, no_objects};
 use super::options::ReaderOptions;
-use super::renewal;
+use super::{kubectl_context, renewal};
 use crate::base::error::Result;
 use crate::base::golang::{boolean, duration};
 use crate::base::{Outcome, Suggestion, counted, message};
 use crate::commands::shared::checked;
-use crate::kubernetes::check::check;
+use crate::kubernetes::check::{ObjectProblem, check};
 use crate::kubernetes::undelete::Reading;
 use crate::kubernetes::wording::naming;
 use crate::output::{Output, Printer};
@@ -29,11 +29,14 @@ Examples:
 
 It finds values that the API server cannot decrypt or decode, webhooks and APIs without endpoints,
 addresses of API servers that never expire, deletions that cannot begin or have not ended after
-5 minutes, and objects whose namespace, owner, CRD or version is gone. Exit code 6 if there
-is a problem, or if objects cannot be checked.
+5 minutes, and objects whose namespace, CRD or version is gone. Exit code 6 if there is a problem,
+or if objects cannot be checked. An object whose owner is gone gets only a warning.
 
 --wait first waits until the controller manager, the scheduler and all nodes have renewed their
 leases. Exit code 5 if DURATION is over before.";
+
+/// How many objects whose owner is gone are listed on stderr.
+const MAX_WARNINGS: usize = 100;
 
 /// Find objects that are damaged, stuck or orphaned
 #[derive(Args, Clone, Debug)]
@@ -114,11 +117,15 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
             format!("{resource}: {objects} ignored, because Kubernetes has removed the resource");
         cx.reporter().status(&note);
     }
-    // Only a warning: most deletions are intended.
+    // Only warnings: most deletions are intended.
+    warn_of_orphans(&report.warnings, cx);
+    let findings = [&report.problems, &report.warnings, &report.unchecked];
+    let mut has_commands = !report.notes.is_empty() || findings.iter().any(|it| !it.is_empty());
     if !is_backup {
         let volumes = Box::pin(Reading::of_volumes(&reader)).await?;
         for warning in volumes.facts.disk_warnings().values() {
             cx.reporter().warn_always(warning);
+            has_commands = true;
         }
     }
     for note in &report.notes {
@@ -132,6 +139,9 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
         cx.reporter()
             .status_verbatim(&message!("if this deletion is a mistake: {}", command));
     }
+    if has_commands && !is_backup {
+        kubectl_context::warn(cx);
+    }
     Ok(KubeCheckOutput {
         ok: report.problems.is_empty() && (report.unchecked.is_empty() || args.allow_unchecked),
         objects: report.objects,
@@ -139,5 +149,26 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
         problems: report.problems,
         omitted: report.omitted,
         unchecked: report.unchecked,
+        warnings: report.warnings,
     })
+}
+
+/// Prints the first objects whose owner is gone, each with the command that keeps it.
+fn warn_of_orphans(orphans: &[ObjectProblem], cx: &Context) {
+    for ObjectProblem {
+        object,
+        reason,
+        command,
+        ..
+    } in orphans.iter().take(MAX_WARNINGS)
+    {
+        cx.reporter()
+            .labelled("warning", &format!("{object}: {reason}: {command}"));
+    }
+    if let more @ 1.. = orphans.len().saturating_sub(MAX_WARNINGS) {
+        let objects = counted(more, "more object has", "more objects have");
+        cx.reporter().warn(&format!(
+            "{objects} an owner that no longer exists: -o json lists them"
+        ));
+    }
 }

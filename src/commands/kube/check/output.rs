@@ -25,6 +25,8 @@ pub struct KubeCheckOutput {
     pub omitted: u64,
     /// The parts that could not be checked.
     pub unchecked: Vec<ObjectProblem>,
+    /// The objects whose owner is gone, at most 10,000. They do not count as problems.
+    pub warnings: Vec<ObjectProblem>,
 }
 
 impl KubeCheckOutput {

@@ -7,6 +7,7 @@ use clap::Args;
 use kube_objects::ObjectName;
 
 use self::report::Report;
+use super::kubectl_context;
 use super::objects::{KubeObject, ShowObjects};
 use super::options::{FilterOptions, ReaderOptions};
 use super::problems::Problems;
@@ -133,6 +134,7 @@ pub(super) async fn run(
     }
     show.end()?;
     report.summarize();
+    kubectl_context::warn(cx);
     problems.end()?;
     if !plan.elsewhere.is_empty() {
         let objects = counted(plan.elsewhere.len() as u64, "object", "objects");
@@ -190,9 +192,10 @@ async fn conflicts(
     let found = async {
         let source = KeySource::Cluster(cx.endless_connection());
         let cluster = args.reader.open(source, false, cx).await?;
-        let mut conflicts =
-            conflicts::resolve(&cluster, &mut plan.objects, &controllers, args.free_volumes)
-                .await?;
+        let (objects, volumes) = (&mut plan.objects, &plan.earlier_volumes);
+        let resolved = conflicts::resolve(&cluster, objects, &controllers, args.free_volumes);
+        let mut conflicts = Box::pin(resolved).await?;
+        Box::pin(conflicts.add_consequences(&cluster, objects, volumes)).await?;
         if let Some(end) = log_end {
             let connection = cx.endless_connection().with_command_timeout();
             let status = Box::pin(client::status(&connection)).await;

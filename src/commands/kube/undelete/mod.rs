@@ -8,15 +8,17 @@ use std::time::Duration;
 use clap::Args;
 
 use self::output::KubeUndeleteOutput;
-use super::empty;
 use super::inspection::no_objects;
 use super::options::{FilterOptions, ReaderOptions};
+use super::{empty, kubectl_context};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, Suggestion, go_duration, printable, shell_word, time};
 use crate::keys::KeySource;
 use crate::kubernetes::ObjectReader;
-use crate::kubernetes::undelete::{Change, Plan, Reading, State, Writer, list_gone, selected_keys};
-use crate::kubernetes::wording::{arguments, destructive_policy_command};
+use crate::kubernetes::undelete::{
+    Change, Entry, Plan, Reading, State, Writer, list_gone, selected_keys,
+};
+use crate::kubernetes::wording::{arguments, policy_command_if_bound};
 use crate::output::{Output, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions, positive};
@@ -85,6 +87,7 @@ pub(super) async fn run(
     writer.check(&mut before);
     let mut plan = Plan::new(&before.facts, &named);
     let (mut saved, mut after) = (None, None);
+    let earlier_warnings = cx.reporter().warnings().len();
     if !args.guard.dry_run && !plan.steps.is_empty() {
         let written = write(args, &writer, &mut plan, (&before, &named), cx);
         (saved, after) = Some(Box::pin(written).await?).unzip();
@@ -108,6 +111,12 @@ pub(super) async fn run(
     let shown = printer.print(&output);
     if let Some(after) = &after {
         mention_effects(&plan, after, cx);
+    }
+    // Errors, warnings and the way back to a reclaim policy have kubectl commands.
+    let has_advice =
+        |it: &Entry| it.error.is_some() || it.replaced_policy.is_some() && after.is_some();
+    if plan.entries.values().any(has_advice) || cx.reporter().warnings().len() > earlier_warnings {
+        kubectl_context::warn(cx);
     }
     Outcome::of_verdict(shown, output.failure())
 }
@@ -217,7 +226,7 @@ fn mention_effects(plan: &Plan, after: &Reading, cx: &Context) {
         if let Some(policy) = &entry.replaced_policy {
             // The command would also accept a volume whose claim is still being deleted.
             let advice = if is_ok && !after.facts.has_lost_claim(key) {
-                let command = destructive_policy_command(&entry.name.name, policy);
+                let command = policy_command_if_bound(&entry.name.name, policy);
                 format!("to set {policy} again, once its PVC is safe: {command}")
             } else {
                 format!("do not set {policy} again before a run that keeps its PVC has succeeded")

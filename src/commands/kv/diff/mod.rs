@@ -24,7 +24,7 @@ use crate::output::{Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, TimeOptions, bytes_of, revision};
 
-pub(crate) use self::source::Compared;
+pub(crate) use self::source::{Compared, connect, of_context};
 
 const EXAMPLES: &str = "\
 Examples:

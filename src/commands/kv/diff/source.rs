@@ -16,6 +16,7 @@ use crate::keys::import::{Input, is_text_file, read_sorted};
 use crate::keys::past::{State, When};
 use crate::keys::records::{RecordFormat, STDIN};
 use crate::keys::{KeySource, Purpose};
+use crate::settings::Settings;
 use crate::settings::context::Context;
 use crate::settings::options::{DestinationOptions, revision};
 
@@ -125,7 +126,7 @@ impl Compared {
             Self::File(address) => {
                 return stored(&When::snapshot(address.clone()), prefix, cx).await;
             }
-            Self::Context(name) => of_context(name, cx)?,
+            Self::Context(name) => of_context(name, cx)?.connection,
             Self::Endpoints(list) => of_endpoints(list, cx)?,
         };
         Ok(DiffSource {
@@ -147,7 +148,7 @@ pub(super) async fn stored(when: &When, prefix: Vec<u8>, cx: &Context) -> Result
     })
 }
 
-async fn connect(settings: ConnectionSettings, cx: &Context) -> Result<KeySource> {
+pub(crate) async fn connect(settings: ConnectionSettings, cx: &Context) -> Result<KeySource> {
     let ask = |name: &str| {
         let instead = "set password-file in the context";
         cx.ask_secret(&format!("Password of {name}: "), instead)
@@ -155,11 +156,13 @@ async fn connect(settings: ConnectionSettings, cx: &Context) -> Result<KeySource
     Ok(KeySource::Cluster(connect_with(settings, ask, cx).await?))
 }
 
-fn of_context(name: &str, cx: &Context) -> Result<ConnectionSettings> {
+/// The settings of `@NAME`.
+pub(crate) fn of_context(name: &str, cx: &Context) -> Result<Settings> {
     // The variables of the current cluster and of a destination don't apply.
     let environment = cx.environment().clone().without_cluster();
     let flags = DestinationOptions::default();
-    cx.settings().named_destination(name, &flags, &environment)
+    let settings = cx.settings().of_context(name, &flags, &environment)?;
+    settings.ok_or_else(|| Error::usage(format!("{name} is no context")))
 }
 
 /// The settings with the same certificates and user as for `--endpoints`.

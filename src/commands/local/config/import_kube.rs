@@ -10,8 +10,11 @@ use super::import_env::refuse_existing;
 use super::output::ConfigChangeOutput;
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{Outcome, Suggestion, message};
-use crate::client::{Tunnel, file_on_host};
+use crate::client::{Connector, Tunnel, file_on_host};
+use crate::commands::kv::diff::of_context;
+use crate::keys::KeySource;
 use crate::kubernetes::etcd_access::{EtcdAccess, find, find_on_host};
+use crate::kubernetes::{KeyRing, ObjectReader};
 use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, edit};
 use crate::settings::context::Context;
@@ -24,7 +27,8 @@ Examples:
 
 The flags of the running API server have the endpoints, the certificates and the key prefix. Without
 an API server, the files of kubeadm, k3s, rke2, kops and OpenShift are used. Usually only root may
-read them. With --via they stay on the node: each command reads them there, with sudo if necessary.";
+read them. With --via they stay on the node: each command reads them there, with sudo if necessary.
+The command tries the new context, and warns if it does not work.";
 
 /// Create a context for the etcd of Kubernetes, on this machine or through --via
 #[derive(Args, Clone, Debug)]
@@ -84,6 +88,16 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
             "--etcd-servers-overrides keeps {resource} in another etcd, which needs its own context: {servers}"
         ));
     }
+    if let Err(error) = Box::pin(try_context(name, cx)).await {
+        let kine = if tunnel.is_some() && error.kind() == Kind::Unreachable {
+            ". If the cluster is only down, the context works again later. A cluster on kine, such as k3s with SQLite, has only a Unix socket, which no tunnel reaches"
+        } else {
+            ""
+        };
+        cx.reporter().warn_always(&format!(
+            "the context is saved, but does not work now: {error}{kine}"
+        ));
+    }
     printer.print(&ConfigChangeOutput {
         file: FilePath(path),
         context: Some(name.to_owned()),
@@ -93,6 +107,45 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
         ),
     })?;
     Ok(Outcome::DONE)
+}
+
+/// Reads the cluster with the saved context. Fails if that is impossible, and warns if only the encryption keys are unusable.
+async fn try_context(name: &str, cx: &Context) -> Result<()> {
+    let mut settings = of_context(&format!("@{name}"), cx)?;
+    // One log-in serves both.
+    settings
+        .connection
+        .tunnel
+        .clone_from(&cx.settings().connection.tunnel);
+    let (config, tunnel) = (
+        settings.encryption_config.as_deref(),
+        settings.connection.tunnel.as_ref(),
+    );
+    let key_ring = KeyRing::open(config, tunnel, cx.reporter())?;
+    if let Some(Err(error)) = config.map(|_| key_ring.configuration(&[], "")) {
+        cx.reporter()
+            .warn(&format!("encrypted objects cannot be read: {error}"));
+    }
+    settings.connection.discover(cx.reporter()).await?;
+    let connection = Connector::new(settings.connection, cx.reporter().clone()).connection();
+    let (source, prefix) = (
+        KeySource::Cluster(connection),
+        settings.etcd_prefix.as_deref(),
+    );
+    let reader = ObjectReader::open(
+        source,
+        false,
+        cx.command_timeout(),
+        prefix,
+        None,
+        KeyRing::empty(),
+    )
+    .await?;
+    if reader.is_empty().await? {
+        let message = format!("etcd has no Kubernetes objects below {}", reader.prefix());
+        return Err(Error::new(Kind::NotFound, message));
+    }
+    Ok(())
 }
 
 fn tls_files(access: &EtcdAccess) -> impl Iterator<Item = (&'static str, &Path)> {
@@ -142,7 +195,9 @@ async fn settings_on_host(
             Ok(_) => settings.push((name, file_on_host(file).display().to_string())),
             Err(error) if Some((*name, *file)) != keys => return Err(error),
             // k3s has this file only if it encrypts.
-            Err(error) if error.kind() == Kind::Usage => cx.reporter().detail(&error.reason()),
+            Err(error) if error.kind() == Kind::Usage && !access.is_of_server => {
+                cx.reporter().detail(&error.reason())
+            }
             Err(error) => cx
                 .reporter()
                 .warn(&format!("encrypted objects cannot be read: {error}")),

@@ -8,7 +8,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use super::ssh::{Site, append};
-use crate::support::{Bastion, Program, offline_line, stderr_of, words};
+use crate::support::{Bastion, Program, free_url, offline_line, stderr_of, words};
 
 const NODE: &str = r#"cd "$(dirname "$0")"
 mount --bind passwd /etc/passwd
@@ -153,4 +153,70 @@ fn keys_of_a_node_are_read_with_sudo_and_stay_there() {
         &folders[1],
     ];
     Program::new("grep", search).run().expect(1);
+}
+
+#[test]
+#[ignore = "slow: sshd"]
+fn context_of_a_node_explains_what_does_not_work() {
+    let mut site = Site::start(1);
+    let node = make_node(&mut site);
+    fs::write(node.join("allowed"), "").unwrap();
+    append(&site.bastion, "sshd_config", "MaxSessions 1");
+    let home = tempfile::tempdir().unwrap();
+    let tool = |line: &str| {
+        let program = site
+            .bastion
+            .client(offline_line(line))
+            .in_folder(home.path());
+        program
+            .env("ETCDTOOL_CONFIG", "config.toml")
+            .env("ETCDTOOL_DIAL_TIMEOUT", "20s")
+            .env("ETCDTOOL_COMMAND_TIMEOUT", "60s")
+    };
+    let imported = stderr_of(tool("config import-kube prod --via ssh://bastion"), 0);
+    assert!(
+        imported.contains("does not work now: etcd has no Kubernetes objects"),
+        "{imported}"
+    );
+
+    let objects = include_bytes!("../../kube/before.jsonl.zst");
+    site.inside("import -")
+        .stdin(objects.as_slice())
+        .run()
+        .expect(0);
+    let working = stderr_of(tool("config import-kube second --via ssh://bastion"), 0);
+    assert!(!working.contains("warning"), "{working}");
+    let warning = "check that kubectl's current context selects the cluster";
+    tool("snapshot save monday.db --context prod")
+        .run()
+        .expect(0);
+    let restored = stderr_of(
+        tool("kube restore ns/shop --from monday.db --context prod"),
+        0,
+    );
+    assert_eq!(restored.matches(warning).count(), 1, "{restored}");
+
+    // No member listens on the node's own address.
+    tool("config set second endpoints=https://127.0.0.1:2379")
+        .run()
+        .expect(0);
+    let down = stderr_of(tool("get k --context second"), 3);
+    assert!(
+        down.contains("--context second --endpoints") && !down.contains("config set"),
+        "{down}"
+    );
+
+    let off = format!(
+        "health --context prod --via ssh://{}",
+        free_url().trim_start_matches("http://")
+    );
+    let metrics = tool(&format!("{off} -o metrics")).run().expect(6);
+    assert!(
+        metrics.stdout_text().contains("verdict=\"unknown\"} 1"),
+        "{metrics}"
+    );
+    assert_eq!(
+        tool(&format!("{off} -o json")).run().json()["verdict"],
+        "unknown"
+    );
 }

@@ -178,6 +178,12 @@ impl Tls {
         *self.on_host.lock().unwrap_or_else(PoisonError::into_inner) = files.collect();
     }
 
+    /// Whether files on the SSH host are needed, and have not been read.
+    pub fn lacks_host_files(&self) -> bool {
+        let read = self.on_host.lock().unwrap_or_else(PoisonError::into_inner);
+        read.is_empty() && !self.settings.paths_on_host().is_empty()
+    }
+
     /// Makes [`Tls::unlock`] do nothing.
     pub fn disable_prompt(&mut self) {
         let passphrase = &mut self.settings.passphrase;

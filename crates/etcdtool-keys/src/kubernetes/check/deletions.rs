@@ -38,7 +38,8 @@ pub(super) fn check(item: &Item<'_>, now: i64, facts: &Facts, findings: &mut Fin
     let Some(deleted) = metadata_time(item.json(), "deletionTimestamp") else {
         return check_size(item, findings);
     };
-    if now - deleted < MAX_TERMINATING {
+    // A pod's `deletionTimestamp` is the end of its grace period, and other objects wait for their pods.
+    if now - deleted.max(facts.grace_end(item).unwrap_or(deleted)) < MAX_TERMINATING {
         return;
     }
     let object = arguments(&item.name);

@@ -68,6 +68,9 @@ pub(super) struct Facts {
     dependents: BTreeSet<(u64, u64)>,
     /// The name of the volume of each claim, by the hash of the claim.
     volumes: HashMap<u64, String>,
+    /// The end of the last grace period among the pods that a deletion waits for, by the hash of a pod's UID, of its namespace or
+    /// of a claim that it uses.
+    grace_ends: HashMap<u64, i64>,
     /// The latest time that the control plane has written.
     pub(super) last_write: i64,
     pub(super) has_encrypted: bool,
@@ -99,18 +102,59 @@ impl Facts {
             "pods" if self.deleted_namespaces.contains_key(namespace) => Fact::Namespace(namespace),
             _ => Fact::Uid(text(item.json(), "/metadata/uid")),
         };
+        let claims = self.with_dependents(start).into_iter();
         let mut volumes =
-            BTreeSet::from_iter((item.plural() == "persistentvolumes").then_some(name));
+            BTreeSet::from_iter(claims.filter_map(|hash| Some(&**self.volumes.get(&hash)?)));
+        volumes.extend((item.plural() == "persistentvolumes").then_some(name));
+        volumes.retain(|it| self.has(Fact::Destructive(it)));
+        volumes
+    }
+
+    /// The hashes of an object, and of all objects that its end can take along.
+    fn with_dependents(&self, start: Fact<'_>) -> HashSet<u64> {
         let (mut waiting, mut seen) = (vec![self.hasher.hash_one(start)], HashSet::new());
         while let Some(hash) = waiting.pop() {
             if seen.insert(hash) {
-                volumes.extend(self.volumes.get(&hash).map(String::as_str));
                 let dependents = self.dependents.range((hash, 0)..=(hash, u64::MAX));
                 waiting.extend(dependents.map(|it| it.1));
             }
         }
-        volumes.retain(|it| self.has(Fact::Destructive(it)));
-        volumes
+        seen
+    }
+
+    /// The Unix time at which the last grace period ends among the stopping pods that hold up the deletion of this object.
+    pub(super) fn grace_end(&self, item: &Item<'_>) -> Option<i64> {
+        let (json, name) = (item.json(), item.name.name.as_str());
+        let is_foreground =
+            list(json, "/metadata/finalizers").contains(&"foregroundDeletion".into());
+        let of = |fact| self.grace_ends.get(&self.hasher.hash_one(fact)).copied();
+        match item.plural() {
+            "namespaces" => of(Fact::Namespace(name)),
+            "persistentvolumeclaims" => of(Fact::Claim(item.namespace(), name)),
+            "persistentvolumes" => of(Fact::Claim(
+                text(json, "/spec/claimRef/namespace"),
+                text(json, "/spec/claimRef/name"),
+            )),
+            _ if is_foreground => {
+                let owned = self.with_dependents(Fact::Uid(text(json, "/metadata/uid")));
+                owned
+                    .iter()
+                    .filter_map(|hash| self.grace_ends.get(hash).copied())
+                    .max()
+            }
+            _ => None,
+        }
+    }
+
+    /// Records that the deletion of `waiting` waits for this pod, if the pod is stopping.
+    fn note_grace(&mut self, waiting: Fact<'_>, pod: &Value) {
+        if let Some(end) = metadata_time(pod, "deletionTimestamp") {
+            let known = self
+                .grace_ends
+                .entry(self.hasher.hash_one(waiting))
+                .or_insert(end);
+            *known = end.max(*known);
+        }
     }
 
     /// Whether an APIService registers this `apiVersion`.
@@ -244,6 +288,8 @@ impl Facts {
             }
             // The keys of pods follow those of claims. A pod without a node uses no claim yet.
             "pods" if !text(json, "/spec/nodeName").is_empty() => {
+                self.note_grace(Fact::Uid(text(json, "/metadata/uid")), json);
+                self.note_grace(Fact::Namespace(namespace), json);
                 for volume in list(json, "/spec/volumes") {
                     let claim = match volume.get("ephemeral") {
                         Some(_) => format!("{name}-{}", text(volume, "/name")),
@@ -254,6 +300,7 @@ impl Facts {
                         *user = Some(name.to_owned());
                         let pod = Fact::Uid(text(json, "/metadata/uid"));
                         self.link(pod, Fact::Claim(namespace, &key.1));
+                        self.note_grace(Fact::Claim(namespace, &key.1), json);
                     }
                 }
             }

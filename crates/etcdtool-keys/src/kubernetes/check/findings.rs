@@ -37,7 +37,7 @@ pub enum Problem {
     NoDefinition,
     /// The namespace of the objects no longer exists.
     NoNamespace,
-    /// The owner of the object no longer exists.
+    /// The owner of the object no longer exists, so the garbage collector will delete it. This is only a warning.
     NoOwner,
     /// Custom resources are stored in another version than the storage version of their definition.
     OldVersion,
@@ -74,6 +74,8 @@ pub struct Report {
     /// Number of problems above the limit.
     pub omitted: u64,
     pub unchecked: Vec<ObjectProblem>,
+    /// The findings that also occur during an intended deletion.
+    pub warnings: Vec<ObjectProblem>,
     /// Number of objects of each resource that Kubernetes has removed.
     pub leftovers: BTreeMap<String, u64>,
     /// The first objects with a stuck deletion that `kube undelete` can cancel.
@@ -161,7 +163,7 @@ impl Findings {
     ) -> Option<&mut ObjectProblem> {
         let found = self.found.entry(problem).or_default();
         if found.len() >= MAX_FINDINGS {
-            self.omitted += 1;
+            self.omitted += u64::from(problem != Problem::NoOwner);
             return None;
         }
         let command = command.render(&self.flags);
@@ -193,6 +195,7 @@ impl Findings {
         }
         Report {
             unchecked: self.found.remove(&Problem::Unchecked).unwrap_or_default(),
+            warnings: self.found.remove(&Problem::NoOwner).unwrap_or_default(),
             problems: self.found.into_values().flatten().collect(),
             omitted: self.omitted,
             cancellable: self.cancellable,

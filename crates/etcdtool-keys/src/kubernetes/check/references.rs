@@ -7,10 +7,8 @@ use super::facts::{Fact, Facts};
 use super::findings::{Findings, Problem};
 use super::identity::is_stray;
 use super::item::Item;
-use crate::base::{Suggestion, message};
-use crate::kubernetes::deletion::can_cancel;
 use crate::kubernetes::fields::{list, text};
-use crate::kubernetes::wording::{after_retain, arguments, naming, word};
+use crate::kubernetes::wording::{after_retain, arguments, word};
 
 /// Objects stay behind if the finalizer of their namespace is removed by force. The API server then refuses to change them.
 pub(super) fn check_namespace(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
@@ -30,21 +28,18 @@ pub(super) fn check_namespace(item: &Item<'_>, facts: &Facts, findings: &mut Fin
     }
 }
 
+/// Warns of an object that the garbage collector is about to delete. That is intended after a deletion of its owner, but not after
+/// a restore. No patch stops a deletion that has begun, and `deletions.rs` reports it once it is stuck.
 pub(super) fn check_owners(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
     let owners = list(item.json(), "/metadata/ownerReferences");
-    if owners.is_empty() || !owners.iter().all(|owner| is_gone(owner, facts)) {
+    let is_deleting = metadata_time(item.json(), "deletionTimestamp").is_some();
+    if is_deleting || owners.is_empty() || !owners.iter().all(|owner| is_gone(owner, facts)) {
         return;
     }
     let names: Vec<_> = owners.iter().map(|owner| text(owner, "/name")).collect();
     let (names, object) = (names.join(", "), arguments(&item.name));
     let reason =
         format!("its owner {names} no longer exists: it will be deleted, unless you keep it");
-    // No patch stops a deletion that has begun.
-    if metadata_time(item.json(), "deletionTimestamp").is_some() && can_cancel(item.json()) {
-        let undelete = naming(Suggestion::on_cluster("kube undelete"), &item.name);
-        let command = message!("# to cancel its deletion: {}", undelete);
-        return findings.add(Problem::NoOwner, &object, &reason, command);
-    }
     // The patch also succeeds if the garbage collector was faster.
     let patch = r#"--type merge -p '{"metadata":{"ownerReferences":null}}'"#;
     let command = format!("kubectl patch {object} {patch}");

@@ -28,6 +28,8 @@ pub struct Plan {
     pub warnings: Vec<String>,
     /// The controllers that the manifest lacks, by key, each with the keys of the left-out objects that depend on it.
     pub controllers: BTreeMap<String, Vec<String>>,
+    /// The earlier claims that the objects are or use, by key, each with the name of its volume.
+    pub earlier_volumes: BTreeMap<String, String>,
     /// The earlier definitions of the custom resources, by key.
     definitions: BTreeMap<String, Value>,
     /// The earlier volumes of the claims, by name.

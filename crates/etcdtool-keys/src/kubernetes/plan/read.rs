@@ -9,6 +9,8 @@ use crate::base::error::{Error, Kind, Result};
 use crate::base::{Message, Suggestion, message};
 use crate::kubernetes::conflicts::{Planned, arguments};
 use crate::kubernetes::deletion::{Part, earlier_deletions, is_losing_objects};
+use crate::kubernetes::fields::text;
+use crate::kubernetes::volumes::UsedClaims;
 use crate::kubernetes::wording::naming;
 use crate::kubernetes::{ObjectRange, ObjectReader, Selected, StoredObject, other_prefixes};
 
@@ -67,6 +69,7 @@ impl Plan {
         plan.objects = in_order(objects);
         plan.read_definitions(earlier).await?;
         plan.read_volumes(earlier).await?;
+        plan.read_claims(earlier).await?;
         for (revision, names) in namespaces {
             earlier.move_to(revision);
             match other_prefixes::keys(earlier, &names).await {
@@ -149,6 +152,32 @@ impl Plan {
             Ok(())
         });
         read.await
+    }
+
+    async fn read_claims(&mut self, earlier: &ObjectReader) -> Result<()> {
+        let mut used = UsedClaims::default();
+        for Planned { key, manifest, .. } in &self.objects {
+            used.add(manifest);
+            let volume = manifest.volume().map(|name| (key.clone(), name.to_owned()));
+            self.earlier_volumes.extend(volume);
+        }
+        if used.is_empty() {
+            return Ok(());
+        }
+        let range = ObjectRange::of_kind("persistentvolumeclaims");
+        let read = earlier.each(&range, |claim| {
+            let volume = claim
+                .content
+                .as_ref()
+                .map_or("", |it| text(it, "/spec/volumeName"));
+            if used.contains(&claim.name) && !volume.is_empty() {
+                self.earlier_volumes
+                    .entry(claim.key)
+                    .or_insert_with(|| volume.to_owned());
+            }
+            Ok(())
+        });
+        read.await.map(drop)
     }
 
     async fn read_volumes(&mut self, earlier: &ObjectReader) -> Result<()> {

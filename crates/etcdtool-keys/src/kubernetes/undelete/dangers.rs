@@ -64,6 +64,19 @@ impl Facts {
         warnings.collect()
     }
 
+    /// The stopping pods of a namespace that nothing recreates, by key, each with the key of its Job if it has one.
+    pub(super) fn lost_pods(&self, namespace: &str) -> BTreeMap<&str, Option<&str>> {
+        let pods = self.contents(namespace);
+        let pods = pods.filter(|(key, pod)| key.starts_with("/pods/") && pod.is_deleting);
+        let lost = pods.filter_map(|(key, pod)| {
+            let mut owners = pod.owners.iter();
+            let job = owners.find(|owner| self.find(owner).is_some_and(|it| it.has_no_retry));
+            let is_lost = job.is_some() || pod.owners.is_empty() && !pod.is_derived;
+            is_lost.then(|| (key.as_str(), job.map(|job| job.key.as_str())))
+        });
+        lost.collect()
+    }
+
     /// A warning for each workload of the namespace that lacks pods, by its key. A ReplicaSet counts a replacement as made
     /// if a namespace in Terminating has refused it, and does not try again.
     pub(super) fn pod_warnings(&self, namespace: &str) -> BTreeMap<&str, String> {

@@ -48,6 +48,8 @@ pub(super) struct Object {
     /// Whether `kubectl rollout restart` makes its pods again.
     pub(super) can_restart: bool,
     pub(super) scale: Option<Scale>,
+    /// Whether it is a running Job that fails if one more pod is lost.
+    pub(super) has_no_retry: bool,
 }
 
 /// What a StatefulSet keeps.
@@ -55,8 +57,22 @@ pub(super) struct Object {
 pub(super) struct Scale {
     /// The numbers of its pods.
     pub(super) ordinals: Range<i64>,
-    /// The templates whose claims a scale-down deletes.
-    pub(super) deleted_templates: Vec<String>,
+    /// The names of its claim templates.
+    pub(super) templates: Vec<String>,
+    /// Whether a scale-down deletes the claims of the removed pods.
+    pub(super) deletes_claims: bool,
+}
+
+/// The place of a pod or a claim in a StatefulSet.
+pub(super) struct SetPlace<'a> {
+    /// The key of the StatefulSet.
+    pub(super) set: &'a str,
+    pub(super) scale: &'a Scale,
+    pub(super) ordinal: i64,
+    /// Whether the StatefulSet wants a pod with this ordinal.
+    is_wanted: bool,
+    /// The key of that pod.
+    pod: String,
 }
 
 impl Object {
@@ -131,29 +147,56 @@ impl Facts {
         is_bound.then_some(&partner.key)
     }
 
+    /// The StatefulSets in whose naming scheme this pod or claim is, each with the ordinal in the name.
+    fn places_in_sets<'a>(&'a self, key: &str) -> impl Iterator<Item = SetPlace<'a>> {
+        let parts = || {
+            let (resource, rest) = key.strip_prefix('/')?.split_once('/')?;
+            let (namespace, name) = rest.split_once('/')?;
+            let (stem, ordinal) = name.rsplit_once('-')?;
+            Some((resource, namespace, stem, ordinal.parse().ok()?))
+        };
+        parts()
+            .into_iter()
+            .flat_map(move |(resource, namespace, stem, ordinal)| {
+                let start = format!("/statefulsets/{namespace}/");
+                let sets = self.0.range(start.clone()..);
+                let sets =
+                    sets.map_while(move |(key, set)| Some((key, key.strip_prefix(&start)?, set)));
+                sets.filter_map(move |(set, name, object)| {
+                    let scale = object.scale.as_ref()?;
+                    let is_template = |template: &String| stem == format!("{template}-{name}");
+                    let is_own = match resource {
+                        "pods" => stem == name,
+                        _ => is_claim(key) && scale.templates.iter().any(is_template),
+                    };
+                    is_own.then(|| SetPlace {
+                        set,
+                        scale,
+                        ordinal,
+                        is_wanted: scale.ordinals.contains(&ordinal),
+                        pod: format!("/pods/{namespace}/{name}-{ordinal}"),
+                    })
+                })
+            })
+    }
+
     /// The keys of the StatefulSet whose scale-down includes this pod or claim, and of that pod. The pod can be gone.
     pub(super) fn surplus_pod(&self, key: &str) -> Option<(&str, String)> {
-        let (resource, rest) = key.strip_prefix('/')?.split_once('/')?;
-        let (namespace, name) = rest.split_once('/')?;
-        let (stem, ordinal) = name.rsplit_once('-')?;
-        let (number, sets) = (ordinal.parse().ok()?, format!("/statefulsets/{namespace}/"));
-        let candidates = self.0.range(sets.clone()..);
-        let mut candidates =
-            candidates.map_while(|(key, set)| Some((key, key.strip_prefix(&sets)?, set)));
-        candidates.find_map(|(set_key, set_name, set)| {
-            let scale = set.scale.as_ref()?;
-            let is_template = |template: &String| stem == format!("{template}-{set_name}");
-            let is_own = match resource {
-                "pods" => stem == set_name,
-                _ => is_claim(key) && scale.deleted_templates.iter().any(is_template),
-            };
-            (is_own && !scale.ordinals.contains(&number)).then(|| {
-                (
-                    set_key.as_str(),
-                    format!("/pods/{namespace}/{set_name}-{ordinal}"),
-                )
-            })
-        })
+        let is_deleted =
+            |it: &SetPlace<'_>| !it.is_wanted && (it.scale.deletes_claims || !is_claim(key));
+        let place = self.places_in_sets(key).find(is_deleted)?;
+        Some((place.set, place.pod))
+    }
+
+    /// Whether this pod or claim has the name that one of these StatefulSets would give it.
+    pub(super) fn is_named_after_set(&self, key: &str, is_set: impl Fn(&str) -> bool) -> bool {
+        self.places_in_sets(key).any(|place| is_set(place.set))
+    }
+
+    /// The StatefulSet that creates this claim if it is missing.
+    pub(super) fn set_that_needs(&self, claim: &str) -> Option<SetPlace<'_>> {
+        let mut places = self.places_in_sets(claim);
+        places.find(|it| it.is_wanted && !self.is_ending(it.set))
     }
 
     /// The key of the StatefulSet that is about to delete this pod or claim. A StatefulSet stops its pods one by one, and keeps
@@ -183,20 +226,25 @@ impl Facts {
                 "it is deleted by the scale-down of {name}: {remedy}"
             ));
         }
+        let volume = self.partner(key).filter(|it| is_volume(it));
+        let retain = volume.map(|it| policy_command(&self.name(it).name, "Retain") + " && ");
+        let patch = r#"--type merge -p '{"metadata":{"ownerReferences":null}}'"#;
+        let disown = format!(
+            "{}kubectl patch {object} {patch}",
+            retain.unwrap_or_default()
+        );
         let mut owners = self.0.get(key)?.owners.iter();
         if owners.all(|it| self.is_gone(it)) {
-            let volume = self.partner(key).filter(|it| is_volume(it));
-            let retain = volume.map(|it| policy_command(&self.name(it).name, "Retain") + " && ");
-            let retain = retain.unwrap_or_default();
-            let patch = r#"--type merge -p '{"metadata":{"ownerReferences":null}}'"#;
             return Some(format!(
-                "its owner {name} is gone, so it will be deleted: run `{retain}kubectl patch {object} {patch}`"
+                "its owner {name} is gone, so it will be deleted: run `{disown}`"
             ));
         }
-        // No patch is offered here: the controller of an existing owner adds the reference again.
         let remedy = if other.starts_with("/pods/") {
-            &format!("a pod cannot be kept. For a StatefulSet, {KEEP_CLAIMS}")
+            // Outside a scale-down, nothing adds this reference again. Nothing removes it either while the pod stops, even after
+            // a scale-up or a change of the retention policy.
+            &format!("a pod cannot be kept, so run `{disown}`, and then this command again")
         } else {
+            // A patch would not last, because the controller of an existing owner adds the reference again.
             "name that, too"
         };
         Some(format!("it is deleted with its owner {name}: {remedy}"))

@@ -1,9 +1,12 @@
 //! Finds the objects whose deletion has ended, and the `kube restore` that brings each back.
 
+use std::collections::BTreeMap;
+
 use kube_objects::LeftOut;
 use serde_json::Value;
 
-use super::facts::{Facts, is_claim};
+use super::facts::{Facts, is_claim, is_named_claim};
+use super::object::partner;
 use super::plan::{Entry, Plan, State};
 use super::read::Reading;
 use crate::base::error::Result;
@@ -35,6 +38,26 @@ pub async fn list_gone(
     };
     for (key, range) in &before.contents {
         warnings.extend(now.pod_warnings(key).into_values().map(Message::from));
+        let start = before.deletions.get(key).copied().flatten();
+        let mut pods = before.facts.lost_pods(key);
+        // The plan has the pods without an owner that are gone already.
+        pods.retain(|_, job| job.is_some());
+        pods.extend(now.lost_pods(key));
+        warnings.extend(pods.into_iter().map(|(pod, job)| {
+            let name = |key| arguments(&before.facts.name(key));
+            match job {
+                Some(job) => message!(
+                    "{} has no retries left, so it fails when {} has stopped: delete the Job and create it again",
+                    name(job),
+                    name(pod)
+                ),
+                None => message!(
+                    "{} is stopping, and has no owner that recreates it; once it is gone, `{}` brings it back",
+                    name(pod),
+                    from_revision(restore_of(pod), start)
+                ),
+            }
+        }));
         let Some(&start) = before.deletions.get(key) else {
             if before.facts.0.contains_key(key) {
                 let name = arguments(&before.facts.name(key));
@@ -68,6 +91,7 @@ pub async fn list_gone(
             warnings.push(format!("it is unknown whether {name} has lost PVCs: {reason}").into());
         }
     }
+    warnings.extend(new_disks(reader, &plan.named, now, &restore_of).await);
     let entries = plan.entries.iter_mut();
     for (key, entry) in entries.filter(|(_, it)| it.state == State::Gone && it.restore.is_none()) {
         let revision = if before.facts.0.contains_key(key) {
@@ -85,11 +109,78 @@ pub async fn list_gone(
                 .into(),
             );
         }
-        entry.restore = Some(match revision {
-            Some(revision) => restore_of(key).words("--rev").arg(revision),
-            None => restore_of(key).words("--from BACKUP"),
-        });
+        entry.restore = Some(from_revision(restore_of(key), revision));
     }
+    warnings
+}
+
+/// Adds the source to a `kube restore`: the revision if the history still has it, and else a backup.
+fn from_revision(restore: Suggestion, revision: Option<i64>) -> Suggestion {
+    match revision {
+        Some(revision) => restore.words("--rev").arg(revision),
+        None => restore.words("--from BACKUP"),
+    }
+}
+
+/// A warning for each claim of the named objects that has lost its disk to a new one, or is about to. The old volume is known
+/// from its reference to the claim, or from the history.
+async fn new_disks(
+    reader: &ObjectReader,
+    named: &[String],
+    facts: &Facts,
+    restore_of: &impl Fn(&str) -> Suggestion,
+) -> Vec<Message> {
+    let is_named = |key: &str| named.iter().any(|it| it == key);
+    let is_selected =
+        |claim: &str| is_named_claim(claim, named) || facts.is_named_after_set(claim, is_named);
+    // The revision of each deletion, by the keys of the claim and of its volume.
+    let mut old = BTreeMap::new();
+    for (claim, volumes) in facts.released_volumes() {
+        let volumes = volumes
+            .into_iter()
+            .filter(|it| is_selected(claim) || is_named(it));
+        old.extend(volumes.map(|volume| ((claim.to_owned(), volume.to_owned()), None)));
+    }
+    let kinds = ["/persistentvolumeclaims/", "/statefulsets/", "/namespaces/"];
+    let mut warnings = Vec::new();
+    if named
+        .iter()
+        .any(|key| kinds.iter().any(|kind| key.starts_with(kind)))
+    {
+        let claims = ObjectRange::of_kind("persistentvolumeclaims");
+        let read = each_change(reader, &claims, |change| {
+            let deleted = change
+                .old
+                .filter(|_| change.new.is_none() && is_selected(&change.key));
+            if let Some(Ok(claim)) = deleted.map(|it| it.content)
+                && let Some(volume) = partner(&change.key, &claim)
+            {
+                old.insert((change.key, volume.key), Some(change.revision));
+            }
+            Ok(())
+        });
+        if let Err(error) = read.await {
+            warnings.push(
+                format!(
+                    "it is unknown whether a PVC was replaced: {}",
+                    error.reason()
+                )
+                .into(),
+            );
+        }
+    }
+    warnings.extend(old.into_iter().filter_map(|((claim, volume), revision)| {
+        let warning = facts.new_disk_warning(&claim, &volume)?;
+        Some(if facts.has_lost_claim(&volume) {
+            let restore = from_revision(restore_of(&claim), revision);
+            message!(
+                "{warning}; `{}` prints the steps that bring the old PVC back",
+                restore
+            )
+        } else {
+            warning.into()
+        })
+    }));
     warnings
 }
 

@@ -2,21 +2,25 @@
 //! are edited.
 //!
 //! `read.rs` collects the facts, `plan.rs` decides the writes and judges their result, and `write.rs` makes them. `dangers.rs` has the rule for disks, which
-//! `kube check` uses, too.
+//! `kube check` uses, too. `restored.rs` applies it to the result of `kube restore`.
 
 mod dangers;
 mod facts;
 mod gone;
+mod new_disks;
 mod object;
+mod outlook;
 mod owned;
 mod plan;
 mod read;
+mod restored;
 #[cfg(test)]
 mod simulation;
 mod write;
 
 pub use gone::list_gone;
-pub use plan::{Change, Plan, State};
+pub(crate) use outlook::Outlook;
+pub use plan::{Change, Entry, Plan, State};
 pub(crate) use read::ending_claims;
 pub use read::{Reading, selected_keys};
 pub use write::Writer;

@@ -72,6 +72,7 @@ impl Kinds {
             can_restart: (key.starts_with("/deployments/") || key.starts_with("/statefulsets/"))
                 && json.pointer("/spec/paused") != Some(&Value::Bool(true)),
             scale: key.starts_with("/statefulsets/").then(|| scale(json)),
+            has_no_retry: key.starts_with("/jobs/") && has_no_retry(json),
         }
     }
 
@@ -138,17 +139,22 @@ fn wanted_pods(key: &str, json: &Value) -> Option<i64> {
     }
 }
 
-fn scale(set: &Value) -> Scale {
+fn has_no_retry(job: &Value) -> bool {
+    let failed = number(job, "/status/failed").unwrap_or(0);
+    number(job, "/spec/backoffLimit").is_some_and(|limit| failed >= limit)
+        && LeftOut::of(job) != Some(LeftOut::Finished)
+}
+
+pub(super) fn scale(set: &Value) -> Scale {
     let first = number(set, "/spec/ordinals/start").unwrap_or(0);
     let replicas = number(set, "/spec/replicas").unwrap_or(1);
-    let deletes = text(set, "/spec/persistentVolumeClaimRetentionPolicy/whenScaled") == "Delete";
-    let templates = list(set, "/spec/volumeClaimTemplates")
-        .iter()
-        .filter(|_| deletes);
+    let policy = text(set, "/spec/persistentVolumeClaimRetentionPolicy/whenScaled");
+    let templates = list(set, "/spec/volumeClaimTemplates").iter();
     Scale {
         ordinals: first..first.saturating_add(replicas),
-        deleted_templates: templates
+        templates: templates
             .map(|template| text(template, "/metadata/name").to_owned())
             .collect(),
+        deletes_claims: policy == "Delete",
     }
 }

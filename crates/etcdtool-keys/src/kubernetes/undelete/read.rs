@@ -67,7 +67,7 @@ pub(crate) async fn ending_claims(
 
 impl Reading {
     /// Reads which kinds the cluster has.
-    async fn start(reader: &ObjectReader) -> Result<Self> {
+    pub(super) async fn start(reader: &ObjectReader) -> Result<Self> {
         let mut reading = Self {
             revision: reader.revision(),
             ..Self::default()
@@ -156,7 +156,7 @@ impl Reading {
     }
 
     /// Reads the wanted objects, the claims and volumes of the scope, and all objects that these refer to.
-    async fn follow(
+    pub(super) async fn follow(
         &mut self,
         reader: &ObjectReader,
         scope: &Scope,
@@ -186,6 +186,15 @@ impl Reading {
             });
             read.await?;
         }
+        self.read_related(reader, wanted).await
+    }
+
+    /// Reads the wanted objects, and all objects that these refer to.
+    pub(super) async fn read_related(
+        &mut self,
+        reader: &ObjectReader,
+        mut wanted: Vec<String>,
+    ) -> Result<()> {
         let mut seen = BTreeSet::new();
         while let Some(key) = wanted.pop() {
             if !seen.insert(key.clone()) {

@@ -7,6 +7,7 @@ use kube_objects::ObjectName;
 
 use super::facts::{Facts, Object, Reference, Scale, is_claim, is_volume};
 use super::plan::{Change, Plan, State, Step};
+use super::restored::Restored;
 use crate::base::simulation::for_each_seed;
 
 const NAMESPACE: &str = "/namespaces/shop";
@@ -89,10 +90,7 @@ impl Cluster {
         add(REPLICA_SET, &[NAMESPACE], &[DEPLOYMENT], None);
         add(WEB_POD, &[NAMESPACE], &[REPLICA_SET], None);
         (cluster.replicas, cluster.deletes_claims) = (rng.usize(..=2), rng.bool());
-        cluster.facts.0.get_mut(SET).unwrap().scale = Some(Scale {
-            ordinals: 0..cluster.replicas as i64,
-            deleted_templates: Vec::from_iter(cluster.deletes_claims.then(|| "data".to_owned())),
-        });
+        cluster.facts.0.get_mut(SET).unwrap().scale = Some(cluster.scale());
         cluster.facts.0.get_mut(DEPLOYMENT).unwrap().wanted_pods = Some(1);
         for key in cluster.some_keys(rng) {
             cluster.delete(&key);
@@ -106,6 +104,36 @@ impl Cluster {
             cluster.tick(rng);
         }
         cluster
+    }
+
+    fn scale(&self) -> Scale {
+        Scale {
+            ordinals: 0..self.replicas as i64,
+            templates: vec!["data".to_owned()],
+            deletes_claims: self.deletes_claims,
+        }
+    }
+
+    /// Does what kubectl and the controller do with a manifest of the StatefulSet, which has the cluster's `scale`.
+    fn restore_set(&mut self) {
+        self.make(SET, &[]);
+        let scale = self.scale();
+        let set = self.facts.0.get_mut(SET).unwrap();
+        set.scale = Some(scale);
+        let owner = Reference {
+            key: SET.to_owned(),
+            uid: set.uid.clone(),
+        };
+        for [pod, ..] in MEMBERS {
+            if let Some(pod) = self
+                .facts
+                .0
+                .get_mut(pod)
+                .filter(|pod| pod.owners.is_empty())
+            {
+                pod.owners.push(owner.clone());
+            }
+        }
     }
 
     fn some_keys(&self, rng: &mut Rng) -> Vec<String> {
@@ -357,4 +385,74 @@ fn race_is_never_reported_as_success() {
         kept += cluster.assert_reported_objects_stay(&plan);
     });
     assert!(kept > 0);
+}
+
+#[test]
+fn printed_commands_of_a_restore_destroy_no_disk_that_no_warning_has_named() {
+    let (mut protected, mut new_disks) = (0, 0);
+    for_each_seed(4000, |rng| {
+        let mut cluster = Cluster::random(rng);
+        // The printed commands wait for the end of these deletions.
+        if !cluster.is_active(NAMESPACE)
+            || cluster.facts.0.get(SET).is_some_and(|it| it.is_deleting)
+        {
+            return;
+        }
+        (cluster.replicas, cluster.deletes_claims) = (rng.usize(..=2), rng.bool());
+        let mut restored = Restored::default();
+        restored.sets.insert(SET.to_owned(), cluster.scale());
+        for [_, claim, volume] in MEMBERS {
+            restored
+                .earlier_volumes
+                .insert(claim.to_owned(), volume.to_owned());
+            if rng.u8(..4) == 0 {
+                restored
+                    .volumes
+                    .insert(volume.to_owned(), Some("Delete".to_owned()));
+            }
+        }
+        let after = cluster.facts.after(&restored);
+        let (dangers, warnings) = (
+            after.dangers_of(&restored),
+            after.new_disks_of(&restored).concat(),
+        );
+        for (key, volume) in cluster.facts.0.iter_mut().filter(|(key, _)| is_volume(key)) {
+            if dangers.contains_key(key.as_str()) {
+                volume.destructive_policy = None;
+            } else if let Some(policy) = restored.volumes.get(key) {
+                volume.destructive_policy.clone_from(policy);
+            }
+        }
+        let before = cluster.clone();
+        cluster.restore_set();
+        cluster.settle();
+        assert_eq!(
+            cluster.destroyed, before.destroyed,
+            "{restored:?} {:#?}",
+            before.facts
+        );
+        protected += dangers
+            .values()
+            .filter(|it| it.contains("scales down"))
+            .count();
+        for [pod, claim, volume] in MEMBERS {
+            let current = cluster.facts.0.get(claim);
+            let has_old_disk = current.is_some_and(|it| it.partner.is_some());
+            if cluster.is_active(pod)
+                && cluster.is_active(claim)
+                && cluster.is_active(SET)
+                && !has_old_disk
+            {
+                assert!(
+                    warnings.contains(&volume.replace("/persistentvolumes", "persistentvolume")),
+                    "{claim}: {warnings}"
+                );
+                new_disks += 1;
+            }
+        }
+    });
+    assert!(
+        protected > 100 && new_disks > 100,
+        "{protected} {new_disks}"
+    );
 }

@@ -61,6 +61,8 @@ pub(super) struct Ssh {
     is_shared: Arc<AtomicBool>,
     /// The user at the host, according to the configuration.
     user: OnceLock<String>,
+    /// Held while a command runs on the host, because sshd's `MaxSessions` can be as low as 1 or 2.
+    session: tokio::sync::Mutex<()>,
 }
 
 struct Master {
@@ -83,6 +85,7 @@ impl Ssh {
             master,
             is_shared: Arc::default(),
             user: OnceLock::new(),
+            session: tokio::sync::Mutex::default(),
         }
     }
 
@@ -199,6 +202,7 @@ impl Ssh {
 
     /// The output of a command on the host.
     pub(super) async fn run(&self, line: &str) -> Result<Vec<u8>, DialError> {
+        let _only_session = self.session.lock().await;
         let master = self.ready().await?;
         let mut command = through(master.as_ref().map(|(socket, _)| socket.as_path()));
         command.args(["-T", "-oRemoteCommand=none", "-oClearAllForwardings=yes"]);

@@ -1,0 +1,135 @@
+//! Judges the state that a manifest of `kube restore` would produce, with the rules for the present state.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kube_objects::ObjectName;
+
+use super::facts::{Facts, Object, Reference, Scale, is_claim, is_volume, parents_of};
+
+/// The parts of a manifest that decide about disks, by key.
+#[derive(Debug, Default)]
+pub(crate) struct Restored {
+    /// The StatefulSets that kubectl creates or overwrites.
+    pub(super) sets: BTreeMap<String, Scale>,
+    /// The volumes that kubectl overwrites, each with its new reclaim policy if that destroys the data.
+    pub(super) volumes: BTreeMap<String, Option<String>>,
+    /// The claims that kubectl creates.
+    pub(super) new_claims: BTreeSet<String>,
+    /// The claims of the manifest that the cluster has, possibly with another volume.
+    pub(super) existing_claims: BTreeSet<String>,
+    /// The volume that each claim of the restored objects had in the earlier state.
+    pub(super) earlier_volumes: BTreeMap<String, String>,
+}
+
+impl Restored {
+    /// Shifts the ordinals of a StatefulSet to its current `spec.ordinals.start`, which an apply keeps if the manifest has none.
+    pub(super) fn keep_first_ordinal(&mut self, set: &str, facts: &Facts) {
+        let current = facts.0.get(set).and_then(|it| it.scale.as_ref());
+        if let (Some(current), Some(scale)) = (current, self.sets.get_mut(set)) {
+            let first = current.ordinals.start;
+            scale.ordinals = first..first.saturating_add(scale.ordinals.end);
+        }
+    }
+}
+
+impl Facts {
+    /// The facts after kubectl has applied the manifest, and before the controllers delete anything.
+    pub(super) fn after(&self, restored: &Restored) -> Self {
+        let mut after = self.clone();
+        for (key, scale) in &restored.sets {
+            let created = || Object {
+                name: Some(self.name(key)),
+                parents: parents_of(key),
+                ..Object::default()
+            };
+            // The printed commands wait for the end of a deletion, and then create the object.
+            let kept = after.0.remove(key).filter(|set| !set.is_deleting);
+            let mut set = kept.unwrap_or_else(created);
+            set.scale = Some(scale.clone());
+            after.0.insert(key.clone(), set);
+        }
+        // A StatefulSet adopts the pods that have its names and no owner, and then deletes the surplus ones. It can also be faster
+        // than the garbage collector for a surplus pod whose owner is gone.
+        let orphans = after.0.iter().filter(|(key, pod)| {
+            key.starts_with("/pods/") && pod.owners.iter().all(|owner| after.is_gone(owner))
+        });
+        let adopted = orphans.filter_map(|(key, pod)| {
+            let mut sets = restored.sets.keys().map(String::as_str);
+            let own = sets.find(|set| {
+                pod.owners.is_empty() && after.is_named_after_set(key, |it| it == *set)
+            });
+            let set = own.or_else(|| Some(after.surplus_pod(key)?.0))?;
+            Some((key.clone(), set.to_owned()))
+        });
+        for (pod, key) in Vec::from_iter(adopted) {
+            let uid = String::new();
+            after.0.entry(pod).or_default().owners = vec![Reference { key, uid }];
+        }
+        for (key, policy) in &restored.volumes {
+            if let Some(volume) = after.0.get_mut(key) {
+                volume.destructive_policy.clone_from(policy);
+            }
+        }
+        after
+    }
+
+    /// Why each volume of the restored objects would be in danger, by its key. `self` is the result of [`Facts::after`].
+    pub(super) fn dangers_of(&self, restored: &Restored) -> BTreeMap<&str, String> {
+        let volumes = self.0.iter().filter(|(key, _)| is_volume(key));
+        let dangers = volumes.filter_map(|(key, volume)| {
+            let claim = &volume.partner.as_ref()?.key;
+            let is_restored =
+                restored.volumes.contains_key(key) || self.is_of_restored_set(claim, restored);
+            let reason = self.danger(volume).filter(|_| is_restored)?;
+            let reason = match self.scaled_down_by(claim) {
+                Some(set) => format!(
+                    "{} scales down with whenScaled: Delete, so {reason}",
+                    self.name(set)
+                ),
+                None => reason,
+            };
+            Some((key.as_str(), reason))
+        });
+        dangers.collect()
+    }
+
+    /// A warning for each claim of the restored objects that does not get its earlier disk back.
+    pub(super) fn new_disks_of(&self, restored: &Restored) -> Vec<String> {
+        let earlier = restored.earlier_volumes.iter();
+        let mut old =
+            BTreeMap::from_iter(earlier.map(|(claim, volume)| (&**claim, vec![&**volume])));
+        // The earlier state can lack the claim, as a write-ahead log does.
+        for (claim, volumes) in self.released_volumes() {
+            if self.is_of_restored_set(claim, restored) {
+                old.entry(claim).or_insert(volumes);
+            }
+        }
+        old.retain(|claim, _| !restored.new_claims.contains(*claim));
+        let pairs = old
+            .iter()
+            .flat_map(|(claim, volumes)| volumes.iter().map(move |it| (claim, it)));
+        let warnings = pairs.filter_map(|(claim, volume)| {
+            let warning = self.new_disk_warning(claim, volume)?;
+            let has_manifest = restored.existing_claims.contains(*claim);
+            let steps = self.steps_to_old_disk(claim, volume);
+            Some(match steps.filter(|_| has_manifest) {
+                Some(steps) => format!("{warning}. To bring the old PVC back, {steps}"),
+                None => warning,
+            })
+        });
+        warnings.collect()
+    }
+
+    /// The claims that a restored StatefulSet needs, and that are about to be deleted.
+    pub(super) fn ending_claims_of(&self, restored: &Restored) -> Vec<ObjectName> {
+        let claims = restored.earlier_volumes.keys();
+        let needed =
+            claims.filter(|it| self.0.contains_key(*it) && self.set_that_needs(it).is_some());
+        let ending = needed.filter(|claim| self.is_ending(claim));
+        ending.map(|claim| self.name(claim)).collect()
+    }
+
+    fn is_of_restored_set(&self, claim: &str, restored: &Restored) -> bool {
+        is_claim(claim) && self.is_named_after_set(claim, |set| restored.sets.contains_key(set))
+    }
+}

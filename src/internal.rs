@@ -3,17 +3,17 @@
 //! The other modules are private, so that the compiler reports unused items.
 
 pub mod backups {
-    pub use crate::backups::changes::{ChangeFile, Content};
-    pub use crate::backups::store::{Bucket, StoreSettings, Upload};
+    pub use etcdtool_backups::changes::{ChangeFile, Content};
+    pub use etcdtool_backups::store::{Bucket, StoreSettings, Upload};
 }
 
 pub mod base {
-    pub use crate::base::env::Environment;
-    pub use crate::base::error::{Error, Kind, Result, ServerError, Stage};
-    pub use crate::base::files::Compression;
-    pub use crate::base::golang::{boolean, duration, humanize, integer, list, quote};
-    pub use crate::base::mode::Mode;
-    pub use crate::base::{
+    pub use etcdtool_client::base::env::Environment;
+    pub use etcdtool_client::base::error::{Error, Kind, Result, ServerError, Stage};
+    pub use etcdtool_client::base::files::Compression;
+    pub use etcdtool_client::base::golang::{boolean, duration, humanize, integer, list, quote};
+    pub use etcdtool_client::base::mode::Mode;
+    pub use etcdtool_client::base::{
         BAR_DELAY, ConnectionFlags, FlagRole, Message, Progress, Reporter, Suggestion, Unit,
         prompt, time,
     };
@@ -25,15 +25,15 @@ pub mod cli {
 }
 
 pub mod client {
-    pub use crate::client::Via;
-    pub use crate::client::lease::lease_id;
-    pub use crate::client::request::{
+    pub use etcdtool_client::Via;
+    pub use etcdtool_client::lease::lease_id;
+    pub use etcdtool_client::request::{
         Compare, CompareOperator, CompareTarget, GetRequest, KeyRange, WatchRequest,
     };
-    pub use crate::client::rpc::{KNOWN, Rpc};
-    pub use crate::client::token_cache::{Purpose, TokenCache, TokenFile};
-    pub use crate::client::watcher::{RetryPolicy, Watcher};
-    pub use crate::client::{
+    pub use etcdtool_client::rpc::{KNOWN, Rpc};
+    pub use etcdtool_client::token_cache::{Purpose, TokenCache, TokenFile};
+    pub use etcdtool_client::watcher::{RetryPolicy, Watcher};
+    pub use etcdtool_client::{
         Address, AuthStatusResponse, Batch, CallError, Certificate, Connection, ConnectionSettings,
         Deadline, Endpoint, Failure, FirstByte, Login, RangeCall, WatchResponse, Write,
         certificates_in, grant_lease, judge_certificate, lease, private_key_in, records, refusal,
@@ -42,17 +42,16 @@ pub mod client {
 }
 
 pub mod cluster {
-    pub use crate::cluster::causes::{Diagnosis, Sources, Step};
-    pub use crate::cluster::comparison::{Hashes, Verdict};
-    pub use crate::cluster::logs::LogOutput;
-    pub use crate::cluster::metrics::Sample;
-    pub use crate::cluster::naming::Names;
-    pub use crate::cluster::peer_urls;
-    pub use crate::cluster::upgrade::EtcdSettings;
+    pub use etcdtool_cluster::causes::{Diagnosis, Sources, Step};
+    pub use etcdtool_cluster::comparison::{Hashes, Verdict};
+    pub use etcdtool_cluster::logs::LogOutput;
+    pub use etcdtool_cluster::metrics::Sample;
+    pub use etcdtool_cluster::naming::Names;
+    pub use etcdtool_cluster::peer_urls;
+    pub use etcdtool_cluster::upgrade::EtcdSettings;
 }
 
 pub mod commands {
-    pub use crate::auth::check_file as check_auth_file;
     pub use crate::commands::auth::role::output::{RoleGetOutput, RoleListOutput};
     pub use crate::commands::auth::status::AuthStatusOutput;
     pub use crate::commands::auth::user::output::{
@@ -81,6 +80,7 @@ pub mod commands {
     pub use crate::commands::maintenance::endpoint::status::output::EndpointStatusOutput;
     pub use crate::commands::watch;
     pub use crate::commands::watch::output::WatchOutput;
+    pub use etcdtool_auth::check_file as check_auth_file;
 }
 
 pub mod etcdctl {
@@ -88,18 +88,18 @@ pub mod etcdctl {
 }
 
 pub mod keys {
-    pub use crate::keys::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
-    pub use crate::keys::copy_rename::{
+    pub use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
+    pub use etcdtool_keys::copy_rename::{
         CopyOptions, CopyRequest, copy, preview_rename, rename_atomically,
     };
-    pub use crate::keys::keyspace::{EntrySource, Store};
-    pub use crate::keys::records::{
+    pub use etcdtool_keys::keyspace::{EntrySource, Store};
+    pub use etcdtool_keys::records::{
         Header, Range, ReadOptions, Record, RecordError, RecordFormat, RecordWriter, Records,
         open_text,
     };
-    pub use crate::keys::txn::script::ScriptInput;
-    pub use crate::keys::txn::{SyntaxError, json, script};
-    pub use crate::keys::{PrefixRewrite, ReadMode, Scan, ScanOptions};
+    pub use etcdtool_keys::txn::script::ScriptInput;
+    pub use etcdtool_keys::txn::{SyntaxError, json, script};
+    pub use etcdtool_keys::{PrefixRewrite, ReadMode, Scan, ScanOptions};
 }
 
 pub mod output {
@@ -107,7 +107,7 @@ pub mod output {
 }
 
 pub mod playground {
-    pub use crate::playground::render_log;
+    pub use etcdtool_cluster::playground::render_log;
 }
 
 pub mod settings {

@@ -16,8 +16,3 @@ mod settings;
 
 pub use cli::process::Process;
 pub use cli::run::run;
-// Each crate names a folder of another crate like one of its own: `crate::client::Connection`.
-use etcdtool_backups::backups;
-use etcdtool_client::{base, client};
-use etcdtool_cluster::{cluster, playground};
-use etcdtool_keys::{auth, keys, kubernetes};

@@ -3,8 +3,8 @@
 use std::ffi::OsString;
 
 use clap::{ArgMatches, Command as Grammar};
+use etcdtool_client::base::error::Result;
 
-use crate::base::error::Result;
 use crate::commands::shared::likely_mistake;
 use crate::settings::context::Context;
 
@@ -69,8 +69,9 @@ fn is_in_full(command: &Grammar, words: &[OsString]) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use etcdtool_client::base::mode::Mode;
+
     use super::*;
-    use crate::base::mode::Mode;
     use crate::cli::{Parsed, command, parse};
 
     #[test]

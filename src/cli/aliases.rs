@@ -36,8 +36,9 @@ pub(super) fn aliased<'a>(parent: &'a Command, word: &OsString) -> Option<&'a Co
 
 #[cfg(test)]
 mod tests {
+    use etcdtool_client::base::mode::Mode;
+
     use super::*;
-    use crate::base::mode::Mode;
     use crate::cli::{Parsed, parse};
 
     fn parsed(line: &str, mode: Mode) -> String {

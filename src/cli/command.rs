@@ -4,11 +4,11 @@ use std::future::ready;
 use std::pin::Pin;
 
 use clap::Subcommand;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
 
 use super::command;
 use super::help::{completed, examples, help_of, options_of_all};
-use crate::base::Outcome;
-use crate::base::error::Result;
 use crate::commands::auth::AuthCommand;
 use crate::commands::auth::role::RoleCommand;
 use crate::commands::auth::user::UserCommand;

@@ -2,9 +2,10 @@
 
 use std::pin::Pin;
 
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::mode::Mode;
+
 use super::{Command, help_of};
-use crate::base::Outcome;
-use crate::base::mode::Mode;
 use crate::commands::auth::AuthCommand;
 use crate::commands::auth::role::RoleCommand;
 use crate::commands::auth::user::UserCommand;

@@ -4,11 +4,11 @@
 use std::ffi::OsString;
 
 use clap::{Args, Command as Grammar};
+use etcdtool_client::base::mode::Mode;
 
 use super::groups::{Entry, GROUPS, OURS_BELOW, Origin, UNLISTED};
 use super::placement::{find, first_argument, takes_value};
 use super::yes::with_yes;
-use crate::base::mode::Mode;
 use crate::settings::options::GlobalOptions;
 use crate::settings::table::{self, Setting};
 

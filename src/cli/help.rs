@@ -4,12 +4,12 @@ use std::ffi::OsString;
 
 use clap::builder::{StyledStr, Styles};
 use clap::{Arg, ArgAction, Command};
+use etcdtool_client::base::mode::Mode;
 
 use super::flag_groups::{common, grouped};
 use super::grammar::{grammar_for, root, whole};
 use super::groups::{GROUPS, Origin};
 use super::placement::{command_first, subcommand};
-use crate::base::mode::Mode;
 use crate::commands::local::help::topics;
 use crate::commands::local::version::version_of_original;
 use crate::output::wrap;

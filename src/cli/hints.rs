@@ -4,8 +4,9 @@ mod synonyms;
 mod wrong_line;
 
 pub(super) use self::wrong_line::for_wrong_line;
+use etcdtool_client::base::error::{Error, Kind, ServerError};
+
 use super::{Cli, Command};
-use crate::base::error::{Error, Kind, ServerError};
 use crate::commands::auth::user::UserCommand;
 
 /// Names the flag of this command that avoids the failure.

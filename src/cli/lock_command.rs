@@ -2,10 +2,11 @@
 
 use std::ffi::OsString;
 
+use etcdtool_client::base::files::without_url_secrets;
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::base::shell_bytes;
+
 use super::{Command, Parsed, parse};
-use crate::base::files::without_url_secrets;
-use crate::base::mode::Mode;
-use crate::base::shell_bytes;
 use crate::commands::shared::line::is_in_words;
 use crate::settings::table::{Setting, setting_named};
 

@@ -22,7 +22,8 @@ pub mod schema;
 mod snapshot_of_etcdctl;
 mod yes;
 
-use crate::base::mode::Mode;
+use etcdtool_client::base::mode::Mode;
+
 use crate::settings::options::GlobalOptions;
 
 pub use command::Command;

@@ -3,12 +3,13 @@
 use std::path::Path;
 use std::time::Duration;
 
-use crate::base::error::{Error, Kind, Stage};
-use crate::base::runtime::block_on;
-use crate::base::{Suggestion, message, printable};
-use crate::client::{Deadline, Endpoint, Tunnel, path_on_host};
-use crate::cluster::join::Settings;
-use crate::kubernetes::etcd_access::settings_of_etcd;
+use etcdtool_client::base::error::{Error, Kind, Stage};
+use etcdtool_client::base::runtime::block_on;
+use etcdtool_client::base::{Suggestion, message, printable};
+use etcdtool_client::{Deadline, Endpoint, Tunnel, path_on_host};
+use etcdtool_cluster::join::Settings;
+use etcdtool_kubernetes::etcd_access::settings_of_etcd;
+
 use crate::settings::context::Context;
 
 /// The error must not wait long for its hint.

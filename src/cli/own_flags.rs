@@ -44,7 +44,8 @@ fn is_given(flag: &Arg, matches: &ArgMatches) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use crate::base::mode::Mode;
+    use etcdtool_client::base::mode::Mode;
+
     use crate::cli::{Parsed, parse};
 
     fn mode(line: &str) -> Mode {

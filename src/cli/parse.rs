@@ -4,6 +4,8 @@ use std::ffi::OsString;
 
 use clap::error::{ContextKind, ErrorKind};
 use clap::{Arg, Command as Grammar, FromArgMatches};
+use etcdtool_client::base::error::Error;
+use etcdtool_client::base::mode::Mode;
 
 use super::abbreviation::Abbreviation;
 use super::grammar::{grammar_for, shortest_for, whole};
@@ -13,8 +15,6 @@ use super::own_flags::has_own_flag;
 use super::placement::command_first;
 use super::respell::readings;
 use super::{Cli, Command, yes};
-use crate::base::error::Error;
-use crate::base::mode::Mode;
 use crate::commands::kv::put::PutArgs;
 use crate::commands::shared::line::{
     explain, ignoring, is_superfluous, like_cobra, mark, nothing_after_separator, text, turned_off,

@@ -3,9 +3,9 @@
 use std::ffi::OsString;
 
 use clap::{Arg, ArgAction, Command};
+use etcdtool_client::base::mode::Mode;
 
 use super::aliases::aliased;
-use crate::base::mode::Mode;
 
 /// The line with the names of the command directly after the program's, and all flags after them. Like cobra, it gives
 /// every flag to the subcommand, wherever the flag stands. Aliases become the names of their commands.

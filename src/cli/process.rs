@@ -3,9 +3,10 @@
 use std::ffi::OsString;
 use std::io::{self, IsTerminal, Write};
 
-use crate::base::env::Environment;
-use crate::base::exit;
-use crate::base::mode::Mode;
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::exit;
+use etcdtool_client::base::mode::Mode;
+
 use crate::settings::context::{Stdin, Terminals};
 
 /// Everything that the program takes from its process.

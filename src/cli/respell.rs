@@ -3,7 +3,7 @@
 
 use std::ffi::OsString;
 
-use crate::base::golang::duration;
+use etcdtool_client::base::golang::duration;
 
 type Line = Vec<OsString>;
 

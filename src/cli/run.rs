@@ -2,13 +2,12 @@
 
 use std::time::Duration;
 
-use crate::base::Outcome;
-use crate::base::Reporter;
-use crate::base::env::Environment;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::exit;
-use crate::base::mode::Mode;
-use crate::base::runtime::block_on;
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::base::runtime::block_on;
+use etcdtool_client::base::{Outcome, Reporter, exit};
+
 use crate::cli::hints::{for_failure, for_wrong_setting};
 use crate::cli::placement::command_first;
 use crate::cli::process::{Process, mode, show_text};

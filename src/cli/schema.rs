@@ -1,9 +1,11 @@
 //! The JSON Schemas of the outputs.
 
+use etcdtool_backups::catalog::BackupRecord;
+use etcdtool_client::base::error::Report;
+use etcdtool_keys::mirror::Differences;
+use etcdtool_keys::txn::json::TxnInput;
 use schemars::{JsonSchema, Schema};
 
-use crate::backups::catalog::BackupRecord;
-use crate::base::error::Report;
 use crate::commands::auth::access::output::{CanIOutput, WhoCanOutput};
 use crate::commands::auth::apply::output::AuthApplyOutput;
 use crate::commands::auth::export::output::AuthExportOutput;
@@ -87,8 +89,6 @@ use crate::commands::maintenance::space::output::{SpaceDocument, SpaceReclaimDoc
 use crate::commands::maintenance::top::output::TopOutput;
 use crate::commands::watch::output::WatchDocument;
 use crate::commands::watch::wait::WaitOutput;
-use crate::keys::mirror::Differences;
-use crate::keys::txn::json::TxnInput;
 use crate::output::DoneOutput;
 use crate::output::diff::DiffDocument;
 

@@ -3,12 +3,12 @@
 use std::ffi::OsString;
 
 use clap::FromArgMatches;
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::mode::Mode;
 
 use super::grammar::root;
 use super::placement::command_first;
 use super::process::{Process, show_text};
-use crate::base::Reporter;
-use crate::base::mode::Mode;
 use crate::commands::shared::line::{explain, like_cobra};
 use crate::etcdctl;
 use crate::etcdutl::{self, Line};

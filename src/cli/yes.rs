@@ -2,8 +2,7 @@
 //! with a terminal must be able to skip that. `Context` honours the flag in all its prompts.
 
 use clap::{Arg, ArgAction, ArgMatches, Command as Grammar};
-
-use crate::base::mode::Mode;
+use etcdtool_client::base::mode::Mode;
 
 /// The commands that have a prompt, but no `--yes` among their own arguments. Their help shows the flag.
 const WITH_PROMPT: &[&str] = &["put", "txn", "auth enable", "backup create"];

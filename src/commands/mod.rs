@@ -15,7 +15,7 @@ pub mod maintenance;
 pub mod shared;
 pub mod watch;
 
-use crate::base::process::{Signal, Signals};
+use etcdtool_client::base::process::{Signal, Signals};
 
 /// Waits for a signal, without end if there is nothing to listen to.
 async fn next_signal(signals: &mut Option<Signals>) -> Signal {

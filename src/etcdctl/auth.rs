@@ -1,10 +1,10 @@
 //! `auth enable`, and the passwords and permissions that etcdctl accepts.
 
 use etcd_client::{AuthClient, AuthEnableResponse};
+use etcdtool_client::base::error::{Error, ServerError};
 use secrecy::{ExposeSecret, SecretString};
 
 use super::{Failure, Result};
-use crate::base::error::{Error, ServerError};
 use crate::commands::auth::role::permission::{
     self, GrantPermissionArgs, PermissionOptions, RevokePermissionArgs,
 };

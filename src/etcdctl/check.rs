@@ -1,11 +1,12 @@
 //! `check`: the load has no time limit, and what it leaves behind is no failure.
 
+use etcdtool_client::base::error::Error;
+use etcdtool_client::base::golang::quote::quote;
+use etcdtool_client::base::process::Signal;
+use etcdtool_client::base::{Outcome, exit};
+use etcdtool_cluster::load::{Keys, Load};
+
 use super::{Failure, Result};
-use crate::base::error::Error;
-use crate::base::golang::quote::quote;
-use crate::base::process::Signal;
-use crate::base::{Outcome, exit};
-use crate::cluster::load::{Keys, Load};
 use crate::commands::maintenance::check::datascale::{
     CheckDatascaleOutput, DatascaleArgs, KEY_SIZE, MEMORY, VALUE_SIZE, memory,
 };

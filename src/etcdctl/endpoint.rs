@@ -2,11 +2,12 @@
 
 use std::time::Instant;
 
+use etcdtool_client::base::{Outcome, exit};
+use etcdtool_client::{Connection, Endpoint};
+use etcdtool_cluster::comparison::{self, Hashes};
+use etcdtool_cluster::naming::Names;
+
 use super::{Failure, Result};
-use crate::base::{Outcome, exit};
-use crate::client::{self, Connection, Endpoint};
-use crate::cluster::comparison::{self, Hashes};
-use crate::cluster::naming::Names;
 use crate::commands::maintenance::defrag::DefragArgs;
 use crate::commands::maintenance::defrag::output::DefragOutput;
 use crate::commands::maintenance::endpoint::EndpointArgs;
@@ -51,7 +52,7 @@ pub async fn health(args: &EndpointArgs, cx: &Context, printer: &mut Printer) ->
 
 pub async fn status(args: &EndpointArgs, cx: &Context, printer: &mut Printer) -> Result {
     printer.check::<EndpointStatusOutput>()?;
-    let ask = async |connection: Connection| Ok(client::status(&connection).await?);
+    let ask = async |connection: Connection| Ok(etcdtool_client::status(&connection).await?);
     let asked = cx
         .connector()
         .ask_each(&endpoints(args.cluster, cx).await?, ask)
@@ -97,7 +98,7 @@ pub async fn defrag(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> R
         let connection = cx
             .connector()
             .connection_to([endpoint.clone()], cx.connector().fresh_deadline());
-        let done = client::defragment(&connection).await;
+        let done = etcdtool_client::defragment(&connection).await;
         let took = start.elapsed();
         let Err(error) = done else {
             show.next(&DefragOutput::unseen(&endpoint, took))?;
@@ -123,7 +124,7 @@ async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
     if !all {
         return Ok(cx.settings().connection.endpoints.clone());
     }
-    let listed = client::list_members(&cx.connection(), true).await;
+    let listed = etcdtool_client::list_members(&cx.connection(), true).await;
     let listed = listed.map_err(|error| match Failure::from(error) {
         failure if failure.has_no_client() => failure.with_code(exit::etcdctl::ERROR),
         failure => failure.about("failed to fetch endpoints from etcd cluster member list"),
@@ -138,7 +139,7 @@ async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
 
 /// Prints a line for each endpoint that failed, and returns the last failure. Without a client, there is nothing to print.
 fn report_failures<T>(
-    asked: &[(String, crate::base::error::Result<T>)],
+    asked: &[(String, etcdtool_client::base::error::Result<T>)],
     subject: &str,
     cx: &Context,
 ) -> Result<Option<Failure>> {

@@ -1,7 +1,7 @@
 //! Failures in the words of etcdctl.
 
-use crate::base::error::Error;
-use crate::base::{Outcome, Reporter, exit};
+use etcdtool_client::base::error::Error;
+use etcdtool_client::base::{Outcome, Reporter, exit};
 
 pub type Result<T = Outcome> = std::result::Result<T, Failure>;
 

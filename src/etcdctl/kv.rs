@@ -2,15 +2,16 @@
 
 use std::time::Duration;
 
+use etcdtool_client::base::golang::quote::quote;
+use etcdtool_client::base::{Outcome, exit};
+use etcdtool_keys::{ReadMode, Scan, ScanOptions};
+
 use super::{Failure, Result};
-use crate::base::golang::quote::quote;
-use crate::base::{Outcome, exit};
 use crate::commands::kv::del::{self, DelArgs};
 use crate::commands::kv::get::output::GetOutput;
 use crate::commands::kv::get::{self, GetArgs};
 use crate::commands::kv::put::output::PutOutput;
 use crate::commands::kv::put::{self, PutArgs};
-use crate::keys::{ReadMode, Scan, ScanOptions};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::bytes_of;

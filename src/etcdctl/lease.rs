@@ -1,9 +1,9 @@
 //! The commands for leases.
 
+use etcdtool_client::base::error::{Error, Kind};
+use etcdtool_client::base::{Outcome, exit};
+
 use super::{Failure, Result};
-use crate::base::error::{Error, Kind};
-use crate::base::{Outcome, exit};
-use crate::client;
 use crate::commands::lease::grant::GrantArgs;
 use crate::commands::lease::keep_alive::{KeepAliveArgs, print_end, renew, renew_until_lost};
 use crate::commands::lease::output::{
@@ -17,7 +17,7 @@ use crate::settings::context::Context;
 /// The server chooses the ID.
 pub async fn grant(args: &GrantArgs, cx: &Context) -> Result<LeaseGrantOutput> {
     let ttl = args.ttl.as_etcdctl_reads_it()?;
-    let lease = client::grant_lease(&cx.connection(), ttl, args.id).await;
+    let lease = etcdtool_client::grant_lease(&cx.connection(), ttl, args.id).await;
     let lease = lease.map_err(|error| {
         let reason = error.etcdctl_text();
         Failure::new(format!("failed to grant lease ({reason})"))
@@ -28,7 +28,7 @@ pub async fn grant(args: &GrantArgs, cx: &Context) -> Result<LeaseGrantOutput> {
 pub async fn revoke(args: &RevokeArgs, cx: &Context) -> Result<LeaseRevokeOutput> {
     let id = args.single_id();
     let id = id.ok_or_else(|| Failure::usage("lease revoke command needs 1 argument"))?;
-    let revoked = client::revoke_lease(&cx.connection(), id).await;
+    let revoked = etcdtool_client::revoke_lease(&cx.connection(), id).await;
     let revoked = revoked.map_err(|error| {
         let reason = error.etcdctl_text();
         Failure::new(format!("failed to revoke lease ({reason})"))
@@ -41,7 +41,7 @@ pub async fn timetolive(args: &TimetoliveArgs, cx: &Context) -> Result<LeaseTime
     let id = args
         .lease_id()
         .ok_or_else(|| Failure::usage("bad lease ID, expecting ID in Hex"))?;
-    let lease = client::time_to_live(&cx.connection(), id, args.keys).await;
+    let lease = etcdtool_client::time_to_live(&cx.connection(), id, args.keys).await;
     let lease = lease.map_err(bad_connection)?;
     Ok(LeaseTimetoliveOutput::new(lease, args.keys))
 }

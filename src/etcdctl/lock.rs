@@ -4,12 +4,13 @@ use std::ffi::{OsStr, OsString};
 use std::pin::pin;
 use std::process::Stdio;
 
+use etcdtool_client::base::error::{Error, Kind};
+use etcdtool_client::base::golang::ended;
+use etcdtool_client::base::process::{self, Signal, Signals};
+use etcdtool_client::base::{Outcome, env};
+use etcdtool_client::concurrency::{self, DEFAULT_TTL, QueuePlace, Session};
+
 use super::{Failure, Result};
-use crate::base::error::{Error, Kind};
-use crate::base::golang::ended;
-use crate::base::process::{self, Signal, Signals};
-use crate::base::{Outcome, env};
-use crate::client::concurrency::{self, DEFAULT_TTL, QueuePlace, Session};
 use crate::commands::kv::get::output::GetOutput;
 use crate::commands::lease::elect::{ElectArgs, observe};
 use crate::commands::lease::lock::LockArgs;

@@ -3,15 +3,15 @@
 use std::pin::pin;
 use std::time::Duration;
 
+use etcdtool_client::base::Outcome;
+use etcdtool_client::watcher::RetryPolicy;
+use etcdtool_keys::mirror::{MakeMirror, SharedStats};
 use tokio::time::{Instant, interval_at};
 
 use super::Result;
-use crate::base::Outcome;
-use crate::client::watcher::RetryPolicy;
 use crate::commands::kv::make_mirror::MakeMirrorArgs;
 use crate::commands::kv::mirror::destination::connect;
 use crate::commands::kv::mirror::output::MirrorOutput;
-use crate::keys::mirror::{MakeMirror, SharedStats};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

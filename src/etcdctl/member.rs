@@ -1,10 +1,10 @@
 //! `member`: changes are made at once, and only IDs stand for members.
 
 use etcd_client::{ClusterClient, MemberAddOptions};
+use etcdtool_client::base::error::Error;
+use etcdtool_cluster::peer_urls;
 
 use super::{Failure, Result};
-use crate::base::error::Error;
-use crate::cluster::peer_urls;
 use crate::commands::cluster::member::add::{AddArgs, MemberAddOutput};
 use crate::commands::cluster::member::output::{MemberChange, MemberChangeOutput};
 use crate::commands::cluster::member::promote::PromoteArgs;

@@ -1,7 +1,8 @@
 //! `move-leader`: requires an ID, and the leader among `--endpoints`, which it queries in turn.
 
+use etcdtool_client::Endpoint;
+
 use super::{Failure, Result};
-use crate::client::{self, Endpoint};
 use crate::commands::cluster::move_leader::{
     Leader, MoveLeaderArgs, MoveLeaderOutput, move_leader,
 };
@@ -22,7 +23,7 @@ async fn move_to(target: u64, cx: &Context) -> Result<MoveLeaderOutput> {
         let connection = cx
             .connector()
             .connection_to([endpoint.clone()], cx.connector().deadline());
-        let status = client::status(&connection).await?;
+        let status = etcdtool_client::status(&connection).await?;
         let member = status.header.map_or(0, |header| header.member_id);
         if member == status.leader {
             let response = move_leader(&connection, target).await?;

@@ -2,12 +2,13 @@
 
 use std::time::Instant;
 
+use etcdtool_backups::save;
+use etcdtool_client::base::exit;
+use etcdtool_client::base::files::Draft;
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::{Deadline, Endpoint};
+
 use super::{Failure, Result};
-use crate::backups::save;
-use crate::base::exit;
-use crate::base::files::Draft;
-use crate::base::process::Signals;
-use crate::client::{Deadline, Endpoint};
 use crate::commands::maintenance::snapshot::save::SaveArgs;
 use crate::commands::maintenance::snapshot::save::output::SnapshotSaveOutput;
 use crate::output::Printer;

@@ -1,15 +1,16 @@
 //! `txn`: reads standard input, with prompts on standard output, and a failed comparison is a success.
 
+use etcdtool_client::base::exit;
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::request::{Operation, TxnRequest};
+use etcdtool_keys::txn::compare;
+use etcdtool_keys::txn::script::{Line, Reader, ScriptInput, Step};
+
 use super::kv::{check_bounds, lacks_value, no_value, wait_before_range};
 use super::{Failure, Result};
-use crate::base::exit;
-use crate::base::mode::Mode;
-use crate::client::request::{Operation, TxnRequest};
 use crate::commands::kv::txn::output::TxnOutput;
 use crate::commands::kv::txn::{Request, TxnArgs};
 use crate::commands::shared::line;
-use crate::keys::txn::compare;
-use crate::keys::txn::script::{Line, Reader, ScriptInput, Step};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -18,7 +19,9 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result 
     let commit = async {
         let mut kv = cx.connection().kv().await?;
         let response = kv.txn((&request).into()).await;
-        let response = response.map_err(crate::base::error::Error::from)?.0;
+        let response = response
+            .map_err(etcdtool_client::base::error::Error::from)?
+            .0;
         Ok::<_, Failure>(TxnOutput { response })
     };
     printer.run(commit).await

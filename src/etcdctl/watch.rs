@@ -3,21 +3,21 @@
 use std::ffi::OsString;
 
 use clap::Parser;
+use etcdtool_client::base::golang::ended;
+use etcdtool_client::base::golang::quote::quote;
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::base::{Outcome, env, exit};
+use etcdtool_client::request::{KeyRange, WatchRequest};
+use etcdtool_client::watcher::RetryPolicy;
+use etcdtool_keys::txn::words;
 
 use super::{Failure, Result};
-use crate::base::golang::ended;
-use crate::base::golang::quote::quote;
-use crate::base::mode::Mode;
-use crate::base::{Outcome, env, exit};
-use crate::client::request::{KeyRange, WatchRequest};
-use crate::client::watcher::RetryPolicy;
 use crate::commands::shared::line;
 use crate::commands::watch::exec::FailedCommand;
 use crate::commands::watch::output::WatchOutput;
 use crate::commands::watch::range::{self, range_of};
 use crate::commands::watch::watches::{Canceled, End, Watches};
 use crate::commands::watch::{OneWatchArgs, WatchArgs};
-use crate::keys::txn::words;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{WriteOut, bytes_of, os_string};

@@ -4,9 +4,9 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 use etcd_files::V2Data;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result};
 
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
 use crate::output::Printer;
 
 #[derive(Debug, Subcommand)]

@@ -3,14 +3,14 @@
 use std::path::Path;
 use std::time::Instant;
 
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::golang::humanize;
+use etcdtool_client::base::runtime::block_on;
+use etcdtool_client::base::{Outcome, go_duration};
 use serde_json::{Value, json};
 
 use super::check_exists;
 use super::log::Log;
-use crate::base::error::{Error, Result};
-use crate::base::golang::humanize;
-use crate::base::runtime::block_on;
-use crate::base::{Outcome, go_duration};
 use crate::commands::maintenance::defrag::data_dir;
 use crate::output::Printer;
 

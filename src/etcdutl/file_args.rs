@@ -3,8 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-
-use crate::base::error::{Error, Result};
+use etcdtool_client::base::error::{Error, Result};
 
 #[derive(Args, Clone, Debug)]
 pub(super) struct FileArgs {

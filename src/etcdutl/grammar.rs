@@ -5,13 +5,13 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand};
+use etcdtool_client::base::golang::{duration, integer};
 
 use super::bbolt::BboltCommand;
 use super::check::CheckCommand;
 use super::file_args::FileArgs;
 use super::migrate::MigrateArgs;
 use super::restore::RestoreArgs;
-use crate::base::golang::{duration, integer};
 
 /// Work on the files of etcd, without a server
 #[derive(Debug, Parser)]

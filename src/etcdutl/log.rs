@@ -2,12 +2,11 @@
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::time::{date_and_time, now};
 use serde::Serializer;
 use serde_json::Value;
 use serde_json::ser::Formatter;
-
-use crate::base::Reporter;
-use crate::base::time::{date_and_time, now};
 
 /// The name and the value of each field.
 type Fields<'a> = &'a [(&'a str, Value)];

@@ -4,12 +4,12 @@ use std::path::PathBuf;
 
 use clap::Args;
 use etcd_files::{MigrateError, StorageVersion};
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result};
 use serde_json::json;
 
 use super::check_exists;
 use super::log::Log;
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
 use crate::commands::maintenance::migrate::explain;
 
 #[derive(Args, Debug)]

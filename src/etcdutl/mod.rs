@@ -18,17 +18,15 @@ use std::time::{Duration, Instant};
 
 use clap::error::ContextKind;
 use clap::{ArgMatches, CommandFactory, FromArgMatches, Subcommand, ValueEnum};
+use etcdtool_backups::snapshot::Snapshot;
+use etcdtool_backups::{Address, Storage, database_path};
+use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
+use etcdtool_client::base::exit::etcdctl;
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::base::{Outcome, Reporter};
 
 use self::grammar::{Command, SnapshotCommand};
 use self::log::Log;
-use crate::backups::Address;
-use crate::backups::Storage;
-use crate::backups::database_path;
-use crate::backups::snapshot::Snapshot;
-use crate::base::error::{Error, Kind, Result, system_reason};
-use crate::base::exit::etcdctl;
-use crate::base::mode::Mode;
-use crate::base::{Outcome, Reporter};
 use crate::commands::local::version::version_of_original;
 use crate::commands::maintenance::hashkv;
 use crate::commands::maintenance::snapshot::status::status;

@@ -7,19 +7,18 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use etcd_files::{Backend, MappedFile, NewCluster, Restore, RestoreError};
+use etcdtool_backups::snapshot::open;
+use etcdtool_backups::{Address, Storage};
+use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::golang::integer;
+use etcdtool_client::base::runtime::block_on;
+use etcdtool_client::base::{Outcome, Reporter};
+use etcdtool_cluster::new_members;
 use ring::digest::{SHA256, digest};
 use serde_json::json;
 
 use super::file_args::FileArgs;
 use super::log::Log;
-use crate::backups::Address;
-use crate::backups::Storage;
-use crate::backups::snapshot::open;
-use crate::base::error::{Error, Result, system_reason};
-use crate::base::golang::integer;
-use crate::base::runtime::block_on;
-use crate::base::{Outcome, Reporter};
-use crate::cluster::new_members;
 use crate::commands::maintenance::snapshot::restore::{cancellable, explain};
 
 #[derive(Args, Clone, Debug)]

@@ -3,12 +3,12 @@
 use std::io::{self, Write};
 
 use etcd_client::proto::{PbMoveLeaderResponse, PbResponseHeader};
+use etcdtool_client::base::printable;
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
 use super::etcdctl::{self, fields};
 use super::{Header, Output, Table, Text, View, table};
-use crate::base::printable;
 use crate::settings::options::WriteOut;
 
 /// The output of commands that only report success.

@@ -1,7 +1,7 @@
 //! Durations and ages on a terminal.
 
-use crate::base::golang::duration;
-use crate::base::wrap::words;
+use etcdtool_client::base::golang::duration;
+use etcdtool_client::base::wrap::words;
 
 /// The two largest units, rounded: `45s`, `5m 30s`, `2h 30m`, `3d`.
 pub(crate) fn human_duration(seconds: i64) -> String {

@@ -2,7 +2,7 @@
 
 use std::iter;
 
-use crate::keys::syntax::Syntax;
+use etcdtool_keys::syntax::Syntax;
 
 const INDENT: &str = "  ";
 /// Limits the indentation, whose size grows with the square of the depth.

@@ -6,14 +6,14 @@ use std::io::{self, Write};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use etcd_client::proto::PbKeyValue;
+use etcdtool_client::Pair;
+use etcdtool_client::base::printable;
+use etcdtool_client::lease::hex_id;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Serialize, Serializer};
 
 use super::json_text::{self, Token};
 use super::{Table, Text, Tone, table};
-use crate::base::printable;
-use crate::client::Pair;
-use crate::client::lease::hex_id;
 
 /// The YAML of a Kubernetes object; none for other values, and for encrypted objects.
 pub fn object_as_yaml(value: &[u8], revision: i64) -> Option<String> {

@@ -19,17 +19,16 @@ pub mod undecided;
 
 use std::time::Duration;
 
+use etcdtool_client::base::golang::humanize;
 use serde::Serializer;
-
-use crate::base::golang::humanize;
 
 pub use self::done::{DoneOutput, DoneTextOutput};
 pub(crate) use self::durations::{human_duration, with_human_durations};
 pub use self::format::*;
 pub use self::header::Header;
 pub use self::strings::{FilePath, Id, LeaseId};
-pub(crate) use crate::base::wrap::wrap;
-pub(crate) use crate::base::{go_duration, readable_duration};
+pub(crate) use etcdtool_client::base::wrap::wrap;
+pub(crate) use etcdtool_client::base::{go_duration, readable_duration};
 
 /// A size with a unit, for example `2.1 GB`.
 pub(crate) fn readable_size(bytes: u64) -> String {

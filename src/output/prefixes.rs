@@ -3,8 +3,9 @@
 use std::fmt::Display;
 use std::io::{self, Write};
 
+use etcdtool_keys::prefixes::{KeySizes, Prefix};
+
 use super::{Cell, Table, Text, readable_size};
-use crate::keys::prefixes::{KeySizes, Prefix};
 
 pub(crate) const TOTAL: &str = "total";
 pub(crate) const OTHER_KEYS: &str = "other keys";

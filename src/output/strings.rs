@@ -4,10 +4,9 @@ use std::borrow::Cow;
 use std::fmt;
 use std::path::PathBuf;
 
+use etcdtool_client::lease::hex_id;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Serialize, Serializer};
-
-use crate::client::lease::hex_id;
 
 /// The ID of a cluster or a member.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

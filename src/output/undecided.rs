@@ -3,13 +3,13 @@
 use std::io;
 
 use etcd_files::model::Candidate;
+use etcdtool_keys::diff::KeyDifference;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::diff::{DiffDocument, DiffOutput};
 use super::key_value::{Key, lease_id, text_or_base64};
 use super::{Output, Table, Text, View};
-use crate::keys::diff::KeyDifference;
 
 /// A key whose state the log does not decide.
 #[derive(Debug, Serialize, JsonSchema)]

@@ -2,11 +2,12 @@
 
 use std::path::{Path, PathBuf, is_separator};
 
+use etcdtool_client::{PasswordCommand, Via, path_on_host};
+
 use super::config::{Entry, NamedContext};
 use super::origin::{Origin, Rank};
 use super::table::{Kind, Setting, setting_named};
 use super::values;
-use crate::client::{PasswordCommand, Via, path_on_host};
 
 /// The credentials of a context. They are sent to the endpoints of that context only.
 const CREDENTIALS: &[&str] = &[

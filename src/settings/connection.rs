@@ -4,20 +4,20 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use clap::ValueEnum;
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::exit;
+use etcdtool_client::base::golang::list;
+use etcdtool_client::token_cache::TokenCache;
+use etcdtool_client::{
+    ConnectionSettings, Discovery, Endpoint, Identity, KubeRecord, Proxy, Tls, TlsSettings, Tunnel,
+};
 
 use super::merge::Values;
 use super::options::{ColorChoice, OutputChoice, WriteOut};
 use super::origin::{Origin, Rank};
 use super::table::setting_named;
 use super::{Format, identity, values};
-use crate::base::env::Environment;
-use crate::base::error::{Error, Result};
-use crate::base::exit;
-use crate::base::golang::list;
-use crate::client::token_cache::TokenCache;
-use crate::client::{
-    ConnectionSettings, Discovery, Endpoint, Identity, KubeRecord, Proxy, Tls, TlsSettings, Tunnel,
-};
 
 /// Servers take more frequent pings for an attack and drop the connection.
 const MIN_KEEPALIVE_TIME: Duration = Duration::from_secs(10);

@@ -16,19 +16,16 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, Once, OnceLock, PoisonError};
 use std::time::Duration;
 
+use etcdtool_backups::Storage;
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::process::{Pipeline, is_foreground_job};
+use etcdtool_client::base::{ConnectionFlags, Reporter, files, prompt};
+use etcdtool_client::{Connection, ConnectionSettings, Connector, Deadline, Identity, Password};
+use etcdtool_keys::past::Access;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::mpsc;
 
-use crate::backups::Storage;
-use crate::base::env::Environment;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::files;
-use crate::base::process::{Pipeline, is_foreground_job};
-use crate::base::prompt;
-use crate::base::{ConnectionFlags, Reporter};
-use crate::client::{self, Connection, Connector, Deadline};
-use crate::client::{ConnectionSettings, Identity, Password};
-use crate::keys::past::Access;
 use crate::settings::Settings;
 use crate::settings::options::GuardOptions;
 
@@ -173,7 +170,7 @@ impl Context {
         }
         self.settings.check_password()?;
         let mut settings = self.settings.connection.clone();
-        self.unlock_key(&settings, client::PASSPHRASE_SOURCES)?;
+        self.unlock_key(&settings, etcdtool_client::PASSPHRASE_SOURCES)?;
         if let Some(Identity::User { name, password }) = &mut settings.identity
             && password.known().is_none()
         {
@@ -271,7 +268,7 @@ impl Context {
     /// Waits until a member is ready, up to `--wait-for-server`.
     pub async fn wait_for_server(&self) -> Result<()> {
         let deadline = Deadline::after(self.settings.connection.wait_for_server);
-        client::wait_for_server(&self.anonymous_connection(deadline)).await
+        etcdtool_client::wait_for_server(&self.anonymous_connection(deadline)).await
     }
 
     /// Call it before a program of the user starts that reads the terminal.
@@ -451,7 +448,7 @@ fn is_anonymous(identity: &Identity) -> bool {
     let Identity::User { name, password } = identity else {
         return false;
     };
-    let is_empty = |password: &client::Secret| password.read().expose_secret().is_empty();
+    let is_empty = |password: &etcdtool_client::Secret| password.read().expose_secret().is_empty();
     name.is_empty() || password.known().is_some_and(is_empty)
 }
 

@@ -4,19 +4,20 @@ use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::exit;
+use etcdtool_client::base::files::shown_name;
+use etcdtool_client::base::golang::list;
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::{Endpoint, ProtectedContexts, Protection, Via};
+
 use super::chosen::{Chosen, implied_endpoint, own_via};
 use super::config::{self, ConfigFile, NamedContext};
 use super::merge::{Values, given};
 use super::options::GlobalOptions;
 use super::origin::{Origin, Rank};
 use super::table::setting_named;
-use crate::base::env::Environment;
-use crate::base::error::{Error, Result};
-use crate::base::exit;
-use crate::base::files::shown_name;
-use crate::base::golang::list;
-use crate::base::mode::Mode;
-use crate::client::{Endpoint, ProtectedContexts, Protection, Via};
 
 /// The config file and the context in use.
 #[derive(Clone, Debug, Default)]

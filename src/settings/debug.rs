@@ -1,8 +1,9 @@
 //! The lines of etcdctl's `--debug`: each global flag as its variable.
 
+use etcdtool_client::base::golang::{boolean, duration, list};
+
 use super::table::{Kind, Setting, settings};
 use super::{Origin, Settings, values};
-use crate::base::golang::{boolean, duration, list};
 
 /// etcdctl's defaults that differ from ours.
 const DEFAULTS: &[(&str, &str)] = &[

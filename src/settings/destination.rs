@@ -2,15 +2,15 @@
 
 use std::sync::Arc;
 
+use etcdtool_client::ConnectionSettings;
+use etcdtool_client::base::ConnectionFlags;
+use etcdtool_client::base::env::{DEST_PASSWORD, DEST_USER, Environment, VIA};
+use etcdtool_client::base::error::Result;
 use secrecy::{ExposeSecret, SecretString};
 
 use super::Settings;
 use super::config::ConfigFile;
 use super::options::{DestinationOptions, GlobalOptions};
-use crate::base::ConnectionFlags;
-use crate::base::env::{DEST_PASSWORD, DEST_USER, Environment, VIA};
-use crate::base::error::Result;
-use crate::client::ConnectionSettings;
 
 impl Settings {
     /// How to reach the cluster at `endpoints`. The variables of the first cluster don't apply to it.

@@ -2,14 +2,14 @@
 
 use std::path::Path;
 
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::files::shown_password_file;
+use etcdtool_client::base::prompt;
+use etcdtool_client::{Identity, Passphrase, Password, Secret};
 use secrecy::{ExposeSecret, SecretString};
 
 use super::merge::{Values, readable};
 use super::origin::Origin;
-use crate::base::error::{Error, Result};
-use crate::base::files::shown_password_file;
-use crate::base::prompt;
-use crate::client::{Identity, Passphrase, Password, Secret};
 
 /// Sources of a token and of a password. With the same rank the last one wins.
 const TOKENS: &[&str] = &["auth-jwt-token-file", "auth-jwt-token"];

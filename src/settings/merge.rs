@@ -4,18 +4,19 @@ use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::exit;
+use etcdtool_client::base::files::shown_name;
+use etcdtool_client::base::golang::boolean;
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::{Via, path_on_host};
+
 use super::chosen::Chosen;
 use super::options::GlobalOptions;
 use super::origin::{Explained, Origin, Rank};
 use super::table::{self, Kind, Setting};
 use super::values::{self, WrongValue};
-use crate::base::env::Environment;
-use crate::base::error::{Error, Result, Stage};
-use crate::base::exit;
-use crate::base::files::shown_name;
-use crate::base::golang::boolean;
-use crate::base::mode::Mode;
-use crate::client::{Via, path_on_host};
 
 /// The settings that are set.
 pub(super) struct Values<'a> {

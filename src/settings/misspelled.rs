@@ -1,8 +1,9 @@
 //! Finds variables that have no effect because their name is slightly wrong.
 
+use etcdtool_client::base::env::{self, ETCDCTLS, Environment, OURS, Variable};
+use etcdtool_client::base::nearest;
+
 use super::table::settings;
-use crate::base::env::{self, ETCDCTLS, Environment, OURS, Variable};
-use crate::base::nearest;
 
 /// Names from etcdctl 2, etcd and other clients that are too different for a guess, with the right ones.
 const SYNONYMS: &[(&str, &str)] = &[

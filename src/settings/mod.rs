@@ -24,13 +24,14 @@ use self::chosen::Chosen;
 pub use self::contexts::Contexts;
 use self::merge::Values;
 pub use self::origin::{Explained, Origin, Rank};
-use crate::backups::StorageSettings;
-use crate::backups::store::StoreSettings;
-use crate::base::env::Environment;
-use crate::base::error::{Error, Result};
-use crate::base::mode::Mode;
-use crate::base::prompt;
-use crate::client::{ConnectionSettings, Endpoint, Identity, ProtectedContexts, Protection};
+use etcdtool_backups::StorageSettings;
+use etcdtool_backups::store::StoreSettings;
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::base::prompt;
+use etcdtool_client::{ConnectionSettings, Endpoint, Identity, ProtectedContexts, Protection};
+
 use crate::settings::options::{ColorChoice, GlobalOptions, OutputChoice, WriteOut};
 
 /// The settings of a command, checked.

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use crate::base::env;
+use etcdtool_client::base::env;
 
 /// Where the value of a setting comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,7 +1,8 @@
 //! The connection flags of suggested commands.
 
+use etcdtool_client::base::ConnectionFlags;
+
 use super::{Origin, Settings};
-use crate::base::ConnectionFlags;
 
 /// The settings that together say where the cluster is.
 const ADDRESS: [&str; 3] = ["endpoints", "discovery-srv", "via"];

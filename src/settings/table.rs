@@ -7,6 +7,10 @@ use std::path::is_separator;
 use clap::builder::PossibleValue;
 use clap::{Arg, ArgAction, ValueHint};
 use clap_complete::engine::{ArgValueCandidates, possible_value_candidates};
+use etcdtool_client::base::env::Variable;
+use etcdtool_client::base::files::{shown_name, shown_password_file};
+use etcdtool_client::base::golang::boolean;
+use etcdtool_client::{Endpoint, Via};
 
 use self::Kind::{
     Address, Bytes, Choice, Command, Count, Duration, EndpointMap, Endpoints, Path, Secret, Switch,
@@ -14,10 +18,6 @@ use self::Kind::{
 };
 use super::options::{Candidates, ColorChoice, OutputChoice, WriteOut};
 use super::values::{self, WrongValue};
-use crate::base::env::Variable;
-use crate::base::files::{shown_name, shown_password_file};
-use crate::base::golang::boolean;
-use crate::client::{Endpoint, Via};
 
 /// What flags, variables and contexts of the config file can set.
 #[derive(Debug)]

@@ -5,9 +5,8 @@ use std::time::Duration;
 
 use clap::ValueEnum;
 use clap::builder::PossibleValue;
-
-use crate::base::golang;
-use crate::client::EndpointMap;
+use etcdtool_client::EndpointMap;
+use etcdtool_client::base::golang;
 
 const DNS_PORT: u16 = 53;
 

@@ -1,7 +1,14 @@
-//! Snapshots, backups and their stores. A part of etcdtool: nothing in this crate is stable.
+//! Snapshots of etcd's database: saving them, storing them in a directory or a bucket, finding and opening them.
 
 #![warn(unreachable_pub)]
 
-pub mod backups;
+mod address;
+pub mod catalog;
+pub mod changes;
+pub mod save;
+pub mod snapshot;
+mod storage;
+pub mod store;
 
-use etcdtool_client::{base, client};
+pub use address::{Address, database_path};
+pub use storage::{Storage, StorageSettings};

@@ -1,10 +1,60 @@
-//! Keys, earlier states, users and Kubernetes objects. A part of etcdtool: nothing in this crate is stable.
+//! Many keys at a time: read in constant memory as of one revision, and written in few transactions.
 
 #![warn(unreachable_pub)]
 
-pub mod auth;
-pub mod keys;
+pub mod bulk;
+pub mod contents;
+pub mod copy_rename;
+pub mod data_dir;
+pub mod diff;
+mod existing_file;
+mod export;
+pub mod import;
+mod key_file;
+pub mod keyspace;
 pub mod kubernetes;
+mod lookup;
+pub mod metrics_server;
+pub mod mirror;
+mod notice;
+pub mod past;
+mod prefix;
+pub mod prefixes;
+pub mod records;
+mod retry;
+mod revisions;
+mod scan;
+mod sorted_keys;
+pub mod space;
+mod split;
+pub mod syntax;
+pub mod txn;
+pub mod undo;
+pub mod watch;
+mod write_checksum;
 
-use etcdtool_backups::backups;
-use etcdtool_client::{base, client};
+pub use existing_file::describe as describe_file;
+pub use export::{Exported, export, export_in_thread, export_tree, is_compressed};
+pub use key_file::{KeyFile, Purpose};
+pub use lookup::read_keys;
+pub use notice::Notice;
+pub use past::history::each_change_in;
+pub use past::history::{History, SavedHistory};
+pub use prefix::PrefixRewrite;
+pub use retry::retry_unreachable;
+pub use revisions::Revisions;
+pub use scan::{KeyFilter, KeySource, ReadMode, Scan, ScanOptions, count_keys};
+pub(crate) use sorted_keys::{FileKeys, SortedKeys};
+pub use split::split;
+pub use write_checksum::WriteChecksum;
+
+use etcdtool_client::request::{Compare, CompareOperator, CompareTarget};
+
+/// The condition that the last write of the key has this revision; 0 if the key does not exist.
+fn at_revision(key: &[u8], revision: i64) -> Compare {
+    Compare {
+        key: key.to_vec(),
+        operator: CompareOperator::Equal,
+        target: CompareTarget::ModRevision(revision),
+    }
+}

@@ -4,11 +4,11 @@ use std::ffi::OsString;
 
 use clap::Command as Grammar;
 use clap_complete::engine::CompletionCandidate;
+use etcdtool_backups::Address;
+use etcdtool_client::base::error::Result;
+use etcdtool_kubernetes::{KeyRing, ObjectReader, Selection};
 use kube_objects::Resource;
 
-use crate::backups::Address;
-use crate::base::error::Result;
-use crate::kubernetes::{KeyRing, ObjectReader, Selection};
 use crate::settings::context::Context;
 
 /// What the beginning of a line selects.

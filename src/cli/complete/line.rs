@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use clap::{Arg, Command as Grammar};
 use clap_complete::engine::{ArgValueCompleter, CompletionCandidate, complete as complete_word};
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::mode::Mode;
 
 use super::formats::with_formats;
 use super::source::UnfinishedLine;
-use crate::base::env::Environment;
-use crate::base::mode::Mode;
 use crate::cli::grammar::grammar_for;
 use crate::cli::placement::{command_first, subcommand};
 use crate::settings::options::Candidates;

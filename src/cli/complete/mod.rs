@@ -12,10 +12,10 @@ mod source;
 use std::ffi::OsString;
 
 use clap_complete::engine::CompletionCandidate;
+use etcdtool_client::base::exit;
+use etcdtool_client::base::mode::Mode;
 
 use super::process::{Process, show_text};
-use crate::base::exit;
-use crate::base::mode::Mode;
 
 const REQUEST: &str = "__complete";
 

@@ -5,8 +5,8 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::PathBuf;
 use std::time::Duration;
 
-use crate::base::env::Environment;
-use crate::client::{ConnectionSettings, Endpoint};
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::{ConnectionSettings, Endpoint};
 
 /// How long a cluster is not asked again.
 const DURATION: Duration = Duration::from_secs(30);

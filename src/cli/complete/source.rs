@@ -6,15 +6,15 @@ use std::time::Duration;
 
 use clap::{Command as Grammar, FromArgMatches};
 use clap_complete::engine::CompletionCandidate;
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::base::runtime::block_on;
 
 use super::cluster::names;
 use super::kube::ObjectLine;
 use super::outage::Outage;
-use crate::base::Reporter;
-use crate::base::env::Environment;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::mode::Mode;
-use crate::base::runtime::block_on;
 use crate::cli::placement::{find, takes_value};
 use crate::settings::Settings;
 use crate::settings::config::ConfigFile;

@@ -2,10 +2,11 @@ use std::ffi::OsString;
 use std::fs;
 use std::path::Path;
 
-use crate::base::Suggestion;
-use crate::base::mode::Mode;
+use etcdtool_client::base::Suggestion;
+use etcdtool_client::base::mode::Mode;
+use etcdtool_keys::txn::words;
+
 use crate::cli::{Parsed, parse};
-use crate::keys::txn::words;
 
 fn read(command: &str) -> Parsed {
     let words = words::split(command).unwrap();

@@ -5,9 +5,9 @@ use std::ffi::OsString;
 
 use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
 use clap::{Arg, Command as Grammar};
+use etcdtool_client::base::{nearest, shell_word};
 
 use super::synonyms::{kind_of, synonyms};
-use crate::base::{nearest, shell_word};
 use crate::cli::abbreviation::READING;
 use crate::cli::placement::{find, subcommand, takes_value};
 use crate::commands::shared::line::{is_short, may_be_secret, suggestion, switch_with_value, text};

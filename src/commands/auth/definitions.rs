@@ -1,11 +1,11 @@
 //! Reads the users and roles of a cluster.
 
 use etcd_client::AuthClient;
+use etcdtool_auth::{Definitions, Permissions, User, effective_permissions};
+use etcdtool_client::base::error::{Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
 
 use super::{CONCURRENT, if_found, with_roles};
-use crate::auth::{Definitions, Permissions, User, effective_permissions};
-use crate::base::error::{Error, Result};
 
 pub(super) async fn read_definitions(auth: &mut AuthClient) -> Result<Definitions> {
     let users = with_roles(&auth.user_list().await?.0.users, auth).await?;

@@ -1,10 +1,10 @@
 //! `auth disable`
 
 use clap::Args;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
 
 use super::status::{AuthStatusOutput, status};
-use crate::base::Outcome;
-use crate::base::error::Result;
 use crate::output::{DoneOutput, DoneTextOutput, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;

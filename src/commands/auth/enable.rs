@@ -2,13 +2,12 @@
 
 use clap::Args;
 use etcd_client::AuthClient;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Suggestion, message};
 
 use super::user::add::create;
 use super::user::new_password::ask;
 use super::{ROOT, connect, if_found};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Suggestion, message};
-use crate::client;
 use crate::output::{DoneOutput, DoneTextOutput};
 use crate::settings::context::Context;
 
@@ -90,9 +89,13 @@ impl MissingRoot {
 
 /// For dry runs: fails as etcd does if the user or role root is deleted while authentication is on.
 pub(super) async fn check_deletion(name: &str, cx: &Context) -> Result<()> {
-    if name == ROOT && client::has_authentication(&cx.connection()).await? {
+    if name == ROOT && etcdtool_client::has_authentication(&cx.connection()).await? {
         let reason = "invalid auth management";
-        return Err(client::refusal("deleting root would fail", None, reason));
+        return Err(etcdtool_client::refusal(
+            "deleting root would fail",
+            None,
+            reason,
+        ));
     }
     Ok(())
 }

@@ -4,12 +4,12 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Outcome, counted};
+use etcdtool_client::token_cache::{TokenCache, Unusable};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::{Error, Result};
-use crate::base::{Outcome, counted};
-use crate::client::token_cache::{TokenCache, Unusable};
 use crate::output::{Lines, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
 

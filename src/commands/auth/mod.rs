@@ -14,11 +14,11 @@ pub mod user;
 use clap::Subcommand;
 use etcd_client::AuthClient;
 use etcd_client::proto::PbAuthUserListResponse;
+use etcdtool_auth::ROOT;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Kind, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
 
-use crate::auth::ROOT;
-use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

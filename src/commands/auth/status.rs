@@ -3,11 +3,11 @@
 use std::io::{self, Write};
 
 use clap::Args;
+use etcdtool_client::AuthStatusResponse;
+use etcdtool_client::base::error::Result;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::Result;
-use crate::client::{self, AuthStatusResponse};
 use crate::output::{Header, Output, Table, Text, etcdctl, table};
 use crate::settings::context::Context;
 use crate::settings::options::WriteOut;
@@ -23,7 +23,7 @@ Examples:
 pub struct StatusArgs {}
 
 pub(super) async fn status(cx: &Context) -> Result<AuthStatusOutput> {
-    Ok(client::auth_status(&cx.connection()).await?.into())
+    Ok(etcdtool_client::auth_status(&cx.connection()).await?.into())
 }
 
 /// The output of `auth status`.

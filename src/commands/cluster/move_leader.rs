@@ -6,12 +6,12 @@ use std::time::Duration;
 
 use clap::Args;
 use etcd_client::proto::PbMoveLeaderResponse;
+use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::{Connection, Endpoint, majority_hint};
+use etcdtool_cluster::{MemberStatus, Presence, Survey, naming};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::{Error, Kind, Result, Stage};
-use crate::client::{self, Connection, Endpoint, majority_hint};
-use crate::cluster::{MemberStatus, Presence, Survey, naming};
 use crate::output::{Id, Output, Table, Text, etcdctl, table};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, WriteOut};
@@ -122,7 +122,7 @@ async fn hand_over(
     let response = move_leader(&connect(old), target.member.id).await?;
     let connection = connect(target.endpoint().unwrap_or(old));
     let leads = async {
-        while client::status(&connection).await?.leader != target.member.id {
+        while etcdtool_client::status(&connection).await?.leader != target.member.id {
             tokio::time::sleep(PAUSE).await;
         }
         Ok(response)

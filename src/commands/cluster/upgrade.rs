@@ -5,22 +5,21 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::{Args, Subcommand};
+use etcdtool_backups::Address;
+use etcdtool_backups::catalog::Location;
+use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::base::files::SavedFile;
+use etcdtool_client::base::{ConnectionFlags, Outcome};
+use etcdtool_client::{Minor, Release};
+use etcdtool_cluster::health::{
+    Finding, Level, Member, Observation, Scope, collect, describe_checks,
+};
+use etcdtool_cluster::upgrade::{
+    EtcdSettings, LocalMember, Step, Upgrade, gates, local_members, removed_flags, steps, v2_data,
+};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::backups::Address;
-use crate::backups::catalog::Location;
-use crate::base::error::{Kind, Result};
-use crate::base::files::SavedFile;
-use crate::base::{ConnectionFlags, Outcome};
-use crate::client;
-use crate::client::{Minor, Release};
-use crate::cluster::health::{
-    Finding, Level, Member, Observation, Scope, collect, describe_checks,
-};
-use crate::cluster::upgrade::{
-    EtcdSettings, LocalMember, Step, Upgrade, gates, local_members, removed_flags, steps, v2_data,
-};
 use crate::commands::maintenance::health::output::{CheckResult, finding_rows};
 use crate::commands::shared;
 use crate::output::{Cell, Output, Printer, Table, Text};
@@ -78,7 +77,10 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
     };
     let seen = collect(&scope, cx.connector()).await?;
     if seen.is_kine {
-        return Err(client::missing_in_kine("checking the upgrade", None));
+        return Err(etcdtool_client::missing_in_kine(
+            "checking the upgrade",
+            None,
+        ));
     }
     let upgrade = Upgrade::new(&seen, args.to);
     let mut findings = gates(&seen, upgrade);
@@ -160,7 +162,7 @@ async fn authentication(upgrade: Upgrade, cx: &Context) -> Option<Finding> {
     if upgrade.from != Minor::new(3, 4) {
         return None;
     }
-    let message = match client::has_authentication(&cx.silent_connection()).await {
+    let message = match etcdtool_client::has_authentication(&cx.silent_connection()).await {
         Ok(false) => return None,
         Ok(true) => "authentication is on, so that members of 3.4 and 3.5 cannot run together: stop all members, then start them with 3.5".to_owned(),
         Err(error) => format!("it is unknown whether authentication is on, which forbids a rolling upgrade: {}", error.reason()),

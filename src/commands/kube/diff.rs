@@ -3,16 +3,16 @@
 use std::sync::Arc;
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, counted};
+use etcdtool_keys::diff::{DiffOptions, DiffSource, KeyDiff, KeyDifference};
+use etcdtool_kubernetes::{ObjectRange, ObjectReader, StoredObject};
 use kube_objects::{LeftOut, changes};
 
 use super::changes::{KubeDiffOutput, ObjectChange};
 use super::options::ReaderOptions;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, counted};
 use crate::commands::kv::diff::{Compared, connect, of_context, source};
 use crate::commands::kv::shared::reading;
-use crate::keys::diff::{DiffOptions, DiffSource, KeyDiff, KeyDifference};
-use crate::kubernetes::{ObjectRange, ObjectReader, StoredObject};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

@@ -5,15 +5,15 @@ use std::collections::HashMap;
 use std::io::{self, Write};
 
 use clap::{Args, ValueEnum};
+use etcdtool_client::base::error::Result;
+use etcdtool_kubernetes::writers::Writers;
+use etcdtool_kubernetes::{ObjectRange, StoredObject};
 use kube_objects::managers;
 use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::Value;
 
 use super::options::ReaderOptions;
-use crate::base::error::Result;
-use crate::kubernetes::writers::Writers;
-use crate::kubernetes::{ObjectRange, StoredObject};
 use crate::output::{Auto, Lines, Output, Table, Text, readable_size, table};
 use crate::settings::context::Context;
 use crate::settings::options::FromOptions;

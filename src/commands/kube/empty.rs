@@ -1,7 +1,8 @@
 //! The messages for a selection without objects.
 
-use crate::base::error::{Error, Kind};
-use crate::kubernetes::Selected;
+use etcdtool_client::base::error::{Error, Kind};
+use etcdtool_kubernetes::Selected;
+
 use crate::settings::context::Context;
 
 /// None with `-A`, and for kinds that have no namespace.

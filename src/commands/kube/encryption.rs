@@ -4,17 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
 use clap::Args;
+use etcdtool_client::Pair;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Suggestion, counted, message, printable};
+use etcdtool_kubernetes::wording::{Sample, rewrite_command};
+use etcdtool_kubernetes::{KeyResource, ObjectRange};
 use kube_objects::{EncryptionKeys, Envelope, ObjectName};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::inspection::{configuration, no_objects};
 use super::options::ReaderOptions;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Suggestion, counted, message, printable};
-use crate::client::Pair;
-use crate::kubernetes::wording::{Sample, rewrite_command};
-use crate::kubernetes::{KeyResource, ObjectRange};
 use crate::output::{Auto, Lines, Output, Table, Text, table};
 use crate::settings::context::Context;
 use crate::settings::options::FromOptions;

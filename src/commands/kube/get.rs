@@ -1,17 +1,17 @@
 //! `kube get`: shows objects.
 
 use clap::Args;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::request::KeyRange;
+use etcdtool_keys::Purpose;
+use etcdtool_kubernetes::StoredObject;
 use serde_json::Value;
 
 use super::empty;
 use super::objects::{KubeObject, ShowObjects};
 use super::options::{FilterOptions, ReaderOptions};
 use super::problems::Problems;
-use crate::base::Outcome;
-use crate::base::error::Result;
-use crate::client::request::KeyRange;
-use crate::keys::Purpose;
-use crate::kubernetes::StoredObject;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, SourceOptions};

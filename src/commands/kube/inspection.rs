@@ -1,10 +1,10 @@
 //! Parts that `kube check` and `kube encryption` share.
 
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Suggestion, message};
+use etcdtool_kubernetes::ObjectReader;
 use kube_objects::EncryptionKeys;
 
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Suggestion, message};
-use crate::kubernetes::ObjectReader;
 use crate::settings::context::Context;
 
 /// The API server's `EncryptionConfiguration`; none if it is unknown. A backup, or a cluster behind a

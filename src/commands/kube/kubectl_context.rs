@@ -1,6 +1,7 @@
 //! The warning that printed kubectl commands can go to another cluster than the one that was read.
 
-use crate::base::printable;
+use etcdtool_client::base::printable;
+
 use crate::settings::context::Context;
 
 /// Call it once, after a command has printed kubectl commands. Behind a tunnel, kubectl on this machine can select any cluster. The

@@ -19,9 +19,9 @@ mod restore;
 pub mod undelete;
 
 use clap::Subcommand;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
 
-use crate::base::Outcome;
-use crate::base::error::Result;
 use crate::output::Printer;
 use crate::settings::context::Context;
 

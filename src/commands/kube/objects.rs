@@ -2,14 +2,14 @@
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::{shell_word, time};
 use kube_objects::{ObjectName, metadata_time, to_yaml};
 use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::Value;
 
 use super::age::age;
-use crate::base::error::Result;
-use crate::base::{shell_word, time};
 use crate::output::{
     Auto, Lines, List, Output, Printer, ShowList, Table, Text, View, readable_size, table,
 };

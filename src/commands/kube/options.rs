@@ -3,12 +3,12 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use etcdtool_client::base::Suggestion;
+use etcdtool_client::base::error::Result;
+use etcdtool_keys::KeySource;
+use etcdtool_kubernetes::{KeyRing, ObjectReader, Selected, Selection};
 use kube_objects::LabelSelector;
 
-use crate::base::Suggestion;
-use crate::base::error::Result;
-use crate::keys::KeySource;
-use crate::kubernetes::{KeyRing, ObjectReader, Selected, Selection};
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;
 use crate::settings::{Explained, Origin, Settings};

@@ -1,11 +1,9 @@
 //! Objects that cannot be decoded. The others are shown.
 
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Reporter, counted, printable};
+use etcdtool_kubernetes::StoredObject;
 use kube_objects::Error as DecodeError;
-
-use crate::base::counted;
-use crate::base::error::{Error, Result};
-use crate::base::{Reporter, printable};
-use crate::kubernetes::StoredObject;
 
 /// Further problems are only counted.
 const MAX_REPORTED: u64 = 10;

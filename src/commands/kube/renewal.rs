@@ -3,13 +3,14 @@
 use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
 
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Progress, counted};
-use crate::client::request::{GetRequest, KeyRange, WatchRequest};
-use crate::client::watcher::{RetryPolicy, Watcher};
-use crate::client::{DELETE, Deadline, refusal};
-use crate::keys::{Scan, ScanOptions};
-use crate::kubernetes::ObjectReader;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Progress, counted};
+use etcdtool_client::request::{GetRequest, KeyRange, WatchRequest};
+use etcdtool_client::watcher::{RetryPolicy, Watcher};
+use etcdtool_client::{DELETE, Deadline, refusal};
+use etcdtool_keys::{Scan, ScanOptions};
+use etcdtool_kubernetes::ObjectReader;
+
 use crate::output::go_duration;
 use crate::settings::context::Context;
 

@@ -5,13 +5,13 @@ use std::num::{IntErrorKind, ParseIntError};
 
 use clap::Args;
 use etcd_client::{CompactionOptions, GetOptions};
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::{Outcome, exit};
+use etcdtool_client::request::CompactRequest;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::{Error, Kind, Result, ServerError};
-use crate::base::{Outcome, exit};
-use crate::client::Connection;
-use crate::client::request::CompactRequest;
 use crate::commands::shared::lost_response;
 use crate::output::{Output, Printer, Table, Text, etcdctl, table};
 use crate::settings::context::Context;

@@ -5,14 +5,14 @@ use std::io::{self, Write};
 
 use clap::Args;
 use etcd_client::proto::PbResponseHeader;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_keys::{Purpose, ReadMode, Scan, ScanOptions};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::shared::missing;
-use crate::base::Outcome;
-use crate::base::error::Result;
-use crate::client::request::{GetRequest, KeyRange};
-use crate::keys::{Purpose, ReadMode, Scan, ScanOptions};
 use crate::output::{Header, Output, Printer, Table, Text, View, table};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, FilterOptions, KeyRangeOptions, SourceOptions};

@@ -3,18 +3,18 @@
 use std::io::{self, Write};
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Outcome, printable};
+use etcdtool_client::lease;
+use etcdtool_keys::keyspace::{Cursor, Entry, Levels, Listed, Store, list};
+use etcdtool_keys::{Scan, ScanOptions};
+use etcdtool_kubernetes::KeyNames;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::shared::levels::LevelsOptions;
 use super::shared::rows::{Row, name_cell, table_of_keys, write_name};
 use super::shared::show::ShowRows;
-use crate::base::error::{Error, Result};
-use crate::base::{Outcome, printable};
-use crate::client::lease;
-use crate::keys::keyspace::{Cursor, Entry, Levels, Listed, Store, list};
-use crate::keys::{Scan, ScanOptions};
-use crate::kubernetes::KeyNames;
 use crate::output::key_value::Key;
 use crate::output::{Cell, Printer, Table, Text, readable_size, table};
 use crate::settings::Format;

@@ -3,16 +3,16 @@
 use std::ffi::OsString;
 
 use clap::Args;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::golang::integer;
+use etcdtool_client::watcher::RetryPolicy;
+use etcdtool_keys::PrefixRewrite;
+use etcdtool_keys::mirror::{MakeMirror, MakeMirrorOptions, SharedStats};
 
 use super::mirror::destination::{connect, is_same_cluster, loop_error};
 use super::mirror::output::MirrorOutput;
 use super::mirror::progress::{Mirroring, show_until_end};
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
-use crate::base::golang::integer;
-use crate::client::watcher::RetryPolicy;
-use crate::keys::PrefixRewrite;
-use crate::keys::mirror::{MakeMirror, MakeMirrorOptions, SharedStats};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, DestinationOptions, bytes_of};

@@ -3,6 +3,14 @@
 use std::ffi::OsString;
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, Suggestion, Unit, counted, printable};
+use etcdtool_keys::PrefixRewrite;
+use etcdtool_keys::bulk::Stop;
+use etcdtool_keys::copy_rename::{
+    CopyOptions, CopyRequest, CopyStats, RenamePreview, check_rename, preview_rename,
+    rename_atomically, rename_one_by_one,
+};
 use tokio::sync::watch;
 
 use super::copy::output::{CopyOutput, Relocation};
@@ -10,14 +18,6 @@ use super::copy::source::{check_names, select};
 use super::copy::{check_refused, slash};
 use super::shared::kubernetes;
 use super::shared::stoppable::{report_interruption, run_until_signal};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Suggestion, Unit, counted, printable};
-use crate::keys::PrefixRewrite;
-use crate::keys::bulk::Stop;
-use crate::keys::copy_rename::{
-    CopyOptions, CopyRequest, CopyStats, RenamePreview, check_rename, preview_rename,
-    rename_atomically, rename_one_by_one,
-};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions, ImpliedPrefix, bytes_of};

@@ -3,16 +3,16 @@
 use std::io::{self, Write};
 
 use clap::Args;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::{Outcome, printable};
+use etcdtool_keys::keyspace::{Cursor, Node, Store, draw};
+use etcdtool_kubernetes::KeyNames;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::shared::levels::LevelsOptions;
 use super::shared::rows::Row;
 use super::shared::show::ShowRows;
-use crate::base::error::Result;
-use crate::base::{Outcome, printable};
-use crate::keys::keyspace::{Cursor, Node, Store, draw};
-use crate::kubernetes::KeyNames;
 use crate::output::key_value::Key;
 use crate::output::{Printer, Table, Text, table};
 use crate::settings::context::Context;

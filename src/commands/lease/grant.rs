@@ -2,11 +2,11 @@
 
 use clap::Args;
 use etcd_client::proto::PbLeaseGrantResponse;
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::lease::{lease_id, new_id};
 
 use super::output::LeaseGrantOutput;
-use crate::base::error::Result;
-use crate::client::lease::{lease_id, new_id};
-use crate::client::{self, Connection};
 use crate::commands::shared::lost_response;
 use crate::settings::context::Context;
 use crate::settings::options::Ttl;
@@ -37,9 +37,9 @@ pub async fn run(args: &GrantArgs, cx: &Context) -> Result<LeaseGrantOutput> {
     let is_random = args.id == 0;
     let id = if is_random { new_id()? } else { args.id };
     let connection = cx.connection();
-    let granted = client::grant_lease(&connection, ttl, id).await;
+    let granted = etcdtool_client::grant_lease(&connection, ttl, id).await;
     let find_applied = async |reading: &Connection| {
-        let lease = client::time_to_live(reading, id, false).await?;
+        let lease = etcdtool_client::time_to_live(reading, id, false).await?;
         // A lease with an ID that the user has chosen may be another client's.
         Ok((lease.ttl >= 0 && is_random).then(|| PbLeaseGrantResponse {
             header: lease.header,

@@ -3,12 +3,12 @@
 use std::convert::Infallible;
 
 use clap::Args;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::lease::{self, Keeper, lease_id};
 
 use super::output::LeaseKeepAliveOutput;
-use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::process::Signals;
-use crate::client::lease::{self, Keeper, lease_id};
 use crate::output::{Printer, Show, reader_gone};
 use crate::settings::Format;
 use crate::settings::context::Context;

@@ -11,9 +11,9 @@ pub mod revoke_many;
 pub mod timetolive;
 
 use clap::Subcommand;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
 
-use crate::base::Outcome;
-use crate::base::error::Result;
 use crate::output::Printer;
 use crate::settings::context::Context;
 

@@ -6,12 +6,12 @@ use etcd_client::proto::{
     PbLeaseGrantResponse, PbLeaseKeepAliveResponse, PbLeaseLeasesResponse, PbLeaseRevokeResponse,
     PbLeaseTimeToLiveResponse, PbResponseHeader,
 };
+use etcdtool_client::base::printable;
+use etcdtool_client::lease::hex_id;
 use prost::Message;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::printable;
-use crate::client::lease::hex_id;
 use crate::output::etcdctl::json::{self, Always, GoValue, go_structs};
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::Key;

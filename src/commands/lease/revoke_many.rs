@@ -6,16 +6,16 @@ use std::future::ready;
 use std::io::{self, Write};
 
 use etcd_client::proto::PbLeaseRevokeResponse;
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::files::{LARGE, SavedFile};
+use etcdtool_client::base::{Outcome, Unit, counted};
+use etcdtool_client::lease::lease_id;
 use futures_util::{StreamExt, stream};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::list;
-use crate::base::error::{Error, Kind, Result, ServerError};
-use crate::base::files::{LARGE, SavedFile};
-use crate::base::{Outcome, Unit, counted};
-use crate::client::lease::lease_id;
-use crate::client::{self, Connection};
 use crate::commands::shared::lost_response;
 use crate::output::{Auto, LeaseId, Lines, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
@@ -182,9 +182,9 @@ pub(super) async fn revoke_lease(
     connection: &Connection,
     cx: &Context,
 ) -> Result<PbLeaseRevokeResponse> {
-    let revoked = client::revoke_lease(connection, id).await;
+    let revoked = etcdtool_client::revoke_lease(connection, id).await;
     let find_applied = async |reading: &Connection| {
-        let lease = client::time_to_live(reading, id, false).await?;
+        let lease = etcdtool_client::time_to_live(reading, id, false).await?;
         Ok((lease.ttl < 0).then_some(PbLeaseRevokeResponse {
             header: lease.header,
         }))

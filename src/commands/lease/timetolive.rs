@@ -3,13 +3,13 @@
 use std::ffi::OsString;
 
 use clap::Args;
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::golang::integer::hex_form;
+use etcdtool_client::base::{Suggestion, message, printable};
+use etcdtool_client::lease::{hex_id, lease_id, no_such_lease};
 
 use super::output::LeaseTimetoliveOutput;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::golang::integer::hex_form;
-use crate::base::{Suggestion, message, printable};
-use crate::client::lease::{hex_id, lease_id, no_such_lease};
-use crate::client::{self, Connection};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, bytes_of};
 
@@ -47,7 +47,7 @@ pub async fn run(args: &TimetoliveArgs, cx: &Context) -> Result<LeaseTimetoliveO
         Some(id) => id,
         None => lease_of(&key, &connection).await?,
     };
-    let lease = client::time_to_live(&connection, id, args.keys).await?;
+    let lease = etcdtool_client::time_to_live(&connection, id, args.keys).await?;
     if lease.ttl >= 0 {
         return Ok(LeaseTimetoliveOutput::new(lease, args.keys));
     }

@@ -4,9 +4,8 @@ use std::ffi::OsString;
 use std::io;
 
 use clap::Args;
-
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result};
 
 /// Run a program that ends with the process that started it
 #[derive(Args, Clone, Debug)]

@@ -2,10 +2,10 @@
 
 use clap::{Args, Command, ValueEnum};
 use clap_complete_nushell::Nushell;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::mode::Mode;
 
-use crate::base::Outcome;
-use crate::base::error::Result;
-use crate::base::mode::Mode;
 use crate::output::Printer;
 use crate::settings::context::Context;
 

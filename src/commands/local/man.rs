@@ -1,15 +1,14 @@
 //! `man`
 
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
 use clap::{Args, Command};
 use clap_mangen::Man;
 use clap_mangen::roff::{Roff, bold, roman};
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result, system_reason};
 
-use crate::base::Outcome;
-use crate::base::error::{Error, Result, system_reason};
 use crate::output::Printer;
 
 const EXAMPLES: &str = "\

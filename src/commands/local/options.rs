@@ -1,9 +1,9 @@
 //! `options`
 
 use clap::Args;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
 
-use crate::base::Outcome;
-use crate::base::error::Result;
 use crate::output::Printer;
 
 const EXAMPLES: &str = "\

@@ -7,17 +7,17 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use clap::{Args, ValueHint};
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::base::process::{self, Signals};
+use etcdtool_client::base::{Outcome, Reporter, shell_word};
+use etcdtool_client::{Connection, Deadline};
+use etcdtool_cluster::playground::{self, Cluster, Member, Spec};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::env::Environment;
-use crate::base::error::{Error, Result};
-use crate::base::mode::Mode;
-use crate::base::process::{self, Signals};
-use crate::base::{Outcome, Reporter, shell_word};
-use crate::client::{Connection, Deadline};
 use crate::output::{Output, Printer, Table, Text, table};
-use crate::playground::{self, Cluster, Member, Spec};
 use crate::settings::Settings;
 use crate::settings::context::Context;
 use crate::settings::options::GlobalOptions;

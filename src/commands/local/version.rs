@@ -3,11 +3,10 @@
 use std::io::{self, Write};
 
 use clap::Args;
+use etcdtool_client::base::error::Result;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::Result;
-use crate::client;
 use crate::output::{Output, Table, Text, etcdctl, table};
 use crate::settings::context::Context;
 use crate::settings::options::WriteOut;
@@ -30,7 +29,7 @@ pub async fn run(_: &VersionArgs, cx: &Context) -> Result<VersionOutput> {
 
 async fn server(cx: &Context) -> Result<ServerVersion> {
     let connection = cx.connection();
-    let status = client::status(&connection).await?;
+    let status = etcdtool_client::status(&connection).await?;
     Ok(ServerVersion {
         endpoint: connection.endpoint().unwrap_or_default(),
         version: status.version,

@@ -4,15 +4,14 @@ use std::io::{self, Write};
 
 use clap::Args;
 use etcd_files::Backend;
+use etcdtool_backups::Storage;
+use etcdtool_backups::snapshot::{FileHash, Snapshot, Verify};
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::snapshot::file::FileArg;
-use crate::backups::Storage;
-use crate::backups::snapshot::FileHash;
-use crate::backups::snapshot::{Snapshot, Verify};
-use crate::base::Outcome;
-use crate::base::error::Result;
 use crate::output::etcdctl::{self, fields};
 use crate::output::{FilePath, Output, Printer, Table, Text, table};
 use crate::settings::options::{WriteOut, revision};

@@ -5,15 +5,14 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use etcd_files::{Backend, FileError, MappedFile, MigrateError, StorageVersion};
+use etcdtool_backups::database_path;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Outcome, Suggestion, message};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::shared::files::unchanged;
-use crate::backups::database_path;
-use crate::base::error::{Error, Result};
-use crate::base::{Outcome, Suggestion, message};
-use crate::output::etcdctl::{self};
-use crate::output::{FilePath, Output, Printer, Table, Text, table};
+use crate::output::{FilePath, Output, Printer, Table, Text, etcdctl, table};
 use crate::settings::options::WriteOut;
 
 const EXAMPLES: &str = "\

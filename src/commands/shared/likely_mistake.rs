@@ -1,6 +1,7 @@
 //! The guard for a command line that is valid, but probably not what was meant.
 
-use crate::base::error::Result;
+use etcdtool_client::base::error::Result;
+
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;
 

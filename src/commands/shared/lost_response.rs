@@ -6,9 +6,9 @@
 use std::time::Duration;
 
 use etcd_client::proto::{PbMember, PbMemberAddResponse, PbMemberListResponse};
+use etcdtool_client::base::error::{Kind, Result, ServerError};
+use etcdtool_client::{Connection, list_members};
 
-use crate::base::error::{Kind, Result, ServerError};
-use crate::client::{self, Connection, list_members};
 use crate::settings::context::Context;
 
 /// Time for the member that didn't respond to report its cluster ID.
@@ -33,7 +33,7 @@ pub async fn recover<A>(
     let failed = causes.find_map(|cause| cause.endpoint.as_deref());
     // Once its cluster is known, reads from members of other clusters are refused.
     if let Some(member) = failed.and_then(|failed| connection.only(failed)) {
-        let _ = client::status(&member.with_capped_timeout(STATUS_TIMEOUT)).await;
+        let _ = etcdtool_client::status(&member.with_capped_timeout(STATUS_TIMEOUT)).await;
     }
     let reading = connection.elsewhere(failed);
     let reading = if lost.is(ServerError::TimedOut) {

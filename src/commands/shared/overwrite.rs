@@ -3,15 +3,14 @@
 use std::path::Path;
 
 use clap::Args;
+use etcdtool_backups::catalog::Location;
+use etcdtool_backups::store::{Bucket, Upload};
+use etcdtool_backups::{Address, database_path};
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::files::{Draft, Target, exists, is_stream};
+use etcdtool_client::base::{Suggestion, message};
+use etcdtool_keys::describe_file;
 
-use crate::backups::Address;
-use crate::backups::catalog::Location;
-use crate::backups::database_path;
-use crate::backups::store::{Bucket, Upload};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::files::{Draft, Target, exists, is_stream};
-use crate::base::{Suggestion, message};
-use crate::keys::describe_file;
 use crate::output::readable_size;
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;

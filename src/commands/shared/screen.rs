@@ -7,6 +7,9 @@ use crossterm::event::{
     DisableBracketedPaste, DisableMouseCapture, EnableBracketedPaste, EnableMouseCapture, Event,
     EventStream, KeyCode, KeyEvent, KeyEventKind, KeyModifiers, MouseEvent,
 };
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::process::{JobControl, Signal, Signals};
+use etcdtool_client::base::{Outcome, printable};
 use futures_util::StreamExt;
 use ratatui::backend::CrosstermBackend;
 use ratatui::crossterm::cursor::Show;
@@ -17,9 +20,6 @@ use ratatui::crossterm::terminal::{
 use ratatui::layout::{Position, Rect, Size};
 use ratatui::{Frame, Terminal};
 
-use crate::base::error::{Error, Result};
-use crate::base::process::{JobControl, Signal, Signals};
-use crate::base::{Outcome, printable};
 use crate::settings::context::Context;
 
 const CHECK_INTERVAL: Duration = Duration::from_secs(2);

@@ -1,10 +1,9 @@
 //! Fits text into the width of a terminal.
 
+use etcdtool_client::base::wrap::{fill, words};
 use ratatui::style::Style;
 use ratatui::text::{Line, Span};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
-
-use crate::base::wrap::{fill, words};
 
 /// Breaks a line at the width. Styles and spaces stay.
 pub(crate) fn wrap(line: &Line<'_>, width: usize) -> Vec<Line<'static>> {

@@ -2,10 +2,10 @@
 
 use std::time::{Duration, Instant};
 
+use etcdtool_client::watcher::WatchNumber;
 use prost::Message as _;
 
 use super::output::WatchOutput;
-use crate::client::watcher::WatchNumber;
 
 /// Steady writes delay the command by at most this many quiet periods.
 const MAX_PERIODS: u32 = 10;

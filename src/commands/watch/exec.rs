@@ -4,14 +4,14 @@ use std::ffi::OsString;
 use std::io;
 use std::process::{ExitStatus, Stdio};
 
+use etcdtool_client::Event;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::golang::quote::quote;
+use etcdtool_client::base::{Outcome, Reporter, process};
 use tokio::io::AsyncWriteExt;
 use tokio::process::{Child, Command};
 
 use super::output::{WatchOutput, event_type};
-use crate::base::error::{Error, Result};
-use crate::base::golang::quote::quote;
-use crate::base::{Outcome, Reporter, process};
-use crate::client::Event;
 use crate::settings::context::Context;
 
 /// The first run of a command that failed.

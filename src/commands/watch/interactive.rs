@@ -2,10 +2,11 @@
 
 use std::ffi::OsString;
 
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
+
 use super::line::{self, Line};
 use super::watches::{End, Watches};
-use crate::base::Outcome;
-use crate::base::error::Result;
 use crate::settings::context::Context;
 
 const PROMPT: &str = "watch KEY [RANGE_END] [--prefix] [--rev N] [--prev-kv] [-- COMMAND], or progress; Ctrl-D ends:";

@@ -3,14 +3,14 @@
 use std::ffi::OsString;
 
 use clap::Parser;
+use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::base::{env, process};
+use etcdtool_client::request::WatchRequest;
+use etcdtool_keys::txn::words;
 
 use super::OneWatchArgs;
-use crate::base::error::{Error, Result, Stage};
-use crate::base::mode::Mode;
-use crate::base::{env, process};
-use crate::client::request::WatchRequest;
 use crate::commands::shared::line;
-use crate::keys::txn::words;
 use crate::settings::context::Context;
 use crate::settings::options::os_string;
 

@@ -14,18 +14,18 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
+use etcdtool_client::Deadline;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::golang::{duration, integer};
+use etcdtool_client::base::{Outcome, process};
+use etcdtool_client::request::{EventKind, KeyRange, WatchRequest};
+use etcdtool_client::watcher::RetryPolicy;
+use etcdtool_keys::watch::{CursorFile, Tracker};
 
 use self::burst::Burst;
 use self::output::WatchOutput;
 use self::watches::{Watches, not_established};
-use crate::base::error::{Error, Result};
-use crate::base::golang::{duration, integer};
-use crate::base::{Outcome, process};
-use crate::client::Deadline;
-use crate::client::request::{EventKind, KeyRange, WatchRequest};
-use crate::client::watcher::RetryPolicy;
 use crate::commands::kv::shared::missing::mention_prefix_if_missing;
-use crate::keys::watch::{CursorFile, Tracker};
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;

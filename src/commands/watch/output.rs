@@ -3,11 +3,11 @@
 use std::borrow::Cow;
 use std::io::{self, Write};
 
+use etcdtool_client::{DELETE, Event, PUT, WatchResponse};
+use etcdtool_keys::watch::Gap;
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
-use crate::client::{DELETE, Event, PUT, WatchResponse};
-use crate::keys::watch::Gap;
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::{KeyValue, write_key_value};
 use crate::output::{Header, Lines, Output, Table, Text, View};

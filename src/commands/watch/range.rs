@@ -2,11 +2,12 @@
 
 use std::ffi::OsString;
 
+use etcdtool_client::base::env;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::golang::quote::quote;
+use etcdtool_client::request::KeyRange;
+
 use super::OneWatchArgs;
-use crate::base::env;
-use crate::base::error::{Error, Result};
-use crate::base::golang::quote::quote;
-use crate::client::request::KeyRange;
 use crate::settings::context::Context;
 use crate::settings::options::bytes_of;
 

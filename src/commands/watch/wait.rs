@@ -6,18 +6,18 @@ use std::time::Duration;
 
 use clap::Args;
 use etcd_client::proto::PbResponseHeader;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::golang::duration;
+use etcdtool_client::base::pattern::Pattern;
+use etcdtool_client::base::{Outcome, counted, printable};
+use etcdtool_client::request::{GetRequest, KeyRange, WatchRequest};
+use etcdtool_client::watcher::{RetryPolicy, Watcher};
+use etcdtool_client::{DELETE, Deadline, Event, Pair, Position, refusal};
+use etcdtool_keys::{ReadMode, Scan, ScanOptions};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::{Error, Kind, Result};
-use crate::base::golang::duration;
-use crate::base::pattern::Pattern;
-use crate::base::{Outcome, counted, printable};
-use crate::client::request::{GetRequest, KeyRange, WatchRequest};
-use crate::client::watcher::{RetryPolicy, Watcher};
-use crate::client::{DELETE, Deadline, Event, Pair, Position, refusal};
 use crate::commands::kv::shared::missing::mention_prefix;
-use crate::keys::{ReadMode, Scan, ScanOptions};
 use crate::output::key_value::{self, OwnedKeyValue, write_key_value};
 use crate::output::{Header, Output, Printer, Table, Text, go_duration, table};
 use crate::settings::context::Context;

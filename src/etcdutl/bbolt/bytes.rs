@@ -3,11 +3,12 @@
 use std::ffi::OsString;
 
 use clap::ValueEnum;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::golang::is_printable;
+use etcdtool_client::base::golang::quote::quote;
+use etcdtool_client::base::to_hex;
 use sha2::{Digest, Sha256};
 
-use crate::base::error::{Error, Result};
-use crate::base::golang::{is_printable, quote::quote};
-use crate::base::to_hex;
 use crate::settings::options::bytes_of;
 
 #[derive(Clone, Copy, Debug, ValueEnum)]

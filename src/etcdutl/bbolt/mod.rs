@@ -12,13 +12,13 @@ use std::time::{Duration, Instant};
 
 use clap::Subcommand;
 use etcd_files::{Damage, Database, MappedFile};
+use etcdtool_backups::snapshot::error::{self, cannot_read, in_use};
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::golang::integer;
 
 use self::bytes::{ByteFormat, KeyFormat};
 use super::LOCK_INTERVAL;
-use crate::backups::snapshot::error::{self, cannot_read, in_use};
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
-use crate::base::golang::integer;
 use crate::commands::maintenance::snapshot::file::FileArg;
 use crate::output::Printer;
 

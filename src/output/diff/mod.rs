@@ -5,13 +5,13 @@ mod values;
 use std::io::{self, Write};
 
 use etcd_client::proto::PbKeyValue;
+use etcdtool_client::base::printable;
+use etcdtool_keys::diff::KeyDifference;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::key_value::{Key, lease_id, text_or_base64};
 use super::{Output, Table, Text, Tone, View, table};
-use crate::base::printable;
-use crate::keys::diff::KeyDifference;
 
 pub(crate) use self::values::{write_value, write_values};
 

@@ -5,12 +5,12 @@ use std::io::{self, Write};
 use std::time::Duration;
 
 use etcd_client::proto::PbKeyValue;
+use etcdtool_client::lease::hex_id;
+use etcdtool_keys::diff::KeyDifference;
 use serde::Serialize;
 use serde_json::value::RawValue;
 use similar::{ChangeTag, TextDiff};
 
-use crate::client::lease::hex_id;
-use crate::keys::diff::KeyDifference;
 use crate::output::key_value::object_as_yaml;
 use crate::output::{Text, Tone, readable_size};
 

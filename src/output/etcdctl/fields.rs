@@ -3,9 +3,10 @@
 use std::fmt::Display;
 use std::io::{self, Write};
 
-use crate::base::golang::quote::quote;
-use crate::client::Pair;
-use crate::client::lease::hex_id;
+use etcdtool_client::Pair;
+use etcdtool_client::base::golang::quote::quote;
+use etcdtool_client::lease::hex_id;
+
 use crate::output::{Header, Text};
 
 pub(crate) fn bare(out: &mut Text<'_>, name: &str, value: impl Display) -> io::Result<()> {

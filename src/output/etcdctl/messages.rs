@@ -8,11 +8,10 @@ use etcd_client::proto::{
     PbRangeResponse, PbResponseHeader, PbResponseOp, PbStatusResponse, PbTxnOpResponse,
     PbTxnResponse,
 };
-
+use etcdtool_client::{AuthStatusResponse, Event, KeyValue, Pair, WatchResponse};
 use serde::ser::SerializeStruct;
 
 use super::json::{Always, EmptyList, GoStruct, Id, field, go_structs};
-use crate::client::{AuthStatusResponse, Event, KeyValue, Pair, WatchResponse};
 use crate::output::Header;
 
 go_structs! {

@@ -4,11 +4,11 @@ use std::io;
 
 use comfy_table::presets::UTF8_FULL_CONDENSED;
 use comfy_table::{ColumnConstraint, TableStyle, Width};
+use etcdtool_client::base::wrap::fill;
 use unicode_width::UnicodeWidthStr;
 
 use super::layout::{self, Column};
 use super::{Cell, Sink, Table, Tone};
-use crate::base::wrap::fill;
 
 /// The maximum width of a column without a terminal. Only the row of a longer cell is longer.
 const MAX_WIDTH: usize = 1000;

@@ -1,8 +1,7 @@
 //! Selects the columns of a table that fit a terminal, and their widths.
 
+use etcdtool_client::base::wrap::words;
 use unicode_width::UnicodeWidthStr;
-
-use crate::base::wrap::words;
 
 /// The minimum width of a column with long text, which wraps between words.
 const MIN_TEXT: usize = 24;

@@ -3,12 +3,12 @@
 use std::io::{self, Write};
 use std::marker::PhantomData;
 
+use etcdtool_client::base::error::Result;
 use serde::Serialize;
 
 use super::drawing::Drawing;
 use super::printer::{as_cut_off, decided};
 use super::{Auto, Lines, Printer, Table, Text, json, yaml};
-use crate::base::error::Result;
 use crate::settings::Format;
 use crate::settings::options::{OutputChoice, WriteOut};
 

@@ -2,10 +2,10 @@
 
 use std::io;
 
+use etcdtool_client::base::error::Kind;
 use serde::Serialize;
 
 use super::{Lines, Table, Text};
-use crate::base::error::Kind;
 use crate::settings::options::WriteOut;
 
 /// The meaning of `-o auto`.

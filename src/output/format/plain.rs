@@ -2,12 +2,12 @@
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::printable;
+use etcdtool_client::base::wrap::{fill, words, wrap_message};
 use terminal_size::{Width, terminal_size};
 use unicode_width::UnicodeWidthStr;
 
 use super::{Sink, Table, Tone};
-use crate::base::printable;
-use crate::base::wrap::{fill, words, wrap_message};
 use crate::output::with_human_durations;
 
 /// A writer for text.

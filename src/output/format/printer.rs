@@ -5,12 +5,11 @@ use std::io::{self, Write};
 use std::marker::PhantomData;
 
 use clap::ValueEnum as _;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, exit};
 use terminal_size::Width;
 
 use super::{Auto, Lines, Output, Sink, Table, Text, json, yaml};
-use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::exit;
 use crate::settings::Format;
 use crate::settings::options::{OutputChoice, WriteOut};
 

@@ -1,11 +1,11 @@
 //! Reports an error on stderr, as text or as a JSON object.
 
+use etcdtool_client::base::env::{self, Environment, Variable};
+use etcdtool_client::base::error::Error;
+use etcdtool_client::base::files::without_url_secrets;
+use etcdtool_client::base::{Reporter, exit, printable_lines};
+
 use super::Tone;
-use crate::base::env::{self, Environment, Variable};
-use crate::base::error::Error;
-use crate::base::exit;
-use crate::base::files::without_url_secrets;
-use crate::base::{Reporter, printable_lines};
 use crate::settings::Format;
 use crate::settings::options::OutputChoice;
 

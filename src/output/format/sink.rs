@@ -2,8 +2,9 @@
 
 use std::io::{self, BufWriter, Write};
 
+use etcdtool_client::base::without_controls;
+
 use super::Tone;
-use crate::base::without_controls;
 
 const BUFFER_SIZE: usize = 1 << 16;
 

@@ -2,10 +2,10 @@
 
 use std::borrow::Cow;
 
+use etcdtool_client::base::printable_lines;
 use unicode_width::UnicodeWidthStr;
 
 use super::Tone;
-use crate::base::printable_lines;
 use crate::output::{human_duration, with_human_durations};
 
 /// One cell. Control characters in its text are escaped, except line breaks.

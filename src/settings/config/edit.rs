@@ -3,13 +3,13 @@
 use std::fs::{self, File};
 use std::path::Path;
 
+use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::files::{Draft, behind_links, open_private};
 use toml_edit::{DocumentMut, InlineTable, Item, TableLike, Value as TomlValue};
 
 use super::file::{ConfigFile, mistaken, text_of};
 use super::parse::{parse, text_to_toml};
 use super::{CONTEXTS, CURRENT_CONTEXT};
-use crate::base::error::{Error, Result, Stage};
-use crate::base::files::{Draft, behind_links, open_private};
 use crate::settings::table::Setting;
 
 /// Maximum number of attempts, if an editor changes the file at the same time.

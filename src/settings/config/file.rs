@@ -4,11 +4,12 @@ use std::fs::File;
 use std::io;
 use std::path::{Path, PathBuf};
 
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::files::{SavedFile, shown_name};
+use etcdtool_client::base::{Message, Suggestion, message, nearest};
+
 use super::parse::{Config, Mistake, NamedContext, parse};
-use crate::base::env::Environment;
-use crate::base::error::{Error, Result, Stage};
-use crate::base::files::{SavedFile, shown_name};
-use crate::base::{Message, Suggestion, message, nearest};
 
 /// The maximum size of the config file, in bytes.
 const MAX_SIZE: u64 = 1 << 20;

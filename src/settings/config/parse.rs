@@ -3,11 +3,11 @@
 use std::fmt;
 use std::ops::Range;
 
+use etcdtool_client::base::golang::{boolean, list};
+use etcdtool_client::base::nearest;
 use toml_edit::{Array, Document, InlineTable, Item, TableLike, Value as TomlValue};
 
 use super::{CONTEXTS, CURRENT_CONTEXT};
-use crate::base::golang::{boolean, list};
-use crate::base::nearest;
 use crate::settings::table::{Kind, Setting, setting_named, settings};
 use crate::settings::values::size;
 

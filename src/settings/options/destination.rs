@@ -3,11 +3,10 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use etcdtool_client::base::Suggestion;
+use etcdtool_client::base::files::shown_name;
+use etcdtool_client::base::golang::boolean;
 use secrecy::{ExposeSecret, SecretString};
-
-use crate::base::Suggestion;
-use crate::base::files::shown_name;
-use crate::base::golang::boolean;
 
 /// The flags of the destination.
 #[derive(Args, Clone, Debug, Default)]

@@ -3,9 +3,9 @@
 use std::ffi::{OsStr, OsString};
 
 use clap::Args;
+use etcdtool_client::request::KeyRange;
 
 use super::{Candidates, bytes_of};
-use crate::client::request::KeyRange;
 
 /// All keys, or a range of them.
 #[derive(Args, Clone, Debug)]

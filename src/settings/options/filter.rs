@@ -2,12 +2,11 @@
 
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
-
-use crate::base::error::{Error, Result};
-use crate::base::pattern::{Glob, Pattern};
-use crate::base::printable;
-use crate::client::request::KeyRange;
-use crate::keys::KeyFilter;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::pattern::{Glob, Pattern};
+use etcdtool_client::base::printable;
+use etcdtool_client::request::KeyRange;
+use etcdtool_keys::KeyFilter;
 
 /// Options that select keys of a range as they arrive.
 #[derive(Args, Clone, Debug, Default)]

@@ -5,9 +5,9 @@ use std::ffi::OsString;
 use std::fmt;
 
 use clap::{ArgAction, ArgMatches, Args, Command, FromArgMatches};
+use etcdtool_client::base::{ConnectionFlags, FlagRole};
 
 use super::Candidates;
-use crate::base::{ConnectionFlags, FlagRole};
 use crate::settings::table::{self, Kind, OUTPUT};
 
 /// The flags that suggested commands repeat. The user is left out, because the next command may need another one, and

@@ -1,6 +1,6 @@
-use crate::base::golang::integer;
-use crate::base::golang::quote::quote;
-use crate::client::lease::lease_id;
+use etcdtool_client::base::golang::integer;
+use etcdtool_client::base::golang::quote::quote;
+use etcdtool_client::lease::lease_id;
 
 /// A lease ID as etcdctl takes it: without 0x.
 pub fn etcdctls_lease_id(text: &str) -> Result<i64, String> {

@@ -4,9 +4,9 @@ use std::collections::HashSet;
 use std::ffi::OsString;
 
 use clap::Args;
+use etcdtool_client::request::KeyRange;
 
 use super::{Candidates, bytes_of};
-use crate::client::request::KeyRange;
 
 /// A key or a range of keys.
 #[derive(Args, Clone, Debug)]

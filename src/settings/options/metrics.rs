@@ -1,7 +1,6 @@
 use clap::Args;
-
-use crate::base::error::Result;
-use crate::client::Endpoint;
+use etcdtool_client::Endpoint;
+use etcdtool_client::base::error::Result;
 
 /// Where the members serve their metrics.
 #[derive(Args, Clone, Debug)]

@@ -49,15 +49,17 @@ pub fn bytes_of(word: &OsString) -> Vec<u8> {
 
 /// Bytes as a word of a command line.
 #[cfg(unix)]
-pub fn os_string(bytes: &[u8]) -> crate::base::error::Result<OsString> {
+pub fn os_string(bytes: &[u8]) -> etcdtool_client::base::error::Result<OsString> {
     use std::os::unix::ffi::OsStringExt;
     Ok(OsString::from_vec(bytes.to_vec()))
 }
 
 /// Bytes as a word of a command line, which must be Unicode on this system.
 #[cfg(not(unix))]
-pub fn os_string(bytes: &[u8]) -> crate::base::error::Result<OsString> {
+pub fn os_string(bytes: &[u8]) -> etcdtool_client::base::error::Result<OsString> {
     String::from_utf8(bytes.to_vec())
         .map(OsString::from)
-        .map_err(|_| crate::base::error::Error::usage("arguments on this system must be Unicode"))
+        .map_err(|_| {
+            etcdtool_client::base::error::Error::usage("arguments on this system must be Unicode")
+        })
 }

@@ -2,8 +2,7 @@
 
 use clap::{Args, ValueEnum};
 use etcd_client::{SortOrder, SortTarget};
-
-use crate::client::request::Sort;
+use etcdtool_client::request::Sort;
 
 /// The consistency of a read.
 #[derive(Args, Clone, Debug)]

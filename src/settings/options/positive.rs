@@ -1,6 +1,6 @@
 use std::time::Duration;
 
-use crate::base::golang::duration;
+use etcdtool_client::base::golang::duration;
 
 const DAY: i64 = 24 * 3600 * 1_000_000_000;
 

@@ -1,4 +1,4 @@
-use crate::base::golang::integer;
+use etcdtool_client::base::golang::integer;
 
 /// A revision; 0 is the current one. etcdctl takes a negative one for the current one, too.
 pub fn revision(text: &str) -> Result<i64, String> {

@@ -1,9 +1,9 @@
 //! Where a command reads keys, and how.
 
 use clap::Args;
+use etcdtool_backups::Address;
 
 use super::{ConsistencyOptions, WhenOptions};
-use crate::backups::Address;
 
 /// The current state or an earlier one.
 #[derive(Args, Clone, Debug)]

@@ -5,18 +5,18 @@ use std::sync::Arc;
 
 use clap::builder::{PathBufValueParser, Resettable, TypedValueParser};
 use clap::{ArgGroup, Args};
+use etcdtool_backups::catalog::BackupName;
+use etcdtool_backups::snapshot::Snapshot;
+use etcdtool_backups::{Address, Storage};
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::golang::integer::hex_form;
+use etcdtool_client::base::typed_time::TypedTime;
+use etcdtool_keys::past::When;
+use etcdtool_keys::past::backups::Backups;
+use etcdtool_keys::past::wal::{LogPaths, LoggedHistory, WriteAheadLog};
+use etcdtool_kubernetes::wal::entry_before;
 
 use super::{member_id, revision};
-use crate::backups::catalog::BackupName;
-use crate::backups::snapshot::Snapshot;
-use crate::backups::{Address, Storage};
-use crate::base::error::Result;
-use crate::base::golang::integer::hex_form;
-use crate::base::typed_time::TypedTime;
-use crate::keys::past::When;
-use crate::keys::past::backups::Backups;
-use crate::keys::past::wal::{LogPaths, LoggedHistory, WriteAheadLog};
-use crate::kubernetes::wal::entry_before;
 
 /// Parses a directory or a bucket, which cannot be empty.
 pub fn location() -> impl TypedValueParser<Value = Address> {

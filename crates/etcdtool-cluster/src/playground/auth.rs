@@ -7,11 +7,11 @@ use anyhow::Context;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use etcd_client::{Client, Error};
+use etcdtool_client::base::error::ServerError;
+use etcdtool_client::identify;
 use secrecy::{ExposeSecret, SecretString};
 
 use super::folder;
-use crate::base::error::ServerError;
-use crate::client::identify;
 
 /// The name of the user and of its role.
 pub(super) const USER: &str = "root";

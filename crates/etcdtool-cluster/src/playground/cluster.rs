@@ -5,6 +5,7 @@ use std::process::ExitStatus;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
+use etcdtool_client::base::error::Error;
 use secrecy::SecretString;
 use tokio::time::{self, Instant};
 
@@ -16,7 +17,6 @@ use super::processes::Processes;
 use super::readiness::Probe;
 use super::spec::Spec;
 use super::{auth, environment, log};
-use crate::base::error::Error;
 
 /// Killed members lose nothing that etcd has confirmed. More time would not help: a leader tries for 7 seconds to hand
 /// over to members that are ending, too.

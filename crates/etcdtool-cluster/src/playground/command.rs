@@ -3,10 +3,10 @@
 use std::ffi::OsString;
 
 use anyhow::{Context, Result};
+use etcdtool_client::base::process::{self, Signals};
 
 use super::cluster::Cluster;
 use super::environment::{CONNECTION, PREFIXES, pid_variable};
-use crate::base::process::{self, Signals};
 
 /// Runs a command with the environment of the cluster. Returns its exit code, or 128 + the number of the signal that ended
 /// it.

@@ -5,13 +5,13 @@ use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
+use etcdtool_client::base::error::Error;
+use etcdtool_client::base::files::private;
 use serde::{Deserialize, Serialize};
 use tempfile::TempDir;
 
 use super::ports::{self, Ports};
 use super::spec::Spec;
-use crate::base::error::Error;
-use crate::base::files::private;
 
 /// This file is also the lock of a kept folder.
 const RECORD: &str = "playground.json";

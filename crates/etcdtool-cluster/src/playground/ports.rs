@@ -3,10 +3,10 @@
 use std::io;
 use std::net::{Ipv4Addr, TcpListener};
 
+use etcdtool_client::base::error::{Error, Result};
 use serde::{Deserialize, Serialize};
 
 use super::spec::Spec;
-use crate::base::error::{Error, Result};
 
 /// The ports of one member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

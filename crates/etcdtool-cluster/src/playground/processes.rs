@@ -1,18 +1,16 @@
 //! The processes of the members.
 
 use std::fs::File;
-use std::io;
 use std::path::Path;
 use std::process::{ExitStatus, Stdio};
-use std::thread;
 use std::time::{Duration, Instant};
+use std::{io, thread};
 
 use anyhow::{Context, Result};
+use etcdtool_client::base::process::{self, Signal};
 use futures_util::future;
 use tokio::process::{Child, Command};
 use tokio::time;
-
-use crate::base::process::{self, Signal};
 
 /// A killed process needs time only if it hangs in the kernel.
 const KILL_TIMEOUT: Duration = Duration::from_secs(5);

@@ -6,16 +6,17 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use bytes::Bytes;
+use etcdtool_client::{Stream, http1};
 use http_body_util::{BodyExt, Empty};
 use tokio::net::TcpStream;
 use tokio::time;
 use tokio_rustls::TlsConnector;
+use tokio_rustls::rustls::crypto::ring;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
-use tokio_rustls::rustls::{ClientConfig, RootCertStore, crypto::ring};
+use tokio_rustls::rustls::{ClientConfig, RootCertStore};
 
 use super::certificates::TlsFiles;
-use crate::client::{Stream, http1};
 
 const INTERVAL: Duration = Duration::from_millis(25);
 /// etcd delays an answer while it has no leader; a new request is faster.

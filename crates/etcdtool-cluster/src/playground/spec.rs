@@ -5,9 +5,8 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
-
-use crate::base::error::{Error, Result};
-use crate::base::process::check_command;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::process::check_command;
 
 /// More voters would only slow etcd down.
 const MAX_SIZE: usize = 9;

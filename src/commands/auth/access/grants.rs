@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use etcd_client::{AuthClient, PermissionType};
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::request::KeyRange;
 use futures_util::{StreamExt, TryStreamExt, stream};
 
-use crate::base::error::{Error, Result};
-use crate::client::request::KeyRange;
 use crate::commands::auth::{CONCURRENT, ROOT, if_found};
 
 /// For how many keys of a range a user has access.

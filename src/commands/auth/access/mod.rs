@@ -5,13 +5,13 @@ pub mod output;
 
 use clap::{Args, ValueEnum};
 use etcd_client::PermissionType;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::request::KeyRange;
 
 use self::grants::{Coverage, Grants};
 use self::output::{CanIOutput, UserAccess, WhoCanOutput};
 use super::role::permission::PermissionOptions;
 use super::{connect, with_roles};
-use crate::base::error::{Error, Result};
-use crate::client::{self, request::KeyRange};
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;
 
@@ -97,9 +97,9 @@ impl Question {
 
 pub(super) async fn can_i(args: &CanIArgs, cx: &Context) -> Result<CanIOutput> {
     let range = args.question.range(cx)?;
-    let auth_enabled = client::has_authentication(&cx.silent_connection()).await?;
+    let auth_enabled = etcdtool_client::has_authentication(&cx.silent_connection()).await?;
     // Without authentication, the name in the settings need not be that of a user.
-    let own = || client::user_name(&cx.settings().connection).filter(|_| auth_enabled);
+    let own = || etcdtool_client::user_name(&cx.settings().connection).filter(|_| auth_enabled);
     let user = args.as_user.clone().or_else(own);
     let (mut is_granted, mut roles) = (false, Vec::new());
     if let Some(user) = &user {
@@ -137,7 +137,7 @@ pub(super) async fn who_can(args: &WhoCanArgs, cx: &Context) -> Result<WhoCanOut
     let users = with_roles(&names, &auth).await?;
     let grants = Grants::read(users.iter().flat_map(|(_, roles)| roles), &auth).await?;
     let mut found = WhoCanOutput {
-        auth_enabled: client::has_authentication(&cx.silent_connection()).await?,
+        auth_enabled: etcdtool_client::has_authentication(&cx.silent_connection()).await?,
         users: Vec::new(),
         partial_users: Vec::new(),
     };

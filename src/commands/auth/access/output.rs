@@ -2,10 +2,10 @@
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::error::Kind;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::Kind;
 use crate::output::{Auto, Cell, Lines, Output, Table, Text, table};
 
 /// The output of `auth can-i`.

@@ -7,19 +7,19 @@ mod send;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use etcdtool_auth::change::Change;
+use etcdtool_auth::plan::{Caller, Options, Plan, plan};
+use etcdtool_auth::{AuthFile, Definitions};
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::files::{SMALL, SavedFile};
+use etcdtool_client::base::{Outcome, Unit, counted, message};
+use etcdtool_client::{Connection, Identity};
+use etcdtool_keys::records::STDIN;
 
 use self::output::AuthApplyOutput;
 use self::passwords::Passwords;
 use self::send::make_change;
 use super::definitions::read_definitions;
-use crate::auth::change::Change;
-use crate::auth::plan::{Caller, Options, Plan, plan};
-use crate::auth::{AuthFile, Definitions};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::files::{SMALL, SavedFile};
-use crate::base::{Outcome, Unit, counted, message};
-use crate::client::{self, Connection, Identity};
-use crate::keys::records::STDIN;
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;
@@ -153,7 +153,7 @@ async fn plan_for_cluster(wanted: &Definitions, args: &ApplyArgs, cx: &Context) 
     let settings = cx.connector().settings();
     let caller = match settings.identity {
         Some(Identity::Token(_)) => Caller::Token,
-        _ => client::user_name(settings).map_or(Caller::Anonymous, Caller::User),
+        _ => etcdtool_client::user_name(settings).map_or(Caller::Anonymous, Caller::User),
     };
     let options = Options {
         prunes: args.prune,

@@ -3,12 +3,12 @@
 use std::fmt;
 use std::io::{self, Write};
 
+use etcdtool_auth::change::Change;
+use etcdtool_auth::{Access, Keys};
+use etcdtool_client::base::printable;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::auth::change::Change;
-use crate::auth::{Access, Keys};
-use crate::base::printable;
 use crate::commands::auth::role::output::Permission;
 use crate::output::{Lines, Output, Table, Text, Tone, table};
 

@@ -3,16 +3,16 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use etcdtool_auth::change::Password;
+use etcdtool_auth::passwords::{PasswordStep, password_step};
+use etcdtool_auth::{Definitions, PasswordSource, ROOT};
+use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::{Suggestion, message, printable, prompt};
+use etcdtool_client::{Connection, version_numbers};
+use etcdtool_cluster::Survey;
 use secrecy::{ExposeSecret, SecretString};
 
 use super::send::random_password;
-use crate::auth::change::Password;
-use crate::auth::passwords::{PasswordStep, password_step};
-use crate::auth::{Definitions, PasswordSource, ROOT};
-use crate::base::error::{Error, Kind, Result, ServerError};
-use crate::base::{Suggestion, message, printable, prompt};
-use crate::client::{Connection, version_numbers};
-use crate::cluster::Survey;
 use crate::settings::context::Context;
 
 /// bcrypt ignores further bytes, and newer servers refuse them.

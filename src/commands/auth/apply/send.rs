@@ -3,11 +3,11 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use etcd_client::{Permission, RoleRevokePermissionOptions};
+use etcdtool_auth::change::{Change, Password, Request};
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Result, ServerError};
 use secrecy::SecretString;
 
-use crate::auth::change::{Change, Password, Request};
-use crate::base::error::{Error, Result, ServerError};
-use crate::client::{self, Connection};
 use crate::commands::auth::definitions::read_permissions;
 use crate::commands::auth::holders;
 use crate::commands::auth::user::add::create;
@@ -68,7 +68,7 @@ async fn send(request: Request, connection: &Connection) -> Result<()> {
             change_password(&user, &password, connection).await?;
         }
         Request::SetPassword(user, Password::Hash(hash)) => {
-            client::set_password_hash(connection, &user, &hash).await?;
+            etcdtool_client::set_password_hash(connection, &user, &hash).await?;
         }
         Request::GrantRole { user, role } => _ = auth.user_grant_role(user, role).await?,
         Request::RevokeRole { user, role } => _ = auth.user_revoke_role(user, role).await?,

@@ -5,16 +5,16 @@ pub mod output;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use etcdtool_auth::Definitions;
+use etcdtool_backups::Address;
+use etcdtool_backups::snapshot::{Snapshot, Verify};
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::files::{is_stdout, is_stream};
+use etcdtool_client::base::{Outcome, Suggestion, counted, message};
 
 use self::output::AuthExportOutput;
 use super::connect;
 use super::definitions::read_definitions;
-use crate::auth::Definitions;
-use crate::backups::Address;
-use crate::backups::snapshot::{Snapshot, Verify};
-use crate::base::error::{Error, Result};
-use crate::base::files::{is_stdout, is_stream};
-use crate::base::{Outcome, Suggestion, counted, message};
 use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::output::Printer;
 use crate::settings::context::Context;

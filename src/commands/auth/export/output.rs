@@ -5,15 +5,15 @@ use std::io::{self, Write};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use etcdtool_auth::scope::Scope;
+use etcdtool_auth::{Access, Definitions, Keys, PasswordSource, Permissions, User};
+use etcdtool_client::base::printable;
+use etcdtool_keys::records::yaml_inline;
 use schemars::JsonSchema;
 use secrecy::{ExposeSecret, SecretString};
 use serde::{Serialize, Serializer};
 
-use crate::auth::scope::Scope;
-use crate::auth::{Access, Definitions, Keys, PasswordSource, Permissions, User};
-use crate::base::printable;
 use crate::commands::auth::role::output::Permission;
-use crate::keys::records::yaml_inline;
 use crate::output::{Output, Table, Text, table};
 
 /// The output of `auth export`, which `auth apply` reads.

@@ -6,13 +6,13 @@ pub mod permission;
 use clap::{Args, Subcommand};
 use etcd_client::AuthClient;
 use etcd_client::proto::PbAuthUserListResponse;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::{Outcome, printable};
 
 use self::output::{RoleGetOutput, RoleListOutput};
 use self::permission::{GrantPermissionArgs, RevokePermissionArgs};
 use super::connect;
 use super::user::output::UserListOutput;
-use crate::base::error::Result;
-use crate::base::{Outcome, printable};
 use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions};

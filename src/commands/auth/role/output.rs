@@ -5,12 +5,12 @@ use std::io::{self, Write};
 
 use etcd_client::PermissionType;
 use etcd_client::proto::{PbAuthRoleGetResponse, PbAuthRoleListResponse};
+use etcdtool_auth::scope::Scope;
+use etcdtool_client::base::golang::quote::quote;
+use etcdtool_client::request::KeyRange;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::auth::scope::Scope;
-use crate::base::golang::quote::quote;
-use crate::client::request::KeyRange;
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::text_or_base64;
 use crate::output::{Auto, Header, Lines, Output, Table, Text, table};

@@ -5,12 +5,12 @@ use std::ffi::OsString;
 use clap::Args;
 use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
 use etcd_client::{AuthClient, Permission, PermissionType, RoleRevokePermissionOptions};
+use etcdtool_auth::scope::{Scope, wide_prefix_warning};
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Message, Suggestion, message, printable, shell_bytes};
+use etcdtool_client::request::KeyRange;
 
 use super::output::key_range;
-use crate::auth::scope::{Scope, wide_prefix_warning};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Message, Suggestion, message, printable, shell_bytes};
-use crate::client::request::KeyRange;
 use crate::commands::auth::{ROOT, connect};
 use crate::commands::shared::likely_mistake;
 use crate::output::DoneOutput;

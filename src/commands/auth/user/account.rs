@@ -6,11 +6,11 @@ use std::ffi::OsString;
 use clap::Args;
 use etcd_client::proto::{PbAuthRoleGetResponse, PbAuthUserGetResponse};
 use etcd_client::{AuthClient, Permission, PermissionType};
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Suggestion, message, printable, shell_word};
+use etcdtool_client::request::KeyRange;
 
 use super::output::{UserDetailOutput, UserGetOutput};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Suggestion, message, printable, shell_word};
-use crate::client::{self, request::KeyRange};
 use crate::commands::auth::role::output::RoleGetOutput;
 use crate::commands::auth::role::permission::PermissionOptions;
 use crate::commands::auth::{ROOT, holders, if_found};
@@ -101,7 +101,8 @@ impl Account {
         auth: &mut AuthClient,
     ) -> Result<Self> {
         if if_found(auth.user_get(user).await)?.is_some() {
-            let error = client::refusal("cannot add the user", None, "user name already exists");
+            let error =
+                etcdtool_client::refusal("cannot add the user", None, "user name already exists");
             return Err(error.hint(message!(
                 "`{}` and `{}` change its access",
                 Suggestion::on_cluster("user grant-role"),

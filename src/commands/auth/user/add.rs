@@ -2,15 +2,13 @@
 
 use clap::Args;
 use etcd_client::{AuthClient, UserAddOptions};
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Outcome, Suggestion, message};
 use secrecy::{ExposeSecret, SecretString};
 
 use super::account::{AccessOptions, Account};
 use super::new_password::{NewPasswordOptions, check_not_empty};
 use super::output::UserDetailOutput;
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
-use crate::base::{Suggestion, message};
-use crate::client;
 use crate::commands::auth::{ROOT, connect};
 use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
@@ -93,7 +91,7 @@ async fn add_with_access(args: &AddArgs, cx: &Context) -> Result<DoneOutput> {
     create(name, password, &mut auth).await?;
     let done = account.grant_roles(&mut auth).await?;
     if cx.reporter().shows_status()
-        && let Ok(false) = client::has_authentication(&cx.silent_connection()).await
+        && let Ok(false) = etcdtool_client::has_authentication(&cx.silent_connection()).await
     {
         let note = message!(
             "note: permissions apply only after `{}`",

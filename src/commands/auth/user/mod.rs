@@ -7,15 +7,15 @@ pub mod output;
 
 use clap::{Args, Subcommand};
 use etcd_client::AuthClient;
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::{Outcome, printable};
 use secrecy::{ExposeSecret, SecretString};
 
 use self::new_password::NewPasswordOptions;
 use self::output::{UserDetailOutput, UserGetOutput, UserListOutput};
 use super::role::output::RoleGetOutput;
 use super::{connect, with_roles};
-use crate::base::error::Result;
-use crate::base::{Outcome, printable};
-use crate::client::Connection;
 use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions};

@@ -3,12 +3,12 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Result, ServerError};
+use etcdtool_client::base::golang::boolean;
+use etcdtool_client::base::{Suggestion, message, printable, prompt};
 use secrecy::{ExposeSecret, SecretString};
 
-use crate::base::error::{Error, Result, ServerError};
-use crate::base::golang::boolean;
-use crate::base::{Suggestion, message, printable, prompt};
-use crate::client::Connection;
 use crate::commands::auth::ROOT;
 use crate::settings::context::Context;
 

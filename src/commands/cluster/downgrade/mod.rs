@@ -6,15 +6,14 @@ pub mod status;
 use std::time::Duration;
 
 use clap::{Args, Subcommand};
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, Suggestion, message, printable};
+use etcdtool_client::{Connection, Minor};
+use etcdtool_cluster::downgrade::has_converted;
+use etcdtool_cluster::{MemberStatus, Survey, naming};
 use tokio::time::{Instant, sleep};
 
 use self::output::{DowngradeAction, DowngradeOutput};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Suggestion, message, printable};
-use crate::client::Minor;
-use crate::client::{self, Connection};
-use crate::cluster::downgrade::has_converted;
-use crate::cluster::{MemberStatus, Survey, naming};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;
@@ -111,7 +110,7 @@ impl DowngradeCommand {
                 action = DowngradeAction::Validate;
             } else if cx.must_ask(args.guard) {
                 // Checks first: a downgrade that is refused needs no confirmation.
-                let valid = client::validate_downgrade(&connection, target).await?;
+                let valid = etcdtool_client::validate_downgrade(&connection, target).await?;
                 let present = valid.version;
                 cx.agree(&format!(
                     "Downgrade the cluster from {present} to {target}?"
@@ -142,9 +141,9 @@ pub(crate) async fn request(
     connection: &Connection,
 ) -> Result<etcd_client::proto::PbDowngradeResponse> {
     match action {
-        DowngradeAction::Validate => client::validate_downgrade(connection, target).await,
-        DowngradeAction::Enable => client::enable_downgrade(connection, target).await,
-        DowngradeAction::Cancel => client::cancel_downgrade(connection).await,
+        DowngradeAction::Validate => etcdtool_client::validate_downgrade(connection, target).await,
+        DowngradeAction::Enable => etcdtool_client::enable_downgrade(connection, target).await,
+        DowngradeAction::Cancel => etcdtool_client::cancel_downgrade(connection).await,
     }
 }
 

@@ -4,10 +4,10 @@ use std::fmt;
 use std::io::{self, Write};
 
 use etcd_client::proto::PbDowngradeResponse;
+use etcdtool_cluster::MemberStatus;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::cluster::MemberStatus;
 use crate::output::{Header, Id, Output, Table, Text, etcdctl, table};
 use crate::settings::options::WriteOut;
 

@@ -3,13 +3,13 @@
 use std::io;
 
 use clap::Args;
+use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_cluster::Survey;
+use etcdtool_cluster::downgrade::{Phase, Progress};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::output::MemberVersion;
-use crate::base::error::{Kind, Result};
-use crate::cluster::Survey;
-use crate::cluster::downgrade::{Phase, Progress};
 use crate::output::{Output, Table, Text, table};
 use crate::settings::context::Context;
 

@@ -2,15 +2,15 @@
 
 use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::{Connection, Deadline, Endpoint};
+use etcdtool_cluster::Survey;
+use etcdtool_cluster::plan::Plan;
 
 use super::output::{MemberChange, MemberChangeOutput};
 use super::plan::PlanOutput;
 use super::waiting::Waiting;
-use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
-use crate::client::{Connection, Deadline, Endpoint};
-use crate::cluster::Survey;
-use crate::cluster::plan::Plan;
 use crate::commands::shared::lost_response;
 use crate::output::{Output, Printer};
 use crate::settings::context::Context;

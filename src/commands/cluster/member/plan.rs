@@ -2,11 +2,11 @@
 
 use std::io;
 
+use etcdtool_cluster::plan::Plan;
+use etcdtool_cluster::quorum::{PlannedChange, Quorum};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::cluster::plan::Plan;
-use crate::cluster::quorum::{PlannedChange, Quorum};
 use crate::output::{Cell, Id, Output, Table, Text, View, table};
 
 /// The output of a `member` command with `--dry-run`.

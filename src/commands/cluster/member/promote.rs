@@ -4,17 +4,17 @@ use std::time::Duration;
 
 use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::golang::duration;
+use etcdtool_client::base::{Outcome, Suggestion, message, printable};
+use etcdtool_cluster::plan::Plan;
+use etcdtool_cluster::{Presence, Survey, naming};
 use tokio::time::Instant;
 
 use super::change::{ChangeOptions, finish};
 use super::output::{MemberChange, MemberChangeOutput};
 use super::waiting::Waiting;
-use crate::base::error::{Error, Kind, Result, ServerError};
-use crate::base::golang::duration;
-use crate::base::{Outcome, Suggestion, message, printable};
-use crate::client::Connection;
-use crate::cluster::plan::Plan;
-use crate::cluster::{Presence, Survey, naming};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;

@@ -2,14 +2,14 @@
 
 use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
+use etcdtool_client::Connection;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_cluster::plan::Plan;
 
 use super::change::{ChangeOptions, Confirmed, applied};
 use super::output::{MemberChange, MemberChangeOutput};
 use super::waiting::is_unsettled;
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
-use crate::client::Connection;
-use crate::cluster::plan::Plan;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;

@@ -6,17 +6,17 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use etcd_files::MappedFile;
+use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
+use etcdtool_client::base::golang::integer::hex_digits;
+use etcdtool_client::base::{Suggestion, message, printable, time};
+use etcdtool_cluster::causes::safety::{self, Obstacle};
+use etcdtool_cluster::health::{self, Scope};
+use etcdtool_cluster::history;
+use etcdtool_cluster::member_files::MemberFiles;
+use etcdtool_cluster::set_aside::{self, Move, Plan};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::{Error, Kind, Result, system_reason};
-use crate::base::golang::integer::hex_digits;
-use crate::base::{Suggestion, message, printable, time};
-use crate::cluster::causes::safety::{self, Obstacle};
-use crate::cluster::health::{self, Scope};
-use crate::cluster::history;
-use crate::cluster::member_files::MemberFiles;
-use crate::cluster::set_aside::{self, Move, Plan};
 use crate::output::{Output, Table, Text, table};
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;

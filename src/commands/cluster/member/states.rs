@@ -3,9 +3,9 @@
 use std::collections::HashSet;
 
 use etcd_client::proto::PbMember;
+use etcdtool_client::base::{Message, Suggestion, message};
+use etcdtool_cluster::{MemberStatus, Presence, Survey, naming};
 
-use crate::base::{Message, Suggestion, message};
-use crate::cluster::{MemberStatus, Presence, Survey, naming};
 use crate::output::{Cell, Id, Table, Tone, table};
 
 /// The table for a server that is not etcd itself, and so has no states of members.

@@ -2,13 +2,13 @@
 
 use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_cluster::plan::Plan;
+use etcdtool_cluster::{Survey, peer_urls};
 
 use super::change::{ChangeOptions, Confirmed, finish};
 use super::output::MemberChange;
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
-use crate::cluster::plan::Plan;
-use crate::cluster::{Survey, peer_urls};
 use crate::commands::shared::lost_response;
 use crate::output::Printer;
 use crate::settings::context::Context;

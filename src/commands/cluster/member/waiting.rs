@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Result, ServerError};
+use etcdtool_client::base::{Message, Suggestion, message};
+use etcdtool_cluster::plan::Plan;
 use tokio::time::{Instant, sleep};
 
-use crate::base::error::{Error, Result, ServerError};
-use crate::base::{Message, Suggestion, message};
-use crate::client::Connection;
-use crate::cluster::plan::Plan;
 use crate::settings::context::Context;
 
 const PAUSE: Duration = Duration::from_millis(250);

@@ -5,18 +5,18 @@ pub mod output;
 use std::time::Duration;
 
 use clap::Args;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::golang::{boolean, duration};
+use etcdtool_client::base::{Outcome, Suggestion, counted, message};
+use etcdtool_kubernetes::check::{ObjectProblem, check};
+use etcdtool_kubernetes::undelete::Reading;
+use etcdtool_kubernetes::wording::naming;
 
 use self::output::KubeCheckOutput;
 use super::inspection::{configuration, no_objects};
 use super::options::ReaderOptions;
 use super::{kubectl_context, renewal};
-use crate::base::error::Result;
-use crate::base::golang::{boolean, duration};
-use crate::base::{Outcome, Suggestion, counted, message};
 use crate::commands::shared::checked;
-use crate::kubernetes::check::{ObjectProblem, check};
-use crate::kubernetes::undelete::Reading;
-use crate::kubernetes::wording::naming;
 use crate::output::{Output, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::FromOptions;

@@ -2,12 +2,12 @@
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::counted;
+use etcdtool_client::base::error::Kind;
+use etcdtool_kubernetes::check::ObjectProblem;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::counted;
-use crate::base::error::Kind;
-use crate::kubernetes::check::ObjectProblem;
 use crate::output::{Auto, Cell, Lines, Output, Table, Text, table};
 
 /// The output of `kube check`.

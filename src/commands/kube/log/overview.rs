@@ -2,19 +2,19 @@
 
 use std::collections::HashSet;
 
+use etcdtool_backups::changes::{Lineage, Receipt};
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_keys::Purpose;
+use etcdtool_kubernetes::history::{self, ObjectWrite};
+use etcdtool_kubernetes::{ObjectReader, Selected, StoredObject};
 use kube_objects::{LeftOut, ObjectName, managers};
 use serde_json::Value;
 
 use super::saved::Saved;
 use super::{KubeLogArgs, Times, not_found};
-use crate::backups::changes::{Lineage, Receipt};
-use crate::base::error::{Error, Result};
 use crate::commands::kube::changes::{LoggedChange, ObjectNames};
 use crate::commands::kube::empty;
 use crate::commands::kube::problems::Problems;
-use crate::keys::Purpose;
-use crate::kubernetes::history::{self, ObjectWrite};
-use crate::kubernetes::{ObjectReader, Selected, StoredObject};
 use crate::settings::context::Context;
 
 /// Changes with the time by which they are sorted.

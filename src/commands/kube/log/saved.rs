@@ -2,12 +2,13 @@
 
 use std::collections::HashSet;
 
-use crate::backups::Address;
-use crate::backups::changes::{Damage, Target};
-use crate::base::error::{Error, Kind, Result};
-use crate::keys::past::backups::{BEFORE_RESTORE, Backups, warn_of_left_out};
-use crate::keys::past::history::{ChosenHistory, Start};
-use crate::keys::{KeyFile, KeySource, Purpose};
+use etcdtool_backups::Address;
+use etcdtool_backups::changes::{Damage, Target};
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_keys::past::backups::{BEFORE_RESTORE, Backups, warn_of_left_out};
+use etcdtool_keys::past::history::{ChosenHistory, Start};
+use etcdtool_keys::{KeyFile, KeySource, Purpose};
+
 use crate::settings::context::Context;
 
 pub(super) struct Saved {

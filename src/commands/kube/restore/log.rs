@@ -2,19 +2,19 @@
 
 use std::sync::Arc;
 
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Suggestion, counted, message, printable};
+use etcdtool_client::request::KeyRange;
+use etcdtool_keys::Purpose;
+use etcdtool_keys::past::When;
+use etcdtool_keys::past::wal::{Chosen, KeyRules, LoggedHistory, Undecided};
+use etcdtool_kubernetes::conflicts::arguments;
+use etcdtool_kubernetes::deletion::is_losing_objects;
+use etcdtool_kubernetes::wal::{self, LoggedObjects, before_deletion};
+use etcdtool_kubernetes::{ObjectRange, ObjectReader, Selected, Selection};
 use kube_objects::ObjectName;
 
 use super::{Earlier, KubeRestoreArgs};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Suggestion, counted, message, printable};
-use crate::client::request::KeyRange;
-use crate::keys::Purpose;
-use crate::keys::past::When;
-use crate::keys::past::wal::{Chosen, KeyRules, LoggedHistory, Undecided};
-use crate::kubernetes::conflicts::arguments;
-use crate::kubernetes::deletion::is_losing_objects;
-use crate::kubernetes::wal::{self, LoggedObjects, before_deletion};
-use crate::kubernetes::{ObjectRange, ObjectReader, Selected, Selection};
 use crate::settings::context::Context;
 
 /// `end` is the index of the state, or else the end of the search for the deletions.

@@ -4,6 +4,16 @@ mod log;
 mod report;
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Outcome, Suggestion, counted, message};
+use etcdtool_client::request::KeyRange;
+use etcdtool_keys::past::When;
+use etcdtool_keys::{KeySource, Purpose};
+use etcdtool_kubernetes::conflicts::{self, Conflicts};
+use etcdtool_kubernetes::deletion::{self, Part};
+use etcdtool_kubernetes::kubectl::KubectlPlan;
+use etcdtool_kubernetes::plan::Plan;
+use etcdtool_kubernetes::{ObjectReader, Selected, Selection, StoredObject};
 use kube_objects::ObjectName;
 
 use self::report::Report;
@@ -11,17 +21,6 @@ use super::kubectl_context;
 use super::objects::{KubeObject, ShowObjects};
 use super::options::{FilterOptions, ReaderOptions};
 use super::problems::Problems;
-use crate::base::error::{Error, Result};
-use crate::base::{Outcome, Suggestion, counted, message};
-use crate::client;
-use crate::client::request::KeyRange;
-use crate::keys::past::When;
-use crate::keys::{KeySource, Purpose};
-use crate::kubernetes::conflicts::{self, Conflicts};
-use crate::kubernetes::deletion::{self, Part};
-use crate::kubernetes::kubectl::KubectlPlan;
-use crate::kubernetes::plan::Plan;
-use crate::kubernetes::{ObjectReader, Selected, Selection, StoredObject};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, WalOptions, WhenOptions};
@@ -198,7 +197,7 @@ async fn conflicts(
         Box::pin(conflicts.add_consequences(&cluster, objects, volumes)).await?;
         if let Some(end) = log_end {
             let connection = cx.endless_connection().with_command_timeout();
-            let status = Box::pin(client::status(&connection)).await;
+            let status = Box::pin(etcdtool_client::status(&connection)).await;
             if status.is_ok_and(|it| it.raft_index > end) {
                 conflicts.warnings.push(format!(
                     "the cluster has entries after {end}, where the write-ahead log ends: later deletions and changes are not in it, so that the manifest can be outdated"

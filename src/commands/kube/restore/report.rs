@@ -2,12 +2,12 @@
 
 use std::path::Path;
 
-use crate::base::{Reporter, Suggestion, counted, message, printable, shell_word};
-use crate::kubernetes::conflicts::{Conflicts, Planned, arguments};
-use crate::kubernetes::deletion::Part;
-use crate::kubernetes::kubectl::{KubectlPlan, Verb};
-use crate::kubernetes::plan::{Plan, is_definition};
-use crate::kubernetes::wording::{APPLY, naming, shown};
+use etcdtool_client::base::{Reporter, Suggestion, counted, message, printable, shell_word};
+use etcdtool_kubernetes::conflicts::{Conflicts, Planned, arguments};
+use etcdtool_kubernetes::deletion::Part;
+use etcdtool_kubernetes::kubectl::{KubectlPlan, Verb};
+use etcdtool_kubernetes::plan::{Plan, is_definition};
+use etcdtool_kubernetes::wording::{APPLY, naming, shown};
 
 /// Prints the revisions that differ from the requested one.
 pub(super) fn name_revisions(parts: &[Part], asked: i64, reporter: &Reporter) {

@@ -6,19 +6,19 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, Suggestion, go_duration, printable, shell_word, time};
+use etcdtool_keys::KeySource;
+use etcdtool_kubernetes::ObjectReader;
+use etcdtool_kubernetes::undelete::{
+    Change, Entry, Plan, Reading, State, Writer, list_gone, selected_keys,
+};
+use etcdtool_kubernetes::wording::{arguments, policy_command_if_bound};
 
 use self::output::KubeUndeleteOutput;
 use super::inspection::no_objects;
 use super::options::{FilterOptions, ReaderOptions};
 use super::{empty, kubectl_context};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Suggestion, go_duration, printable, shell_word, time};
-use crate::keys::KeySource;
-use crate::kubernetes::ObjectReader;
-use crate::kubernetes::undelete::{
-    Change, Entry, Plan, Reading, State, Writer, list_gone, selected_keys,
-};
-use crate::kubernetes::wording::{arguments, policy_command_if_bound};
 use crate::output::{Output, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions, positive};

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 use std::io::{self, Write};
 use std::path::Path;
 
+use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::{ConnectionFlags, printable};
+use etcdtool_kubernetes::undelete::{Plan, State};
+use etcdtool_kubernetes::wording::arguments;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::Kind;
-use crate::base::{ConnectionFlags, printable};
-use crate::kubernetes::undelete::{Plan, State};
-use crate::kubernetes::wording::arguments;
 use crate::output::{Cell, Lines, Output, Table, Text, table};
 
 /// The output of `kube undelete`.

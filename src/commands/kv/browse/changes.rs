@@ -6,17 +6,17 @@ use std::mem::take;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use etcd_client::proto::PbKeyValue;
+use etcdtool_client::base::counted;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::request::KeyRange;
+use etcdtool_client::{DELETE, Event, Pair};
+use etcdtool_keys::diff::KeyDifference;
+use etcdtool_keys::{History, KeySource};
 use ratatui::style::{Color, Style};
 use ratatui::text::{Line, Span};
 
 use super::content::{Content, MAX_TEXT, is_secret, lines};
 use super::reader::Reader;
-use crate::base::counted;
-use crate::base::error::{Error, Result};
-use crate::client::request::KeyRange;
-use crate::client::{DELETE, Event, Pair};
-use crate::keys::diff::KeyDifference;
-use crate::keys::{History, KeySource};
 use crate::output::Printer;
 use crate::output::diff::DiffOutput;
 use crate::settings::Format;

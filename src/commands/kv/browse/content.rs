@@ -1,13 +1,13 @@
 //! The lines beside the tree: a value, the content of a directory, or the history of a key.
 
 use etcd_client::proto::{PbKeyValue, PbRangeResponse};
+use etcdtool_client::base::{grouped, printable, without_controls};
+use etcdtool_keys::kubernetes::is_object;
+use etcdtool_keys::syntax::Syntax;
 use ratatui::style::{Color, Style};
 use ratatui::text::{Line, Span};
 use serde_json::Value;
 
-use crate::base::{grouped, printable, without_controls};
-use crate::keys::kubernetes::is_object;
-use crate::keys::syntax::Syntax;
 use crate::output::json_text::{Token, indented, tokens};
 use crate::output::readable_size;
 

@@ -1,5 +1,6 @@
 //! Draws the state as a screen.
 
+use etcdtool_client::base::{grouped, printable};
 use ratatui::Frame;
 use ratatui::layout::Rect;
 use ratatui::style::{Color, Modifier, Style};
@@ -10,7 +11,6 @@ use super::content::number_of_keys;
 use super::counts::ALL;
 use super::rows;
 use super::state::{Focus, State};
-use crate::base::{grouped, printable};
 use crate::commands::shared::wrap::without_middle;
 
 const HELP: &str = "\

@@ -2,10 +2,9 @@
 
 use std::ops::Range;
 
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::printable;
 use regex::bytes::{Regex, RegexBuilder};
-
-use crate::base::error::{Error, Result};
-use crate::base::printable;
 
 #[derive(Clone, Debug)]
 pub(super) struct Filter {

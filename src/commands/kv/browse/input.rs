@@ -1,6 +1,7 @@
 //! What the keys and the mouse do.
 
 use etcd_client::proto::PbKeyValue;
+use etcdtool_client::base::{Message, Suggestion, message, printable};
 use ratatui::crossterm::event::{
     KeyCode, KeyEvent, KeyModifiers, MouseButton, MouseEvent, MouseEventKind,
 };
@@ -10,7 +11,6 @@ use super::content::{MAX_COUNTED, number_of_keys};
 use super::prompt::{Confirmed, Prompt, Purpose};
 use super::state::{Focus, State};
 use super::tree::{Kind, Tree};
-use crate::base::{Message, Suggestion, message, printable};
 
 const READ_ONLY: &str = "read-only: a snapshot or an earlier revision";
 /// The number of lines for a step of the mouse wheel.

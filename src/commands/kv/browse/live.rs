@@ -2,15 +2,15 @@
 
 use std::time::Duration;
 
+use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::request::{KeyRange, WatchRequest};
+use etcdtool_client::watcher::{self, Message, RetryPolicy, Watcher};
+use etcdtool_client::{Connection, DELETE};
 use tokio::time::{Instant, sleep, timeout_at};
 
 use super::filter::Filter;
 use super::reader::Reader;
 use super::tree::TreeChange;
-use crate::base::error::{Kind, Result};
-use crate::client::request::{KeyRange, WatchRequest};
-use crate::client::watcher::{self, Message, RetryPolicy, Watcher};
-use crate::client::{Connection, DELETE};
 
 /// Changes are collected for this time, so that the screen is not drawn for each of them.
 const PAUSE: Duration = Duration::from_millis(100);

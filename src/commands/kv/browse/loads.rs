@@ -2,6 +2,9 @@
 
 use std::time::Duration;
 
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::request::KeyRange;
 use futures_util::{StreamExt, stream};
 use tokio::sync::mpsc;
 use tokio::task::{JoinHandle, spawn_blocking};
@@ -16,9 +19,6 @@ use super::pane::Subject;
 use super::reader::Reader;
 use super::state::State;
 use super::tree::Page;
-use crate::base::error::{Error, Kind, Result};
-use crate::client::request::KeyRange;
-use crate::client::{self, Connection};
 use crate::commands::kv::shared::readable::permitted_ranges;
 
 const RETRY_DELAY: Duration = Duration::from_secs(1);
@@ -221,7 +221,8 @@ impl Loads {
         let task = tokio::spawn(async move {
             loop {
                 let lease =
-                    client::time_to_live(&connection.with_command_timeout(), id, false).await;
+                    etcdtool_client::time_to_live(&connection.with_command_timeout(), id, false)
+                        .await;
                 let seconds = lease.ok().and_then(|lease| u64::try_from(lease.ttl).ok());
                 let _ = sender.send(Message::Lease(id, seconds.map(Duration::from_secs)));
                 sleep(RETRY_DELAY).await;

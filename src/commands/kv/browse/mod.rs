@@ -22,14 +22,14 @@ mod state;
 mod tree;
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Outcome, Suggestion, message, printable};
 
 use self::draw::{Heading, Status};
 use self::reader::Reader;
 use self::run::Browser;
 use self::tree::common_directory;
 use super::shared::levels::LevelsOptions;
-use crate::base::error::{Error, Result};
-use crate::base::{Outcome, Suggestion, message, printable};
 use crate::commands::shared::screen::cluster_name;
 use crate::output::Printer;
 use crate::settings::Format;

@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use etcd_client::proto::PbKeyValue;
+use etcdtool_client::lease::hex_id;
 use ratatui::text::Line;
 
 use super::content::{Content, MAX_COUNTED};
 use super::filter::Filter;
 use super::search::{Search, highlighted};
-use crate::client::lease::hex_id;
 use crate::commands::shared::wrap::{wrap_hanging, wrap_words};
 use crate::output::human_duration;
 

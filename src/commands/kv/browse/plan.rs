@@ -3,18 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use etcd_client::proto::PbKeyValue;
+use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::{Message, Suggestion, counted, message, printable};
+use etcdtool_client::request::{CompareTarget, GetRequest, KeyRange};
+use etcdtool_client::{Batch, Connection, OPERATIONS, Write};
+use etcdtool_keys::diff::KeyDifference;
+use etcdtool_keys::kubernetes::is_object;
+use etcdtool_keys::past::earlier::replace_ended_leases;
 
 use super::changes::{DiffText, diff_line};
 use super::content::{Content, lines};
-use crate::base::error::{Error, Kind, Result, ServerError};
-use crate::base::{Message, Suggestion, counted, message, printable};
-use crate::client::request::{CompareTarget, GetRequest, KeyRange};
-use crate::client::{Batch, Connection, OPERATIONS, Write};
 use crate::commands::kv::shared::condition;
 use crate::commands::shared::wrap::without_middle;
-use crate::keys::diff::KeyDifference;
-use crate::keys::kubernetes::is_object;
-use crate::keys::past::earlier::replace_ended_leases;
 
 /// What the user has asked for.
 #[derive(Clone, Debug, PartialEq)]

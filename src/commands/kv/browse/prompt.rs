@@ -1,10 +1,10 @@
 //! A question in the last line, and the typed answer.
 
+use etcdtool_client::base::printable;
 use ratatui::crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
 use ratatui::style::Modifier;
 use ratatui::text::{Line, Span};
 
-use crate::base::printable;
 use crate::commands::shared::wrap::{wrap, wrap_words};
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,17 +4,17 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use etcd_client::proto::{PbKeyValue, PbRangeResponse};
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_keys::keyspace::Levels;
+use etcdtool_keys::{KeySource, ReadMode, Scan, ScanOptions};
 use futures_util::future::join_all;
 
 use super::counts::Counted;
 use super::filter::Filter;
 use super::split::{split, split_at_prefixes};
 use super::tree::{Page, Tree, Wanted, end_of};
-use crate::base::error::Result;
-use crate::client::Connection;
-use crate::client::request::{GetRequest, KeyRange};
-use crate::keys::keyspace::Levels;
-use crate::keys::{KeySource, ReadMode, Scan, ScanOptions};
 
 /// The maximum number of steps to find the last keys: two for each byte of a key.
 const MAX_STEPS: usize = 200;

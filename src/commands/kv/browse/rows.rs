@@ -1,5 +1,6 @@
 //! The lines of the tree.
 
+use etcdtool_client::base::{grouped, printable};
 use ratatui::style::{Color, Modifier, Style};
 use ratatui::text::{Line, Span};
 
@@ -7,7 +8,6 @@ use super::content::number_of_keys;
 use super::search::{MATCH, highlighted};
 use super::state::{Focus, State};
 use super::tree::{Kind, Row};
-use crate::base::{grouped, printable};
 use crate::commands::shared::wrap::without_middle;
 
 /// The columns between a name and the start of its value, with room for the mark.

@@ -2,12 +2,12 @@
 
 use std::ops::Range;
 
+use etcdtool_client::base::{grouped, printable};
 use ratatui::style::{Color, Modifier, Style};
 use ratatui::text::Span;
 
 use super::content::Content;
 use super::filter::Filter;
-use crate::base::{grouped, printable};
 
 /// The search ends after this number of matches.
 const MAX_MATCHES: usize = 10_000;

@@ -1,5 +1,6 @@
 //! What the user sees and has chosen. Changing this state needs neither a terminal nor a cluster.
 
+use etcdtool_client::base::{ConnectionFlags, Message, printable};
 use ratatui::layout::{Constraint, Layout, Rect, Size};
 use ratatui::style::{Modifier, Style};
 use ratatui::text::{Line, Span};
@@ -13,7 +14,6 @@ use super::pane::{Pane, Subject};
 use super::previews::Previews;
 use super::prompt::{Confirmed, Prompt, Purpose};
 use super::tree::{Kind, Page, Row, Tree, Wanted};
-use crate::base::{ConnectionFlags, Message, printable};
 use crate::commands::shared::wrap::{without_middle, wrap, wrap_words};
 
 /// A narrower terminal shows either the tree or the pane.

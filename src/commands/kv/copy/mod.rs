@@ -7,6 +7,12 @@ pub mod source;
 use std::ffi::OsString;
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, Suggestion, Unit, counted};
+use etcdtool_client::watcher;
+use etcdtool_keys::PrefixRewrite;
+use etcdtool_keys::bulk::Stop;
+use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, CopyStats, copy};
 use tokio::sync::watch;
 
 use self::output::{CopyOutput, Relocation};
@@ -14,12 +20,6 @@ use self::source::{check_names, select};
 use super::mirror::{connect, is_same_cluster};
 use super::shared::kubernetes;
 use super::shared::stoppable::{report_interruption, run_until_signal};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Suggestion, Unit, counted};
-use crate::client::watcher;
-use crate::keys::PrefixRewrite;
-use crate::keys::bulk::Stop;
-use crate::keys::copy_rename::{CopyOptions, CopyRequest, CopyStats, copy};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{

@@ -2,11 +2,11 @@
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::counted;
+use etcdtool_keys::copy_rename::CopyStats;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::counted;
-use crate::keys::copy_rename::CopyStats;
 use crate::output::{Output, Table, Text, table};
 
 /// The output of `copy` and `rename`.

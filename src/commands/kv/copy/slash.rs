@@ -1,11 +1,12 @@
 //! Warns if only one of two names ends with a slash. `copy` and `rename` replace the source by the destination letter for letter,
 //! so `mv cfg/user archive/` writes a key named `archive/`, where a shell would keep the name `user`.
 
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::{Suggestion, message, printable};
+use etcdtool_client::request::KeyRange;
+use etcdtool_keys::copy_rename::CopyRequest;
+
 use super::source::{Selection, is_folder};
-use crate::base::error::Result;
-use crate::base::{Suggestion, message, printable};
-use crate::client::request::KeyRange;
-use crate::keys::copy_rename::CopyRequest;
 use crate::settings::context::Context;
 
 /// The mistake that [`warn`] has found.

@@ -1,10 +1,11 @@
 //! Decides whether the source of `copy` and `rename` is one key or a prefix.
 
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{counted, printable};
-use crate::client::request::KeyRange;
-use crate::keys::PrefixRewrite;
-use crate::keys::copy_rename::CopyRequest;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{counted, printable};
+use etcdtool_client::request::KeyRange;
+use etcdtool_keys::PrefixRewrite;
+use etcdtool_keys::copy_rename::CopyRequest;
+
 use crate::settings::context::Context;
 
 /// The keys that a command reads.

@@ -1,19 +1,19 @@
 //! `del` with a filter: deletes the keys that it selects, unless they have changed since.
 
 use etcd_client::proto::{PbDeleteResponse, PbResponseHeader};
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, Unit, counted};
+use etcdtool_client::request::{Compare, CompareOperator, CompareTarget, GetRequest};
+use etcdtool_client::{Connection, Write};
+use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry, Stop, WriteResult};
+use etcdtool_keys::past::deletion::arrange_for_deletion;
+use etcdtool_keys::{Revisions, Scan, ScanOptions, WriteChecksum};
 use tokio::sync::watch;
 
 use super::DelArgs;
 use super::output::DelOutput;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Unit, counted};
-use crate::client::request::{Compare, CompareOperator, CompareTarget, GetRequest};
-use crate::client::{Connection, Write};
 use crate::commands::kv::shared::stoppable::{report_interruption, run_until_signal};
 use crate::commands::kv::shared::undo;
-use crate::keys::bulk::{BulkOptions, BulkWriter, Entry, Stop, WriteResult};
-use crate::keys::past::deletion::arrange_for_deletion;
-use crate::keys::{Revisions, Scan, ScanOptions, WriteChecksum};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

@@ -3,10 +3,10 @@
 use std::io::{self, Write};
 
 use etcd_client::proto::PbDeleteResponse;
+use etcdtool_client::base::counted;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::counted;
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::{self, OwnedKeyValue, write_key_value};
 use crate::output::{Header, Output, Table, Text, table};

@@ -8,17 +8,17 @@ use std::sync::Arc;
 
 use clap::builder::{OsStringValueParser, TypedValueParser};
 use clap::{Arg, Args};
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, Suggestion, Unit, message, printable};
+use etcdtool_keys::diff::{
+    DiffOptions, DiffSide, DiffStats, KeyDiff, align_members, is_same_behind_tunnel,
+};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use self::source::stored;
 use super::shared::file_options::FileOptions;
 use super::shared::reading;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Suggestion, Unit, message, printable};
-use crate::keys::diff::{
-    DiffOptions, DiffSide, DiffStats, KeyDiff, align_members, is_same_behind_tunnel,
-};
 use crate::output::diff::DiffOutput;
 use crate::output::{Output, Printer, Table, Text, table};
 use crate::settings::context::Context;

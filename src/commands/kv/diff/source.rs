@@ -3,19 +3,20 @@
 use std::ffi::OsString;
 use std::path::Path;
 
-use crate::backups::snapshot::open::is_snapshot;
-use crate::backups::{Address, database_path};
-use crate::base::error::{Error, Result};
-use crate::base::files;
-use crate::client::ConnectionSettings;
-use crate::client::request::KeyRange;
+use etcdtool_backups::snapshot::open::is_snapshot;
+use etcdtool_backups::{Address, database_path};
+use etcdtool_client::ConnectionSettings;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::files;
+use etcdtool_client::request::KeyRange;
+use etcdtool_keys::diff::{DiffSide, DiffSource};
+use etcdtool_keys::import::{Input, is_text_file, read_sorted};
+use etcdtool_keys::past::{State, When};
+use etcdtool_keys::records::{RecordFormat, STDIN};
+use etcdtool_keys::{KeySource, Purpose};
+
 use crate::commands::kv::mirror::connect_with;
 use crate::commands::kv::shared::file_options::FileOptions;
-use crate::keys::diff::{DiffSide, DiffSource};
-use crate::keys::import::{Input, is_text_file, read_sorted};
-use crate::keys::past::{State, When};
-use crate::keys::records::{RecordFormat, STDIN};
-use crate::keys::{KeySource, Purpose};
 use crate::settings::Settings;
 use crate::settings::context::Context;
 use crate::settings::options::{DestinationOptions, revision};

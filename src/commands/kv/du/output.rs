@@ -2,13 +2,13 @@
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::printable;
+use etcdtool_keys::keyspace::{Used, UsedBy};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::ranking::Ranked;
-use crate::base::printable;
 use crate::commands::kv::shared::rows::Row;
-use crate::keys::keyspace::{Used, UsedBy};
 use crate::output::key_value::Key;
 use crate::output::{Table, Text, prefixes, readable_size, table};
 

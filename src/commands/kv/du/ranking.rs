@@ -4,10 +4,11 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::{io, iter};
 
-use crate::base::{Reporter, counted};
+use etcdtool_client::base::{Reporter, counted};
+use etcdtool_keys::keyspace::Levels;
+use etcdtool_kubernetes::KeyNames;
+
 use crate::commands::kv::shared::rows::{Row, name_cell, table_of_keys};
-use crate::keys::keyspace::Levels;
-use crate::kubernetes::KeyNames;
 use crate::output::{Cell, Text, prefixes};
 
 /// The deepest level that is shown without `--depth`.

@@ -1,13 +1,12 @@
 //! The user's editor.
 
-use std::env;
 use std::ffi::OsString;
-use std::fs;
 use std::io::Write;
+use std::{env, fs};
 
-use crate::base::error::{Error, Result};
-use crate::base::files::private;
-use crate::base::process::{self, TemporaryFolder};
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::files::private;
+use etcdtool_client::base::process::{self, TemporaryFolder};
 
 /// The start of the names of temporary files and folders.
 const PREFIX: &str = "etcdtool-edit-";

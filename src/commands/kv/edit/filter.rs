@@ -7,16 +7,16 @@ use std::process::Stdio;
 use std::time::{Duration, Instant};
 
 use etcd_client::proto::PbKeyValue;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, printable, process};
+use etcdtool_keys::syntax::Syntax;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
 use super::step::{
     SAME, difference, exists, missing, mistake, put_if_unchanged, read, refuse_object,
 };
 use super::{EditArgs, confirm};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, printable, process};
 use crate::commands::kv::put::output::PutOutput;
-use crate::keys::syntax::Syntax;
 use crate::output::Printer;
 use crate::output::json_text::{OneLine, Token, tokens};
 use crate::settings::Format;

@@ -9,10 +9,10 @@ use std::ffi::OsString;
 use std::io;
 
 use clap::Args;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result};
 
 use super::put::output::PutOutput;
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
 use crate::output::Printer;
 use crate::output::diff::DiffOutput;
 use crate::settings::Format;

@@ -1,20 +1,20 @@
 //! The steps of an edit: open the value, change it in the editor, and write it unless another client has changed it.
 
 use etcd_client::proto::{PbKeyValue, PbResponseHeader};
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Suggestion, message, printable};
+use etcdtool_client::request::{CompareTarget, PutRequest};
+use etcdtool_keys::diff::KeyDifference;
+use etcdtool_keys::kubernetes::is_object;
+use etcdtool_keys::syntax::Syntax;
 
 use super::editor::Editor;
 use super::merge::{has_markers, merge};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Suggestion, message, printable};
-use crate::client::Connection;
-use crate::client::request::{CompareTarget, PutRequest};
 use crate::commands::kv::put::output::PutOutput;
 use crate::commands::kv::put::put_if;
 use crate::commands::kv::shared::condition;
 use crate::commands::kv::shared::fence::FenceOptions;
-use crate::keys::diff::KeyDifference;
-use crate::keys::kubernetes::is_object;
-use crate::keys::syntax::Syntax;
 use crate::output::diff::DiffOutput;
 use crate::output::json_text::{OneLine, indented};
 use crate::output::key_value::OwnedKeyValue;

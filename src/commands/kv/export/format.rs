@@ -3,9 +3,9 @@
 use std::path::Path;
 
 use clap::ValueEnum;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_keys::records::{TreeSyntax, is_yaml_name};
 
-use crate::base::error::{Error, Result};
-use crate::keys::records::{TreeSyntax, is_yaml_name};
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;

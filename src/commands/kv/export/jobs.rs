@@ -3,17 +3,16 @@
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::files::Draft;
+use etcdtool_client::base::{Progress, Unit};
+use etcdtool_keys::past::State;
+use etcdtool_keys::records::FilePart;
 use futures_util::future::try_join_all;
 
 use super::output::{ExportJobsOutput, ExportOutput};
 use super::{ExportArgs, Work};
-use crate::base::error::{Error, Result};
-use crate::base::files::Draft;
-use crate::base::{Progress, Unit};
 use crate::commands::shared::overwrite::OverwriteOptions;
-use crate::keys;
-use crate::keys::past::State;
-use crate::keys::records::FilePart;
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -32,7 +31,8 @@ pub(super) async fn run(
     let (source, mut request) = (&state.keys, args.request(state));
     let dividing = cx.reporter().live();
     dividing.say("counting the keys of each part");
-    let (ranges, counted) = keys::split(source, &request, args.jobs, cx.command_timeout()).await?;
+    let (ranges, counted) =
+        etcdtool_keys::split(source, &request, args.jobs, cx.command_timeout()).await?;
     drop(dividing);
     request.revision = counted.revision;
     let progress = cx
@@ -76,9 +76,9 @@ async fn fill(
     let draft = overwrite.protect(Draft::beside(&file)?);
     let write = draft.writer()?;
     let (mut scan, header) = work.start(cx).await?;
-    let is_compressed = keys::is_compressed(&file);
+    let is_compressed = etcdtool_keys::is_compressed(&file);
     let exported =
-        keys::export_in_thread(&mut scan, &header, is_compressed, progress, write).await?;
+        etcdtool_keys::export_in_thread(&mut scan, &header, is_compressed, progress, write).await?;
     Ok((ExportOutput::new(file, &header, exported), draft))
 }
 

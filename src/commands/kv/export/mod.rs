@@ -9,21 +9,21 @@ use std::path::{Path, PathBuf, is_separator};
 
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
+use etcdtool_backups::Address;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::files::is_stdout;
+use etcdtool_client::base::golang::humanize;
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::base::{Outcome, Progress, counted};
+use etcdtool_client::request::GetRequest;
+use etcdtool_keys::past::State;
+use etcdtool_keys::records::{FilePart, Header, TreeSyntax, is_yaml_name, unsupported_export_name};
+use etcdtool_keys::{Exported, KeyFilter, KeySource, Purpose, Scan, ScanOptions};
 
 use self::format::ExportFormat;
 use self::output::ExportOutput;
 use super::shared::reading;
-use crate::backups::Address;
-use crate::base::error::{Error, Result};
-use crate::base::files::is_stdout;
-use crate::base::golang::humanize;
-use crate::base::process::Signals;
-use crate::base::{Outcome, Progress, counted};
-use crate::client::request::GetRequest;
 use crate::commands::shared::overwrite::OverwriteOptions;
-use crate::keys::past::State;
-use crate::keys::records::{FilePart, Header, TreeSyntax, is_yaml_name, unsupported_export_name};
-use crate::keys::{self, Exported, KeyFilter, KeySource, Purpose, Scan, ScanOptions};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{ExportedRangeOptions, FilterOptions, SourceOptions};
@@ -246,13 +246,16 @@ impl Work {
         progress: &Progress,
         write: impl FnMut(&[u8]) -> Result<()>,
     ) -> Result<(Header, Exported)> {
-        let (tree, is_compressed) = (self.tree, keys::is_compressed(name));
+        let (tree, is_compressed) = (self.tree, etcdtool_keys::is_compressed(name));
         let (mut scan, header) = self.start(cx).await?;
         let exported = match tree {
             Some(syntax) => {
-                keys::export_tree(&mut scan, syntax, name, progress, cx.reporter(), write).await?
+                etcdtool_keys::export_tree(&mut scan, syntax, name, progress, cx.reporter(), write)
+                    .await?
             }
-            None => keys::export(&mut scan, &header, is_compressed, progress, write).await?,
+            None => {
+                etcdtool_keys::export(&mut scan, &header, is_compressed, progress, write).await?
+            }
         };
         Ok((header, exported))
     }

@@ -3,11 +3,11 @@
 use std::io::{self, Write};
 use std::path::PathBuf;
 
+use etcdtool_client::base::counted;
+use etcdtool_keys::{Exported, records};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::counted;
-use crate::keys::{Exported, records};
 use crate::output::{FilePath, Id, Lines, Output, Table, Text, readable_size, table};
 
 /// The output of `export` to a file.

@@ -2,11 +2,12 @@
 
 use std::path::Path;
 
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Suggestion, message};
+use etcdtool_keys::count_keys;
+use etcdtool_keys::past::State;
+
 use super::ExportArgs;
-use crate::base::error::{Error, Result};
-use crate::base::{Suggestion, message};
-use crate::keys::count_keys;
-use crate::keys::past::State;
 use crate::settings::context::Context;
 
 /// Fails if the prefix is the name of an export, the file is not, and no key has the prefix. Another extension only causes a

@@ -3,16 +3,16 @@
 pub mod output;
 
 use clap::Args;
+use etcdtool_client::Pair;
+use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::golang::{boolean, integer};
+use etcdtool_client::base::{Outcome, Suggestion, counted, message};
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_keys::{Purpose, ReadMode, Scan, ScanOptions};
 
 use self::output::{GetOutput, GetStyle};
 use super::shared::missing;
 use super::shared::readable::readable;
-use crate::base::error::{Error, Kind, Result, ServerError};
-use crate::base::golang::{boolean, integer};
-use crate::base::{Outcome, Suggestion, counted, message};
-use crate::client::Pair;
-use crate::client::request::{GetRequest, KeyRange};
-use crate::keys::{Purpose, ReadMode, Scan, ScanOptions};
 use crate::output::{Printer, ShowList};
 use crate::settings::Format;
 use crate::settings::context::Context;

@@ -3,11 +3,11 @@
 use std::io::{self, Write};
 
 use etcd_client::proto::{PbRangeResponse, PbResponseHeader};
+use etcdtool_client::Pair;
 use prost::Message;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::client::Pair;
 use crate::output::etcdctl::{self, fields, json};
 use crate::output::key_value::{self, KeyValue, OwnedKeyValue, write_key_value};
 use crate::output::{Header, Lines, List, ListPart, Output, Table, Text, table};

@@ -1,17 +1,17 @@
 //! `history --backups`: the changes that the backups and the cluster have together.
 
 use etcd_client::proto::PbResponseHeader;
+use etcdtool_backups::changes::SavedEvents;
+use etcdtool_backups::snapshot::Snapshot;
+use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::base::{Outcome, time};
+use etcdtool_client::request::KeyRange;
+use etcdtool_keys::past::backups::{BEFORE_RESTORE, Backups, warn_of_left_out};
+use etcdtool_keys::past::history::{ChosenHistory, Start};
+use etcdtool_keys::{History, SavedHistory};
 
 use super::output::HistoryOutput;
 use super::{HistoryArgs, explain_nothing};
-use crate::backups::changes::SavedEvents;
-use crate::backups::snapshot::Snapshot;
-use crate::base::error::{Kind, Result};
-use crate::base::{Outcome, time};
-use crate::client::request::KeyRange;
-use crate::keys::past::backups::{BEFORE_RESTORE, Backups, warn_of_left_out};
-use crate::keys::past::history::{ChosenHistory, Start};
-use crate::keys::{History, SavedHistory};
 use crate::output::ShowList;
 use crate::settings::context::Context;
 

@@ -3,16 +3,16 @@
 use std::io::{self, Write};
 
 use etcd_files::model::Change;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::{Outcome, printable};
+use etcdtool_client::request::KeyRange;
+use etcdtool_keys::past::wal::{Doubt, LoggedHistory, LoggedWrite, WriteOutcome};
+use etcdtool_kubernetes::KeyNames;
+use etcdtool_kubernetes::wal::entry_before;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::output::ChangeType;
-use crate::base::error::Result;
-use crate::base::{Outcome, printable};
-use crate::client::request::KeyRange;
-use crate::keys::past::wal::{Doubt, LoggedHistory, LoggedWrite, WriteOutcome};
-use crate::kubernetes::KeyNames;
-use crate::kubernetes::wal::entry_before;
 use crate::output::diff::write_value;
 use crate::output::key_value::{Key, lease_id, text_or_base64};
 use crate::output::{List, Printer, Table, Text, table};

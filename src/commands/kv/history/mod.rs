@@ -7,15 +7,15 @@ pub mod output;
 use std::ffi::OsString;
 
 use clap::{ArgGroup, Args};
+use etcdtool_backups::Address;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::typed_time::TypedTime;
+use etcdtool_client::base::{Outcome, Unit};
+use etcdtool_client::request::KeyRange;
+use etcdtool_keys::History;
 
 use self::output::HistoryOutput;
 use super::shared::missing;
-use crate::backups::Address;
-use crate::base::error::Result;
-use crate::base::typed_time::TypedTime;
-use crate::base::{Outcome, Unit};
-use crate::client::request::KeyRange;
-use crate::keys::History;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{

@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use etcd_client::proto::PbResponseHeader;
+use etcdtool_backups::changes::Receipt;
+use etcdtool_client::base::printable;
+use etcdtool_client::{DELETE, Event, Pair};
+use etcdtool_keys::diff::KeyDifference;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::backups::changes::Receipt;
-use crate::base::printable;
-use crate::client::{DELETE, Event, Pair};
-use crate::keys::diff::KeyDifference;
 use crate::output::diff::{write_value, write_values};
 use crate::output::key_value::KeyValue;
 use crate::output::{Header, List, Table, Text, Tone, table};

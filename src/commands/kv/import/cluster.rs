@@ -1,9 +1,10 @@
 //! Checks that the keys and the cluster belong together.
 
-use crate::base::error::{Error, Result};
-use crate::client::{self, Connection};
-use crate::keys::import::{ImportOptions, WriteIf};
-use crate::keys::records::Header;
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_keys::import::{ImportOptions, WriteIf};
+use etcdtool_keys::records::Header;
+
 use crate::settings::context::Context;
 
 /// Fails if `--if-unchanged` would compare revisions of another cluster.
@@ -29,6 +30,6 @@ pub(super) async fn check_cluster(
 }
 
 pub(super) async fn cluster_id(connection: &Connection) -> Result<u64> {
-    let members = client::list_members(connection, false).await?;
+    let members = etcdtool_client::list_members(connection, false).await?;
     Ok(members.header.map_or(0, |header| header.cluster_id))
 }

@@ -2,19 +2,20 @@
 
 use std::collections::BTreeSet;
 
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::{MAX_LISTED_KEYS, counted};
+use etcdtool_client::request::KeyRange;
+use etcdtool_client::watcher;
+use etcdtool_keys::bulk::Stop;
+use etcdtool_keys::diff::KeyDifference;
+use etcdtool_keys::import::{ImportOptions, Inspected, WriteIf};
+use etcdtool_keys::kubernetes::has_objects;
+
 use super::ImportArgs;
 use super::dry_run::preview;
 use super::report::warn_removed_leases;
 use super::source::{ImportSource, total_keys};
-use crate::base::error::Result;
-use crate::base::{MAX_LISTED_KEYS, counted};
-use crate::client::request::KeyRange;
-use crate::client::watcher;
 use crate::commands::kv::shared::kubernetes;
-use crate::keys::bulk::Stop;
-use crate::keys::diff::KeyDifference;
-use crate::keys::import::{ImportOptions, Inspected, WriteIf};
-use crate::keys::kubernetes::has_objects;
 use crate::settings::context::Context;
 
 /// Asks on a terminal before the import overwrites more than one key, deletes any or removes a lease, and returns the revision at that time. Elsewhere it only warns

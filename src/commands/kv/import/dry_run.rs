@@ -1,16 +1,17 @@
 //! `import --dry-run`: compares the files with the cluster.
 
+use etcdtool_client::base::MAX_LISTED_KEYS;
+use etcdtool_client::base::error::Result;
+use etcdtool_keys::bulk::Stop;
+use etcdtool_keys::import::prune::plan::check_limit;
+use etcdtool_keys::import::{ImportOptions, ImportPreview, Importer};
+
 use super::cluster::check_cluster;
 use super::output::ImportDryRunOutput;
 use super::report::{check_end, check_tally, report_problems, warn_left_out, warn_removed_leases};
 use super::source::{ImportSource, progress, total_keys};
 use super::{ImportArgs, parts, prune};
-use crate::base::MAX_LISTED_KEYS;
-use crate::base::error::Result;
 use crate::commands::kv::shared::kubernetes;
-use crate::keys::bulk::Stop;
-use crate::keys::import::prune::plan::check_limit;
-use crate::keys::import::{ImportOptions, ImportPreview, Importer};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

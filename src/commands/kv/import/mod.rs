@@ -18,14 +18,14 @@ use std::path::PathBuf;
 
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_keys::import::UndoFile;
 use tokio::sync::watch;
 
 use self::plan::LeaseChoice;
 use self::source::ImportSource;
 use super::shared::file_options::FileOptions;
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
-use crate::keys::import::UndoFile;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, Ttl};

@@ -2,12 +2,12 @@
 
 use std::io::{self, Write};
 
+use etcdtool_keys::import::{ImportPreview, ImportStats, ProblemKind};
+use etcdtool_keys::records::RecordFormat;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::summary::{self, RestoredKeys};
-use crate::keys::import::{ImportPreview, ImportStats, ProblemKind};
-use crate::keys::records::RecordFormat;
 use crate::output::diff::{DiffDocument, write_difference};
 use crate::output::key_value::Key;
 use crate::output::undecided::UndecidedKey;

@@ -1,11 +1,11 @@
 //! Checks of several files that are parts of one export.
 
-use std::collections::BTreeSet;
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
-use crate::base::error::{Error, Result};
-use crate::keys::import::Inspected;
-use crate::keys::records::{FilePart, Header};
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_keys::import::Inspected;
+use etcdtool_keys::records::{FilePart, Header};
+
 use crate::settings::context::Context;
 
 /// The headers of the files that have one.

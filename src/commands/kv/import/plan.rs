@@ -1,13 +1,13 @@
 //! How keys are read and written, from the flags.
 
 use clap::ValueEnum;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_keys::PrefixRewrite;
+use etcdtool_keys::bulk::{BulkOptions, Stop};
+use etcdtool_keys::import::prune::plan::pruned_prefix;
+use etcdtool_keys::import::{ImportOptions, LeaseMode, WriteIf};
 
 use super::ImportArgs;
-use crate::base::error::{Error, Result};
-use crate::keys::PrefixRewrite;
-use crate::keys::bulk::{BulkOptions, Stop};
-use crate::keys::import::prune::plan::pruned_prefix;
-use crate::keys::import::{ImportOptions, LeaseMode, WriteIf};
 use crate::settings::options::{Ttl, bytes_of};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]

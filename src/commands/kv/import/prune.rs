@@ -1,13 +1,14 @@
 //! `import --prune`: deletes the keys below a prefix that the files do not have.
 
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_keys::diff::KeyDifference;
+use etcdtool_keys::import::prune::find_stale;
+use etcdtool_keys::import::prune::plan::{check_has_keys, plan};
+use etcdtool_keys::import::{ImportOptions, ImportStats, Inspected};
+
 use super::parts;
 use super::report::report_notices;
-use crate::base::error::{Error, Result};
 use crate::commands::kv::shared::undo;
-use crate::keys::diff::KeyDifference;
-use crate::keys::import::prune::find_stale;
-use crate::keys::import::prune::plan::{check_has_keys, plan};
-use crate::keys::import::{ImportOptions, ImportStats, Inspected};
 use crate::settings::context::Context;
 
 /// The keys to delete; none without `--prune`. The files must have passed their check.

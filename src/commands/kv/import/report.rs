@@ -1,14 +1,15 @@
 //! Problems of an import: the messages, and the error at the end.
 
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{counted, message, printable};
+use etcdtool_keys::Notice;
+use etcdtool_keys::import::{CountedKeys, ImportStats, LineProblem, RepeatedKey, RepeatedKeys};
+use etcdtool_keys::records::{RecordError, RecordFormat};
+
 use super::ImportArgs;
 use super::output::ImportOutput;
 use super::summary::RestoredKeys;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{counted, message, printable};
 use crate::commands::kv::shared::stoppable::report_interruption;
-use crate::keys::Notice;
-use crate::keys::import::{CountedKeys, ImportStats, LineProblem, RepeatedKey, RepeatedKeys};
-use crate::keys::records::{RecordError, RecordFormat};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

@@ -4,18 +4,18 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::SystemTime;
 
+use etcdtool_backups::Address;
+use etcdtool_backups::snapshot::open::is_snapshot;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Progress, Unit, counted};
+use etcdtool_client::request::KeyRange;
+use etcdtool_keys::bulk::Stop;
+use etcdtool_keys::import::{Feed, ImportOptions, Input, Inspected, LeaseMode, inspect};
+use etcdtool_keys::records::{ReadOptions, RecordFormat, STDIN};
+use etcdtool_keys::{KeySource, Purpose};
+
 use super::ImportArgs;
 use super::report::{report_problems, report_repeated};
-use crate::backups::Address;
-use crate::backups::snapshot::open::is_snapshot;
-use crate::base::error::{Error, Result};
-use crate::base::{Progress, Unit, counted};
-use crate::client::request::KeyRange;
-use crate::keys::KeySource;
-use crate::keys::Purpose;
-use crate::keys::bulk::Stop;
-use crate::keys::import::{Feed, ImportOptions, Input, Inspected, LeaseMode, inspect};
-use crate::keys::records::{ReadOptions, RecordFormat, STDIN};
 use crate::settings::context::Context;
 use crate::settings::options::bytes_of;
 

@@ -2,10 +2,11 @@
 
 use std::io::{self, Write};
 
-use crate::base::{ConnectionFlags, MAX_LISTED_KEYS, Suggestion, counted, printable};
-use crate::client::request::KeyRange;
-use crate::keys::diff::KeyDifference;
-use crate::keys::import::ImportStats;
+use etcdtool_client::base::{ConnectionFlags, MAX_LISTED_KEYS, Suggestion, counted, printable};
+use etcdtool_client::request::KeyRange;
+use etcdtool_keys::diff::KeyDifference;
+use etcdtool_keys::import::ImportStats;
+
 use crate::output::undecided::UndecidedKey;
 use crate::output::{Text, readable_size};
 

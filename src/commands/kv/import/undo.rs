@@ -2,6 +2,10 @@
 
 use std::path::Path;
 
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
+use etcdtool_keys::bulk::Stop;
+use etcdtool_keys::import::{Revert, UndoFile};
 use tokio::sync::watch;
 
 use super::ImportArgs;
@@ -10,11 +14,7 @@ use super::output::ImportOutput;
 use super::report::report_restored;
 use super::source::progress;
 use super::summary::RestoredKeys;
-use crate::base::Outcome;
-use crate::base::error::Result;
 use crate::commands::kv::shared::stoppable::run_until_signal;
-use crate::keys::bulk::Stop;
-use crate::keys::import::{Revert, UndoFile};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

@@ -2,6 +2,12 @@
 
 use std::path::Path;
 
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, counted};
+use etcdtool_keys::bulk::Stop;
+use etcdtool_keys::diff::KeyDifference;
+use etcdtool_keys::import::prune::plan::check_limit;
+use etcdtool_keys::import::{ImportOptions, Importer, Inspected, UndoLog};
 use tokio::sync::watch;
 
 use super::cluster::{check_cluster, cluster_id};
@@ -12,13 +18,7 @@ use super::report::{
 };
 use super::source::{ImportSource, progress, total_keys};
 use super::{ImportArgs, parts, prune};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, counted};
 use crate::commands::kv::shared::stoppable::{report_interruption, run_until_signal};
-use crate::keys::bulk::Stop;
-use crate::keys::diff::KeyDifference;
-use crate::keys::import::prune::plan::check_limit;
-use crate::keys::import::{ImportOptions, Importer, Inspected, UndoLog};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use etcd_client::proto::PbResponseHeader;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::request::KeyRange;
+use etcdtool_client::{Connection, ConnectionSettings, Deadline, Identity, Password};
+use etcdtool_keys::PrefixRewrite;
 use secrecy::SecretString;
 
-use crate::base::error::{Error, Result};
-use crate::client::request::KeyRange;
-use crate::client::{Connection, ConnectionSettings, Deadline, Identity, Password};
-use crate::keys::PrefixRewrite;
 use crate::settings::context::Context;
 
 /// Prompts for a missing password.

@@ -11,22 +11,21 @@ use std::time::Duration;
 
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::golang::duration;
+use etcdtool_client::base::{Outcome, counted, printable};
+use etcdtool_client::watcher::RetryPolicy;
+use etcdtool_client::{Connection, can_pass, list_members};
+use etcdtool_keys::metrics_server::{Address, Server};
+use etcdtool_keys::mirror::{
+    CHECKPOINT_PREFIX, CheckpointFile, CheckpointPlace, ContinuousMirror, Differences,
+    MirrorOptions, SharedStats,
+};
+use etcdtool_keys::{PrefixRewrite, retry_unreachable};
 use tokio::time::{Instant, sleep};
 
 use self::output::MirrorOutput;
 use self::progress::{Mirroring, show_until_end};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::golang::duration;
-use crate::base::{Outcome, counted, printable};
-use crate::client::watcher::RetryPolicy;
-use crate::client::{Connection, can_pass, list_members};
-use crate::keys::PrefixRewrite;
-use crate::keys::metrics_server::{Address, Server};
-use crate::keys::mirror::{
-    CHECKPOINT_PREFIX, CheckpointFile, CheckpointPlace, ContinuousMirror, Differences,
-    MirrorOptions, SharedStats,
-};
-use crate::keys::retry_unreachable;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, DestinationOptions, GuardOptions, bytes_of};

@@ -2,10 +2,10 @@
 
 use std::io::{self, Write};
 
+use etcdtool_keys::mirror::{Differences, SharedStats};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::keys::mirror::{Differences, SharedStats};
 use crate::output::{Output, Table, Text, etcdctl, table};
 use crate::settings::options::WriteOut;
 

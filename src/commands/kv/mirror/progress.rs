@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::base::{Outcome, counted};
+use etcdtool_keys::mirror::{Phase, SharedStats};
 use tokio::time::{Instant, MissedTickBehavior, interval_at};
 
 use super::output::MirrorOutput;
-use crate::base::error::Result;
-use crate::base::process::Signals;
-use crate::base::{Outcome, counted};
-use crate::keys::mirror::{Phase, SharedStats};
 use crate::output::Show;
 use crate::settings::context::Context;
 

@@ -7,16 +7,16 @@ use std::convert::Infallible;
 use std::io;
 use std::time::Duration;
 
+use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::process::{self, Signals};
+use etcdtool_client::base::{Outcome, printable};
+use etcdtool_client::concurrency::Session;
+use etcdtool_client::missing_in_kine;
+use etcdtool_client::request::{CompareTarget, PutRequest};
 use tokio::time::sleep;
 
 use super::output::PutOutput;
 use super::{PutArgs, put_if, show};
-use crate::base::error::{Error, Kind, Result, ServerError};
-use crate::base::process::{self, Signals};
-use crate::base::{Outcome, printable};
-use crate::client::concurrency::Session;
-use crate::client::missing_in_kine;
-use crate::client::request::{CompareTarget, PutRequest};
 use crate::commands::kv::shared::condition;
 use crate::commands::kv::shared::fence::FenceOptions;
 use crate::output::Printer;

@@ -10,17 +10,17 @@ use std::path::PathBuf;
 use clap::Args;
 use etcd_client::TxnOp;
 use etcd_client::proto::{PbPutResponse, PbTxnOpResponse};
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, files, printable, process};
+use etcdtool_client::lease::lease_id;
+use etcdtool_client::request::{self, CompareTarget, PutRequest};
+use etcdtool_keys::diff::KeyDifference;
 
 use self::output::PutOutput;
 use super::shared::condition::{self, ConditionOptions, Conditional, run_if};
 use super::shared::fence::FenceOptions;
 use super::shared::kubernetes::connect_to_put;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, files, printable, process};
-use crate::client::lease::lease_id;
-use crate::client::request::{self, CompareTarget, PutRequest};
-use crate::client::{self, Connection};
-use crate::keys::diff::KeyDifference;
 use crate::output::Printer;
 use crate::output::diff::DiffOutput;
 use crate::settings::Format;
@@ -239,7 +239,7 @@ async fn put_with_ttl(
     fence: &FenceOptions,
     ttl: i64,
 ) -> Result<PutOutput> {
-    let lease = client::grant_lease(connection, ttl, 0).await?.id;
+    let lease = etcdtool_client::grant_lease(connection, ttl, 0).await?.id;
     let request = PutRequest { lease, ..request };
     let put = put_if(connection, &request, conditions, fence).await;
     let is_unwritten = match &put {
@@ -249,7 +249,7 @@ async fn put_with_ttl(
     };
     if is_unwritten {
         // It expires anyway.
-        let _ = client::revoke_lease(connection, lease).await;
+        let _ = etcdtool_client::revoke_lease(connection, lease).await;
     }
     put
 }

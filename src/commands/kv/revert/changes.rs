@@ -1,12 +1,13 @@
 //! `revert --changes`: takes the writes of some revisions back, and leaves all others.
 
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, Unit, counted, message};
+use etcdtool_keys::past::restoration::Restoration;
+use etcdtool_keys::past::revert::history_hint;
+use etcdtool_keys::undo::{find_saved_undo, find_undo};
+use etcdtool_keys::{Revisions, WriteChecksum};
+
 use super::restore::{RestoreOptions, restore};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Unit, counted, message};
-use crate::keys::past::restoration::Restoration;
-use crate::keys::past::revert::history_hint;
-use crate::keys::undo::{find_saved_undo, find_undo};
-use crate::keys::{Revisions, WriteChecksum};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

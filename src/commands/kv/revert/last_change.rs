@@ -1,14 +1,14 @@
 //! Reads the earlier states of a key until its last change is found.
 
 use etcd_client::proto::PbKeyValue;
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Unit, printable};
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_keys::past::deletion::{LastDeletion, last_deletion};
+use etcdtool_keys::past::revert::{LastChange, Search, check_has_last_change};
 
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Unit, printable};
-use crate::client::Connection;
-use crate::client::request::{GetRequest, KeyRange};
 use crate::commands::kv::shared::missing;
-use crate::keys::past::deletion::{LastDeletion, last_deletion};
-use crate::keys::past::revert::{LastChange, Search, check_has_last_change};
 use crate::settings::context::Context;
 
 pub(super) async fn find(key: &KeyRange, cx: &Context) -> Result<LastChange> {

@@ -5,16 +5,16 @@ mod last_change;
 pub(crate) mod restore;
 
 use clap::Args;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::request::GetRequest;
+use etcdtool_keys::past::{When, revert};
+use etcdtool_keys::{Revisions, WriteChecksum};
 
 use self::restore::{RestoreOptions, restore};
 use super::import::output::ImportOutput;
 use super::import::report_notices;
 use super::shared::missing;
-use crate::base::Outcome;
-use crate::base::error::Result;
-use crate::client::request::GetRequest;
-use crate::keys::past::{When, revert};
-use crate::keys::{Revisions, WriteChecksum};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

@@ -5,12 +5,12 @@ use std::ffi::OsString;
 use clap::Args;
 use etcd_client::proto::{PbKeyValue, PbResponseHeader, PbTxnOpResponse};
 use etcd_client::{Compare, TxnOp};
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::printable;
+use etcdtool_client::request::{self, CompareOperator, CompareTarget};
 
 use super::fence::FenceOptions;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::printable;
-use crate::client::Connection;
-use crate::client::request::{self, CompareOperator, CompareTarget};
 use crate::settings::context::Context;
 use crate::settings::options::bytes_of;
 

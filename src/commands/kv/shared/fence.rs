@@ -8,12 +8,12 @@ use std::ffi::OsString;
 use clap::Args;
 use etcd_client::proto::{PbKeyValue, PbResponseOp, PbTxnOpResponse, PbTxnResponse};
 use etcd_client::{Compare, CompareOp, Txn, TxnOp};
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Suggestion, message, printable};
+use etcdtool_client::concurrency::lease_of_key;
+use etcdtool_client::request::{Operation, TxnRequest};
 
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Suggestion, message, printable};
-use crate::client::Connection;
-use crate::client::concurrency::lease_of_key;
-use crate::client::request::{Operation, TxnRequest};
 use crate::settings::options::bytes_of;
 
 /// How often a transaction is tried while other clients change the keys of its conditions.

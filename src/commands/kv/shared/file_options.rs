@@ -3,8 +3,7 @@
 use std::path::Path;
 
 use clap::Args;
-
-use crate::keys::records::{ColumnNames, Lists, NamedEncoding, ReadOptions, RecordFormat};
+use etcdtool_keys::records::{ColumnNames, Lists, NamedEncoding, ReadOptions, RecordFormat};
 
 #[derive(Args, Clone, Debug)]
 pub(crate) struct FileOptions {

@@ -1,10 +1,11 @@
 //! Protects Kubernetes objects: if one is unreadable, the API server fails to list its whole kind.
 
-use crate::base::error::Result;
-use crate::base::{counted, printable};
-use crate::client::Connection;
-use crate::client::request::PutRequest;
-use crate::keys::kubernetes::BrokenObjects;
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::{counted, printable};
+use etcdtool_client::request::PutRequest;
+use etcdtool_keys::kubernetes::BrokenObjects;
+
 use crate::settings::context::Context;
 
 /// Warns about objects that are replaced by other data, also with `--quiet`.

@@ -3,13 +3,13 @@
 use std::ffi::OsString;
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_keys::keyspace::Levels;
+use etcdtool_keys::past::State;
+use etcdtool_keys::{KeySource, Purpose};
+use etcdtool_kubernetes::KeyNames;
 
-use crate::base::error::{Error, Result};
-use crate::client::request::{GetRequest, KeyRange};
-use crate::keys::keyspace::Levels;
-use crate::keys::past::State;
-use crate::keys::{KeySource, Purpose};
-use crate::kubernetes::KeyNames;
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;

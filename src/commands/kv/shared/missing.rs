@@ -1,8 +1,9 @@
 //! Remarks on stderr if no key was found.
 
-use crate::base::{counted, printable};
-use crate::client::request::{GetRequest, KeyRange};
-use crate::keys::{KeySource, count_keys};
+use etcdtool_client::base::{counted, printable};
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_keys::{KeySource, count_keys};
+
 use crate::settings::context::Context;
 
 /// Mentions `--prefix` if a key does not exist, but others below it do, as in a directory. `request` is that for the key.

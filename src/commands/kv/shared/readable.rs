@@ -1,11 +1,11 @@
 //! `get --readable`: the keys that the user may read.
 
 use etcd_client::{Permission, PermissionType};
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::printable;
+use etcdtool_client::request::{GetRequest, KeyRange};
 
-use crate::base::error::{Error, Kind, Result};
-use crate::base::printable;
-use crate::client::request::{GetRequest, KeyRange};
-use crate::client::{self, Connection};
 use crate::settings::context::Context;
 
 /// This role may read everything.
@@ -17,7 +17,7 @@ pub(crate) async fn readable(request: &GetRequest, cx: &Context) -> Result<Vec<G
     if may_read(request, &connection).await? {
         return Ok(vec![request.clone()]);
     }
-    let Some(user) = client::user_name(&cx.settings().connection) else {
+    let Some(user) = etcdtool_client::user_name(&cx.settings().connection) else {
         let error =
             Error::usage("--readable needs the name of the user, which a token does not show");
         return Err(error.hint("log in with --user"));

@@ -1,9 +1,10 @@
 //! The progress of commands that read many keys.
 
-use crate::base::error::Result;
-use crate::base::{Progress, Unit};
-use crate::client::request::GetRequest;
-use crate::keys::{KeySource, count_keys};
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::{Progress, Unit};
+use etcdtool_client::request::GetRequest;
+use etcdtool_keys::{KeySource, count_keys};
+
 use crate::settings::context::Context;
 
 /// A progress bar for all keys of these ranges. They are counted only for a terminal.

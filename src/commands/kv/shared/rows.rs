@@ -2,11 +2,11 @@
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::printable;
+use etcdtool_kubernetes::KeyNames;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::printable;
-use crate::kubernetes::KeyNames;
 use crate::output::{Cell, Header, List, Table, Text};
 
 /// A row of a list.

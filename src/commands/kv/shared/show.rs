@@ -1,9 +1,9 @@
 //! Shows rows as they arrive.
 
 use etcd_client::proto::PbResponseHeader;
+use etcdtool_client::base::error::Result;
 
 use super::rows::{Row, Rows};
-use crate::base::error::Result;
 use crate::output::{Printer, ShowList};
 
 pub(crate) struct ShowRows<'a, R: Row> {

@@ -1,10 +1,10 @@
 //! Long writes that a signal stops.
 
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::base::{Outcome, grouped};
 use tokio::sync::watch;
 
-use crate::base::error::Result;
-use crate::base::process::Signals;
-use crate::base::{Outcome, grouped};
 use crate::settings::context::Context;
 
 /// Waits for the end of the writes. The first signal sets `stopper`, so that they end after those that are under way; the

@@ -1,7 +1,8 @@
 //! The undo command that `del` and `import` print.
 
-use crate::base::{Suggestion, message};
-use crate::keys::{Revisions, WriteChecksum};
+use etcdtool_client::base::{Suggestion, message};
+use etcdtool_keys::{Revisions, WriteChecksum};
+
 use crate::settings::context::Context;
 
 /// Prints the command that takes the writes back, if there are any. All of them must be of `key`, or have it as their prefix.

@@ -7,6 +7,13 @@ use std::fs::File;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Parser, Subcommand};
+use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::files::{LARGE, SavedFile};
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::base::{Outcome, exit, printable};
+use etcdtool_client::request::{Operation, TxnRequest};
+use etcdtool_keys::txn::script::{self, Line, Reader, Script, ScriptInput, Step};
+use etcdtool_keys::txn::{SyntaxError, duplicate_key, exact_reads, json};
 
 use self::output::TxnOutput;
 use super::del::DelArgs;
@@ -14,14 +21,7 @@ use super::get::GetArgs;
 use super::put::PutArgs;
 use super::shared::fence::FenceOptions;
 use super::shared::kubernetes::connect_to_put;
-use crate::base::error::{Error, Kind, Result, Stage};
-use crate::base::files::{LARGE, SavedFile};
-use crate::base::mode::Mode;
-use crate::base::{Outcome, exit, printable};
-use crate::client::request::{Operation, TxnRequest};
 use crate::commands::shared::line;
-use crate::keys::txn::script::{self, Line, Reader, Script, ScriptInput, Step};
-use crate::keys::txn::{SyntaxError, duplicate_key, exact_reads, json};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::os_string;

@@ -3,10 +3,10 @@
 use std::io::{self, Write};
 
 use etcd_client::proto::{PbTxnOpResponse, PbTxnResponse};
+use etcdtool_client::base::counted;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::counted;
 use crate::commands::kv::{del, get, put};
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::{self, KeyValue};

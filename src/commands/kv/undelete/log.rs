@@ -2,17 +2,17 @@
 
 use std::sync::Arc;
 
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_keys::past::When;
+use etcdtool_keys::past::deletion::Deletion;
+use etcdtool_keys::past::undelete::accept;
+use etcdtool_keys::past::undelete::log::{LOG, LogState, check_is_last, plan, refusal_warning};
+use etcdtool_keys::past::wal::{Doubts, LoggedHistory, WriteAheadLog};
+
 use super::UndeleteArgs;
-use crate::base::Outcome;
-use crate::base::error::{Kind, Result};
-use crate::client;
 use crate::commands::kv::import::report_notices;
 use crate::commands::kv::revert::restore::restore;
-use crate::keys::past::When;
-use crate::keys::past::deletion::Deletion;
-use crate::keys::past::undelete::accept;
-use crate::keys::past::undelete::log::{LOG, LogState, check_is_last, plan, refusal_warning};
-use crate::keys::past::wal::{Doubts, LoggedHistory, WriteAheadLog};
 use crate::output::Printer;
 use crate::output::undecided::UndecidedKey;
 use crate::settings::context::Context;
@@ -80,11 +80,11 @@ async fn find_deletion(
 async fn has_later_entries(log: &WriteAheadLog, cx: &Context) -> Result<bool> {
     let connection = cx.endless_connection().with_command_timeout();
     // Some versions allow the status only for root.
-    let status = client::status(&connection).await;
+    let status = etcdtool_client::status(&connection).await;
     if status.is_ok_and(|status| status.raft_index <= log.content().last_index) {
         return Ok(false);
     }
-    match client::list_members(&connection, false).await {
+    match etcdtool_client::list_members(&connection, false).await {
         Ok(list) => Ok(list
             .members
             .iter()

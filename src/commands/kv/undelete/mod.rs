@@ -3,17 +3,17 @@
 mod log;
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, Unit};
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_keys::past::deletion::{Deletion, LastDeletion, last_deletion};
+use etcdtool_keys::past::undelete::{self, HISTORY, Selection};
+use etcdtool_keys::past::{State, When};
 
 use super::import::output::ImportOutput;
 use super::import::report_notices;
 use super::revert::restore::{RestoreOptions, restore};
 use super::shared::missing;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Unit};
-use crate::client::request::{GetRequest, KeyRange};
-use crate::keys::past::deletion::{Deletion, LastDeletion, last_deletion};
-use crate::keys::past::undelete::{self, HISTORY, Selection};
-use crate::keys::past::{State, When};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{FilterOptions, WalOptions};

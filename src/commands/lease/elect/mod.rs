@@ -5,12 +5,12 @@ pub mod observe;
 use std::ffi::OsString;
 
 use clap::{Args, ValueHint};
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::concurrency::DEFAULT_TTL;
 
 use super::lock::claim::{Claim, ClaimOptions};
 use super::lock::subcommand::confirm_election;
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
-use crate::client::concurrency::DEFAULT_TTL;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, bytes_of, ttl_seconds};

@@ -5,13 +5,13 @@ use std::time::{Duration, Instant};
 
 use etcd_client::LeaderKey;
 use etcd_client::proto::{PbLeaderResponse, PbPutResponse, PbRangeResponse};
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::base::{Outcome, env};
+use etcdtool_client::concurrency;
+use etcdtool_client::lease::lease_id;
 use tokio::time;
 
-use crate::base::error::{Error, Kind, Result};
-use crate::base::process::Signals;
-use crate::base::{Outcome, env};
-use crate::client::concurrency;
-use crate::client::lease::lease_id;
 use crate::commands::kv::get::output::GetOutput;
 use crate::commands::kv::put::output::PutOutput;
 use crate::output::{Printer, Show, reader_gone};

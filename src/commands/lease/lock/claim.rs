@@ -5,14 +5,14 @@ use std::io;
 use std::time::Duration;
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Kind, Result, ServerError, Stage};
+use etcdtool_client::base::golang::duration;
+use etcdtool_client::base::process::{self, Signals};
+use etcdtool_client::base::{Outcome, env, printable};
+use etcdtool_client::concurrency::{self, DEFAULT_TTL, QueuePlace, Session};
 use tokio::process::Child;
 use tokio::time;
 
-use crate::base::error::{Error, Kind, Result, ServerError, Stage};
-use crate::base::golang::duration;
-use crate::base::process::{self, Signals};
-use crate::base::{Outcome, env, printable};
-use crate::client::concurrency::{self, DEFAULT_TTL, QueuePlace, Session};
 use crate::commands::kv::get::output::GetOutput;
 use crate::output::Printer;
 use crate::settings::context::Context;

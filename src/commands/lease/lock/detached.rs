@@ -4,16 +4,16 @@
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::base::{Outcome, Suggestion, message, printable};
+use etcdtool_client::concurrency::{Session, lease_of_key};
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::{Connection, lease};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::claim::Claim;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::process::Signals;
-use crate::base::{Outcome, Suggestion, message, printable};
-use crate::client::concurrency::{Session, lease_of_key};
-use crate::client::request::{GetRequest, KeyRange};
-use crate::client::{self, Connection, lease};
 use crate::output::done::text;
 use crate::output::{Cell, DoneOutput, LeaseId, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
@@ -65,7 +65,7 @@ pub(super) async fn renew(token: &[u8], cx: &Context) -> Result<DetachedLockOutp
 pub(super) async fn release(token: &[u8], cx: &Context) -> Result<DoneOutput> {
     let connection = cx.connection();
     let lease = held(token, &connection).await?;
-    let revoked = client::revoke_lease(&connection, lease).await;
+    let revoked = etcdtool_client::revoke_lease(&connection, lease).await;
     let revoked = revoked.map_err(|error| explain(token, error))?;
     let message = [b"released ", token].concat();
     Ok(DoneOutput::new(revoked.header, message))

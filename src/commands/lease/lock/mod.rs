@@ -8,10 +8,10 @@ pub(super) mod subcommand;
 use std::ffi::OsString;
 
 use clap::{Args, ValueHint};
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
 
 use self::claim::{Claim, ClaimOptions};
-use crate::base::Outcome;
-use crate::base::error::Result;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, bytes_of, ttl_seconds};

@@ -4,15 +4,15 @@ use std::io::{self, Write};
 
 use etcd_client::proto::PbKeyValue;
 use etcd_client::{SortOrder, SortTarget};
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::printable;
+use etcdtool_client::request::{GetRequest, KeyRange, Sort};
+use etcdtool_keys::{ReadMode, Scan, ScanOptions};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::{Error, Kind, Result};
-use crate::base::printable;
-use crate::client::request::{GetRequest, KeyRange, Sort};
-use crate::client::{self, Connection};
-use crate::keys::{ReadMode, Scan, ScanOptions};
 use crate::output::key_value::OwnedKeyValue;
 use crate::output::{Auto, Cell, Header, Lines, Output, Table, Text, table};
 use crate::settings::context::Context;
@@ -61,7 +61,8 @@ async fn contender(is_holder: bool, kv: PbKeyValue, connection: &Connection) -> 
     let mut ttl = None;
     if kv.lease != 0 {
         let lease =
-            client::time_to_live(&connection.with_command_timeout(), kv.lease, false).await?;
+            etcdtool_client::time_to_live(&connection.with_command_timeout(), kv.lease, false)
+                .await?;
         // A lease that has just expired has a negative one.
         ttl = Some(lease.ttl.max(0));
     }

@@ -3,8 +3,9 @@
 use std::ffi::OsString;
 use std::path::Path;
 
-use crate::base::error::Result;
-use crate::base::printable;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::printable;
+
 use crate::commands::shared::likely_mistake;
 use crate::settings::context::Context;
 

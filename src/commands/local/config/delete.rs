@@ -1,9 +1,9 @@
 use clap::Args;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
 
 use super::file;
 use super::output::ConfigChangeOutput;
-use crate::base::Outcome;
-use crate::base::error::Result;
 use crate::output::{FilePath, Printer};
 use crate::settings::config::edit;
 use crate::settings::context::Context;

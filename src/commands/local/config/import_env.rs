@@ -1,11 +1,11 @@
 //! `config import-env`: a context from the environment variables.
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Outcome, Suggestion, message};
 
 use super::file;
 use super::output::ConfigChangeOutput;
-use crate::base::error::{Error, Result};
-use crate::base::{Outcome, Suggestion, message};
 use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, ConfigFile, edit};
 use crate::settings::context::Context;

@@ -4,17 +4,17 @@ use std::path::Path;
 use std::time::Duration;
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, Suggestion, message};
+use etcdtool_client::{Connector, Tunnel, file_on_host};
+use etcdtool_keys::KeySource;
+use etcdtool_kubernetes::etcd_access::{EtcdAccess, find, find_on_host};
+use etcdtool_kubernetes::{KeyRing, ObjectReader};
 
 use super::file;
 use super::import_env::refuse_existing;
 use super::output::ConfigChangeOutput;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Suggestion, message};
-use crate::client::{Connector, Tunnel, file_on_host};
 use crate::commands::kv::diff::of_context;
-use crate::keys::KeySource;
-use crate::kubernetes::etcd_access::{EtcdAccess, find, find_on_host};
-use crate::kubernetes::{KeyRing, ObjectReader};
 use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, edit};
 use crate::settings::context::Context;

@@ -13,9 +13,9 @@ pub mod view;
 use std::path::PathBuf;
 
 use clap::Subcommand;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result};
 
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
 use crate::output::Printer;
 use crate::settings::config::ConfigFile;
 use crate::settings::context::Context;

@@ -1,11 +1,11 @@
 use clap::Args;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::golang::boolean;
+use etcdtool_client::{ApiServer, Via, api_server, current_context};
 
 use super::output::ConfigChangeOutput;
 use super::{file, read};
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
-use crate::base::golang::boolean;
-use crate::client::{ApiServer, Via, api_server, current_context};
 use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, edit};
 use crate::settings::context::Context;

@@ -1,9 +1,9 @@
 use clap::Args;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
 
 use super::output::ConfigViewOutput;
 use super::read;
-use crate::base::Outcome;
-use crate::base::error::Result;
 use crate::output::Printer;
 use crate::settings::context::Context;
 

@@ -6,9 +6,9 @@ mod table;
 pub mod topics;
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Message, Outcome, Suggestion, message, nearest};
 
-use crate::base::error::{Error, Result};
-use crate::base::{Message, Outcome, Suggestion, message, nearest};
 use crate::commands::shared::line::suggestion;
 use crate::output::Printer;
 use crate::settings::context::Context;

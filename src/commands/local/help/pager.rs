@@ -3,10 +3,9 @@
 use std::ffi::OsString;
 use std::process::Stdio;
 
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::process::{self, Signals};
 use tokio::io::AsyncWriteExt;
-
-use crate::base::env::Environment;
-use crate::base::process::{self, Signals};
 
 /// End at once if the text fits, and leave the text on the screen, as for git.
 const LESS: &str = "-FX";

@@ -4,16 +4,16 @@ use std::collections::HashSet;
 use std::iter::repeat;
 
 use clap::Args;
+use etcdtool_backups::Address;
+use etcdtool_backups::catalog::{Backup, Catalog, Location, Verdict};
+use etcdtool_backups::changes::Changes;
+use etcdtool_backups::snapshot::Snapshot;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::files::Form;
+use etcdtool_client::base::{Outcome, Suggestion, message};
 
 use super::SelectionArgs;
 use super::output::BackupListOutput;
-use crate::backups::Address;
-use crate::backups::catalog::{Backup, Catalog, Location, Verdict};
-use crate::backups::changes::Changes;
-use crate::backups::snapshot::Snapshot;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::files::Form;
-use crate::base::{Outcome, Suggestion, message};
 use crate::commands::maintenance::snapshot::check::{BootOptions, check_file};
 use crate::output::Printer;
 use crate::settings::context::Context;

@@ -6,22 +6,22 @@ use std::time::Duration;
 
 use clap::Args;
 use etcd_files::{Backend, MappedFile};
+use etcdtool_backups::Address;
+use etcdtool_backups::catalog::{BackupName, BackupRecord, Catalog, LastWrites, Location, Samples};
+use etcdtool_backups::changes::{ChangeListing, Changes};
+use etcdtool_backups::save::{self, Destination};
+use etcdtool_backups::snapshot::{damage_of, summarize};
+use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::files::{Draft, Encoding, Form, Target};
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::base::{Outcome, Reporter, Suggestion, message, shell_word};
+use etcdtool_client::{Connection, Position};
 
 use super::in_thread;
 use super::output::BackupCreateOutput;
 use super::pipe::pipe;
 use super::prune::{KeepOptions, remove};
 use super::reserved_name::ReservedName;
-use crate::backups::Address;
-use crate::backups::catalog::{BackupName, BackupRecord, Catalog, LastWrites, Location, Samples};
-use crate::backups::changes::{ChangeListing, Changes};
-use crate::backups::save::{self, Destination};
-use crate::backups::snapshot::{damage_of, summarize};
-use crate::base::error::{Error, Kind, Result, Stage};
-use crate::base::files::{Draft, Encoding, Form, Target};
-use crate::base::process::Signals;
-use crate::base::{Outcome, Reporter, Suggestion, message, shell_word};
-use crate::client::{Connection, Position};
 use crate::commands::maintenance::snapshot::save::{
     EncodingOptions, Source, mention_kubernetes, within_timeout,
 };
@@ -232,8 +232,8 @@ async fn back_up(
     let mut source = Source::choose(cx).await?;
     if source.status.leader == 0 {
         let connection = cx.endless_connection().with_command_timeout();
-        if crate::client::status(&connection).await.is_ok() && connection.is_kine().await {
-            return Err(crate::client::missing_in_kine("saving a snapshot", None));
+        if etcdtool_client::status(&connection).await.is_ok() && connection.is_kine().await {
+            return Err(etcdtool_client::missing_in_kine("saving a snapshot", None));
         }
         return Err(Error::new(Kind::Unreachable, "no healthy member was found")
             .cause(

@@ -1,11 +1,11 @@
 //! `backup list`
 
 use clap::Args;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
 
 use super::output::BackupListOutput;
 use super::{SelectionArgs, mention_foreign};
-use crate::base::Outcome;
-use crate::base::error::Result;
 use crate::output::Printer;
 use crate::settings::context::Context;
 

@@ -13,12 +13,12 @@ mod sender;
 pub mod status;
 
 use clap::{Args, Subcommand};
+use etcdtool_backups::Address;
+use etcdtool_backups::catalog::{BackupName, Catalog, Location};
+use etcdtool_backups::snapshot::Snapshot;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::{Outcome, Suggestion, counted, message, printable};
 
-use crate::backups::Address;
-use crate::backups::catalog::{BackupName, Catalog, Location};
-use crate::backups::snapshot::Snapshot;
-use crate::base::error::Result;
-use crate::base::{Outcome, Suggestion, counted, message, printable};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{cluster_id, location};

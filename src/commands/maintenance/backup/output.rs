@@ -2,11 +2,11 @@
 
 use std::io::{self, Write};
 
+use etcdtool_backups::catalog::{Backup, BackupName, BackupRecord, Kept, Location};
+use etcdtool_client::base::time;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::backups::catalog::{Backup, BackupName, BackupRecord, Kept, Location};
-use crate::base::time;
 use crate::output::{Auto, Cell, FilePath, Id, Lines, Output, Table, Text, readable_size, table};
 
 /// The output of `backup list` and `backup check`. With jsonl each backup is a line.

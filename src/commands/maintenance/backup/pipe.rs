@@ -3,13 +3,13 @@
 use std::ffi::OsStr;
 use std::process::Stdio;
 
+use etcdtool_backups::catalog::{BackupName, BackupRecord, Samples};
+use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::files::Encoding;
+use etcdtool_client::base::process;
 use tokio::io::AsyncWriteExt;
 use tokio::process::{Child, ChildStdin};
 
-use crate::backups::catalog::{BackupName, BackupRecord, Samples};
-use crate::base::error::{Error, Result, system_reason};
-use crate::base::files::Encoding;
-use crate::base::process;
 use crate::commands::maintenance::snapshot::save::Source;
 use crate::settings::context::Context;
 

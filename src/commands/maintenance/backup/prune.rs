@@ -4,13 +4,15 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use clap::Args;
+use etcdtool_backups::catalog::{
+    Catalog, Location, PrunePlan, PruneStep, RetentionPolicy, Verdict,
+};
+use etcdtool_backups::changes::{ChangeFolder, ChangeListing};
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Outcome, counted};
 
 use super::SelectionArgs;
 use super::output::BackupPruneOutput;
-use crate::backups::catalog::{Catalog, Location, PrunePlan, PruneStep, RetentionPolicy, Verdict};
-use crate::backups::changes::{ChangeFolder, ChangeListing};
-use crate::base::error::{Error, Result};
-use crate::base::{Outcome, counted};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, positive};

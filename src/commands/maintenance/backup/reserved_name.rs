@@ -5,9 +5,10 @@ use std::io::ErrorKind;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use etcdtool_backups::catalog::{BackupName, Location};
+use etcdtool_client::base::error::{Error, Result, system_reason};
+
 use super::in_thread;
-use crate::backups::catalog::{BackupName, Location};
-use crate::base::error::{Error, Result, system_reason};
 
 /// Names differ by at least a second.
 const PAUSE: Duration = Duration::from_millis(100);

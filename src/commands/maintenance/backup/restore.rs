@@ -1,15 +1,15 @@
 //! `backup restore`: `snapshot restore` with the newest good backup.
 
 use clap::Args;
-
-use super::SelectionArgs;
-use crate::backups::catalog::{BackupName, Verdict};
-use crate::backups::changes::{
+use etcdtool_backups::catalog::{BackupName, Verdict};
+use etcdtool_backups::changes::{
     ChangeListing, Changes, ChosenBackup, Damage, Route, Selection, Target,
 };
-use crate::base::error::{Error, Kind, Result};
-use crate::base::typed_time::TypedTime;
-use crate::base::{Outcome, Suggestion, message, time};
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::typed_time::TypedTime;
+use etcdtool_client::base::{Outcome, Suggestion, message, time};
+
+use super::SelectionArgs;
 use crate::commands::maintenance::snapshot::restore::{RestoreOptions, restore};
 use crate::output::Printer;
 use crate::settings::context::Context;

@@ -1,9 +1,10 @@
 //! What a backup needs of the member that sends its snapshot.
 
-use crate::backups::catalog::{BackupName, BackupRecord, Samples};
-use crate::backups::save::{Check, Fetched};
-use crate::base::error::Result;
-use crate::base::files::Encoding;
+use etcdtool_backups::catalog::{BackupName, BackupRecord, Samples};
+use etcdtool_backups::save::{Check, Fetched};
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::files::Encoding;
+
 use crate::commands::maintenance::snapshot::save::{Source, encode};
 use crate::settings::context::Context;
 

@@ -3,13 +3,13 @@
 use std::cell::RefCell;
 
 use clap::Args;
+use etcdtool_client::Connection;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::lease::Renewals;
+use etcdtool_cluster::load::{Leases, LoadResult, Step};
 
 use super::session::{LoadOptions, Report, Session};
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
-use crate::client::Connection;
-use crate::client::lease::Renewals;
-use crate::cluster::load::{Leases, LoadResult, Step};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

@@ -1,13 +1,13 @@
 //! `bench lock`: taking and releasing locks.
 
 use clap::Args;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::concurrency;
+use etcdtool_cluster::load::{Keys, LoadResult, MAX_CONCURRENT, Step, leases_left};
 use futures_util::{TryStreamExt, stream};
 
 use super::session::{LoadOptions, Report, Session};
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
-use crate::client::concurrency;
-use crate::cluster::load::{Keys, LoadResult, MAX_CONCURRENT, Step, leases_left};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

@@ -8,9 +8,9 @@ mod session;
 mod watch;
 
 use clap::Subcommand;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
 
-use crate::base::Outcome;
-use crate::base::error::Result;
 use crate::output::Printer;
 use crate::settings::context::Context;
 

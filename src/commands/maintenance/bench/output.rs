@@ -2,11 +2,11 @@
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::counted;
+use etcdtool_cluster::load::{Cleaned, Measured, Part};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::counted;
-use crate::cluster::load::{Cleaned, Measured, Part};
 use crate::commands::maintenance::shared::load::{
     CleanUp, Failures, Latency, failed, milliseconds,
 };

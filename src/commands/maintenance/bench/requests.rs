@@ -2,12 +2,11 @@
 
 use clap::Args;
 use etcd_client::{GetOptions, KvClient, Txn, TxnOp};
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Outcome, counted};
+use etcdtool_cluster::load::{Keys, LoadResult, Plan, Until};
 
 use super::session::{KeyOptions, LoadOptions, Report, Session};
-use crate::base::Outcome;
-use crate::base::counted;
-use crate::base::error::{Error, Result};
-use crate::cluster::load::{Keys, LoadResult, Plan, Until};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

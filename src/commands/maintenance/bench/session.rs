@@ -3,13 +3,13 @@
 use std::time::Duration;
 
 use clap::Args;
-
-use super::output::{BenchOutput, Watching};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, counted};
-use crate::cluster::load::{
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, counted};
+use etcdtool_cluster::load::{
     self, Cleaned, Distribution, Keys, Load, LoadResult, Measured, Part, Plan, Stop, Until,
 };
+
+use super::output::{BenchOutput, Watching};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, positive};

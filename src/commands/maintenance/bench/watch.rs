@@ -4,16 +4,16 @@ use std::convert::Infallible;
 
 use clap::Args;
 use etcd_client::{GetOptions, KvClient};
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::request::{KeyRange, WatchRequest};
+use etcdtool_client::watcher::{RetryPolicy, Watcher};
+use etcdtool_cluster::load::{Events, Keys, LoadResult};
 use futures_util::future::try_join_all;
 use futures_util::{TryStreamExt, stream};
 
 use super::output::Watching;
 use super::session::{KeyOptions, LoadOptions, Report, Session};
-use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result, Stage};
-use crate::client::request::{KeyRange, WatchRequest};
-use crate::client::watcher::{RetryPolicy, Watcher};
-use crate::cluster::load::{Events, Keys, LoadResult};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

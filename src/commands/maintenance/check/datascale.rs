@@ -3,15 +3,15 @@
 use std::io::{self, Write};
 
 use clap::Args;
+use etcdtool_client::Connection;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_cluster::load::{self, Cleaned, Keys, Load, Measured, Plan, Until};
+use etcdtool_cluster::metrics::Sample;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::LoadOptions;
-use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result, Stage};
-use crate::client::Connection;
-use crate::cluster::load::{self, Cleaned, Keys, Load, Measured, Plan, Until};
-use crate::cluster::metrics::Sample;
 use crate::commands::maintenance::shared::load::{
     CleanUp, Failures, Latency, failed, write_clean_up, write_failures,
 };

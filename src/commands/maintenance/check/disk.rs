@@ -5,13 +5,13 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::{Args, ValueHint};
+use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::base::process::Signals;
+use etcdtool_cluster::disk::{DiskCheck, WRITE_BYTES};
+use etcdtool_cluster::thresholds::RECOMMENDED_WAL_FSYNC;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::{Kind, Result};
-use crate::base::process::Signals;
-use crate::cluster::disk::{DiskCheck, WRITE_BYTES};
-use crate::cluster::thresholds::RECOMMENDED_WAL_FSYNC;
 use crate::commands::maintenance::shared::load::{Latency, milliseconds};
 use crate::output::{Auto, Cell, FilePath, Output, Table, Text, View, table};
 use crate::settings::context::Context;

@@ -5,12 +5,12 @@ pub mod disk;
 pub mod perf;
 
 use clap::{Args, Subcommand, ValueEnum};
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::process::Signal;
+use etcdtool_cluster::defragmentation::Targets;
+use etcdtool_cluster::load::{Cleaned, Client, Keys, Load, Measured, Plan, Stop};
 
-use crate::base::Outcome;
-use crate::base::error::Result;
-use crate::base::process::Signal;
-use crate::cluster::defragmentation::Targets;
-use crate::cluster::load::{Cleaned, Client, Keys, Load, Measured, Plan, Stop};
 use crate::commands::maintenance::defrag::warn_of_faults;
 use crate::output::Printer;
 use crate::settings::context::Context;

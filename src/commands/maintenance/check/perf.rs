@@ -4,14 +4,14 @@ use std::io::{self, Write};
 use std::time::Duration;
 
 use clap::Args;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_cluster::load::performance::{MAX_LATENCY, MAX_STDDEV, MIN_THROUGHPUT, Performance};
+use etcdtool_cluster::load::{self, Cleaned, Keys, Load, Measured, Plan, Until};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::LoadOptions;
-use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
-use crate::cluster::load::performance::{MAX_LATENCY, MAX_STDDEV, MIN_THROUGHPUT, Performance};
-use crate::cluster::load::{self, Cleaned, Keys, Load, Measured, Plan, Until};
 use crate::commands::maintenance::shared::load::{
     CleanUp, Failures, Latency, failed, milliseconds, write_clean_up, write_failures,
 };

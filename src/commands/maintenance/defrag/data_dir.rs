@@ -5,17 +5,17 @@ use std::path::Path;
 use std::sync::atomic::AtomicBool;
 use std::time::{Duration, Instant};
 
+use etcdtool_backups::database_path;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::backups::database_path;
-use crate::base::Outcome;
-use crate::base::error::Result;
 use crate::commands::maintenance::shared::files::unchanged;
 use crate::commands::maintenance::snapshot::restore::cancellable;
-use crate::output::etcdctl::{self};
 use crate::output::{
-    FilePath, Output, Printer, Table, Text, readable_duration, readable_size, seconds, table,
+    FilePath, Output, Printer, Table, Text, etcdctl, readable_duration, readable_size, seconds,
+    table,
 };
 use crate::settings::options::WriteOut;
 

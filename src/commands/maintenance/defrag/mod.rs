@@ -8,14 +8,14 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use etcd_client::proto::PbStatusResponse;
+use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::golang::{duration, humanize};
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::base::{Outcome, counted, printable};
+use etcdtool_cluster::defragmentation::{MinFree, Target, Targets};
+use etcdtool_cluster::health::risks_of_defragmenting;
 
 use self::output::DefragOutput;
-use crate::base::error::{Error, Kind, Result, Stage};
-use crate::base::golang::{duration, humanize};
-use crate::base::process::Signals;
-use crate::base::{Outcome, counted, printable};
-use crate::cluster::defragmentation::{MinFree, Target, Targets};
-use crate::cluster::health::risks_of_defragmenting;
 use crate::output::{Printer, Show, readable_duration};
 use crate::settings::Format;
 use crate::settings::context::Context;

@@ -4,13 +4,13 @@ use std::io::{self, Write};
 use std::time::Duration;
 
 use etcd_client::proto::PbStatusResponse;
+use etcdtool_client::Endpoint;
+use etcdtool_client::base::error::Error;
+use etcdtool_client::base::golang::humanize;
+use etcdtool_cluster::defragmentation::Target;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::Error;
-use crate::base::golang::humanize;
-use crate::client::Endpoint;
-use crate::cluster::defragmentation::Target;
 use crate::output::{
     Cell, Id, Output, Table, Text, Tone, etcdctl, go_duration, readable_duration, seconds, table,
 };

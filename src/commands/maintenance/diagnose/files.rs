@@ -5,14 +5,14 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::{Unit, time};
+use etcdtool_cluster::causes::Sources;
+use etcdtool_cluster::health::{Observation, has_quorum};
+use etcdtool_cluster::history;
+use etcdtool_cluster::logs::LogOutput;
+use etcdtool_cluster::member_files::MemberFiles;
 
-use crate::base::error::{Error, Result, system_reason};
-use crate::base::{Unit, time};
-use crate::cluster::causes::Sources;
-use crate::cluster::health::{Observation, has_quorum};
-use crate::cluster::history;
-use crate::cluster::logs::LogOutput;
-use crate::cluster::member_files::MemberFiles;
 use crate::settings::Origin;
 use crate::settings::context::Context;
 

@@ -10,14 +10,14 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::{Outcome, counted};
+use etcdtool_cluster::causes::{Diagnosis, NoteKind};
+use etcdtool_cluster::describe_copy;
+use etcdtool_cluster::health::{self, Observation, Scope};
 
 use self::files::FileOptions;
 use self::output::DiagnoseOutput;
-use crate::base::error::Result;
-use crate::base::{Outcome, counted};
-use crate::cluster::causes::{Diagnosis, NoteKind};
-use crate::cluster::describe_copy;
-use crate::cluster::health::{self, Observation, Scope};
 use crate::commands::shared::checked;
 use crate::output::{Output, Printer};
 use crate::settings::context::Context;

@@ -2,12 +2,12 @@
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::{ConnectionFlags, printable, time};
+use etcdtool_cluster::causes::{Cause, Diagnosis, LogNote, NoteKind, Step};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::Kind;
-use crate::base::{ConnectionFlags, printable, time};
-use crate::cluster::causes::{Cause, Diagnosis, LogNote, NoteKind, Step};
 use crate::commands::maintenance::health::output::CheckResult;
 use crate::output::{Cell, Output, Table, Text, Tone, table};
 

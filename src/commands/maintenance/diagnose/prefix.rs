@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-use crate::base::{Suggestion, message, shell_bytes};
-use crate::cluster::causes::{Diagnosis, Gap};
+use etcdtool_client::base::{Suggestion, message, shell_bytes};
+use etcdtool_cluster::causes::{Diagnosis, Gap};
+
 use crate::commands::maintenance::top::writes::sample;
 use crate::settings::context::Context;
 

@@ -8,11 +8,10 @@ use std::collections::BTreeSet;
 
 use clap::{Args, Subcommand};
 use etcd_client::proto::PbMember;
+use etcdtool_client::Endpoint;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Kind, Result};
 
-use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
-use crate::client::{self, Endpoint};
-use crate::cluster;
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;
@@ -54,8 +53,8 @@ pub(super) async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> 
         return Ok(cx.settings().connection.endpoints.clone());
     }
     // A serializable read works without a majority.
-    let listed = client::list_members(&cx.connection(), false).await?;
-    if client::is_of_kine(&listed) {
+    let listed = etcdtool_client::list_members(&cx.connection(), false).await?;
+    if etcdtool_client::is_of_kine(&listed) {
         // It makes up its address.
         return Ok(cx.settings().connection.endpoints.clone());
     }
@@ -64,12 +63,12 @@ pub(super) async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> 
         .iter()
         .filter(|it| it.client_ur_ls.is_empty());
     warn(silent.map(left_out), cx);
-    if client::is_of_proxy(&listed) {
+    if etcdtool_client::is_of_proxy(&listed) {
         let warning =
             "the endpoint is etcd's gRPC proxy, which lists itself instead of the members";
         cx.reporter().warn(warning);
     }
-    cluster::endpoints_of_members(&listed, cx.connector()).await
+    etcdtool_cluster::endpoints_of_members(&listed, cx.connector()).await
 }
 
 /// The warning about a member without client URLs.

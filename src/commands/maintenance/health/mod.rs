@@ -8,25 +8,24 @@ use std::time::Duration;
 
 use clap::builder::PossibleValuesParser;
 use clap::{Args, ValueEnum};
+use etcdtool_backups::Address;
+use etcdtool_backups::catalog::Location;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::exit::nagios;
+use etcdtool_client::base::files::Draft;
+use etcdtool_cluster::health::{
+    self, CHECKS, Finding, Level, Observation, QUORUM, Scope, VERSIONS, Verdict,
+};
 use tokio::time::{Instant, sleep};
 
 use self::output::HealthOutput;
 use self::probe::Probe;
-use crate::backups::Address;
-use crate::backups::catalog::Location;
-use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::exit::nagios;
-use crate::base::files::Draft;
-use crate::cluster::health::{
-    self, CHECKS, Finding, Level, Observation, QUORUM, Scope, VERSIONS, Verdict,
-};
 use crate::commands::shared::checked;
 use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::output::{Printer, go_duration};
 use crate::settings::context::Context;
-use crate::settings::options::location;
-use crate::settings::options::{MetricsOptions, not_negative};
+use crate::settings::options::{MetricsOptions, location, not_negative};
 
 const EXAMPLES: &str = "\
 Examples:

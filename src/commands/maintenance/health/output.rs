@@ -3,13 +3,11 @@
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
+use etcdtool_client::base::{ConnectionFlags, MetricsText, Suggestion, time};
+use etcdtool_cluster::health::{Finding, Level, Observation, QUORUM, Verdict, unmeasured, verdict};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::MetricsText;
-use crate::base::time;
-use crate::base::{ConnectionFlags, Suggestion};
-use crate::cluster::health::{Finding, Level, Observation, QUORUM, Verdict, unmeasured, verdict};
 use crate::output::{Cell, Output, Table, Text, Tone, table};
 
 /// The output of `health`.

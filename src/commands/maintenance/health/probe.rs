@@ -1,11 +1,11 @@
 //! `health --live` and `--ready`: probes of one member, for Kubernetes and load balancers.
 
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::{Address, Connection, Endpoint};
+use etcdtool_cluster::alarms::alarms;
 use tokio::time::sleep;
 
-use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
-use crate::client::{self, Address, Connection, Endpoint};
-use crate::cluster::alarms::alarms;
 use crate::commands::shared::checked;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -100,13 +100,13 @@ async fn live(connection: &Connection, peer: Option<&Connection>) -> Probed {
     };
     tokio::select! {
         biased;
-        status = client::status(connection) => unless_refused(status).map(|_| "the server responds"),
+        status = etcdtool_client::status(connection) => unless_refused(status).map(|_| "the server responds"),
         excuse = excuse => Ok(excuse),
     }
 }
 
 async fn ready(connection: &Connection) -> Probed {
-    let status = client::status(connection).await;
+    let status = etcdtool_client::status(connection).await;
     let mut has_status = false;
     if !connection.is_kine().await
         && let Some(status) = unless_refused(status)?
@@ -122,7 +122,11 @@ async fn ready(connection: &Connection) -> Probed {
         has_status = true;
     }
     let read = async {
-        connection.kv().await?.get(client::HEALTH_KEY, None).await?;
+        connection
+            .kv()
+            .await?
+            .get(etcdtool_client::HEALTH_KEY, None)
+            .await?;
         Ok::<_, Error>(())
     };
     Ok(match (has_status, unless_refused(read.await)?.is_some()) {

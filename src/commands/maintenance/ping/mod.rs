@@ -6,14 +6,14 @@ use std::time::Duration;
 
 use clap::Args;
 use etcd_client::proto::PbMember;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::{Connection, Endpoint, PingReport, Step};
+use etcdtool_cluster::load::Measured;
 
 use self::output::PingOutput;
 use super::endpoint;
 use super::shared::members;
-use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
-use crate::client::{self, Connection, Endpoint, PingReport, Step};
-use crate::cluster::load::Measured;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::positive;
@@ -109,7 +109,8 @@ fn warn(pinged: &PingOutput, cx: &Context) {
 }
 
 async fn ping(endpoints: &[Endpoint], args: &PingArgs, cx: &Context) -> Result<PingOutput> {
-    let ping = async |connection: Connection| client::ping(&connection, args.gateway).await;
+    let ping =
+        async |connection: Connection| etcdtool_client::ping(&connection, args.gateway).await;
     let pinged = cx
         .connector()
         .ask_each_within(cx.connector().fresh_deadline(), endpoints, ping)

@@ -3,8 +3,8 @@
 use std::io::ErrorKind;
 use std::path::Path;
 
-use crate::base::error::{Error, Kind, system_reason};
-use crate::base::{Suggestion, message};
+use etcdtool_client::base::error::{Error, Kind, system_reason};
+use etcdtool_client::base::{Suggestion, message};
 
 /// The error for a database that could not be changed.
 pub(crate) fn unchanged(file: &Path, error: etcd_files::Error) -> Error {

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
+use etcdtool_client::base::golang::quote::quote;
+use etcdtool_cluster::load::{Cleaned, Measured};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::golang::quote::quote;
-use crate::cluster::load::{Cleaned, Measured};
 use crate::output::Text;
 
 /// Latencies in seconds.
@@ -137,8 +137,9 @@ pub(crate) fn milliseconds(seconds: f64) -> String {
 mod tests {
     use std::time::Duration;
 
+    use etcdtool_client::base::error::Error;
+
     use super::*;
-    use crate::base::error::Error;
 
     #[test]
     fn failures_are_grouped_by_our_reasons() {

@@ -1,10 +1,9 @@
 //! Queries endpoints, and adds the names of their members, which most responses lack.
 
 use etcd_client::proto::{PbMember, PbMemberListResponse};
+use etcdtool_client::{Connection, Endpoint};
+use etcdtool_cluster::naming::Names;
 
-use crate::client::{self, Connection, Endpoint};
-use crate::cluster;
-use crate::cluster::naming::Names;
 use crate::settings::context::Context;
 
 /// The members, or an empty list if only their names would be missing: after an error.
@@ -13,7 +12,7 @@ pub(crate) async fn known(connection: &Connection) -> Vec<PbMember> {
 }
 
 async fn list(connection: &Connection) -> PbMemberListResponse {
-    let listed = client::list_members(connection, false).await;
+    let listed = etcdtool_client::list_members(connection, false).await;
     listed.unwrap_or_default()
 }
 
@@ -46,7 +45,7 @@ pub(crate) async fn ask_each<T, F: Future<Output = T>>(
             let id = id.or(listed.header.map(|it| it.member_id));
             let is_meant = |member: &&PbMember| match id {
                 Some(id) => member.id == id,
-                None => cluster::client_urls(member, cx.connector())
+                None => etcdtool_cluster::client_urls(member, cx.connector())
                     .any(|it| it.as_str() == endpoint.as_str()),
             };
             let member = listed

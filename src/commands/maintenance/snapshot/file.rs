@@ -1,8 +1,7 @@
 //! The file that `snapshot status`, `check` and `restore` read.
 
 use clap::Args;
-
-use crate::backups::Address;
+use etcdtool_backups::Address;
 
 #[derive(Args, Clone, Debug)]
 pub struct FileArg {

@@ -9,6 +9,8 @@ pub mod save;
 pub mod status;
 
 use clap::Subcommand;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
 
 use self::check::{CheckArgs, check};
 use self::replay::ReplayArgs;
@@ -16,8 +18,6 @@ use self::restore::RestoreArgs;
 use self::salvage::SalvageArgs;
 use self::save::{SaveArgs, run_save};
 use self::status::StatusArgs;
-use crate::base::Outcome;
-use crate::base::error::Result;
 use crate::output::Printer;
 use crate::settings::context::Context;
 

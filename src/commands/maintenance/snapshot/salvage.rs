@@ -6,20 +6,20 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
 use etcd_files::Loss;
+use etcdtool_backups::Address;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::files::is_stdout;
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::base::{Outcome, counted};
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_keys::data_dir::LogCheck;
+use etcdtool_keys::{KeyFile, KeyFilter};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::backups::Address;
-use crate::base::error::{Error, Result};
-use crate::base::files::is_stdout;
-use crate::base::process::Signals;
-use crate::base::{Outcome, counted};
-use crate::client::request::{GetRequest, KeyRange};
 use crate::commands::kv::export::output::ExportOutput;
 use crate::commands::kv::export::{self, Work};
 use crate::commands::shared::overwrite::OverwriteOptions;
-use crate::keys::data_dir::LogCheck;
-use crate::keys::{KeyFile, KeyFilter};
 use crate::output::{FilePath, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
 

@@ -5,18 +5,17 @@ pub mod reclaim;
 
 use clap::{Args, Subcommand};
 use etcd_files::Backend;
+use etcdtool_backups::Address;
+use etcdtool_backups::snapshot::{Snapshot, Verify, summarize};
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_cluster::alarms::Alarm;
+use etcdtool_cluster::quota::Quotas;
+use etcdtool_cluster::{MemberStatus, Survey, naming};
+use etcdtool_keys::space::KeySpace;
 
 use self::output::{Database, Sizes, SpaceOutput};
 use self::reclaim::ReclaimArgs;
-use crate::backups::Address;
-use crate::backups::snapshot::summarize;
-use crate::backups::snapshot::{Snapshot, Verify};
-use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
-use crate::cluster::alarms::Alarm;
-use crate::cluster::quota::Quotas;
-use crate::cluster::{MemberStatus, Survey, naming};
-use crate::keys::space::KeySpace;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::MetricsOptions;

@@ -3,15 +3,15 @@
 use std::io::{self, Write};
 
 use etcd_client::proto::PbStatusResponse;
+use etcdtool_client::base::error::Error;
+use etcdtool_client::base::printable;
+use etcdtool_cluster::alarms::Alarm;
+use etcdtool_cluster::quota::Quota;
+use etcdtool_keys::prefixes::{KeySizes, Prefix};
+use etcdtool_keys::space::KeySpace;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::Error;
-use crate::base::printable;
-use crate::cluster::alarms::Alarm;
-use crate::cluster::quota::Quota;
-use crate::keys::prefixes::{KeySizes, Prefix};
-use crate::keys::space::KeySpace;
 use crate::output::key_value::Key;
 use crate::output::{Cell, Id, Output, Table, Text, Tone, View, prefixes, readable_size, table};
 

@@ -3,13 +3,13 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
+use etcdtool_client::base::error::Result;
+use etcdtool_cluster::MemberStatus;
 use tokio::time::{Instant, sleep};
 
 use super::members::Members;
 use super::output::TopOutput;
 use super::writes::WriteCounter;
-use crate::base::error::Result;
-use crate::cluster::MemberStatus;
 use crate::settings::context::Context;
 
 /// A shorter interval must not make distant members look dead.

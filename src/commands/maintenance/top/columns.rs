@@ -1,8 +1,9 @@
 //! The columns of the member table: their values, order and thresholds.
 
+use etcdtool_cluster::health::Level;
+use etcdtool_cluster::thresholds::{self, Threshold};
+
 use super::output::{MemberLoad, latency, rate, size};
-use crate::cluster::health::Level;
-use crate::cluster::thresholds::{self, Threshold};
 
 pub(super) struct Column {
     pub(super) heading: &'static str,

@@ -1,5 +1,7 @@
 //! Draws a document and the state as a screen.
 
+use etcdtool_client::base::{ConnectionFlags, printable};
+use etcdtool_cluster::health::{Level, QUORUM};
 use ratatui::Frame;
 use ratatui::layout::{Alignment, Constraint, Layout, Rect};
 use ratatui::style::{Color, Modifier, Style};
@@ -12,8 +14,6 @@ use super::history::History;
 use super::notes::notes;
 use super::output::{MemberLoad, TopOutput, Writes, rate, size};
 use super::state::State;
-use crate::base::{ConnectionFlags, printable};
-use crate::cluster::health::{Level, QUORUM};
 use crate::commands::shared::wrap::{without_middle, wrap_words};
 use crate::output::go_duration;
 

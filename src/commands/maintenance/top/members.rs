@@ -4,14 +4,14 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbStatusResponse};
+use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::{Connection, Deadline, Endpoint};
+use etcdtool_cluster::Survey;
+use etcdtool_cluster::health::{Metrics, Observation, Problem, Reading, Target};
+use etcdtool_cluster::metrics::Sample;
 use futures_util::future::{join, join_all};
 
 use super::output::MemberLoad;
-use crate::base::error::{Kind, Result};
-use crate::client::{self, Connection, Deadline, Endpoint};
-use crate::cluster::health::{Metrics, Observation, Problem, Reading, Target};
-use crate::cluster::metrics::Sample;
-use crate::cluster::{self, Survey};
 use crate::settings::context::Context;
 
 pub(super) struct Members<'c> {
@@ -42,18 +42,21 @@ struct Response {
 impl<'c> Members<'c> {
     /// Lists the members. Fails if none can be reached.
     pub(super) async fn find(cx: &'c Context) -> Result<Self> {
-        let listed = match client::list_members(&cx.connection(), false).await {
+        let listed = match etcdtool_client::list_members(&cx.connection(), false).await {
             // Some versions of etcd list the members for root only. They may still return their status.
             Err(error) if error.kind() == Kind::Refused => {
-                client::status(&cx.connection()).await?;
+                etcdtool_client::status(&cx.connection()).await?;
                 PbMemberListResponse::default()
             }
-            Ok(listed) if client::is_of_kine(&listed) => {
-                return Err(client::missing_in_kine("measuring the members", None));
+            Ok(listed) if etcdtool_client::is_of_kine(&listed) => {
+                return Err(etcdtool_client::missing_in_kine(
+                    "measuring the members",
+                    None,
+                ));
             }
             listed => listed?,
         };
-        if client::is_of_proxy(&listed) {
+        if etcdtool_client::is_of_proxy(&listed) {
             let warning = "the endpoint is etcd's gRPC proxy: each interval shows one of the members behind it";
             cx.reporter().warn(warning);
         }
@@ -130,7 +133,8 @@ impl<'c> Members<'c> {
         let working = members.clone().filter_map(|it| it.endpoint().ok());
         let mut endpoints: Vec<_> = working.cloned().collect();
         if endpoints.len() < members.len().max(1) || self.survey.copies().next().is_some() {
-            let mut others = cluster::endpoints(members.map(|it| &it.member), self.cx.connector());
+            let mut others =
+                etcdtool_cluster::endpoints(members.map(|it| &it.member), self.cx.connector());
             others.retain(|other| !endpoints.iter().any(|it| it.is_same_place(other)));
             endpoints.extend(others);
         }
@@ -188,7 +192,7 @@ async fn ask(connection: Connection, endpoint: Endpoint, timeout: Duration) -> R
     let bounded = connection.with_fixed_timeout(timeout);
     // The call itself would dial again and again until the timeout.
     let status = match bounded.connect().await {
-        Ok(()) => client::status(&bounded).await,
+        Ok(()) => etcdtool_client::status(&bounded).await,
         Err(error) => Err(error),
     };
     let is_lost = matches!(&status, Err(error) if error.kind() == Kind::Unreachable);
@@ -197,7 +201,7 @@ async fn ask(connection: Connection, endpoint: Endpoint, timeout: Duration) -> R
         connection.leave_endpoint();
         None
     } else {
-        client::list_members(&bounded, false).await.ok()
+        etcdtool_client::list_members(&bounded, false).await.ok()
     };
     Response {
         endpoint,

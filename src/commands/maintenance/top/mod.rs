@@ -16,13 +16,13 @@ pub(super) mod writes;
 use std::time::Duration;
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::base::{Outcome, Reporter};
 
 use self::collect::{Collector, Options};
 use self::draw::Styles;
 use self::output::TopOutput;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::process::Signals;
-use crate::base::{Outcome, Reporter};
 use crate::commands::shared::screen::cluster_name;
 use crate::output::{Printer, Show, reader_gone};
 use crate::settings::Format;

@@ -1,9 +1,10 @@
 //! Findings about the cluster that the view shows below the members, and those for stderr.
 
+use etcdtool_client::base::{ConnectionFlags, Suggestion, counted, message};
+use etcdtool_cluster::health::{Finding, Level, MEMBERS, QUORUM};
+use etcdtool_cluster::thresholds::ELECTIONS;
+
 use super::output::TopOutput;
-use crate::base::{ConnectionFlags, Suggestion, counted, message};
-use crate::cluster::health::{Finding, Level, MEMBERS, QUORUM};
-use crate::cluster::thresholds::ELECTIONS;
 
 /// Number of findings: the others would leave no room for the writes.
 const MAX_FINDINGS: usize = 6;

@@ -3,16 +3,16 @@
 use std::collections::BTreeSet;
 use std::io::{self, Write};
 
+use etcdtool_client::base::golang::humanize;
+use etcdtool_client::base::{printable, time};
+use etcdtool_cluster::Presence;
+use etcdtool_cluster::health::{
+    Finding, Level, Member, Observation, Status, failure_level, has_quorum, judge, leader,
+};
+use etcdtool_cluster::quorum::majority;
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
-use crate::base::golang::humanize;
-use crate::base::{printable, time};
-use crate::cluster::Presence;
-use crate::cluster::health::{
-    Finding, Level, Member, Observation, Status, failure_level, has_quorum, judge, leader,
-};
-use crate::cluster::quorum::majority;
 use crate::output::key_value::Key;
 use crate::output::{Output, Table, Text, table};
 

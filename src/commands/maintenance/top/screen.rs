@@ -3,12 +3,13 @@
 use std::pin::pin;
 use std::time::Instant;
 
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::{ConnectionFlags, Outcome};
+
 use super::collect::{Collector, Options};
 use super::draw::{Styles, draw};
 use super::history::History;
 use super::state::{Action, State};
-use crate::base::error::Result;
-use crate::base::{ConnectionFlags, Outcome};
 use crate::commands::shared::screen::{Input, Screen};
 
 /// Shows the documents until `q`, a signal, or the end of `count` intervals.

@@ -5,15 +5,15 @@
 use std::convert::Infallible;
 use std::time::Duration;
 
+use etcdtool_client::base::error::ServerError;
+use etcdtool_client::request::{KeyRange, WatchRequest};
+use etcdtool_client::watcher::{Message, RetryPolicy, Watcher};
+use etcdtool_client::{Deadline, Endpoint, Event, denied_keys, identify, refusal};
+use etcdtool_cluster::Survey;
 use tokio::time::Instant;
 
 use super::output::Writes;
 use super::prefixes::PrefixCounts;
-use crate::base::error::ServerError;
-use crate::client::request::{KeyRange, WatchRequest};
-use crate::client::watcher::{Message, RetryPolicy, Watcher};
-use crate::client::{Deadline, Endpoint, Event, denied_keys, identify, refusal};
-use crate::cluster::Survey;
 use crate::settings::context::Context;
 
 /// After this many bytes in an interval the watch ends until the next one, so that it is no load on the cluster.

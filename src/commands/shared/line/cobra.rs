@@ -4,10 +4,10 @@ use std::any::TypeId;
 use std::ffi::OsString;
 
 use clap::{Arg, ArgAction, Command};
+use etcdtool_client::base::golang::{boolean, integer};
+use etcdtool_client::base::mode::Mode;
 
 use super::values;
-use crate::base::golang::{boolean, integer};
-use crate::base::mode::Mode;
 use crate::settings::options::{LeaseArgument, etcdctls_lease_id};
 
 /// Flags may be repeated (the last one counts) and take any next word as their value. `=false` turns a switch off. All this

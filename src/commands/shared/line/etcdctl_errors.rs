@@ -1,9 +1,8 @@
 //! The errors of etcdctl and its parser, cobra, for a line that clap refuses: word for word, for scripts that match them.
 
 use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
-
-use crate::base::golang::integer;
-use crate::base::golang::quote::quote;
+use etcdtool_client::base::golang::integer;
+use etcdtool_client::base::golang::quote::quote;
 
 /// Errors for a wrong number of arguments.
 const ARGUMENT_COUNTS: &str = include_str!("argument_counts.txt");

@@ -3,10 +3,10 @@
 use std::ffi::OsString;
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
+use etcdtool_client::base::error::Error;
 
 use super::etcdctl_errors::{self, command, text};
 use super::{etcdctl_code, lossy};
-use crate::base::error::Error;
 
 /// Maximum length of an argument that errors repeat: longer ones are probably a key or a token.
 const MAX_LENGTH: usize = 40;

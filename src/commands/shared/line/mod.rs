@@ -11,11 +11,11 @@ use std::ffi::OsString;
 
 use clap::error::{ContextKind, ErrorKind};
 use clap::{Command as Grammar, CommandFactory, FromArgMatches};
+use etcdtool_client::base::error::Error;
+use etcdtool_client::base::exit;
+use etcdtool_client::base::golang::boolean;
+use etcdtool_client::base::mode::Mode;
 
-use crate::base::error::Error;
-use crate::base::exit;
-use crate::base::golang::boolean;
-use crate::base::mode::Mode;
 use crate::settings::options::superfluous_words;
 
 pub use self::cobra::like_cobra;

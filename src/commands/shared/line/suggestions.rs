@@ -28,8 +28,9 @@ fn rows() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
 mod tests {
     use std::ffi::OsString;
 
+    use etcdtool_client::base::mode::Mode;
+
     use super::*;
-    use crate::base::mode::Mode;
     use crate::cli::{Parsed, parse};
 
     fn hint_for(line: &str) -> Option<String> {

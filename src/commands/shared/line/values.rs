@@ -9,10 +9,10 @@ use std::path::PathBuf;
 
 use clap::Arg;
 use clap::builder::{OsStringValueParser, StringValueParser, TypedValueParser};
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::base::pattern::{Glob, Pattern};
 use secrecy::SecretString;
 
-use crate::base::mode::Mode;
-use crate::base::pattern::{Glob, Pattern};
 use crate::settings::options::{bytes_of, os_string};
 
 /// The prefix of a marked value. Words of a transaction that begin with it are marked, too.
@@ -107,7 +107,8 @@ fn unmarked_text(text: &str) -> &str {
 mod tests {
     use std::ffi::OsString;
 
-    use crate::base::mode::Mode;
+    use etcdtool_client::base::mode::Mode;
+
     use crate::cli::{Parsed, parse};
 
     fn is_accepted(line: &[&str]) -> bool {

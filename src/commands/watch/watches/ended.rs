@@ -1,13 +1,14 @@
 //! A watch that the server has ended: it continues after a resync, or fails with the reason.
 
+use etcdtool_client::base::error::{Error, Result, ServerError, Stage};
+use etcdtool_client::request::WatchRequest;
+use etcdtool_client::watcher::{Message, WatchNumber};
+use etcdtool_client::{denied_keys, identify, refusal};
+use etcdtool_keys::watch::{Gap, Missing, Resync};
+
 use super::{Canceled, End, Watches};
-use crate::base::error::{Error, Result, ServerError, Stage};
-use crate::client::request::WatchRequest;
-use crate::client::watcher::{Message, WatchNumber};
-use crate::client::{denied_keys, identify, refusal};
 use crate::commands::watch::exec;
 use crate::commands::watch::output::WatchOutput;
-use crate::keys::watch::{Gap, Missing, Resync};
 
 impl Watches<'_> {
     /// Reports what changed in the missing revisions, and restarts the watch.

@@ -15,18 +15,19 @@ use futures_util::stream::FuturesUnordered;
 use tokio::time::{Interval, MissedTickBehavior, interval, sleep};
 
 pub(super) use self::timeout::not_established;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::request::WatchRequest;
+use etcdtool_client::watcher::{Message, ProxyCare, RetryPolicy, WatchNumber, Watcher};
+use etcdtool_client::{Deadline, Pair, WatchResponse};
+use etcdtool_keys::KeyFilter;
+use etcdtool_keys::watch::{Missing, Tracker};
+
 use super::burst::{Burst, Shown};
 use super::exec::{self, Delivery, FailedCommand};
 use super::output::WatchOutput;
-use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::process::Signals;
-use crate::client::request::WatchRequest;
-use crate::client::watcher::{Message, ProxyCare, RetryPolicy, WatchNumber, Watcher};
-use crate::client::{Deadline, Pair, WatchResponse};
 use crate::commands::next_signal;
-use crate::keys::KeyFilter;
-use crate::keys::watch::{Missing, Tracker};
 use crate::output::{Show, reader_gone};
 use crate::settings::context::Context;
 

@@ -3,13 +3,13 @@
 use std::ops::ControlFlow;
 use std::time::Duration;
 
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::watcher::RetryPolicy;
+use etcdtool_client::{Deadline, WatchResponse};
 use futures_util::StreamExt;
 
 use super::{End, Watches};
-use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
-use crate::client::watcher::RetryPolicy;
-use crate::client::{Deadline, WatchResponse};
 use crate::output::go_duration;
 
 /// The least time for the last check of the member, with a shorter `--timeout`.

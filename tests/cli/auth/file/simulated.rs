@@ -1,6 +1,6 @@
 //! The users and roles in the memory of the simulation behave as those of a server.
 
-#[path = "../../../../crates/etcdtool-keys/src/auth/simulation/store.rs"]
+#[path = "../../../../crates/etcdtool-auth/src/simulation/store.rs"]
 mod store;
 
 use std::collections::BTreeSet;

@@ -7,16 +7,16 @@ use std::path::{Path, PathBuf, absolute};
 
 use clap::Args;
 use etcd_files::{NewCluster, V2Data};
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::files::SavedFile;
+use etcdtool_client::base::{Reporter, Suggestion, message, printable};
+use etcdtool_cluster::in_place::InPlace;
+use etcdtool_cluster::peer_urls;
+use etcdtool_cluster::recovery::{self, Directories, Sighting, Survivor, SurvivorFiles};
 use serde::Deserialize;
 
 use self::output::MemberRecoverOutput;
 use self::write::Target;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::files::SavedFile;
-use crate::base::{Reporter, Suggestion, message, printable};
-use crate::cluster::in_place::InPlace;
-use crate::cluster::peer_urls;
-use crate::cluster::recovery::{self, Directories, Sighting, Survivor, SurvivorFiles};
 use crate::commands::maintenance::snapshot::restore::check_empty;
 use crate::settings::Origin;
 use crate::settings::context::Context;

@@ -2,12 +2,12 @@
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::{counted, printable};
+use etcdtool_cluster::recovery::{self, Step, Survivor};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::Result;
-use crate::base::{counted, printable};
-use crate::cluster::recovery::{self, Step, Survivor};
 use crate::commands::maintenance::snapshot::restore::output::OldDataView;
 use crate::output::{Cell, Id, Output, Table, Text, table};
 

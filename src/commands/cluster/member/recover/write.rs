@@ -4,23 +4,23 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use etcd_files::{Backend, MappedFile, Member, NewCluster, Restore};
+use etcdtool_backups::snapshot::error::damaged;
+use etcdtool_backups::snapshot::summarize;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::base::{Message, Reporter, Suggestion, message, printable};
+use etcdtool_cluster::in_place::InPlace;
+use etcdtool_cluster::new_members::is_loopback;
+use etcdtool_cluster::playground::Spec;
+use etcdtool_cluster::recovery::{self, Directories, Owner, Site, SurvivorFiles};
 
 use super::output::Recovered;
-use crate::backups::snapshot::error::damaged;
-use crate::backups::snapshot::summarize;
-use crate::base::error::{Error, Result};
-use crate::base::process::Signals;
-use crate::base::{Message, Reporter, Suggestion, message, printable};
-use crate::cluster::in_place::InPlace;
-use crate::cluster::new_members::is_loopback;
-use crate::cluster::recovery::{self, Directories, Owner, Site, SurvivorFiles};
 use crate::commands::maintenance::snapshot::check::boot::{START_TIMEOUT, check_version};
 use crate::commands::maintenance::snapshot::replay::etcd::Etcd;
 use crate::commands::maintenance::snapshot::restore::bump::Bump;
 use crate::commands::maintenance::snapshot::restore::output::OldDataView;
 use crate::commands::maintenance::snapshot::restore::{cancellable, explain, owner_note, quota};
 use crate::output::Id;
-use crate::playground::Spec;
 use crate::settings::context::Context;
 
 const WHERE_TO_GET_ETCD: &str = "--etcd PATH names it. If etcd runs in a container, `find /var/lib/containerd /var/lib/containers /var/lib/docker -type f -name etcd` shows the program; otherwise unpack a release from https://github.com/etcd-io/etcd/releases";

@@ -7,21 +7,21 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use etcd_client::proto::PbMember;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, Suggestion, message, printable, process};
+use etcdtool_client::list_members;
+use etcdtool_cluster::causes::safety;
+use etcdtool_cluster::in_place::{member_below, running};
+use etcdtool_cluster::join::{Facts, Join, OldData};
+use etcdtool_cluster::joining_member::initial_cluster;
+use etcdtool_cluster::member_files::{History, MemberFiles, State};
+use etcdtool_cluster::plan::Plan;
+use etcdtool_cluster::{Survey, history, naming, set_aside};
 
 use super::super::change::endpoints_without;
 use super::super::set_aside::{compare, exists, move_aside, refusal, shown};
 use super::settings_file::{SettingsFile, WITHOUT_SETTINGS};
 use super::{CONTINUE, ReplaceArgs, replace, start};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Suggestion, message, printable, process};
-use crate::client::list_members;
-use crate::cluster::causes::safety;
-use crate::cluster::in_place::{member_below, running};
-use crate::cluster::join::{Facts, Join, OldData};
-use crate::cluster::joining_member::initial_cluster;
-use crate::cluster::member_files::{History, MemberFiles, State};
-use crate::cluster::plan::Plan;
-use crate::cluster::{Survey, history, naming, set_aside};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

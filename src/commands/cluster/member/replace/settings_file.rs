@@ -2,12 +2,13 @@
 
 use std::path::{Path, PathBuf};
 
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::files::{Draft, SavedFile};
+use etcdtool_client::base::shell_bytes;
+use etcdtool_cluster::join::{Change, Settings};
+use etcdtool_cluster::set_aside::free_name;
+
 use super::super::set_aside::{exists, shown};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::files::{Draft, SavedFile};
-use crate::base::shell_bytes;
-use crate::cluster::join::{Change, Settings};
-use crate::cluster::set_aside::free_name;
 use crate::settings::context::Context;
 
 /// The way forward if this command cannot use the file.

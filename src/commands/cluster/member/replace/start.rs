@@ -9,15 +9,15 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use etcd_client::proto::PbMember;
+use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
+use etcdtool_client::base::{Suggestion, message, printable, process};
+use etcdtool_client::{Connection, Endpoint, PeerPort};
+use etcdtool_cluster::join::{ClosedPeerPort, Settings};
+use etcdtool_cluster::member_files::read_ids;
 use tokio::time::sleep;
 
 use super::super::set_aside::shown;
 use super::CONTINUE;
-use crate::base::error::{Error, Kind, Result, system_reason};
-use crate::base::{Suggestion, message, printable, process};
-use crate::client::{Connection, Endpoint, PeerPort};
-use crate::cluster::join::{ClosedPeerPort, Settings};
-use crate::cluster::member_files::read_ids;
 use crate::settings::context::Context;
 
 /// etcd creates its log before it serves its peers, so these pauses only allow for a slow file system.

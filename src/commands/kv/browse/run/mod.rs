@@ -8,6 +8,8 @@ use std::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Outcome, Suggestion, message};
 use tokio::time::{Instant, sleep, sleep_until};
 
 use self::filter::Replaced;
@@ -23,9 +25,6 @@ use super::plan::{Intent, Written};
 use super::previews::Previews;
 use super::reader::Reader;
 use super::state::{Focus, State};
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Outcome, Suggestion, message};
-use crate::client;
 use crate::commands::kv::edit::Edit;
 use crate::commands::shared::screen::{Input, Screen};
 use crate::output::readable_size;
@@ -198,7 +197,7 @@ impl<'c> Browser<'c> {
     /// The first request has failed. A user with few permissions sees the keys that they allow.
     fn explain(&mut self, error: Error) -> Result<()> {
         let settings = &self.cx.settings().connection;
-        match client::user_name(settings) {
+        match etcdtool_client::user_name(settings) {
             Some(user) if error.kind() == Kind::Refused && !self.state.is_limited => {
                 let connection = self.cx.endless_connection();
                 self.loads.find_permitted(connection, user, error);

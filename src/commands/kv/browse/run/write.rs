@@ -1,10 +1,11 @@
 //! Changes: questions, confirmations, the editor and the writes.
 
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Message, message};
+use etcdtool_client::request::KeyRange;
+use etcdtool_client::{OPERATIONS, Protection};
+
 use super::Browser;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::{Message, message};
-use crate::client::request::KeyRange;
-use crate::client::{OPERATIONS, Protection};
 use crate::commands::kv::browse::changes::{DiffText, diff_line};
 use crate::commands::kv::browse::content::{Content, lines, number_of_keys};
 use crate::commands::kv::browse::plan::{Description, Intent, Plan, Written, quoted};

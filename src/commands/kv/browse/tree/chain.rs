@@ -1,7 +1,8 @@
 //! Chains: a directory that holds nothing but another directory shares a row with it, as in `a/b/c/`.
 
+use etcdtool_keys::keyspace::Levels;
+
 use super::{Kind, Row, Tree};
-use crate::keys::keyspace::Levels;
 
 /// The length of the longest directory that has both names. They share their first `known` bytes, which are a directory.
 pub(in crate::commands::kv::browse) fn common_directory(

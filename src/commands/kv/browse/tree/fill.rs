@@ -2,11 +2,12 @@
 
 use std::ops::Range;
 
+use etcdtool_client::request::KeyRange;
+use etcdtool_keys::keyspace::Levels;
+
 use super::chain::common_directory;
 use super::row::{end_of, range_before, range_from};
 use super::{Gap, Kind, Row, Tree, Wanted, gap};
-use crate::client::request::KeyRange;
-use crate::keys::keyspace::Levels;
 
 /// The maximum number of keys in a page.
 const MAX_PAGE: i64 = 5_000;

@@ -11,9 +11,10 @@ mod row;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use etcdtool_client::request::KeyRange;
+use etcdtool_keys::keyspace::Levels;
+
 use self::row::{DIRECTORY, KEY, range_before, range_from};
-use crate::client::request::KeyRange;
-use crate::keys::keyspace::Levels;
 
 pub(super) use self::chain::common_directory;
 pub(super) use self::changes::TreeChange;

@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
+use etcdtool_backups::catalog::{BackupName, Catalog, Location};
+use etcdtool_backups::changes::follow::{Event, SavedSnapshot};
+use etcdtool_backups::changes::{ChangeFile, Changes};
+use etcdtool_client::base::error::{Error, Result};
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender};
 
 use super::metrics::Work;
 use super::{Failures, Follower};
-use crate::backups::catalog::{BackupName, Catalog, Location};
-use crate::backups::changes::follow::{Event, SavedSnapshot};
-use crate::backups::changes::{ChangeFile, Changes};
-use crate::base::error::{Error, Result};
 use crate::commands::maintenance::backup::create::{self, CreateArgs};
 use crate::commands::maintenance::backup::in_thread;
 

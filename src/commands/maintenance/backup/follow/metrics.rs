@@ -4,10 +4,9 @@ use std::fmt;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
+use etcdtool_backups::changes::ChangeFile;
+use etcdtool_client::base::MetricsText;
 use jiff::Timestamp;
-
-use crate::backups::changes::ChangeFile;
-use crate::base::MetricsText;
 
 /// The work that is retried after a failure.
 #[derive(Clone, Copy)]

@@ -6,16 +6,16 @@ use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom, Write};
 use std::time::Duration;
 
+use etcdtool_backups::catalog::Location;
+use etcdtool_backups::changes::ChangeFile;
+use etcdtool_backups::save::check_room;
+use etcdtool_client::base::error::{Error, Result};
 use tokio::sync::Notify;
 use tokio::time::sleep;
 
 use super::jobs::Job;
 use super::metrics::Work;
 use super::{Failures, Follower, PAUSE};
-use crate::backups::catalog::Location;
-use crate::backups::changes::ChangeFile;
-use crate::backups::save::check_room;
-use crate::base::error::{Error, Result};
 
 const IN_MEMORY: usize = 8 << 20;
 const IN_FILE: u64 = 1 << 30;

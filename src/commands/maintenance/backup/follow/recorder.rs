@@ -3,6 +3,17 @@
 use std::convert::Infallible;
 use std::time::Duration;
 
+use etcdtool_backups::changes::follow::{
+    Action, Event, FollowOptions, FollowState, Now, PROBE_INTERVAL, TimedPosition, WatchedRevision,
+};
+use etcdtool_backups::changes::{ChangeListing, Changes};
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::files::Encoding;
+use etcdtool_client::request::KeyRange;
+use etcdtool_client::{
+    Connection, HEALTH_KEY, Position, auth_status, list_leases, missing_in_kine, time_to_live,
+    watcher,
+};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
 use tokio::sync::mpsc::{Receiver, Sender, UnboundedReceiver, channel};
@@ -13,17 +24,6 @@ use super::metrics::Work;
 use super::outbox::Outbox;
 use super::session::{Received, Session, may_lack_deletions};
 use super::{FIRST_PAUSE, Failures, Follower, PAUSE};
-use crate::backups::changes::follow::{
-    Action, Event, FollowOptions, FollowState, Now, PROBE_INTERVAL, TimedPosition, WatchedRevision,
-};
-use crate::backups::changes::{ChangeListing, Changes};
-use crate::base::error::{Error, Result};
-use crate::base::files::Encoding;
-use crate::client::request::KeyRange;
-use crate::client::{
-    Connection, HEALTH_KEY, Position, auth_status, list_leases, missing_in_kine, time_to_live,
-    watcher,
-};
 
 /// A lease is looked up soon, since it may be revoked.
 const LEASE_LOOKUPS: Duration = Duration::from_millis(100);

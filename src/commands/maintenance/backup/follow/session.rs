@@ -4,15 +4,14 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use etcdtool_backups::changes::follow::{FollowState, Start, WatchedRevision};
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::error::{Result, ServerError};
+use etcdtool_client::request::{GetRequest, KeyRange, WatchRequest};
+use etcdtool_client::watcher::{ProxyCare, RetryPolicy, Watcher};
+use etcdtool_client::{Connection, HEALTH_KEY, Position, WatchResponse, refusal};
+use etcdtool_keys::{ScanOptions, count_keys};
 use tokio::time::timeout;
-
-use crate::backups::changes::follow::{FollowState, Start, WatchedRevision};
-use crate::base::Reporter;
-use crate::base::error::{Result, ServerError};
-use crate::client::request::{GetRequest, KeyRange, WatchRequest};
-use crate::client::watcher::{ProxyCare, RetryPolicy, Watcher};
-use crate::client::{Connection, HEALTH_KEY, Position, WatchResponse, refusal};
-use crate::keys::{ScanOptions, count_keys};
 
 /// The wait for the events of a saved revision. After a compaction at a deletion there are none.
 const VERIFICATION: Duration = Duration::from_secs(15);

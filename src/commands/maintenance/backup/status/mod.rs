@@ -7,13 +7,13 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use clap::Args;
+use etcdtool_backups::changes::{ChangeListing, Changes};
+use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::base::{Outcome, time};
 
 use self::output::{BackupStatusOutput, NewestBackup};
 use self::periods::SavedChanges;
 use super::SelectionArgs;
-use crate::backups::changes::{ChangeListing, Changes};
-use crate::base::error::{Kind, Result};
-use crate::base::{Outcome, time};
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;

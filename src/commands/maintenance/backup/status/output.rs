@@ -3,13 +3,12 @@
 use std::io::{self, Write};
 use std::time::Duration;
 
+use etcdtool_backups::catalog::{Backup, Location};
+use etcdtool_client::base::{Message, MetricsText, Suggestion, go_duration, message, time};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::periods::SavedChanges;
-use crate::backups::catalog::{Backup, Location};
-use crate::base::MetricsText;
-use crate::base::{Message, Suggestion, go_duration, message, time};
 use crate::commands::maintenance::backup::output::ListedBackup;
 use crate::output::{Cell, Id, Output, Table, Text, table};
 

@@ -2,11 +2,10 @@
 
 use std::time::Duration;
 
+use etcdtool_backups::changes::{ChangeStatus, Doubt, Period};
+use etcdtool_client::base::{counted, go_duration, time};
 use schemars::JsonSchema;
 use serde::Serialize;
-
-use crate::backups::changes::{ChangeStatus, Doubt, Period};
-use crate::base::{counted, go_duration, time};
 
 const MAX_NOTES: usize = 3;
 

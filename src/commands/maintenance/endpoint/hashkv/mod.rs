@@ -6,19 +6,19 @@ use std::sync::Arc;
 
 use clap::Args;
 use etcd_client::proto::PbHashKvResponse;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::golang::integer;
+use etcdtool_client::{Connection, Endpoint, MemberId};
+use etcdtool_cluster::comparison::{self, Hashes, Verdict};
+use etcdtool_cluster::{Presence, Survey, client_urls};
+use etcdtool_keys::KeySource;
+use etcdtool_keys::diff::{DiffOptions, DiffSource, KeyDiff};
 
 use self::output::{BackendHashOutput, DifferentKeys, HashkvCompareOutput, HashkvOutput};
 use super::EndpointArgs;
-use crate::base::Outcome;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::golang::integer;
-use crate::client::{self, Connection, Endpoint, MemberId};
-use crate::cluster::comparison::{self, Hashes, Verdict};
-use crate::cluster::{Presence, Survey, client_urls};
 use crate::commands::maintenance::endpoint;
 use crate::commands::maintenance::shared::members;
-use crate::keys::KeySource;
-use crate::keys::diff::{DiffOptions, DiffSource, KeyDiff};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -111,7 +111,7 @@ async fn compare(
     let headers = hashes
         .answered()
         .map(|(endpoint, hash)| (endpoint, hash.header));
-    client::check_one_cluster(headers)?;
+    etcdtool_client::check_one_cluster(headers)?;
     let kind = endpoint::common_failure(&hashes.endpoints).unwrap_or(Kind::Unhealthy);
     let found = match hashes.different() {
         Some((members, revision)) => {
@@ -147,7 +147,7 @@ async fn members_to_compare(
     let (connector, given) = (cx.connector(), &cx.settings().connection.endpoints);
     let mut members: Vec<Endpoint> = Vec::new();
     if !all && given.len() > 1 {
-        let ask = async |connection: Connection| client::status(&connection).await;
+        let ask = async |connection: Connection| etcdtool_client::status(&connection).await;
         let answers = connector
             .ask_each_within(connector.deadline(), given, ask)
             .await;

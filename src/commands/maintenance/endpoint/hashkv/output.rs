@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use etcd_client::proto::PbHashKvResponse;
+use etcdtool_client::base::error::Error;
+use etcdtool_client::base::{Message, Suggestion, message, printable};
+use etcdtool_cluster::comparison::{Hashes, Verdict, compacted_at, hashed_revision};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::Error;
-use crate::base::{Message, Suggestion, message, printable};
-use crate::cluster::comparison::{Hashes, Verdict, compacted_at, hashed_revision};
 use crate::commands::maintenance::shared::names;
 use crate::output::etcdctl::{self, fields, json};
 use crate::output::key_value::Key;

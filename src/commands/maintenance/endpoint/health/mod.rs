@@ -6,14 +6,14 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use etcd_client::proto::PbAlarmResponse;
+use etcdtool_client::Connection;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Kind, Result, ServerError};
+use etcdtool_cluster::naming::Names;
 use futures_util::future::try_join;
 
 use self::output::{EndpointHealth, EndpointHealthOutput, Problem};
 use super::EndpointArgs;
-use crate::base::Outcome;
-use crate::base::error::{Kind, Result, ServerError};
-use crate::client::{self, Connection};
-use crate::cluster::naming::Names;
 use crate::commands::maintenance::endpoint;
 use crate::commands::maintenance::shared::members;
 use crate::output::Printer;
@@ -93,7 +93,7 @@ pub(crate) async fn check(connection: Connection) -> EndpointHealth {
         }
     };
     // At the same time, since each takes a round trip between the members.
-    let alarms = async { Ok(client::list_alarms(&connection).await) };
+    let alarms = async { Ok(etcdtool_client::list_alarms(&connection).await) };
     let problem = match try_join(read, alarms).await {
         Ok(((), alarms)) => problem_with(alarms),
         Err(problem) => Some(problem),
@@ -111,7 +111,11 @@ pub(crate) async fn check(connection: Connection) -> EndpointHealth {
 }
 
 async fn read(connection: &Connection) -> Result<()> {
-    connection.kv().await?.get(client::HEALTH_KEY, None).await?;
+    connection
+        .kv()
+        .await?
+        .get(etcdtool_client::HEALTH_KEY, None)
+        .await?;
     Ok(())
 }
 

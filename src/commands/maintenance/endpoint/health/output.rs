@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::io::{self, Write};
 use std::time::Duration;
 
+use etcdtool_client::base::error::Error;
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
-use crate::base::error::Error;
 use crate::commands::maintenance::shared::names;
 use crate::output::etcdctl::json::{self, Always, EmptyList, go_structs};
 use crate::output::etcdctl::{self, fields};

@@ -3,14 +3,14 @@
 pub mod output;
 
 use clap::Args;
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::{Connection, Deadline, Endpoint};
+use etcdtool_cluster::client_urls;
+use etcdtool_cluster::quota::{Quota, Quotas};
 
 use self::output::EndpointStatusOutput;
 use super::EndpointArgs;
-use crate::base::Outcome;
-use crate::base::error::Result;
-use crate::client::{self, Connection, Deadline, Endpoint};
-use crate::cluster::client_urls;
-use crate::cluster::quota::{Quota, Quotas};
 use crate::commands::maintenance::endpoint;
 use crate::commands::maintenance::shared::members;
 use crate::output::Printer;
@@ -39,7 +39,7 @@ pub(super) async fn run(
 ) -> Result<Outcome> {
     printer.check::<EndpointStatusOutput>()?;
     let endpoints = args.endpoints(cx).await?;
-    let ask = async |connection: Connection| client::status(&connection).await;
+    let ask = async |connection: Connection| etcdtool_client::status(&connection).await;
     let (answers, names) = members::ask_each(&endpoints, cx, ask).await;
     let mut statuses = EndpointStatusOutput {
         endpoints: answers,

@@ -3,14 +3,14 @@
 use std::io::{self, Write};
 
 use etcd_client::proto::PbStatusResponse;
+use etcdtool_client::base::error::Error;
+use etcdtool_client::base::golang::humanize;
+use etcdtool_cluster::alarms::{Alarm, alarms, is_alarm};
+use etcdtool_cluster::naming::Names;
+use etcdtool_cluster::thresholds::QUOTA_USED_PERCENT;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::error::Error;
-use crate::base::golang::humanize;
-use crate::cluster::alarms::{Alarm, alarms, is_alarm};
-use crate::cluster::naming::Names;
-use crate::cluster::thresholds::QUOTA_USED_PERCENT;
 use crate::commands::maintenance::shared::names;
 use crate::output::etcdctl::{self, fields, json};
 use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone, View, table};

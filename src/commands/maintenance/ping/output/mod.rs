@@ -7,13 +7,13 @@ use std::collections::BTreeMap;
 use std::io;
 
 use etcd_client::proto::{PbMember, PbResponseHeader, PbStatusResponse};
+use etcdtool_client::base::{ConnectionFlags, printable};
+use etcdtool_client::{PingReport, Step};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use self::step::{StepResult, StepView, milliseconds, name};
 use self::tls::{CertificateView, TlsView};
-use crate::base::{ConnectionFlags, printable};
-use crate::client::{PingReport, Step};
 use crate::commands::maintenance::endpoint::status::output::role;
 use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone, View, table};
 

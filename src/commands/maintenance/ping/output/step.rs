@@ -2,12 +2,11 @@
 
 use std::time::Duration;
 
+use etcdtool_client::base::ConnectionFlags;
+use etcdtool_client::base::error::{Error, Stage};
+use etcdtool_client::{Step, StepOutcome, StepReport};
 use schemars::JsonSchema;
 use serde::Serialize;
-
-use crate::base::ConnectionFlags;
-use crate::base::error::{Error, Stage};
-use crate::client::{Step, StepOutcome, StepReport};
 
 /// A step of the connection.
 #[derive(Serialize, JsonSchema)]

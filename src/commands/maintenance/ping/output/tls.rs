@@ -1,10 +1,9 @@
 //! TLS parameters and certificates.
 
+use etcdtool_client::base::{counted, time};
+use etcdtool_client::{Certificate, CertificateFields, TlsReport, Trust};
 use schemars::JsonSchema;
 use serde::Serialize;
-
-use crate::base::{counted, time};
-use crate::client::{Certificate, CertificateFields, TlsReport, Trust};
 
 /// TLS parameters of the connection.
 #[derive(Serialize, JsonSchema)]

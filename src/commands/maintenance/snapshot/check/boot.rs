@@ -7,17 +7,16 @@ use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use etcd_files::{Backend, MappedFile, NewCluster, Restore, Summary};
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::process::{self, Signals};
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::{Deadline, Minor};
+use etcdtool_cluster::playground::{Cluster, Spec};
+use etcdtool_keys::{Scan, ScanOptions};
 
 use super::output::Booted;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::process::{self, Signals};
-use crate::client::Minor;
-use crate::client::request::{GetRequest, KeyRange};
-use crate::client::{self, Deadline};
 use crate::commands::local::playground;
 use crate::commands::maintenance::snapshot::restore::{cancellable, explain};
-use crate::keys::{Scan, ScanOptions};
-use crate::playground::{Cluster, Spec};
 use crate::settings::context::Context;
 
 /// etcd reads the whole database before it is ready.
@@ -105,7 +104,7 @@ async fn start_and_read(spec: &Spec, copy: &Path, revision: i64, cx: &Context) -
     let cluster = cluster.await.map_err(playground::explain)?;
     let connection =
         playground::connection_without_user(&cluster, Deadline::never(), cx.reporter())?;
-    let version = client::status(&connection).await?.version;
+    let version = etcdtool_client::status(&connection).await?.version;
     // Keys whose lease expires meanwhile still exist at this revision.
     let request = GetRequest {
         revision,

@@ -7,16 +7,16 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use etcd_files::{Backend, Checksum};
+use etcdtool_backups::snapshot::error::in_use;
+use etcdtool_backups::snapshot::{Snapshot, Verify, summarize};
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_keys::data_dir::LogCheck;
 
 use self::boot::boot;
 use self::output::SnapshotCheckOutput;
 use super::file::FileArg;
-use crate::backups::snapshot::error::in_use;
-use crate::backups::snapshot::{Snapshot, Verify, summarize};
-use crate::base::Outcome;
-use crate::base::error::{Error, Result};
 use crate::commands::shared;
-use crate::keys::data_dir::LogCheck;
 use crate::output::Printer;
 use crate::settings::context::Context;
 

@@ -5,13 +5,13 @@ use std::io;
 use std::path::PathBuf;
 
 use etcd_files::{Checksum, Summary};
+use etcdtool_backups::snapshot::Inspected;
+use etcdtool_client::base::error::Kind;
+use etcdtool_keys::data_dir::{LogCheck, LogVerdict};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::backups::snapshot::Inspected;
-use crate::base::error::Kind;
 use crate::commands::maintenance::snapshot::status::output::{ChecksumView, shown, writer};
-use crate::keys::data_dir::{LogCheck, LogVerdict};
 use crate::output::{Cell, Output, Table, Text, View, table};
 
 #[derive(Debug)]

@@ -4,14 +4,14 @@ use std::fmt::Display;
 use std::time::Duration;
 
 use etcd_files::{Backend, LogContent, MappedFile, Replay};
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Reporter, Unit};
+use etcdtool_cluster::playground::{Cluster, Spec};
+use etcdtool_keys::past::wal::WriteAheadLog;
 use tempfile::TempDir;
 use tokio::time::{Instant, sleep};
 
-use crate::base::error::{Error, Result};
-use crate::base::{Reporter, Unit};
 use crate::commands::local::playground;
-use crate::keys::past::wal::WriteAheadLog;
-use crate::playground::{Cluster, Spec};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 

@@ -2,10 +2,10 @@
 
 use std::io;
 
+use etcdtool_client::base::counted;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::counted;
 use crate::output::{Cell, FilePath, Output, Table, Text, table};
 
 /// The output of `snapshot replay`.

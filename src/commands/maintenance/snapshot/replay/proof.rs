@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use etcd_files::MappedFile;
+use etcdtool_client::base::error::Result;
+use etcdtool_keys::past::wal::continuation::{Comparison, Position};
 
 use super::etcd::{Replayed, Replayer};
-use crate::base::error::Result;
-use crate::keys::past::wal::continuation::{Comparison, Position};
 
 /// The evidence for a result.
 #[derive(Debug, PartialEq, Eq)]

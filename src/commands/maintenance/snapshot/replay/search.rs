@@ -1,10 +1,10 @@
 //! Finds the entry that has made a revision. The log has no revisions, so that only replays can show it.
 
 use etcd_files::MappedFile;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_keys::past::wal::continuation::Position;
 
 use super::etcd::{Replayed, Replayer};
-use crate::base::error::{Error, Kind, Result};
-use crate::keys::past::wal::continuation::Position;
 
 /// Replays up to the entry that has made `wanted`, which is after the backup.
 ///

@@ -6,15 +6,14 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 
 use etcd_files::{Backend, Checksum, EarlyCopy, MappedFile, Member, NewCluster, Summary};
+use etcdtool_backups::snapshot::error::{damaged, in_use};
+use etcdtool_backups::snapshot::{Snapshot, Verify, summarize_with};
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Message, Reporter, Suggestion, message};
+use etcdtool_keys::contents::is_kubernetes;
 
 use super::bump::{Bump, BumpKind};
 use super::output::RestoredMember;
-use crate::backups::snapshot::error::{damaged, in_use};
-use crate::backups::snapshot::summarize_with;
-use crate::backups::snapshot::{Snapshot, Verify};
-use crate::base::error::{Error, Result};
-use crate::base::{Message, Reporter, Suggestion, message};
-use crate::keys::contents::is_kubernetes;
 
 pub(super) const RUN_ONCE: &str = "run --members only once, and use its result on all machines: the revision depends on the time, so each run makes another cluster";
 

@@ -12,20 +12,20 @@ use std::path::{Path, PathBuf, absolute};
 
 use clap::Args;
 use etcd_files::{Member, NewCluster, RestoreError};
+use etcdtool_backups::catalog::Location;
+use etcdtool_backups::snapshot::Snapshot;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::files::shown_name;
+use etcdtool_client::base::{Outcome, Reporter, Suggestion, message, shell_bytes};
+use etcdtool_cluster::in_place::InPlace;
+use etcdtool_cluster::new_members;
+use etcdtool_keys::data_dir::LogCheck;
 
 use self::backup::{Backup, RUN_ONCE, notes};
 use self::bump::{Bump, BumpKind};
 use self::output::{RestoredMember, SnapshotRestoreOutput};
 use self::write::{Job, unwritten};
 use super::file::FileArg;
-use crate::backups::catalog::Location;
-use crate::backups::snapshot::Snapshot;
-use crate::base::error::{Error, Kind, Result};
-use crate::base::files::shown_name;
-use crate::base::{Outcome, Reporter, Suggestion, message, shell_bytes};
-use crate::cluster::in_place::InPlace;
-use crate::cluster::new_members;
-use crate::keys::data_dir::LogCheck;
 use crate::output::Printer;
 use crate::settings::context::Context;
 

@@ -5,11 +5,11 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 
 use etcd_files::Member;
+use etcdtool_client::base::{printable, shell_word};
+use etcdtool_cluster::in_place::OldData;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::{printable, shell_word};
-use crate::cluster::in_place::OldData;
 use crate::output::{Id, Output, Table, Text, View, table};
 
 #[derive(Debug)]

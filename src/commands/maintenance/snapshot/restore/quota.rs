@@ -1,8 +1,8 @@
 //! Whether a restored database can exceed the quota of the new cluster, which no snapshot records.
 
 use etcd_files::Summary;
+use etcdtool_client::base::{Message, Suggestion, counted, message};
 
-use crate::base::{Message, Suggestion, counted, message};
 use crate::output::readable_size;
 
 /// Three quarters of etcd's default quota.

@@ -6,13 +6,13 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use etcd_files::{EarlyCopy, MappedFile, NewCluster, Restore, RestoreError};
+use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::files::sync_folder_of;
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::base::{Reporter, Unit};
+use etcdtool_cluster::in_place::{InPlace, OldData, member_below};
 
 use super::output::RestoredMember;
-use crate::base::error::{Error, Result, system_reason};
-use crate::base::files::sync_folder_of;
-use crate::base::process::Signals;
-use crate::base::{Reporter, Unit};
-use crate::cluster::in_place::{InPlace, OldData, member_below};
 
 /// What to write.
 pub(super) struct Job {

@@ -1,11 +1,10 @@
 //! `--compress` and `--encrypt-to`, which `backup create` has as well.
 
 use clap::Args;
-
-use crate::base::env::Environment;
-use crate::base::error::{Error, Result};
-use crate::base::files::{Encoding, Recipients};
-use crate::base::nearest;
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::files::{Encoding, Recipients};
+use etcdtool_client::base::nearest;
 
 /// Names that a variable for `--encrypt-to` could have.
 const VARIABLES: [&str; 4] = ["ENCRYPT_TO", "ENCRYPT", "RECIPIENT", "AGE_RECIPIENTS"];

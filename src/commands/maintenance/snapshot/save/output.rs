@@ -5,12 +5,12 @@ use std::path::Path;
 use std::time::Duration;
 
 use etcd_client::proto::PbStatusResponse;
+use etcdtool_backups::save::Fetched;
+use etcdtool_client::Endpoint;
+use etcdtool_client::base::to_hex;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::backups::save::Fetched;
-use crate::base::to_hex;
-use crate::client::Endpoint;
 use crate::output::{
     FilePath, Id, Output, Table, Text, etcdctl, readable_duration, readable_size, seconds, table,
 };

@@ -1,10 +1,10 @@
 //! The member that sends a snapshot. A member sends what it has applied, which can be seconds behind the cluster.
 
 use etcd_client::proto::PbStatusResponse;
+use etcdtool_backups::save;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Connection, Endpoint, MemberId, Position};
 
-use crate::backups::save;
-use crate::base::error::{Error, Result};
-use crate::client::{self, Connection, Endpoint, MemberId, Position};
 use crate::settings::context::Context;
 
 pub(in crate::commands) struct Source {
@@ -20,11 +20,11 @@ impl Source {
     /// Fails if no endpoint responds, or if they are of several clusters.
     pub(in crate::commands) async fn choose(cx: &Context) -> Result<Self> {
         let (connector, endpoints) = (cx.connector(), &cx.settings().connection.endpoints);
-        let ask = async |connection: Connection| client::status(&connection).await;
+        let ask = async |connection: Connection| etcdtool_client::status(&connection).await;
         let answers = connector
             .ask_each_within(connector.fresh_deadline(), endpoints, ask)
             .await;
-        client::check_one_cluster(client::headers(&answers))?;
+        etcdtool_client::check_one_cluster(etcdtool_client::headers(&answers))?;
         let statuses = answers.iter().zip(endpoints);
         let mut statuses =
             statuses.filter_map(|((_, answer), endpoint)| Some((endpoint, answer.as_ref().ok()?)));

@@ -4,14 +4,14 @@ pub mod output;
 
 use clap::Args;
 use etcd_files::Backend;
+use etcdtool_backups::snapshot::error::damaged;
+use etcdtool_backups::snapshot::{Snapshot, Verify};
+use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_keys::contents::Contents;
 
 use self::output::SnapshotStatusOutput;
 use super::file::FileArg;
-use crate::backups::snapshot::error::damaged;
-use crate::backups::snapshot::{Snapshot, Verify};
-use crate::base::Outcome;
-use crate::base::error::{Kind, Result};
-use crate::keys::contents::Contents;
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;

@@ -5,13 +5,13 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use etcd_files::{Alarm, Checksum};
+use etcdtool_client::base::printable;
+use etcdtool_keys::contents::Contents;
+use etcdtool_keys::prefixes::Prefix;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::printable;
 use crate::commands::maintenance::alarm::output::alarm_type;
-use crate::keys::contents::Contents;
-use crate::keys::prefixes::Prefix;
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::Key;
 use crate::output::{Cell, Id, Output, Table, Text, View, prefixes, readable_size, table};

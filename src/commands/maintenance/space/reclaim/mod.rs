@@ -5,18 +5,18 @@ pub mod output;
 use std::time::Duration;
 
 use clap::Args;
+use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::base::{Outcome, Suggestion, message};
+use etcdtool_client::request::CompactRequest;
+use etcdtool_client::{Connection, Endpoint};
+use etcdtool_cluster::defragmentation::{Target, Targets};
+use etcdtool_cluster::quota::{Quota, Quotas};
+use etcdtool_cluster::{Survey, naming};
 use tokio::time::sleep;
 
 use super::output::{ReclaimedMember, SpaceReclaimOutput};
 use super::read_keys;
-use crate::base::error::{Error, Kind, Result, ServerError};
-use crate::base::process::Signals;
-use crate::base::{Outcome, Suggestion, message};
-use crate::client::request::CompactRequest;
-use crate::client::{self, Connection, Endpoint};
-use crate::cluster::defragmentation::{Target, Targets};
-use crate::cluster::quota::{Quota, Quotas};
-use crate::cluster::{Survey, naming};
 use crate::commands::kv::compaction::{compact, has_history_before, revision_to_keep};
 use crate::commands::maintenance::defrag::{defragment_one, no_answer, warn_of_faults};
 use crate::output::Printer;
@@ -198,7 +198,7 @@ async fn wait_for_compaction(target: &Target, cx: &Context) -> Result<()> {
         let connection = cx
             .connector()
             .connection_to([target.endpoint.clone()], cx.connector().fresh_deadline());
-        let status = client::status(&connection).await?;
+        let status = etcdtool_client::status(&connection).await?;
         quiet = if status.db_size_in_use < in_use {
             0
         } else {
@@ -250,11 +250,13 @@ async fn compare_with_quotas(metrics: &[Endpoint], cx: &Context) -> Result<Datab
 
 /// Disarms all NOSPACE alarms; returns the names of their members.
 async fn disarm(connection: &Connection) -> Result<Vec<String>> {
-    let alarms = client::list_alarms(connection).await?.alarms;
-    let listed = client::list_members(connection, false).await?.members;
+    let alarms = etcdtool_client::list_alarms(connection).await?.alarms;
+    let listed = etcdtool_client::list_members(connection, false)
+        .await?
+        .members;
     let mut names = Vec::new();
     for alarm in alarms.iter().filter(|alarm| alarm.alarm == NOSPACE) {
-        client::disarm_alarm(connection, alarm).await?;
+        etcdtool_client::disarm_alarm(connection, alarm).await?;
         let member = listed.iter().find(|member| member.id == alarm.member_id);
         names.push(member.map_or_else(|| format!("{:x}", alarm.member_id), naming::short_name));
     }

@@ -3,15 +3,15 @@
 use std::io;
 
 use etcd_client::proto::PbStatusResponse;
+use etcdtool_client::base::printable;
+use etcdtool_cluster::defragmentation::Target;
+use etcdtool_cluster::quota::Quota;
+use etcdtool_keys::prefixes::Prefix;
+use etcdtool_keys::space::KeySpace;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::printable;
-use crate::cluster::defragmentation::Target;
-use crate::cluster::quota::Quota;
 use crate::commands::maintenance::space::output::{KeySpaceView, percent, quota_used};
-use crate::keys::prefixes::Prefix;
-use crate::keys::space::KeySpace;
 use crate::output::{Output, Table, Text, View, readable_size, table};
 
 #[derive(Debug)]

@@ -1,11 +1,11 @@
 use std::time::Duration;
 
+use etcdtool_cluster::health::Finding;
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
 use ratatui::buffer::Buffer;
 
 use super::*;
-use crate::cluster::health::Finding;
 use crate::commands::maintenance::top::collect::Options;
 use crate::commands::maintenance::top::output::PrefixWrites;
 

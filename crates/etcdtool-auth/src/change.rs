@@ -1,0 +1,163 @@
+//! One change of users or roles, and its requests.
+
+use secrecy::SecretString;
+
+use crate::{Access, Keys, Permissions, keeping_role, pending_role};
+
+/// One line of a plan.
+#[derive(Debug)]
+pub enum Change {
+    AddRole(String),
+    DeleteRole(String),
+    /// `result` is the access of the role to the keys afterwards.
+    Grant {
+        role: String,
+        keys: Keys,
+        access: Access,
+        result: Access,
+    },
+    Revoke {
+        role: String,
+        keys: Keys,
+        access: Access,
+        result: Option<Access>,
+    },
+    AddUser(String, Option<Password>),
+    DeleteUser(String),
+    SetPassword(String, Password),
+    GrantRole {
+        user: String,
+        role: String,
+    },
+    RevokeRole {
+        user: String,
+        role: String,
+    },
+}
+
+#[derive(Clone, Debug)]
+pub enum Password {
+    Plain(SecretString),
+    Hash(SecretString),
+}
+
+/// One call of etcd's API. The command can be interrupted after each one.
+#[derive(Debug)]
+pub enum Request {
+    AddRole(String),
+    /// Adds the role unless it exists.
+    EnsureRole(String),
+    DeleteRole(String),
+    Grant(String, Keys, Access),
+    Revoke(String, Keys),
+    AddUser(String, Option<SecretString>),
+    AddUserWithRandomPassword(String),
+    DeleteUser(String),
+    SetPassword(String, Password),
+    GrantRole {
+        user: String,
+        role: String,
+    },
+    RevokeRole {
+        user: String,
+        role: String,
+    },
+}
+
+impl Change {
+    /// The requests that make the change. A [`Reduction`] can need more.
+    pub fn requests(&self) -> Vec<Request> {
+        let request = match self {
+            Self::AddRole(role) => Request::AddRole(role.clone()),
+            Self::DeleteRole(role) => Request::DeleteRole(role.clone()),
+            Self::Grant {
+                role, keys, result, ..
+            }
+            | Self::Revoke {
+                role,
+                keys,
+                result: Some(result),
+                ..
+            } => Request::Grant(role.clone(), keys.clone(), *result),
+            Self::Revoke { role, keys, .. } => Request::Revoke(role.clone(), keys.clone()),
+            Self::AddUser(user, None) => Request::AddUser(user.clone(), None),
+            Self::AddUser(user, Some(Password::Plain(password))) => {
+                Request::AddUser(user.clone(), Some(password.clone()))
+            }
+            // etcd ignores the hash of a new user, and would set the empty password.
+            Self::AddUser(user, Some(hash @ Password::Hash(_))) => {
+                return vec![
+                    Request::EnsureRole(pending_role(user)),
+                    Request::AddUserWithRandomPassword(user.clone()),
+                    Request::SetPassword(user.clone(), hash.clone()),
+                    Request::DeleteRole(pending_role(user)),
+                ];
+            }
+            Self::DeleteUser(user) => Request::DeleteUser(user.clone()),
+            Self::SetPassword(user, password) => {
+                Request::SetPassword(user.clone(), password.clone())
+            }
+            Self::GrantRole { user, role } => Request::GrantRole {
+                user: user.clone(),
+                role: role.clone(),
+            },
+            Self::RevokeRole { user, role } => Request::RevokeRole {
+                user: user.clone(),
+                role: role.clone(),
+            },
+        };
+        vec![request]
+    }
+
+    /// The request that cleans up if another client has added the user meanwhile. The next run must keep that password.
+    pub fn cleanup_if_user_exists(&self) -> Option<Request> {
+        match self {
+            Self::AddUser(user, Some(Password::Hash(_))) => {
+                Some(Request::DeleteRole(pending_role(user)))
+            }
+            _ => None,
+        }
+    }
+
+    pub fn reduction(&self) -> Option<Reduction<'_>> {
+        match self {
+            Self::Revoke {
+                role, keys, result, ..
+            } => result.map(|access| Reduction { role, keys, access }),
+            _ => None,
+        }
+    }
+}
+
+/// A change from readwrite to `access`. Its grant replaces only the first permission with the same start key, and otherwise
+/// adds a duplicate. So the role must be read afterwards.
+pub struct Reduction<'a> {
+    pub role: &'a str,
+    keys: &'a Keys,
+    access: Access,
+}
+
+impl Reduction<'_> {
+    /// Whether the role, which now has these permissions, needs no [`Reduction::regrant`].
+    pub fn is_complete(&self, stored: &Permissions) -> bool {
+        stored.get(self.keys) == Some(&self.access)
+    }
+
+    /// The requests that revoke the permission with its duplicates and grant it again. A temporary role keeps the access of
+    /// the role's `holders` meanwhile.
+    pub fn regrant(&self, holders: Vec<String>) -> Vec<Request> {
+        let temporary = keeping_role(self.role);
+        let grant = |role: &str| Request::Grant(role.to_owned(), self.keys.clone(), self.access);
+        let mut requests = vec![Request::AddRole(temporary.clone()), grant(&temporary)];
+        requests.extend(holders.into_iter().map(|user| Request::GrantRole {
+            user,
+            role: temporary.clone(),
+        }));
+        requests.extend([
+            Request::Revoke(self.role.to_owned(), self.keys.clone()),
+            grant(self.role),
+            Request::DeleteRole(temporary),
+        ]);
+        requests
+    }
+}

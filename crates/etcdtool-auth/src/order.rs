@@ -1,0 +1,68 @@
+//! The order of the changes. In each state between them, a user keeps the access that it has both before and afterwards, and
+//! gets no access that it has neither before nor afterwards.
+
+use std::collections::VecDeque;
+
+use crate::change::Change;
+use crate::{Definitions, keeping_role, pending_role};
+
+pub(super) struct Order<'a> {
+    pub(super) current: &'a Definitions,
+    /// Whether a user has a role after all changes.
+    pub(super) will_have: &'a dyn Fn(&str, &str) -> bool,
+}
+
+impl Order<'_> {
+    /// Delays each change that waits for another one. If changes wait for each other, a grant comes first: it takes no access.
+    /// Also returns whether there was such a cycle.
+    pub(super) fn sort(&self, changes: Vec<Change>) -> (Vec<Change>, bool) {
+        let (mut rest, mut sorted) = (VecDeque::from(changes), Vec::new());
+        let (mut delayed, mut has_cycle) = (0, false);
+        while let Some(change) = rest.pop_front() {
+            if rest.iter().any(|other| self.waits_for(&change, other)) {
+                let is_grant = matches!(change, Change::Grant { .. } | Change::GrantRole { .. });
+                if delayed <= rest.len() || !is_grant {
+                    delayed += 1;
+                    rest.push_back(change);
+                    continue;
+                }
+                has_cycle = true;
+            }
+            delayed = 0;
+            sorted.push(change);
+        }
+        (sorted, has_cycle)
+    }
+
+    /// Each cycle of this relation includes a grant.
+    fn waits_for(&self, change: &Change, other: &Change) -> bool {
+        use Change::{DeleteRole, DeleteUser, Grant, GrantRole, Revoke, RevokeRole};
+        match (change, other) {
+            // A user that leaves a role must not get its new permissions, and one that joins it must not get its old ones.
+            (Grant { role, .. } | DeleteRole(role), RevokeRole { role: same, .. })
+            | (GrantRole { role, .. }, Revoke { role: same, .. }) => role == same,
+            (Grant { role, .. }, DeleteUser(user)) => self.current.has_role(user, role),
+            // The result of a revocation includes that of the grant for the same keys.
+            (Revoke { role, .. }, Grant { role: same, .. }) if role == same => true,
+            // A revocation may need the name of the temporary role.
+            (Revoke { role, .. }, DeleteRole(left)) => *left == keeping_role(role),
+            // Only its pending role shows that a user has a random password.
+            (DeleteRole(role), DeleteUser(user)) => *role == pending_role(user),
+            (RevokeRole { user, .. }, _) => self.gives_access(other, user),
+            (Revoke { role, .. } | DeleteRole(role), Grant { .. } | GrantRole { .. }) => {
+                let mut users = self.current.users.iter();
+                users
+                    .any(|(name, user)| user.roles.contains(role) && self.gives_access(other, name))
+            }
+            _ => false,
+        }
+    }
+
+    fn gives_access(&self, change: &Change, user: &str) -> bool {
+        match change {
+            Change::Grant { role, .. } => (self.will_have)(user, role),
+            Change::GrantRole { user: granted, .. } => granted == user,
+            _ => false,
+        }
+    }
+}

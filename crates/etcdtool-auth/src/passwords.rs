@@ -1,0 +1,34 @@
+//! Decides which passwords of a file are needed. The others are not read, so that a change of roles needs no secrets.
+
+use crate::{Definitions, PasswordSource, User, pending_role};
+
+/// What `auth apply` does with the password of a user in the file.
+#[derive(Debug)]
+pub enum PasswordStep<'a> {
+    Set(&'a PasswordSource),
+    /// Set it unless a log-in shows that the user has it already.
+    Update(&'a PasswordSource),
+    Keep,
+    /// The user is new, and the file has no source of its password.
+    Missing,
+    /// An interrupted run has left the user with a random password, and the file has no other one.
+    StaysRandom,
+}
+
+/// `updates` is whether existing users get the password of the file.
+pub fn password_step<'a>(
+    name: &str,
+    user: &'a User,
+    current: &Definitions,
+    updates: bool,
+) -> PasswordStep<'a> {
+    let is_new = !current.users.contains_key(name);
+    let is_pending = current.roles.contains_key(&pending_role(name));
+    match &user.password {
+        None if is_new => PasswordStep::Missing,
+        None if is_pending => PasswordStep::StaysRandom,
+        Some(source) if is_new || is_pending => PasswordStep::Set(source),
+        Some(source) if updates => PasswordStep::Update(source),
+        _ => PasswordStep::Keep,
+    }
+}

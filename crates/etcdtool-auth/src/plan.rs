@@ -1,0 +1,275 @@
+//! The difference between a cluster and a file, as changes.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::printable;
+
+use crate::change::{Change, Password};
+use crate::order::Order;
+use crate::scope::likely_mistake;
+use crate::{Access, Definitions, Keys, ROOT, TEMPORARY, keeping_role, pending_role};
+
+#[derive(Debug, Default)]
+pub struct Options {
+    /// Whether the users and roles that the file lacks are deleted.
+    pub prunes: bool,
+    pub caller: Caller,
+    /// The passwords to set, by user. A new user without an entry gets no password.
+    pub passwords: BTreeMap<String, Password>,
+}
+
+/// The user of the command.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Caller {
+    #[default]
+    Anonymous,
+    User(String),
+    /// A token does not show its user, which can be any user with the role root.
+    Token,
+}
+
+#[derive(Debug)]
+pub struct Plan {
+    /// In the order in which they must be made.
+    pub changes: Vec<Change>,
+    pub warnings: Vec<Warning>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub enum Warning {
+    /// A new permission probably has fewer or more keys than was meant.
+    LikelyMistake {
+        role: String,
+        reason: String,
+    },
+    RootKeepsRole,
+    /// No order of the changes prevents access that a user has neither before nor afterwards.
+    MixedPermissions,
+}
+
+impl fmt::Display for Warning {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::LikelyMistake { role, reason } => {
+                write!(f, "role {}: {reason}", printable(role.as_bytes()))
+            }
+            Self::RootKeepsRole => f.write_str("the user root keeps the role root, which the file does not give it"),
+            Self::MixedPermissions => f.write_str(
+                "until all changes are made, a user that joins or leaves a role may have both its old and its new permissions",
+            ),
+        }
+    }
+}
+
+/// Returns the changes that make `current` match `wanted`. Fails if they may take the role root from the caller.
+pub fn plan(current: &Definitions, wanted: &Definitions, options: Options) -> Result<Plan> {
+    let planner = Planner {
+        current,
+        wanted,
+        prunes: options.prunes,
+        caller: options.caller,
+    };
+    let plan = planner.plan(options.passwords);
+    planner.check_own_access(&plan.changes)?;
+    Ok(plan)
+}
+
+struct Planner<'a> {
+    current: &'a Definitions,
+    wanted: &'a Definitions,
+    prunes: bool,
+    caller: Caller,
+}
+
+impl Planner<'_> {
+    fn plan(&self, mut passwords: BTreeMap<String, Password>) -> Plan {
+        let (mut changes, mut warnings) = (Vec::new(), Vec::new());
+        self.grant_permissions(&mut changes, &mut warnings);
+        let mut needed = self.add_users(&mut passwords, &mut changes);
+        self.grant_roles(&mut changes);
+        self.revoke_roles(&mut changes, &mut warnings);
+        // Only a file with the role can restore the permission that an interrupted run has left in a temporary role.
+        let roles = self.current.roles.keys();
+        let others = roles.filter(|role| !self.prunes && !self.wanted.roles.contains_key(*role));
+        needed.extend(others.map(|role| keeping_role(role)));
+        let roles = self.current.roles.keys();
+        let left = roles.filter(|role| role.starts_with(TEMPORARY) && !needed.contains(*role));
+        changes.extend(left.cloned().map(Change::DeleteRole));
+        self.revoke_permissions(&mut changes);
+        if self.prunes {
+            self.prune(&mut changes);
+        }
+        let order = Order {
+            current: self.current,
+            will_have: &|user, role| self.will_have(user, role),
+        };
+        let (mut changes, has_cycle) = order.sort(changes);
+        warnings.extend(has_cycle.then_some(Warning::MixedPermissions));
+        // The command cannot continue after its own password has changed.
+        let mut passwords = Vec::from_iter(passwords);
+        passwords
+            .sort_by_key(|(user, _)| (self.is_caller(user), self.current.has_role(user, ROOT)));
+        let passwords = passwords.into_iter();
+        changes.extend(passwords.map(|(user, password)| Change::SetPassword(user, password)));
+        Plan { changes, warnings }
+    }
+
+    fn is_caller(&self, user: &str) -> bool {
+        matches!(&self.caller, Caller::User(name) if name == user)
+    }
+
+    fn will_have(&self, user: &str, role: &str) -> bool {
+        match self.wanted.users.get(user) {
+            Some(wanted) => wanted.roles.contains(role),
+            None => !self.is_pruned(user) && self.current.has_role(user, role),
+        }
+    }
+
+    fn grant_permissions(&self, changes: &mut Vec<Change>, warnings: &mut Vec<Warning>) {
+        for (role, permissions) in &self.wanted.roles {
+            if !self.current.roles.contains_key(role) {
+                changes.push(Change::AddRole(role.clone()));
+            }
+            for (keys, wanted) in permissions {
+                let current = access_in(self.current, role, keys);
+                let Some(access) = wanted.without(current) else {
+                    continue;
+                };
+                if let Some(reason) = likely_mistake(keys).filter(|_| current.is_none()) {
+                    let role = role.clone();
+                    warnings.push(Warning::LikelyMistake { role, reason });
+                }
+                changes.push(Change::Grant {
+                    role: role.clone(),
+                    keys: keys.clone(),
+                    access,
+                    result: access.with(current),
+                });
+            }
+        }
+    }
+
+    /// Also completes the users of an interrupted run. Returns the roles of [`pending_role`] that are no leftovers to delete.
+    fn add_users(
+        &self,
+        passwords: &mut BTreeMap<String, Password>,
+        changes: &mut Vec<Change>,
+    ) -> BTreeSet<String> {
+        let existing = self.current.users.keys();
+        let stays = |user: &&String| !self.is_pruned(user);
+        let mut pending =
+            BTreeSet::from_iter(existing.filter(stays).map(|user| pending_role(user)));
+        for user in self.wanted.users.keys() {
+            let role = pending_role(user);
+            if !self.current.users.contains_key(user) {
+                let password = passwords.remove(user);
+                // With a hash, the change itself deletes the role. Otherwise a leftover role must go first: after an
+                // interruption it would mark the user's password as one to replace.
+                let has_hash = matches!(password, Some(Password::Hash(_)));
+                if !has_hash && self.current.roles.contains_key(&role) {
+                    changes.push(Change::DeleteRole(role.clone()));
+                }
+                pending.insert(role);
+                changes.push(Change::AddUser(user.clone(), password));
+            } else if self.current.roles.contains_key(&role)
+                && let Some(password) = passwords.remove(user)
+            {
+                changes.push(Change::SetPassword(user.clone(), password));
+                pending.remove(&role);
+            }
+        }
+        pending
+    }
+
+    fn grant_roles(&self, changes: &mut Vec<Change>) {
+        let all = [self.current, self.wanted];
+        let mut lacks_root = all.iter().all(|side| !side.roles.contains_key(ROOT));
+        for (user, wanted) in &self.wanted.users {
+            let roles = wanted.roles.iter();
+            for role in roles.filter(|role| !self.current.has_role(user, role)) {
+                if role == ROOT && std::mem::take(&mut lacks_root) {
+                    changes.push(Change::AddRole(role.clone()));
+                }
+                let (user, role) = (user.clone(), role.clone());
+                changes.push(Change::GrantRole { user, role });
+            }
+        }
+    }
+
+    fn revoke_roles(&self, changes: &mut Vec<Change>, warnings: &mut Vec<Warning>) {
+        for (user, wanted) in &self.wanted.users {
+            let current = self.current.users.get(user).into_iter();
+            for role in current.flat_map(|current| current.roles.difference(&wanted.roles)) {
+                if user == ROOT && role == ROOT {
+                    warnings.push(Warning::RootKeepsRole);
+                } else {
+                    let (user, role) = (user.clone(), role.clone());
+                    changes.push(Change::RevokeRole { user, role });
+                }
+            }
+        }
+    }
+
+    fn revoke_permissions(&self, changes: &mut Vec<Change>) {
+        for role in self.wanted.roles.keys() {
+            for (keys, current) in self.current.roles.get(role).into_iter().flatten() {
+                let result = access_in(self.wanted, role, keys);
+                changes.extend(current.without(result).map(|access| Change::Revoke {
+                    role: role.clone(),
+                    keys: keys.clone(),
+                    access,
+                    result,
+                }));
+            }
+        }
+    }
+
+    fn is_pruned(&self, user: &str) -> bool {
+        self.prunes && user != ROOT && !self.wanted.users.contains_key(user)
+    }
+
+    fn prune(&self, changes: &mut Vec<Change>) {
+        let users = self
+            .current
+            .users
+            .keys()
+            .filter(|user| self.is_pruned(user));
+        changes.extend(users.cloned().map(Change::DeleteUser));
+        let roles = self.current.roles.keys().filter(|role| {
+            *role != ROOT && !role.starts_with(TEMPORARY) && !self.wanted.roles.contains_key(*role)
+        });
+        changes.extend(roles.cloned().map(Change::DeleteRole));
+    }
+
+    /// Fails if a change may take the role root from the user of this command.
+    fn check_own_access(&self, changes: &[Change]) -> Result<()> {
+        let has_token = self.caller == Caller::Token;
+        let mut demoted = changes.iter().filter_map(|change| match change {
+            Change::DeleteUser(user) if self.current.has_role(user, ROOT) => Some(user),
+            Change::RevokeRole { user, role } if role == ROOT => Some(user),
+            _ => None,
+        });
+        let Some(user) = demoted.find(|user| has_token || self.is_caller(user)) else {
+            return Ok(());
+        };
+        let reason = if has_token {
+            "the token of this command may belong to that user"
+        } else {
+            "this command runs as that user"
+        };
+        let user = printable(user.as_bytes());
+        let message = format!("the file takes the role root from {user}, and {reason}");
+        Err(Error::new(Kind::ConditionNotMet, message).hint(
+            "nothing was changed: give the user the role root in the file, or use --user root",
+        ))
+    }
+}
+
+fn access_in(definitions: &Definitions, role: &str, keys: &Keys) -> Option<Access> {
+    definitions.roles.get(role)?.get(keys).copied()
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,70 @@
+//! Converts the users and roles that etcd stores.
+
+use etcd_files::{Backend, Damage};
+
+use crate::{
+    Access, Definitions, Keys, PasswordSource, Permissions, ROOT, TEMPORARY, User, add_permission,
+    keeping_role,
+};
+
+impl Definitions {
+    pub fn of_backup(backend: &Backend<'_>) -> Result<Self, Damage> {
+        let mut definitions = Self::default();
+        for role in backend.roles() {
+            let role = role?;
+            let stored = role.permissions.into_iter();
+            let stored = stored.map(|grant| (grant.kind, grant.key, grant.range_end));
+            let permissions = effective_permissions(&role.name, stored);
+            definitions.roles.insert(role.name, permissions);
+        }
+        for user in backend.users() {
+            let user = user?;
+            let password = match user.password_hash {
+                Some(hash) => PasswordSource::Hash(hash.expose().into()),
+                None => PasswordSource::NoPassword,
+            };
+            let found = User {
+                roles: user.roles.into_iter().collect(),
+                password: Some(password),
+                line: 0,
+            };
+            definitions.users.insert(user.name, found);
+        }
+        Ok(definitions)
+    }
+
+    /// Drops what a file cannot have: temporary roles, and roles of users that were deleted meanwhile.
+    pub fn for_file(mut self) -> Self {
+        // After an interrupted run, a permission of a role may be only in its temporary role.
+        for name in Vec::from_iter(self.roles.keys().cloned()) {
+            let kept = self.roles.get(&keeping_role(&name)).cloned();
+            let permissions = self.roles.entry(name).or_default();
+            for (keys, access) in kept.unwrap_or_default() {
+                add_permission(permissions, keys, access);
+            }
+        }
+        self.roles.retain(|name, _| !name.starts_with(TEMPORARY));
+        for user in self.users.values_mut() {
+            let exists = |role: &String| role == ROOT || self.roles.contains_key(role);
+            user.roles.retain(exists);
+        }
+        self
+    }
+}
+
+/// The stored permissions that have an effect. Older servers also store some that match no key.
+pub fn effective_permissions(
+    role: &str,
+    stored: impl Iterator<Item = (i32, Vec<u8>, Vec<u8>)>,
+) -> Permissions {
+    let mut permissions = Permissions::new();
+    for (number, key, end) in stored.filter(|_| role != ROOT) {
+        let keys = Keys { key, end };
+        let mut known = Access::ALL.into_iter();
+        let access = known.find(|access| i32::from(access.permission_type()) == number);
+        if let Some(access) = access.filter(|_| !keys.is_empty()) {
+            add_permission(&mut permissions, keys, access);
+        }
+    }
+    permissions
+}

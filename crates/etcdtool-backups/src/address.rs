@@ -1,0 +1,155 @@
+//! Where a snapshot is, or a location of backups.
+
+use std::ffi::OsString;
+use std::fmt;
+use std::path::{Path, PathBuf};
+
+use etcdtool_client::base::files::Form;
+
+use crate::catalog::BackupName;
+use crate::store;
+
+/// The meaning of an argument. It depends on the text alone.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Address {
+    /// `-`, which is standard output for a command that writes.
+    Stdin,
+    /// A file or a directory.
+    File(PathBuf),
+    /// The URL of an object, or of the prefix of several.
+    Object(String),
+}
+
+impl Address {
+    pub fn new(argument: impl Into<PathBuf>) -> Self {
+        match argument.into() {
+            url if store::is_url(&url) => Self::Object(url.to_string_lossy().into_owned()),
+            path => Self::local(path),
+        }
+    }
+
+    /// For etcdutl, which has no object stores: there `s3://` begins the name of a file.
+    pub fn local(argument: impl Into<PathBuf>) -> Self {
+        match argument.into() {
+            path if path == Path::new("-") => Self::Stdin,
+            path => Self::File(path),
+        }
+    }
+
+    /// The argument, for messages.
+    pub fn as_written(&self) -> &Path {
+        match self {
+            Self::Stdin => Path::new("-"),
+            Self::File(path) => path,
+            Self::Object(url) => Path::new(url),
+        }
+    }
+
+    /// None for standard input and objects.
+    pub fn file(&self) -> Option<&Path> {
+        match self {
+            Self::File(path) => Some(path),
+            Self::Stdin | Self::Object(_) => None,
+        }
+    }
+
+    pub fn is_object(&self) -> bool {
+        matches!(self, Self::Object(_))
+    }
+
+    /// How to write the address, if it is a local path that begins like the URL of an object, such as `s3:/bucket`.
+    pub fn intended_url(&self) -> Option<&'static str> {
+        let path = self.file()?.to_string_lossy().to_lowercase();
+        match path.split_once(':').or(path.split_once("//"))?.0 {
+            "s3" => Some("s3://BUCKET/PATH"),
+            "az" | "azure" => Some("az://CONTAINER/PATH"),
+            _ => None,
+        }
+    }
+
+    /// The backup, if the address ends with its name as `backup list` prints it.
+    pub fn backup_name(&self) -> Option<BackupName> {
+        self.split()?.1.parse().ok()
+    }
+
+    /// The database, if this is the data directory of a member or the name of a backup in a directory.
+    #[must_use]
+    pub fn database(&self) -> Self {
+        match self {
+            Self::File(path) => Self::File(database_path(path)),
+            other => other.clone(),
+        }
+    }
+
+    /// The directory or the prefix, and the name in it.
+    pub fn split(&self) -> Option<(Self, &str)> {
+        match self {
+            Self::Stdin => None,
+            Self::File(path) => {
+                let directory = path.parent().filter(|it| *it != Path::new(""));
+                let directory = directory.unwrap_or(Path::new("."));
+                Some((Self::File(directory.into()), path.file_name()?.to_str()?))
+            }
+            Self::Object(url) => {
+                let (prefix, name) = url.rsplit_once('/')?;
+                let is_object = store::is_url(Path::new(prefix)) && !name.is_empty();
+                is_object.then(|| (Self::Object(prefix.to_owned()), name))
+            }
+        }
+    }
+}
+
+/// For clap.
+impl From<OsString> for Address {
+    fn from(argument: OsString) -> Self {
+        Self::new(argument)
+    }
+}
+
+impl fmt::Display for Address {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.as_written().display().fmt(f)
+    }
+}
+
+/// The database in a member's data directory, the snapshot of the backup with this name, or the file itself.
+pub fn database_path(path: &Path) -> PathBuf {
+    if path.is_dir() {
+        return path.join("member/snap/db");
+    }
+    let snapshot = || {
+        let name = Address::local(path)
+            .backup_name()
+            .filter(|_| !path.exists())?;
+        let files = Form::ALL.map(|form| path.with_file_name(name.snapshot(form)));
+        files.into_iter().find(|file| file.exists())
+    };
+    snapshot().unwrap_or_else(|| path.to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn text_decides_what_an_argument_is() {
+        let object = |url: &str| Address::Object(url.to_owned());
+        assert_eq!(Address::new("-"), Address::Stdin);
+        assert_eq!(Address::new("./-"), Address::File("./-".into()));
+        assert_eq!(Address::new("s3://b/a.db"), object("s3://b/a.db"));
+        assert_eq!(Address::local("s3://b"), Address::File("s3://b".into()));
+        assert_eq!(object("s3://b/a").split(), Some((object("s3://b"), "a")));
+        assert_eq!(object("s3://b").split(), None);
+        assert_eq!(object("s3://b/a/").split(), None);
+    }
+
+    #[test]
+    fn mistyped_urls_are_recognized() {
+        for path in ["s3:b", "s3:/b", "s3//b", "S3://b", "az:b/a", "azure:b:/"] {
+            assert!(Address::new(path).intended_url().is_some(), "{path}");
+        }
+        for path in ["s3://b", "./s3:b", "s3", "s3/b", "a/s3:b", "C:/b"] {
+            assert_eq!(Address::new(path).intended_url(), None, "{path}");
+        }
+    }
+}

@@ -1,0 +1,375 @@
+//! One backup: a snapshot and its JSON file.
+
+use std::fs;
+use std::path::Path;
+use std::time::Duration;
+
+use etcd_files::{Backend, MappedFile};
+use etcdtool_client::Position;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::files::Form;
+use etcdtool_client::base::time;
+
+use super::last_writes::LastWrites;
+use super::location::{Files, Found, Location};
+use super::name::BackupName;
+use super::record::{BackupRecord, Predecessor, RaftPosition};
+use crate::Storage;
+use crate::save::Stored;
+use crate::snapshot::Snapshot;
+use crate::store::is_archived;
+
+/// An unfinished file or backup that is this old was left by a job that has ended.
+pub(super) const ABANDONED: Duration = Duration::from_secs(24 * 3600);
+pub(super) const NO_RECORD: &str = "the JSON file is missing";
+
+/// A backup that is not good, but is provably ours and has a known history, so that retention can remove it. The more useful
+/// kinds come first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Remnant {
+    /// The store has moved its snapshot to an archive class.
+    Archived,
+    /// An upload of `backup create` without a JSON file, as after an interrupted job.
+    Snapshot,
+    /// A JSON file without its snapshot, as after an interrupted removal or a lifecycle rule.
+    Record,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Backup {
+    pub name: BackupName,
+    /// Whether the snapshot was passed to a command, so that only its JSON file is here.
+    pub is_piped: bool,
+    pub form: Form,
+    /// Whether it has a JSON file that can be read.
+    pub has_record: bool,
+    pub revision: Option<i64>,
+    pub raft: Option<RaftPosition>,
+    pub last_writes: Option<LastWrites>,
+    pub predecessor: Option<Predecessor>,
+    /// The previous backup, if only other files show that this one has the same history.
+    pub confirmed_predecessor: Option<BackupName>,
+    /// Size of the snapshot's file in bytes.
+    pub size: Option<u64>,
+    pub etcd_version: Option<String>,
+    /// Number of the cluster's history.
+    pub history: u32,
+    /// The number in its JSON file, which is lower if only its neighbours show a restore.
+    pub recorded_history: u32,
+    /// Whether that number is from a comparison with the backup before.
+    pub is_compared: bool,
+    /// Why the backup does not count as a good one: the JSON file is the proof that it was complete and checked.
+    pub problem: Option<String>,
+    /// Set if retention can remove it in spite of its problem.
+    pub remnant: Option<Remnant>,
+    /// The damage that its JSON file records.
+    pub damage: Option<String>,
+    /// The error of the store, if that is the problem. The backup itself may be good then.
+    pub failure: Option<Error>,
+    /// The Unix time of the last check of all pages; none if only the checksum was verified.
+    pub checked: Option<i64>,
+    /// The public keys for which it is encrypted, as far as they are recorded.
+    pub recipients: Vec<String>,
+}
+
+impl Backup {
+    /// The name of its snapshot.
+    pub fn file(&self) -> String {
+        self.name.snapshot(self.form)
+    }
+
+    /// Where the cluster was, as far as that is recorded.
+    pub(crate) fn position(&self) -> Position {
+        let revision = self.revision.unwrap_or_default();
+        let mut position = self
+            .raft
+            .unwrap_or_default()
+            .at(self.name.cluster, revision);
+        // No index is below 0, so a raised revision also shows after a backup of an earlier release.
+        position.min_surplus = position
+            .min_surplus
+            .or(self.revision.map(i64::saturating_neg));
+        position
+    }
+
+    /// The predecessor for its JSON file, with the evidence of the other files.
+    pub(crate) fn known_predecessor(&self) -> Option<Predecessor> {
+        let Some(name) = self.confirmed_predecessor else {
+            return self.predecessor.clone();
+        };
+        let recorded_start = self.predecessor.as_ref().map(|it| it.history_start);
+        Some(Predecessor {
+            name: name.to_string(),
+            history_start: recorded_start.or(self.revision)?,
+            is_confirmed: true,
+        })
+    }
+
+    /// Its snapshot. A download with another size is then an error of the store, such as a maintenance page, and no damage.
+    pub fn snapshot(&self, location: &Location, storage: &Storage) -> Snapshot {
+        let size = self.size.filter(|_| self.problem == self.damage);
+        Snapshot::new(&location.address_of(&self.file()), storage).with_size(size)
+    }
+
+    /// The failure of the store, unless it is a refusal. That lasts, as for an object in an archive, and takes no retries.
+    pub fn outage(&self) -> Option<&Error> {
+        self.failure
+            .as_ref()
+            .filter(|it| it.kind() != Kind::Refused)
+    }
+
+    /// Whether it is good, or the store does not return it.
+    pub fn may_be_good(&self) -> bool {
+        self.problem.is_none() || self.failure.is_some()
+    }
+
+    /// Whether it has a problem, but its revision is known: it can be the last backup before a restore.
+    pub(crate) fn has_revision_with_problem(&self) -> bool {
+        self.problem.is_some() && self.shows_history() || self.remnant == Some(Remnant::Snapshot)
+    }
+
+    pub fn is_archived(&self) -> bool {
+        self.remnant == Some(Remnant::Archived)
+    }
+
+    /// Whether it shows the cluster's revision at its time, in any state of its snapshot. The label of the snapshot replaces an
+    /// archived JSON file.
+    pub(crate) fn shows_history(&self) -> bool {
+        let has_label = self.failure.is_some() && self.revision.is_some();
+        (self.has_record || has_label) && !self.name.is_in_future()
+    }
+
+    /// Whether it is half of a backup, as an interrupted job or a lifecycle rule leaves it, and a good one among `all` follows.
+    /// A lifecycle rule removes the oldest snapshots, so one that is missing among others is a loss.
+    pub fn is_leftover(&self, all: &[Self]) -> bool {
+        let own = all
+            .iter()
+            .filter(|it| it.name.cluster == self.name.cluster && !it.is_piped);
+        let is_record = |it: &Self| it.remnant == Some(Remnant::Record);
+        let is_expired = own.clone().all(|it| it.name > self.name || is_record(it));
+        let is_replaced = own
+            .clone()
+            .any(|it| it.name > self.name && it.problem.is_none());
+        is_replaced && (is_expired || self.problem.as_deref() == Some(NO_RECORD))
+    }
+
+    /// Why it cannot be restored from here.
+    pub(super) fn obstacle(&self) -> Option<&str> {
+        let piped = self.is_piped.then_some("it was piped to a command");
+        self.problem.as_deref().or(piped)
+    }
+
+    /// Trouble with one backup is no error, since the others may be good.
+    pub(super) fn read(location: &Location, name: BackupName, files: &Files) -> Self {
+        Self::try_read(location, name, files).unwrap_or_else(|error| {
+            // A store returns the metadata of archived objects.
+            let file = is_archived(&error).then(|| name.snapshot(form_in(files, name)));
+            let label = file.and_then(|file| location.uploaded_history(&file));
+            let history = label.map_or(0, |(history, _)| history);
+            Self {
+                history,
+                recorded_history: history,
+                revision: label.map(|(_, revision)| revision),
+                is_compared: label.is_some(),
+                ..Self::unread(name, files, error)
+            }
+        })
+    }
+
+    pub(super) fn unread(name: BackupName, files: &Files, error: Error) -> Self {
+        let form = form_in(files, name);
+        Self {
+            name,
+            form,
+            size: files.get(&name.snapshot(form)).copied().flatten(),
+            problem: Some(problem_of(&error)),
+            failure: Some(error),
+            ..Self::default()
+        }
+    }
+
+    fn try_read(location: &Location, name: BackupName, files: &Files) -> Result<Self> {
+        let problem = match location.read_record(name)? {
+            Ok(record) => {
+                let end = location.read_end(&name.snapshot(record.form()), files);
+                return Ok(Self::with_record(name, files, record, end));
+            }
+            Err(problem) => problem,
+        };
+        let file = name.snapshot(form_in(files, name));
+        let history = location.uploaded_history(&file);
+        let mut backup = Self::without_record(name, files, problem, history);
+        if let Location::Directory(directory) = location {
+            let path = directory.join(&file);
+            (backup.revision, backup.etcd_version) = read_snapshot(&path).unwrap_or_default();
+            backup.size = path.metadata().ok().map(|it| it.len());
+        }
+        Ok(backup)
+    }
+
+    /// `end` is the result of reading the end of its snapshot.
+    pub(super) fn with_record(
+        name: BackupName,
+        files: &Files,
+        record: BackupRecord,
+        end: Result<Found<Stored>>,
+    ) -> Self {
+        // It would hide for a long time that there is no newer one.
+        let is_in_future = name.is_in_future();
+        let listed_size = files.get(&name.snapshot(record.form())).copied().flatten();
+        let is_unchanged = record.damage.is_none() && listed_size == Some(record.file_size());
+        let remnant = match &end {
+            _ if record.piped || is_in_future => None,
+            Ok(Found::Missing) => Some(Remnant::Record),
+            Err(error) if is_archived(error) && is_unchanged => Some(Remnant::Archived),
+            _ => None,
+        };
+        let failure = end.as_ref().err().cloned();
+        let problem = match end.unwrap_or(Found::Missing) {
+            _ if failure.is_some() => failure.as_ref().map(problem_of),
+            Found::Unreadable(reason) => Some(format!("the snapshot cannot be read: {reason}")),
+            _ if record.piped => None,
+            Found::Missing => Some("the snapshot is missing".to_owned()),
+            Found::Content(file) if record.describes(&file) => record.damage.clone(),
+            Found::Content(_) => Some("the snapshot differs from its JSON file".to_owned()),
+        };
+        Self {
+            name,
+            remnant,
+            is_piped: record.piped,
+            form: record.form(),
+            has_record: true,
+            failure,
+            damage: record.damage.clone(),
+            checked: record.last_check(),
+            recipients: record.recipients().to_vec(),
+            revision: Some(record.revision),
+            raft: record.raft,
+            last_writes: record.last_writes.clone(),
+            predecessor: record.predecessor.clone(),
+            confirmed_predecessor: None,
+            size: Some(record.file_size()),
+            etcd_version: Some(record.etcd_version),
+            history: record.history,
+            recorded_history: record.history,
+            is_compared: record.compared,
+            problem: problem.or(is_in_future.then(|| "its time is in the future".to_owned())),
+        }
+    }
+
+    /// `uploaded_history` is from the metadata of its snapshot: the number, and a lower bound of the revision.
+    pub(super) fn without_record(
+        name: BackupName,
+        files: &Files,
+        problem: String,
+        uploaded_history: Option<(u32, i64)>,
+    ) -> Self {
+        let form = form_in(files, name);
+        // A JSON file that cannot be used may be that of a later release.
+        let history = uploaded_history.filter(|_| problem == NO_RECORD);
+        Self {
+            name,
+            form,
+            size: files.get(&name.snapshot(form)).copied().flatten(),
+            history: history.map_or(0, |(history, _)| history),
+            revision: history.map(|(_, revision)| revision),
+            remnant: history.map(|_| Remnant::Snapshot),
+            problem: Some(problem),
+            ..Self::default()
+        }
+    }
+}
+
+fn problem_of(failure: &Error) -> String {
+    format!("the store does not return it: {}", failure.reason())
+}
+
+fn form_in(files: &Files, name: BackupName) -> Form {
+    let exists = |form: &Form| files.contains_key(&name.snapshot(*form));
+    Form::ALL.into_iter().find(exists).unwrap_or_default()
+}
+
+/// The revision in a snapshot, and the version of its storage format or of its cluster.
+fn read_snapshot(path: &Path) -> Option<(Option<i64>, Option<String>)> {
+    let file = MappedFile::open(path).ok()?;
+    let backend = Backend::parse(&file).ok()?;
+    let version = backend.storage_version().ok().flatten();
+    let version = version.or_else(|| backend.cluster_version().ok().flatten());
+    Some((backend.revision().ok(), version))
+}
+
+impl Location {
+    /// The last name of a cluster's backups, except for names that are far in the future.
+    pub fn last_name(&self, cluster: u64) -> Result<Option<BackupName>> {
+        let files = self.files()?.into_keys();
+        let names = files.filter_map(|file| BackupName::of_file(&file));
+        let names = names.filter(|it| it.cluster == cluster && !it.is_in_future());
+        Ok(names.max())
+    }
+
+    /// Writes the JSON file, with which the backup counts as a good one.
+    pub fn write_record(&self, name: BackupName, record: &BackupRecord) -> Result<()> {
+        self.write(&name.record(), record.to_json()?)
+    }
+
+    /// Writes the result of a check into the JSON file, if there is one. With damage, the backup does not count as a good one.
+    pub(super) fn record_check(&self, name: BackupName, damage: Option<&str>) -> Result<()> {
+        let Ok(mut record) = self.read_record(name)? else {
+            return Ok(());
+        };
+        record.damage = damage.map(ToOwned::to_owned);
+        if damage.is_none() {
+            record.checked = Some(time::date_and_time(time::now()));
+        }
+        self.write_record(name, &record)
+    }
+
+    /// Reads the whole snapshot of a good backup, and compares it with the checksum in its JSON file.
+    pub(super) fn is_intact(&self, backup: &Backup) -> Result<bool> {
+        let record = self.read_record(backup.name)?.map_err(Error::failed)?;
+        Ok(self.sha256(&backup.file(), record.file_size())? == record.file_sha256())
+    }
+
+    /// Writes the number of its history and its predecessor into the JSON file of a backup.
+    pub fn record_history(&self, backup: &Backup) -> Result<()> {
+        let mut record = self.read_record(backup.name)?.map_err(Error::failed)?;
+        (record.history, record.predecessor) = (backup.history, backup.known_predecessor());
+        self.write_record(backup.name, &record)
+    }
+
+    /// Removes the files of a backup. After an interruption, the JSON file is the proof that the rest can be removed.
+    pub fn remove(&self, backup: &Backup) -> Result<()> {
+        self.remove_file(&backup.file())?;
+        self.remove_file(&backup.name.record())
+    }
+
+    /// Removes the unfinished files of backups whose process was killed long ago, and returns their names.
+    pub fn remove_abandoned(&self) -> Result<Vec<String>> {
+        let Self::Directory(directory) = self else {
+            return Ok(Vec::new());
+        };
+        let mut names = Vec::from_iter(self.files()?.into_keys());
+        names.retain(|name| {
+            let target = name
+                .strip_suffix(".part")
+                .and_then(|name| name.rsplit_once('.'));
+            let path = directory.join(name);
+            let modified = path.metadata().and_then(|metadata| metadata.modified());
+            let age = modified.ok().and_then(|modified| modified.elapsed().ok());
+            target.is_some_and(|(target, _)| BackupName::of_file(target).is_some())
+                && age.is_some_and(|age| age > ABANDONED)
+                && fs::remove_file(path).is_ok()
+        });
+        Ok(names)
+    }
+
+    /// The JSON file, or its problem.
+    fn read_record(&self, name: BackupName) -> Result<std::result::Result<BackupRecord, String>> {
+        let record = match self.read(&name.record())? {
+            Found::Missing => return Ok(Err(NO_RECORD.to_owned())),
+            Found::Unreadable(reason) => Err(reason),
+            Found::Content(bytes) => BackupRecord::parse(&bytes),
+        };
+        Ok(record.map_err(|reason| format!("the JSON file cannot be used: {reason}")))
+    }
+}

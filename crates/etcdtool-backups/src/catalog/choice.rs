@@ -1,0 +1,94 @@
+//! Which backups a restore may choose from, and when it must not choose at all.
+
+use std::collections::BTreeMap;
+
+use etcdtool_client::base::error::{Error, Result, Stage};
+
+use super::{Backup, BackupName, Catalog, Timeline};
+
+impl Catalog {
+    /// The backups that the store refuses and that are older than all good ones, as in an archive. Those of another cluster
+    /// are of a predecessor then, not of a cluster that uses the location at the same time.
+    fn archived(&self) -> impl Iterator<Item = &Backup> {
+        let oldest = self.backups.iter().position(|it| it.obstacle().is_none());
+        let older = self.backups.iter().take(oldest.unwrap_or_default());
+        older.filter(|it| it.failure.is_some() && it.outage().is_none())
+    }
+
+    /// A warning if [`Catalog::restorable`] has left out another cluster than the chosen one.
+    pub(crate) fn archived_cluster(&self, chosen: u64) -> Option<String> {
+        let others = self.archived().filter(|it| it.name.cluster != chosen);
+        let last = others.last()?;
+        let (name, problem) = (last.name, last.problem.as_ref()?);
+        Some(format!("ignoring {name} of an earlier cluster: {problem}"))
+    }
+
+    /// A warning if `--at` names a backup that is not a good one of this location. Only the time of the name counts then.
+    pub fn unusable(&self, name: BackupName) -> Option<String> {
+        let problem = match self.backups.iter().find(|it| it.name == name) {
+            Some(backup) => backup.problem.as_deref()?,
+            None => "there is no such backup",
+        };
+        Some(format!("using only the time of {name}: {problem}"))
+    }
+
+    /// The cluster that the flags select. `--at` with the name of a backup selects its cluster, if that has backups here.
+    pub fn selected_cluster(
+        &self,
+        flag: Option<u64>,
+        named: Option<BackupName>,
+    ) -> Result<Option<u64>> {
+        let named = named.filter(|name| self.clusters().contains(&name.cluster));
+        if let Some((name, flag)) = named.zip(flag).filter(|(name, flag)| name.cluster != *flag) {
+            return Err(
+                Error::usage(format!("{name} is not a backup of cluster {flag:x}"))
+                    .hint("remove --cluster-id and --last-file"),
+            );
+        }
+        Ok(flag.or(named.map(|name| name.cluster)))
+    }
+
+    /// The good backups of a cluster.
+    pub fn timeline(&self, cluster: u64) -> Timeline {
+        let backups = self.backups.iter().filter(|it| it.name.cluster == cluster);
+        Timeline::new(backups, &self.location)
+    }
+
+    /// The good backups up to a time whose snapshots are here. Fails if they are of several clusters: the newest of all may be
+    /// that of another cluster than the lost one.
+    pub fn restorable(&self, until: Option<i64>) -> Result<Timeline> {
+        let archived = self.archived().last().map(|it| it.name);
+        let backups = self.backups.iter().filter(|it| {
+            let may_be_good =
+                it.outage().is_some() || it.failure.is_some() && Some(it.name) > archived;
+            it.name.is_until(until) && (it.obstacle().is_none() || may_be_good)
+        });
+        let newest = BTreeMap::from_iter(backups.clone().map(|it| (it.name.cluster, it.name)));
+        if newest.len() < 2 {
+            return Ok(Timeline::new(backups, &self.location));
+        }
+        let error = Error::usage(format!("there are backups of {} clusters", newest.len()));
+        let error = newest.values().fold(error, |error, name| {
+            let (cluster, time) = (name.cluster, name.timestamp());
+            let last = format!("the newest of {cluster:x} is of {time}");
+            error.cause(Stage::Settings, None, last)
+        });
+        Err(error.hint("select one with --cluster-id; a cluster gets a new ID when it is restored"))
+    }
+
+    /// Fails if the store has failed for a backup up to a time that is newer than the chosen one. That backup may be good, so
+    /// an older one would lose data on a guess.
+    pub fn check_newer(&self, chosen: Option<BackupName>, until: Option<i64>) -> Result<()> {
+        let mut newer = self.backups.iter().rev();
+        let failed = newer
+            .find(|it| it.failure.is_some() && Some(it.name) > chosen && it.name.is_until(until));
+        match (failed.and_then(|it| it.failure.clone()), chosen) {
+            (None, _) => Ok(()),
+            (Some(error), None) => Err(error),
+            (Some(error), Some(chosen)) => {
+                let time = chosen.timestamp();
+                Err(error.hint(format!("try again; --at {time} selects an older backup")))
+            }
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! Numbers the histories of each cluster: one that was restored or has started empty can have the ID of the old one. The recorded
+//! numbers are not enough, since early releases have none, and a job reads only the previous backup, or fails to.
+
+use std::collections::BTreeMap;
+
+use etcdtool_client::Continuity;
+
+use super::{Backup, BackupName, OVERLAP};
+
+/// The backups of one cluster so far.
+#[derive(Default)]
+struct Past {
+    number: u32,
+    /// The last backup that shows a revision.
+    last: Option<Backup>,
+    /// The last backup of each earlier history.
+    ends: Vec<Backup>,
+}
+
+/// The backups are sorted by name.
+pub(super) fn number_histories(backups: &mut [Backup]) {
+    number_histories_with(backups, |_| None);
+}
+
+/// Like [`number_histories`]. `confirmed_predecessor` returns an earlier backup that is known to have the same history as the given
+/// one, for example because the files of `backup follow` connect the two without a gap.
+pub(crate) fn number_histories_with(
+    backups: &mut [Backup],
+    confirmed_predecessor: impl Fn(BackupName) -> Option<BackupName>,
+) {
+    let mut clusters = BTreeMap::<u64, Past>::new();
+    for backup in backups
+        .iter_mut()
+        .filter(|it| it.has_record || it.shows_history())
+    {
+        let past = clusters.entry(backup.name.cluster).or_default();
+        past.number = past.number.max(backup.recorded_history);
+        if let Some(last) = past.last.as_ref().filter(|_| backup.shows_history()) {
+            let is_in_doubt = looks_rolled_back(backup, last, &past.ends)
+                && !is_recorded_as_next(backup, last, &past.ends);
+            // Retention records this evidence, so it is kept only where it decides.
+            backup.confirmed_predecessor =
+                confirmed_predecessor(backup.name).filter(|name| is_in_doubt && *name == last.name);
+            let is_new = begins_history(backup, last)
+                || is_in_doubt && backup.confirmed_predecessor.is_none();
+            past.number = past.number.max(last.history.saturating_add(is_new.into()));
+            past.ends.extend(is_new.then(|| last.clone()));
+        }
+        backup.history = past.number;
+        if backup.shows_history() {
+            past.last = Some(backup.clone());
+        }
+    }
+}
+
+fn begins_history(backup: &Backup, last: &Backup) -> bool {
+    let (now, before) = (backup.position(), last.position());
+    let distance = backup.name.time.as_second() - last.name.time.as_second();
+    // Of two jobs that ran together in one history, one position continues the other.
+    let ran_together = backup.is_compared && distance <= OVERLAP && !before.has_left(&now);
+    // If the clock of `backup follow` is N minutes ahead, retention keeps each backup of the N minutes after a restore, as it
+    // keeps the backups of another cluster.
+    backup.recorded_history > last.recorded_history || now.has_left(&before) && !ran_together
+}
+
+/// Whether the cluster has passed the end of an earlier history since the `last` backup. The data from before a restore is usually
+/// ahead of the restored cluster in all numbers, and its start needs an election.
+fn looks_rolled_back(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
+    let (now, before) = (backup.position(), last.position());
+    // Builds before 1.0.0 did not record the raft log.
+    let mut ends = ends
+        .iter()
+        .map(Backup::position)
+        .filter(|end| end.term.is_some() || end.max_surplus.is_some());
+    ends.any(|end| {
+        before.has_left(&end)
+            && now.continues(&end) == Continuity::Yes
+            && now.term.zip(end.term).is_none_or(|(now, end)| now > end)
+    })
+}
+
+/// Whether a backup's JSON file shows that it continues the `last` one. The numbers alone cannot tell a rollback from a restored
+/// cluster that has overtaken the old one.
+fn is_recorded_as_next(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
+    backup.predecessor.as_ref().is_some_and(|predecessor| {
+        // Writes that a client has repeated after the restore are in the old data, too, so they prove nothing.
+        let has_same_writes = |end: &Backup| {
+            let compared = last.last_writes.as_ref().zip(end.last_writes.as_ref());
+            compared
+                .is_some_and(|(own, old)| own.shares_writes_after(predecessor.history_start, old))
+        };
+        predecessor.is_confirmed
+            && predecessor.name == last.name.to_string()
+            && !ends.iter().any(has_same_writes)
+    })
+}

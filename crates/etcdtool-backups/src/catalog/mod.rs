@@ -1,0 +1,343 @@
+//! The backups in a directory or a bucket: for each a snapshot and a JSON file, whose name has the time and the cluster.
+
+mod backup;
+mod choice;
+mod histories;
+mod last_writes;
+mod location;
+mod name;
+mod prune;
+mod record;
+mod retention;
+mod timeline;
+mod verification;
+
+use std::collections::BTreeSet;
+use std::sync::{Mutex, PoisonError};
+use std::thread;
+
+pub use self::backup::Backup;
+use self::backup::NO_RECORD;
+use self::histories::number_histories;
+pub(crate) use self::histories::number_histories_with;
+pub use self::last_writes::{LastWrites, Samples};
+pub use self::location::{Files, Location};
+pub use self::name::BackupName;
+pub use self::prune::{PrunePlan, PruneStep};
+pub use self::record::{BackupRecord, Predecessor, RaftPosition};
+pub use self::retention::{Kept, RetentionPolicy};
+pub use self::timeline::{ClusterSpan, KnownTime, Timeline, cluster_at};
+pub use self::verification::Verdict;
+use etcdtool_client::base::error::Result;
+
+use crate::snapshot::open::Content;
+use crate::{Address, Storage};
+
+/// The number of backups that are read at the same time: in a bucket, each needs two requests.
+const READERS: usize = 8;
+/// The number of failed reads after which the remaining backups are not tried, since each failure takes all its retries.
+const MAX_FAILURES: usize = 8;
+/// The number of foreign files that are opened to find snapshots among them.
+const MAX_OPENED: usize = 100;
+/// The largest difference in seconds between the names of two jobs that ran together, including that of their clocks. Such jobs
+/// do not see each other's backups, and the later name can have the lower revision.
+const OVERLAP: i64 = 600;
+
+/// Answers the questions about the backups of a location. It prints nothing.
+#[derive(Clone)]
+pub struct Catalog {
+    location: Location,
+    /// The oldest first.
+    backups: Vec<Backup>,
+    files: Files,
+}
+
+impl Catalog {
+    /// Only the listing can fail. A backup that cannot be read has a problem.
+    pub fn read(location: &Location) -> Result<Self> {
+        Self::read_first(location, |_| true)
+    }
+
+    /// Like [`Catalog::read`]. The needed backups are tried first, so that failures for others cannot use up the attempts.
+    pub fn read_first(location: &Location, is_needed: impl Fn(BackupName) -> bool) -> Result<Self> {
+        let files = location.files()?;
+        // The last name is read first.
+        let mut names = names(location, &files);
+        names.sort_by_key(|name| is_needed(*name));
+        let work = Mutex::new((names, Vec::<Backup>::new()));
+        let lock = || work.lock().unwrap_or_else(PoisonError::into_inner);
+        let next = || {
+            let (names, backups) = &mut *lock();
+            let mut failures = backups.iter().filter_map(Backup::outage);
+            Some((names.pop()?, failures.nth(MAX_FAILURES - 1).cloned()))
+        };
+        let read = || {
+            while let Some((name, failure)) = next() {
+                let backup = match failure {
+                    Some(error) => Backup::unread(name, &files, error),
+                    None => Backup::read(location, name, &files),
+                };
+                lock().1.push(backup);
+            }
+        };
+        thread::scope(|scope| (0..READERS).for_each(|_| drop(scope.spawn(read))));
+        let backups = std::mem::take(&mut lock().1);
+        Ok(Self::new(location, backups, files))
+    }
+
+    /// Reads the backups of a cluster only back to the newest good one, or to one for which the store fails.
+    pub fn recent(location: &Location, cluster: u64) -> Result<Self> {
+        let files = location.files()?;
+        let names = names(location, &files).into_iter().rev();
+        let mut backups = Vec::new();
+        for name in names.filter(|name| name.cluster == cluster) {
+            let backup = Backup::read(location, name, &files);
+            let is_last = backup.problem.is_none() || backup.outage().is_some();
+            backups.push(backup);
+            if is_last {
+                break;
+            }
+        }
+        Ok(Self::new(location, backups, files))
+    }
+
+    pub fn new(location: &Location, mut backups: Vec<Backup>, files: Files) -> Self {
+        backups.sort_by_key(|backup| backup.name);
+        number_histories(&mut backups);
+        Self {
+            location: location.clone(),
+            backups,
+            files,
+        }
+    }
+
+    /// The newest good backup.
+    pub fn newest(&self) -> Option<&Backup> {
+        self.backups.iter().rfind(|it| it.problem.is_none())
+    }
+
+    /// The backup with this snapshot or this name, if it has a JSON file. Others are not read.
+    pub fn backup_of(location: &Location, snapshot: &str) -> Result<Option<Backup>> {
+        let Some(name) = BackupName::of_argument(snapshot) else {
+            return Ok(None);
+        };
+        let files = location.files()?;
+        if !files.contains_key(&name.record()) {
+            return Ok(None);
+        }
+        let backup = Backup::read(location, name, &files);
+        let is_named = [backup.file(), name.to_string()]
+            .iter()
+            .any(|it| it == snapshot);
+        Ok((!backup.is_piped && is_named).then_some(backup))
+    }
+
+    pub fn location(&self) -> &Location {
+        &self.location
+    }
+
+    /// The oldest first.
+    pub fn backups(&self) -> &[Backup] {
+        &self.backups
+    }
+
+    pub(crate) fn backups_mut(&mut self) -> &mut [Backup] {
+        &mut self.backups
+    }
+
+    pub(crate) fn has_file(&self, file: &str) -> bool {
+        self.files.contains_key(file)
+    }
+
+    /// Leaves out the later backups.
+    pub fn end_with(&mut self, last: BackupName) {
+        self.backups.retain(|it| it.name <= last);
+        self.files
+            .retain(|file, _| BackupName::of_file(file).is_none_or(|name| name <= last));
+    }
+
+    /// Leaves out the backups of other clusters, if one is named.
+    #[must_use]
+    pub fn of_cluster(mut self, cluster: Option<u64>) -> Self {
+        let is_selected = |name: BackupName| cluster.is_none_or(|id| name.cluster == id);
+        self.backups.retain(|it| is_selected(it.name));
+        self.files
+            .retain(|file, _| BackupName::of_file(file).is_none_or(is_selected));
+        self
+    }
+
+    /// Those of the backups that the retention of another job has removed since the listing: the snapshot or the JSON file has
+    /// vanished, no snapshot is left, and a newer backup exists.
+    pub fn removed_since<'a>(&self, backups: impl Iterator<Item = &'a Backup>) -> Vec<BackupName> {
+        let mut backups = backups.peekable();
+        let Some(Ok(now)) = backups.peek().map(|_| self.location.files()) else {
+            return Vec::new();
+        };
+        let names = names(&self.location, &now);
+        let is_removed = |backup: &&Backup| {
+            let has_vanished = |file: String| self.has_file(&file) && !now.contains_key(&file);
+            let is_newer = |it: &BackupName| it.cluster == backup.name.cluster && *it > backup.name;
+            (has_vanished(backup.file()) || has_vanished(backup.name.record()))
+                && !now.contains_key(&backup.file())
+                && names.iter().any(is_newer)
+        };
+        backups.filter(is_removed).map(|it| it.name).collect()
+    }
+
+    /// Fails if the store has failed for a backup in another way than by a refusal.
+    pub fn check_answered(&self) -> Result<()> {
+        let outage = self.backups.iter().rev().find_map(Backup::outage);
+        outage.cloned().map_or(Ok(()), Err)
+    }
+
+    /// The last good snapshot of any cluster up to a time.
+    pub fn last_snapshot(&self, until: i64) -> Option<Address> {
+        let mut backups = self.backups.iter();
+        let last = backups.rfind(|it| it.name.is_until(Some(until)) && it.obstacle().is_none());
+        Some(self.location.address_of(&last?.file()))
+    }
+
+    /// The clusters that have a good backup, or one that the store does not return.
+    pub fn clusters(&self) -> BTreeSet<u64> {
+        let backups = self.backups.iter();
+        let good = backups.filter(|backup| backup.may_be_good());
+        good.map(|it| it.name.cluster).collect()
+    }
+
+    /// A warning of the backups that do not count as good ones, if there are any.
+    pub fn problems(&self) -> Option<String> {
+        self.problems_of(self.backups.iter())
+    }
+
+    /// Archived backups are left out, and so is a snapshot of the last hour without a JSON file: another job may be about to
+    /// write that.
+    fn problems_of<'a>(&self, backups: impl Iterator<Item = &'a Backup>) -> Option<String> {
+        let is_unfinished =
+            |it: &Backup| !self.has_file(&it.name.record()) && it.name.age().as_secs() < 3600;
+        let backups = backups.filter(|it| !is_unfinished(it) && !it.is_archived());
+        let problems =
+            Vec::from_iter(backups.filter_map(|it| Some((it.name, it.problem.as_ref()?))));
+        Some(match problems.as_slice() {
+            [] => return None,
+            [(name, problem)] => format!("{name} has a problem: {problem}"),
+            [.., (name, problem)] => {
+                format!(
+                    "{} backups have a problem, such as {name}: {problem}",
+                    problems.len()
+                )
+            }
+        })
+    }
+
+    /// A warning for each backup up to a time that is newer than the chosen one, and cannot be used.
+    pub fn skipped(&self, chosen: BackupName, until: Option<i64>) -> Vec<String> {
+        // A timeline leaves out a good backup only for this reason.
+        let reason = |cluster| (cluster == chosen.cluster).then_some("it has a lower revision");
+        let listed = self.backups.iter();
+        let listed =
+            listed.filter_map(|it| Some((it.name, it.obstacle().or(reason(it.name.cluster))?)));
+        let unlisted = self.unlisted().into_iter().filter_map(BackupName::of_file);
+        let all = listed.chain(unlisted.map(|name| (name, NO_RECORD)));
+        let newer = all.filter(|(name, _)| *name > chosen && name.is_until(until));
+        Vec::from_iter(newer.map(|(name, reason)| format!("skipping the newer {name}: {reason}")))
+    }
+
+    /// The files that belong to no backup and may be snapshots, such as those of other programs. Their cluster is unknown.
+    fn unlisted(&self) -> Vec<&str> {
+        let names = names(&self.location, &self.files);
+        let is_listed = |file: &str| {
+            BackupName::of_file(file).is_some_and(|name| names.binary_search(&name).is_ok())
+        };
+        // An unfinished snapshot, a description of one, or a folder of a bucket.
+        let is_other = |file: &str| {
+            [".part", ".json", ".sha256", "/"]
+                .iter()
+                .any(|end| file.ends_with(end))
+        };
+        let files = self.files.keys().map(String::as_str);
+        files
+            .filter(|file| !is_listed(file) && !is_other(file))
+            .collect()
+    }
+
+    /// The number of unlisted files that [`Catalog::foreign_snapshots`] does not open.
+    pub fn unopened(&self) -> usize {
+        self.unlisted().len().saturating_sub(MAX_OPENED)
+    }
+
+    /// The snapshots among the unlisted files, the last name first. Encrypted files count as snapshots, and so do files that
+    /// cannot be read.
+    pub fn foreign_snapshots(&self) -> Vec<&str> {
+        let last = self.unlisted().into_iter().rev().take(MAX_OPENED);
+        let mut is_answering = true;
+        let is_snapshot = |file: &&str| {
+            if !is_answering || BackupName::of_file(file).is_some() {
+                return true;
+            }
+            let content = self.location.content_of(file);
+            is_answering = content.is_ok() || !self.location.is_bucket();
+            !matches!(content, Ok(Content::Other))
+        };
+        last.filter(is_snapshot).collect()
+    }
+
+    /// The snapshots that can be of a cluster since its last restore: all except those whose JSON file shows otherwise.
+    pub fn snapshots(&self, cluster: u64, storage: &Storage) -> Snapshots {
+        let history = self.timeline(cluster).history();
+        let mut found = Snapshots::default();
+        let mut files = self.unlisted();
+        let listed = Vec::from_iter(self.backups.iter().map(|it| (it, it.file())));
+        for (backup, file) in listed.iter().filter(|(_, file)| self.has_file(file)) {
+            if backup.has_record && backup.name.cluster != cluster {
+                continue;
+            }
+            if backup.has_record && history.is_some_and(|it| backup.history < it) {
+                found.before_restore += 1;
+            } else if backup.damage.is_some() || backup.failure.is_some() {
+                found.unreadable.push(self.location.address_of(file));
+            } else {
+                files.push(file);
+            }
+        }
+        files.sort_unstable();
+        for file in files {
+            let content = match file {
+                _ if file.ends_with(".db") => Ok(Content::Snapshot),
+                _ => self.location.content_of(file),
+            };
+            let address = self.location.address_of(file);
+            match content {
+                Ok(content) if content.is_snapshot(storage) => found.addresses.push(address),
+                Ok(Content::Other) if !file.contains(".db.") => {}
+                _ => found.unreadable.push(address),
+            }
+        }
+        found
+    }
+}
+
+/// The result of [`Catalog::snapshots`].
+#[derive(Debug, Default)]
+pub struct Snapshots {
+    pub addresses: Vec<Address>,
+    /// Files that may be snapshots, and cannot be read as such.
+    pub unreadable: Vec<Address>,
+    /// The number of the backups that were left out for this reason.
+    pub before_restore: usize,
+}
+
+/// The names of the backups, the oldest first.
+fn names(location: &Location, files: &Files) -> Vec<BackupName> {
+    // In a directory, a compressed or encrypted file without a JSON file can be one of --pipe or of another program.
+    let is_ours = |file: &&String| {
+        location.is_bucket() || [".db", ".json"].iter().any(|end| file.ends_with(end))
+    };
+    let names = files.keys().filter(is_ours);
+    let names = BTreeSet::from_iter(names.filter_map(|file| BackupName::of_file(file)));
+    names.into_iter().collect()
+}
+
+#[cfg(test)]
+mod simulation;
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,195 @@
+//! Which backups and files of changes are removed, and what must be verified before that.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::{Message, Suggestion, counted, message};
+
+use super::retention::{Kept, RetentionPolicy, UNCHECKED};
+use super::{Backup, BackupName, Catalog, Location, OVERLAP, number_histories_with};
+use crate::changes::{ChangeFile, ChangeListing, Changes};
+use crate::store::is_archived;
+
+pub enum PruneStep {
+    /// The plan depends on this backup, which may have decayed since it was made.
+    Verify(BackupName),
+    Remove(PrunePlan),
+}
+
+#[derive(Debug)]
+pub struct PrunePlan {
+    /// All backups with the reasons to keep them, the oldest first.
+    pub backups: Vec<Kept>,
+    /// The files of changes to remove, the oldest first.
+    pub changes: Vec<ChangeFile>,
+}
+
+impl RetentionPolicy {
+    /// The next step of `backup prune`. The caller repeats it with the result of each verification in `backups`, until all
+    /// that is removed has a newer backup that is intact.
+    pub fn prune(
+        &self,
+        backups: &[Backup],
+        verified: &BTreeSet<BackupName>,
+        listing: &ChangeListing,
+    ) -> PruneStep {
+        let mut backups = backups.to_vec();
+        listing.number_histories(&mut backups);
+        // The verification also checks the pages of the backups of earlier releases.
+        let as_checked = |backup: &Backup| Backup {
+            checked: Some(0),
+            ..backup.clone()
+        };
+        let if_checked = self.apply(backups.iter().map(as_checked).collect());
+        let kept = self.apply(backups);
+        let mut needed = Vec::from_iter(successors(&if_checked).chain(successors(&kept)));
+        let plan = self.with_changes(kept, listing);
+        // Without its changes, a revision is only in the next snapshot.
+        let files = plan.changes.iter().filter(|file| file.last > file.after);
+        needed.extend(files.filter_map(|file| {
+            let mut good = plan
+                .kept()
+                .filter(|it| it.problem.is_none() && !it.is_piped);
+            let next = good.find(|it| {
+                // An earlier history has the same revisions.
+                let is_later = it.name.time.as_second() + OVERLAP >= file.until / 1000;
+                it.name.cluster == file.cluster && is_later && it.revision >= Some(file.last)
+            });
+            Some(next?.name)
+        }));
+        match needed.into_iter().find(|name| !verified.contains(name)) {
+            Some(name) => PruneStep::Verify(name),
+            None => PruneStep::Remove(plan),
+        }
+    }
+
+    /// The plan after a `new` backup, whose pages have just been checked. `catalog` has only its cluster.
+    pub fn prune_after(
+        &self,
+        new: BackupName,
+        catalog: &Catalog,
+        listing: &ChangeListing,
+    ) -> Result<PrunePlan> {
+        // A store can lose or replace the new backup. The policy of another job with a newer one can have removed it, too.
+        if catalog.newest().is_none_or(|newest| newest.name < new) {
+            let message = "no old backup was removed, because the new one cannot be read back";
+            let list = Suggestion::local("backup list").operand(catalog.location().to_string());
+            return Err(Error::failed(message).hint(message!("`{}` shows the problem", list)));
+        }
+        let mut backups = catalog.backups().to_vec();
+        listing.number_histories(&mut backups);
+        let mut plan = self.with_changes(self.apply(backups), listing);
+        // The new one is not the newest if the clock was set back.
+        for kept in plan
+            .backups
+            .iter_mut()
+            .filter(|kept| kept.backup.name == new)
+        {
+            kept.reasons.push("new".to_owned());
+        }
+        Ok(plan)
+    }
+
+    fn with_changes(&self, mut backups: Vec<Kept>, listing: &ChangeListing) -> PrunePlan {
+        // An archived snapshot can be brought back, so the changes after it are kept like those after a good one.
+        let mut judged = backups.clone();
+        for Kept { backup, .. } in judged.iter_mut().filter(|it| it.backup.is_archived()) {
+            (backup.problem, backup.failure) = (None, None);
+        }
+        let changes = Changes::retain(listing, &mut judged, self.changes);
+        for (kept, judged) in backups.iter_mut().zip(judged) {
+            kept.reasons = judged.reasons;
+        }
+        confirm_new_neighbours(&mut backups);
+        PrunePlan { backups, changes }
+    }
+}
+
+/// Confirms the predecessor of each kept backup that would look like a rollback once the backups before it are removed.
+fn confirm_new_neighbours(backups: &mut [Kept]) {
+    let kept = backups.iter_mut().filter(|it| !it.reasons.is_empty());
+    let kept = Vec::from_iter(kept.map(|it| &mut it.backup));
+    let (mut last, mut predecessors) = (HashMap::new(), BTreeMap::new());
+    for backup in kept.iter().filter(|it| it.shows_history()) {
+        let previous = last.insert((backup.name.cluster, backup.history), backup.name);
+        predecessors.extend(previous.map(|previous| (backup.name, previous)));
+    }
+    let mut after = Vec::from_iter(kept.iter().map(|backup| Backup {
+        recorded_history: backup.history,
+        ..Backup::clone(backup)
+    }));
+    number_histories_with(&mut after, |name| predecessors.get(&name).copied());
+    for (backup, after) in kept.into_iter().zip(after) {
+        backup.confirmed_predecessor = after.confirmed_predecessor;
+    }
+}
+
+/// For each snapshot that the plan removes, the next good one of its cluster that it keeps.
+fn successors(plan: &[Kept]) -> impl Iterator<Item = BackupName> {
+    let mut next = HashMap::new();
+    let stored = plan.iter().rev().filter(|kept| !kept.backup.is_piped);
+    let judged = stored.filter(|kept| kept.backup.problem.is_none() || kept.reasons.is_empty());
+    judged.filter_map(move |Kept { backup, reasons }| {
+        if reasons.is_empty() {
+            return next.get(&backup.name.cluster).copied();
+        }
+        next.insert(backup.name.cluster, backup.name);
+        None
+    })
+}
+
+impl PrunePlan {
+    /// The backups to remove, the oldest first.
+    pub fn removed(&self) -> impl Iterator<Item = &Backup> {
+        let removed = self.backups.iter().filter(|kept| kept.reasons.is_empty());
+        removed.map(|kept| &kept.backup)
+    }
+
+    fn kept(&self) -> impl Iterator<Item = &Backup> {
+        let kept = self.backups.iter().filter(|kept| !kept.reasons.is_empty());
+        kept.map(|kept| &kept.backup)
+    }
+
+    /// A warning of the lost backups among the kept ones. The loss of one that the policy removes is none.
+    pub fn problems(&self, catalog: &Catalog) -> Option<String> {
+        catalog.problems_of(self.kept())
+    }
+
+    /// Fails if the store does not return a backup: the policy cannot remove that one, and perhaps no older one.
+    pub fn check_judged(&self) -> Result<()> {
+        // Azure's lifecycle rules cannot leave out the JSON files.
+        let failures = self.kept().filter_map(|backup| backup.failure.clone());
+        match failures.filter(|error| !is_archived(error)).last() {
+            Some(error) => Err(error.about("the policy was not applied to all backups")),
+            None => Ok(()),
+        }
+    }
+
+    /// The kept backups whose JSON files must first record their history: the removed files may be the only ones that show a
+    /// restore of the cluster, or that rule one out.
+    pub fn unrecorded(&self) -> impl Iterator<Item = &Backup> {
+        let removes_files = self.removed().next().is_some() || !self.changes.is_empty();
+        self.kept().filter(move |backup| {
+            let is_writable = backup.has_record && backup.shows_history();
+            let has_news =
+                backup.history != backup.recorded_history || backup.confirmed_predecessor.is_some();
+            removes_files && is_writable && has_news
+        })
+    }
+
+    pub fn warning(&self, location: &Location) -> Option<Message> {
+        let unchecked = self
+            .backups
+            .iter()
+            .filter(|kept| kept.reasons == [UNCHECKED]);
+        let count = Some(unchecked.count()).filter(|count| *count > 0)?;
+        let backups = counted(count, "backup", "backups");
+        let check = Suggestion::local("backup check")
+            .arg(location)
+            .words("--all");
+        Some(message!(
+            "keeping {backups} beyond the policy, because a build before 1.0.0 has not checked the pages of the next one; `{}` does that",
+            check
+        ))
+    }
+}

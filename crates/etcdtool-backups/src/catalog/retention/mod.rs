@@ -1,0 +1,184 @@
+//! Which backups to keep, by the rules of restic.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use etcdtool_client::base::go_duration;
+
+use super::backup::{ABANDONED, Backup, Remnant};
+
+/// The number of backups to keep for each period, and the time within which all are kept.
+#[derive(Clone, Debug, Default)]
+pub struct RetentionPolicy {
+    pub last: u32,
+    pub hourly: u32,
+    pub daily: u32,
+    pub weekly: u32,
+    pub monthly: u32,
+    pub yearly: u32,
+    /// Counted from the newest backup.
+    pub within: Option<Duration>,
+    /// The time for which changes are kept, counted from the newest ones that can be restored.
+    pub changes: Option<Duration>,
+}
+
+/// The reason to keep a backup that the policy would remove.
+pub(super) const UNCHECKED: &str = "the next backup was not checked";
+
+/// The name of a period, the number of backups to keep, and the period of a backup.
+type Rule = (&'static str, u32, &'static str);
+
+/// A backup, and the reasons to keep it. Without any, it can be removed.
+#[derive(Clone, Debug)]
+pub struct Kept {
+    pub backup: Backup,
+    pub reasons: Vec<String>,
+}
+
+impl RetentionPolicy {
+    pub fn is_empty(&self) -> bool {
+        self.within.is_none() && self.rules().iter().all(|(_, count, _)| *count == 0)
+    }
+
+    fn rules(&self) -> [Rule; 6] {
+        [
+            ("last", self.last, "%s"),
+            ("hourly", self.hourly, "%F %H:00"),
+            ("daily", self.daily, "%F"),
+            ("weekly", self.weekly, "%G-W%V"),
+            ("monthly", self.monthly, "%Y-%m"),
+            ("yearly", self.yearly, "%Y"),
+        ]
+    }
+
+    /// Applies the policy to each history of each cluster on its own, and to piped backups on their own: their snapshots are
+    /// elsewhere. Backups with a problem are not counted, and are kept unless they are remnants. The result is sorted by time.
+    pub fn apply(&self, backups: Vec<Backup>) -> Vec<Kept> {
+        let kept = |backup: Backup| {
+            let series = (backup.name.cluster, backup.is_piped, backup.history);
+            let reasons = backup.problem.iter().cloned().collect();
+            (series, Kept { backup, reasons })
+        };
+        let mut all = Vec::from_iter(backups.into_iter().map(kept));
+        all.sort_by_key(|(series, it)| (*series, it.backup.name));
+        for series in all.chunk_by_mut(|(a, _), (b, _)| a == b) {
+            let mut series = Vec::from_iter(series.iter_mut().rev().map(|(_, it)| it));
+            let good = series.iter_mut().filter(|it| it.backup.problem.is_none());
+            let mut good = Vec::from_iter(good.map(|it| &mut **it));
+            self.explain(&mut good);
+            keep_highest_revision(&mut good);
+            keep_before_unchecked(good);
+            for kind in BTreeSet::from_iter(series.iter().filter_map(|it| it.backup.remnant)) {
+                self.release(kind, &mut series);
+            }
+        }
+        let mut all: Vec<_> = all.into_iter().map(|(_, it)| it).collect();
+        all.sort_by_key(|it| it.backup.name);
+        keep_before_unread(&mut all);
+        all
+    }
+
+    /// Gives up the remnants of one kind that a checked backup follows, and that the policy would remove if they were good. They
+    /// compete only with backups that are at least as useful, and so displace none that is better. The series begins with the
+    /// newest backup.
+    fn release(&self, kind: Remnant, series: &mut [&mut Kept]) {
+        let is_checked = |it: &&Backup| it.problem.is_none() && it.checked.is_some();
+        let backups = series.iter().map(|it| &it.backup);
+        let Some(successor) = backups.clone().find(is_checked).map(|it| it.name.time) else {
+            return;
+        };
+        let rivals = backups
+            .filter(|it| it.problem.is_none() || it.remnant.is_some_and(|other| other <= kind));
+        let mut trial = Vec::from_iter(rivals.map(|backup| Kept {
+            backup: backup.clone(),
+            reasons: Vec::new(),
+        }));
+        let mut rivals = Vec::from_iter(&mut trial);
+        self.explain(&mut rivals);
+        keep_highest_revision(&mut rivals);
+        trial.retain(|it| it.reasons.is_empty() && it.backup.remnant == Some(kind));
+        let unwanted = BTreeSet::from_iter(trial.iter().map(|it| it.backup.name));
+        // The job of a snapshot may be about to write its JSON file.
+        let wait = if kind == Remnant::Snapshot {
+            ABANDONED
+        } else {
+            Duration::ZERO
+        };
+        for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
+            let age = Duration::try_from(successor.duration_since(backup.name.time));
+            if unwanted.contains(&backup.name) && age.is_ok_and(|age| age > wait) {
+                reasons.clear();
+            }
+        }
+    }
+
+    /// Adds the reasons to the backups of a series, which begins with the newest.
+    fn explain(&self, series: &mut [&mut Kept]) {
+        let newest = series.first().map(|it| it.backup.name.time);
+        let oldest = series.last().map(|it| it.backup.name.time);
+        for (name, count, format) in self.rules() {
+            let mut previous = None;
+            let mut left = count;
+            for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
+                let period = Some(backup.name.time.strftime(format).to_string());
+                // Until all periods are filled, the oldest backup is kept as well.
+                let is_needed = period != previous || Some(backup.name.time) == oldest;
+                if left == 0 || !is_needed {
+                    continue;
+                }
+                left -= 1;
+                reasons.push(match &period {
+                    _ if period == previous => format!("oldest {name}"),
+                    Some(period) if name != "last" => format!("{name} {period}"),
+                    _ => name.to_owned(),
+                });
+                previous = period;
+            }
+        }
+        let (Some(within), Some(newest)) = (self.within, newest) else {
+            return;
+        };
+        for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
+            if newest.duration_since(backup.name.time).unsigned_abs() <= within {
+                reasons.push(format!("within {}", go_duration(within)));
+            }
+        }
+    }
+}
+
+/// Of two jobs that ran together, the one with the earlier name can have the newer state. The series begins with the newest name.
+fn keep_highest_revision(series: &mut [&mut Kept]) {
+    let highest = series.iter_mut().rev().max_by_key(|it| it.backup.revision);
+    if let Some(highest) = highest.filter(|it| it.reasons.is_empty()) {
+        highest.reasons.push("highest revision".to_owned());
+    }
+}
+
+/// Only a backup whose pages were checked displaces the ones before it: the member's database may have been damaged. Of piped
+/// backups, only the JSON file is removed. The series begins with the newest backup.
+fn keep_before_unchecked(series: Vec<&mut Kept>) {
+    let mut is_next_checked = false;
+    for Kept { backup, reasons } in series {
+        if reasons.is_empty() && !is_next_checked {
+            reasons.push(UNCHECKED.to_owned());
+        }
+        if !reasons.is_empty() {
+            is_next_checked = backup.checked.is_some() || backup.is_piped;
+        }
+    }
+}
+
+/// A JSON file that the store does not return may be the only one that shows a restore. The backups are sorted by time.
+fn keep_before_unread(backups: &mut [Kept]) {
+    let mut clusters = Vec::new();
+    for Kept { backup, reasons } in backups.iter_mut().rev() {
+        if backup.failure.is_some() && !backup.has_record {
+            clusters.push(backup.name.cluster);
+        } else if reasons.is_empty() && clusters.contains(&backup.name.cluster) {
+            reasons.push("a newer JSON file cannot be read".to_owned());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

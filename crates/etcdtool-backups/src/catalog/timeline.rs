@@ -1,0 +1,223 @@
+//! The good backups of one cluster. etcd has no times, but each backup has a time and a revision.
+
+use etcdtool_client::Position;
+use etcdtool_client::base::error::Result;
+
+use super::Catalog;
+use super::backup::Backup;
+use super::location::Location;
+use super::name::BackupName;
+use crate::Address;
+
+/// The time at which the cluster had a revision.
+#[derive(Clone, Debug)]
+pub struct KnownTime {
+    pub name: BackupName,
+    pub revision: i64,
+    /// Grows with each restore.
+    history: u32,
+    position: Position,
+    /// None if another program has stored the snapshot.
+    pub snapshot: Option<Address>,
+}
+
+/// The oldest backup first.
+#[derive(Debug)]
+pub struct Timeline(Vec<KnownTime>);
+
+/// A backup with its neighbours.
+#[derive(Debug)]
+pub struct Choice<'a> {
+    pub chosen: &'a KnownTime,
+    earlier: &'a [KnownTime],
+    pub next: Option<&'a KnownTime>,
+}
+
+/// The Unix seconds of the first and the last backup of a cluster.
+#[derive(Clone, Copy, Debug)]
+pub struct ClusterSpan {
+    pub cluster: u64,
+    pub first: i64,
+    pub last: i64,
+}
+
+impl Catalog {
+    /// The clusters that have a good backup, or one that the store does not return, in the order of their first ones.
+    pub fn spans(&self) -> Vec<ClusterSpan> {
+        let good = self.backups().iter().filter(|it| it.may_be_good());
+        ClusterSpan::of(good.map(|it| (it.name.cluster, it.name.time.as_second())))
+    }
+}
+
+impl ClusterSpan {
+    /// The spans of files, each given as its cluster and its Unix second, the oldest first.
+    pub fn of(files: impl Iterator<Item = (u64, i64)>) -> Vec<Self> {
+        let mut spans = Vec::<Self>::new();
+        for (cluster, time) in files {
+            match spans.iter_mut().find(|it| it.cluster == cluster) {
+                Some(span) => span.last = time,
+                None => spans.push(Self {
+                    cluster,
+                    first: time,
+                    last: time,
+                }),
+            }
+        }
+        spans
+    }
+}
+
+/// The cluster whose backups have a time, or the latest state: the connected one, or else the one that had the location to itself
+/// then, as the cluster before a restore has. None if the location is shared.
+pub fn cluster_at(spans: &[ClusterSpan], connected: Option<u64>, at: Option<i64>) -> Option<u64> {
+    let has_begun = |it: &&ClusterSpan| at.is_none_or(|at| it.first <= at);
+    let is_alone = |span: &&ClusterSpan| {
+        let mut others = spans.iter().filter(|it| it.cluster != span.cluster);
+        others.all(|it| it.last < span.first || span.last < it.first)
+    };
+    let own = spans.iter().find(|it| Some(it.cluster) == connected);
+    let then = spans.iter().rfind(has_begun).filter(is_alone);
+    Some(own.filter(has_begun).or(then).or(own)?.cluster)
+}
+
+impl Timeline {
+    pub(super) fn new<'a>(backups: impl Iterator<Item = &'a Backup>, location: &Location) -> Self {
+        let good = backups.filter(|backup| backup.problem.is_none());
+        let times = good.filter_map(|backup| {
+            Some(KnownTime {
+                name: backup.name,
+                revision: backup.revision?,
+                history: backup.history,
+                position: backup.position(),
+                snapshot: (!backup.is_piped).then(|| location.address_of(&backup.file())),
+            })
+        });
+        let mut times = Vec::from_iter(times);
+        // Of two jobs that ran together, the one with the later name can have the older state.
+        times.dedup_by(|later, earlier| {
+            later.history == earlier.history && later.revision < earlier.revision
+        });
+        Self(times)
+    }
+
+    pub fn times(&self) -> &[KnownTime] {
+        &self.0
+    }
+
+    /// The number of the cluster's present history.
+    pub(super) fn history(&self) -> Option<u32> {
+        self.0.last().map(|newest| newest.history)
+    }
+
+    /// The last backup up to a Unix time, or the newest one.
+    pub fn last_before(&self, time: Option<i64>) -> Option<Choice<'_>> {
+        let count = self.0.partition_point(|it| it.name.is_until(time));
+        let (before, after) = self.0.split_at(count);
+        let (chosen, earlier) = before.split_last()?;
+        Some(Choice {
+            chosen,
+            earlier,
+            next: after.first(),
+        })
+    }
+
+    /// Whether the revisions of a backup mean other changes in the cluster, which now has this position if that is known.
+    pub fn is_before_restore(&self, backup: &KnownTime, now: Option<&Position>) -> bool {
+        self.0.last().is_some_and(|newest| {
+            newest.history != backup.history
+                || now.is_some_and(|now| now.has_left(&newest.position))
+        })
+    }
+
+    /// The backups up to a Unix second, and up to a history: the next one can begin in the same second.
+    #[must_use]
+    pub fn until(&self, second: i64, history: Option<u32>) -> Self {
+        let times = self.0.iter().filter(|it| {
+            it.name.is_until(Some(second)) && history.is_none_or(|last| it.history <= last)
+        });
+        Self(times.cloned().collect())
+    }
+
+    /// The Unix second of the last backup in the history of this one.
+    pub fn end_of(&self, backup: &KnownTime) -> Option<i64> {
+        let last = self.0.iter().rfind(|it| it.history == backup.history)?;
+        Some(last.name.time.as_second())
+    }
+
+    /// The first backup of the history before the present one.
+    pub fn start_of_previous(&self) -> Option<BackupName> {
+        let previous = self.last_before(None)?.last_before_restore()?;
+        let first = self.0.iter().find(|it| it.history == previous.history)?;
+        Some(first.name)
+    }
+
+    /// Of each history the first snapshot that has reached a revision. It has that unless it is compacted.
+    pub fn reaching(&self, revision: i64) -> Vec<&KnownTime> {
+        let times = self.0.iter();
+        let mut found =
+            Vec::from_iter(times.filter(|it| it.revision >= revision && it.snapshot.is_some()));
+        found.dedup_by_key(|it| it.history);
+        found
+    }
+
+    /// Leaves out the backups from before the last restore. `is_continued` is called for the others, the newest one first, and
+    /// can find more of them.
+    pub fn since_last_restore(
+        &self,
+        mut is_continued: impl FnMut(&KnownTime) -> Result<bool>,
+    ) -> Result<Self> {
+        let mut kept = Vec::new();
+        for time in self.0.iter().rev() {
+            if !self.is_before_restore(time, None) && is_continued(time)? {
+                kept.push(time.clone());
+            }
+        }
+        kept.reverse();
+        Ok(Self(kept))
+    }
+}
+
+impl<'a> Choice<'a> {
+    pub fn previous(&self) -> Option<&'a KnownTime> {
+        self.earlier.last()
+    }
+
+    /// The last backup before a restore that precedes the chosen one.
+    pub fn last_before_restore(&self) -> Option<&'a KnownTime> {
+        let mut earlier = self.earlier.iter();
+        earlier.rfind(|it| it.history < self.chosen.history)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn time_selects_a_predecessor_but_no_cluster_that_shares_the_location() {
+        let span = |(cluster, first, last)| ClusterSpan {
+            cluster,
+            first,
+            last,
+        };
+        let restored = [(1, 10, 20), (2, 30, 40)].map(span);
+        let shared = [(1, 10, 35), (2, 30, 40)].map(span);
+        for (spans, connected, at, expected) in [
+            (restored, Some(2), Some(25), Some(1)),
+            (restored, Some(2), Some(30), Some(2)),
+            (restored, Some(2), Some(5), Some(2)),
+            (restored, Some(1), None, Some(1)),
+            (restored, Some(3), None, Some(2)),
+            (restored, None, Some(25), Some(1)),
+            (shared, Some(2), Some(25), Some(2)),
+            (shared, Some(3), Some(25), None),
+            (shared, None, None, None),
+        ] {
+            assert_eq!(
+                cluster_at(&spans, connected, at),
+                expected,
+                "{spans:?} {connected:?} {at:?}"
+            );
+        }
+    }
+}

@@ -1,0 +1,118 @@
+//! Finds out whether a backup is still good, and records the result in its JSON file.
+
+use etcd_files::Backend;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Reporter, time};
+
+use super::backup::Backup;
+use super::location::Location;
+use crate::Storage;
+use crate::snapshot::error::damaged;
+use crate::snapshot::open::lacks_key;
+use crate::snapshot::{Verify, summarize};
+
+const WRONG_CHECKSUM: &str = "the checksum is wrong";
+
+/// What a check has found.
+#[derive(Debug)]
+pub enum Verdict {
+    /// All pages are right.
+    Good,
+    /// The file is unchanged, but its pages were not read.
+    Unchanged,
+    Damaged(String),
+}
+
+impl Backup {
+    /// Reads the whole snapshot: its pages if those were never checked and can be read, and else only its checksum, which needs
+    /// neither a key nor a temporary file.
+    pub fn verify(&self, location: &Location, storage: &Storage) -> Result<Verdict> {
+        if self.checked.is_none() {
+            let snapshot = self.snapshot(location, storage);
+            let read = |backend: &Backend<'_>| summarize(backend, storage.reporter());
+            match snapshot.read(Verify::Checksum, read) {
+                Ok(_) => return Ok(Verdict::Good),
+                Err(error) if error.kind() == Kind::Unhealthy => {
+                    return Ok(Verdict::Damaged(error.reason()));
+                }
+                Err(error) => {
+                    let message = format!(
+                        "cannot check the pages of {}: {}",
+                        self.name,
+                        error.message()
+                    );
+                    storage.reporter().warn(&message);
+                }
+            }
+        }
+        Ok(if location.is_intact(self)? {
+            Verdict::Unchanged
+        } else {
+            Verdict::Damaged(WRONG_CHECKSUM.to_owned())
+        })
+    }
+
+    /// Finds the true reason if no key fits the snapshot: the header of the file may be damaged, which the checksum shows.
+    pub fn explain(&self, error: Error, location: &Location) -> Error {
+        if !lacks_key(&error) || !self.has_record {
+            return error;
+        }
+        match location.is_intact(self) {
+            Ok(false) => {
+                let address = location.address_of(&self.file());
+                damaged(address.as_written(), WRONG_CHECKSUM).hint("use another backup")
+            }
+            Ok(true) => {
+                // A post-quantum key has 2,000 characters.
+                let keys = self.recipients.iter();
+                let keys = Vec::from_iter(keys.map(|key| String::from_iter(key.chars().take(62))));
+                let keys = match keys.as_slice() {
+                    [] => "a key of --encrypt-to".to_owned(),
+                    keys => keys.join(" or "),
+                };
+                error.hint(format!(
+                    "the checksum of the file is right; to read it, --identity needs the private key of {keys}"
+                ))
+            }
+            Err(_) => error,
+        }
+    }
+
+    /// Takes the verdict into account from now on.
+    pub fn apply(&mut self, verdict: &Verdict) {
+        match verdict {
+            Verdict::Good => {
+                let damage = self.damage.take();
+                self.problem
+                    .take_if(|problem| Some(&*problem) == damage.as_ref());
+                self.checked = Some(time::now());
+            }
+            Verdict::Unchanged => {}
+            Verdict::Damaged(damage) => (self.problem, self.remnant) = (Some(damage.clone()), None),
+        }
+    }
+
+    /// Stores the verdict for later commands. A failed write, as without the permission, causes only a message.
+    pub fn record(&self, verdict: &Verdict, location: &Location, reporter: &Reporter) {
+        let recorded = match verdict {
+            Verdict::Good => location.record_check(self.name, None),
+            Verdict::Unchanged => Ok(()),
+            Verdict::Damaged(damage) => location.record_check(self.name, Some(damage)),
+        };
+        if let Err(error) = recorded {
+            // Some stores remove the old object when a write fails.
+            let record = self.name.record();
+            if self.has_record
+                && location
+                    .files()
+                    .is_ok_and(|files| !files.contains_key(&record))
+            {
+                let warning =
+                    format!("the store has lost {record} in a failed write: save a new backup");
+                reporter.warn_always(&warning);
+            }
+            let message = format!("the result is not recorded, so retention ignores it: {error}");
+            reporter.status(&message);
+        }
+    }
+}

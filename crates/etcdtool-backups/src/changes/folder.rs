@@ -1,0 +1,235 @@
+//! Lists, reads and writes the files of changes. They have a folder of their own, which earlier releases do not read.
+
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Read};
+use std::ops::ControlFlow;
+use std::thread;
+
+use etcdtool_client::base::Unit;
+use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
+use etcdtool_client::base::files::Compression;
+
+use super::content::{Content, id_of};
+use super::damage::{files_with_damage, record_of};
+use super::name::ChangeFile;
+use crate::Storage;
+use crate::catalog::Location;
+use crate::snapshot::error::cannot_read;
+
+pub(super) const FOLDER: &str = "changes";
+/// Shows in the listing of a bucket that the folder exists.
+pub(super) const SIGN: &str = "changes.json";
+/// The number of files that are read or removed at the same time.
+const AT_ONCE: usize = 8;
+/// More than a protobuf message can have.
+const MAX_SIZE: u64 = 2 << 30;
+
+#[derive(Clone)]
+pub struct ChangeFolder {
+    backups: Location,
+    changes: Location,
+}
+
+impl ChangeFolder {
+    pub fn of(backups: &Location) -> Self {
+        let changes = match backups {
+            Location::Directory(directory) => Location::Directory(directory.join(FOLDER)),
+            Location::Bucket(bucket) => Location::Bucket(Box::new(bucket.join(FOLDER))),
+        };
+        let backups = backups.clone();
+        Self { backups, changes }
+    }
+
+    pub(super) fn backups(&self) -> &Location {
+        &self.backups
+    }
+
+    /// Prepares the folder for a follower.
+    pub fn create(&self) -> Result<()> {
+        if self.backups.files()?.contains_key(SIGN) && !self.is_missing() {
+            return Ok(());
+        }
+        if let Location::Directory(directory) = &self.changes
+            && let Err(error) = fs::create_dir(directory)
+            && error.kind() != ErrorKind::AlreadyExists
+        {
+            let message = format!("cannot create the directory {}", directory.display());
+            return Err(Error::usage(message).local_cause(system_reason(&error)));
+        }
+        let sign = b"{\"format\": \"etcdtool-changes\"}\n";
+        self.backups.write(SIGN, sign.to_vec())
+    }
+
+    fn is_missing(&self) -> bool {
+        let Location::Directory(directory) = &self.changes else {
+            return false;
+        };
+        match directory.metadata() {
+            Ok(metadata) => !metadata.is_dir(),
+            Err(error) => error.kind() == ErrorKind::NotFound,
+        }
+    }
+
+    pub fn list(&self) -> Result<Vec<ChangeFile>> {
+        if self.is_missing() {
+            return Ok(Vec::new());
+        }
+        let names = self.changes.files()?.into_keys();
+        Ok(files_with_damage(names))
+    }
+
+    /// The files whose names begin with one of these texts, which are sorted.
+    pub(super) fn list_some(&self, starts: &[String]) -> Result<Vec<ChangeFile>> {
+        let Location::Bucket(bucket) = &self.changes else {
+            return self.list();
+        };
+        let mut names = Vec::new();
+        for start in starts {
+            names.extend(bucket.list_from(start)?.into_iter().map(|(name, _)| name));
+        }
+        Ok(files_with_damage(names.into_iter()))
+    }
+
+    pub(super) fn is_gone(&self, file: &ChangeFile, storage: &Storage) -> bool {
+        storage.is_gone(&self.changes.address_of(&file.to_string()))
+    }
+
+    /// The name has the checksum, so a repeated write changes nothing.
+    pub fn write(&self, file: &ChangeFile, bytes: Vec<u8>) -> Result<()> {
+        self.changes.write(&file.to_string(), bytes)
+    }
+
+    pub(super) fn record_check(&self, file: &ChangeFile, is_damaged: bool) -> Result<()> {
+        if is_damaged {
+            self.changes.write(&record_of(file), Vec::new())
+        } else {
+            self.changes.remove_file(&record_of(file))
+        }
+    }
+
+    /// Removes the oldest file first: a lock of the store ends first for that one, and an interruption leaves no hole.
+    pub fn remove(&self, files: &[ChangeFile]) -> Result<()> {
+        files.chunks(AT_ONCE).try_for_each(|files| {
+            let removed = at_once(files, |file| {
+                self.changes.remove_file(&file.to_string())?;
+                if file.is_damaged {
+                    self.record_check(file, false)?;
+                }
+                Ok(())
+            });
+            removed.into_iter().collect()
+        })
+    }
+
+    /// Passes the content of each file to `handle`, in their order, until that breaks.
+    pub(super) fn read_each(
+        &self,
+        files: &[ChangeFile],
+        storage: &Storage,
+        mut handle: impl FnMut(Content) -> Result<ControlFlow<()>>,
+    ) -> Result<()> {
+        let total = Some(files.len() as u64);
+        let progress = storage
+            .reporter()
+            .progress("reading changes", total, Unit::Items);
+        for files in files.chunks(AT_ONCE) {
+            for content in at_once(files, |file| self.read(file, storage)) {
+                progress.advance(1);
+                if handle(content?)?.is_break() {
+                    return Ok(());
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Reads each file, and returns the damaged ones with their errors.
+    pub(super) fn damaged(
+        &self,
+        files: &[ChangeFile],
+        storage: &Storage,
+    ) -> Result<Vec<(u64, Error)>> {
+        let total = Some(files.len() as u64);
+        let progress = storage
+            .reporter()
+            .progress("reading changes", total, Unit::Items);
+        let mut damaged = Vec::new();
+        for files in files.chunks(AT_ONCE) {
+            let results = at_once(files, |file| self.read(file, storage).map(drop));
+            for (file, result) in files.iter().zip(results) {
+                match result {
+                    Err(error) if error.kind() == Kind::Unhealthy => damaged.push((file.id, error)),
+                    result => result?,
+                }
+                progress.advance(1);
+            }
+        }
+        Ok(damaged)
+    }
+
+    /// The kind of the error is `Unhealthy` for damage.
+    pub(super) fn read(&self, file: &ChangeFile, storage: &Storage) -> Result<Content> {
+        let address = self.changes.address_of(&file.to_string());
+        let damaged = |reason: &str| {
+            Error::new(Kind::Unhealthy, format!("{address} is damaged"))
+                .local_cause(reason)
+                .hint("select an earlier time with --at, or one after the next snapshot")
+        };
+        let mut bytes = match &self.changes {
+            Location::Directory(_) => File::open(address.as_written())
+                .and_then(read_all)
+                .map_err(|error| cannot_read(address.as_written(), &error))?,
+            Location::Bucket(bucket) => {
+                let mut download = bucket.join(&file.to_string()).download()?;
+                let bytes = read_all(&mut download);
+                download.check()?;
+                bytes.map_err(anyhow::Error::from)?
+            }
+        };
+        if id_of(&bytes) != file.id {
+            return Err(damaged("the checksum is wrong"));
+        }
+        let undecodable = |error: io::Error| damaged(&system_reason(&error));
+        if file.form.is_encrypted {
+            let no_key = || {
+                let hint =
+                    "--identity needs a private key for one of the public keys of --encrypt-to";
+                Error::usage(format!("no key decrypts {address}")).hint(hint)
+            };
+            let plain = storage
+                .identities()?
+                .ok_or_else(no_key)?
+                .decrypt(bytes.as_slice());
+            let plain = read_all(plain.map_err(undecodable)?.ok_or_else(no_key)?);
+            bytes = plain.map_err(undecodable)?;
+        }
+        if file.form.is_compressed {
+            let plain = Compression::Zstd
+                .decoder(bytes.as_slice(), |_| true)
+                .and_then(read_all);
+            bytes = plain.map_err(undecodable)?;
+        }
+        let content = Content::parse(file, bytes.into()).ok_or_else(|| {
+            Error::failed(format!("{address} has a later format")).hint("use a newer etcdtool")
+        });
+        content?.map_err(damaged)
+    }
+}
+
+fn read_all(input: impl Read) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    input.take(MAX_SIZE).read_to_end(&mut bytes)?;
+    Ok(bytes)
+}
+
+/// Works on each file in a thread of its own.
+fn at_once<T: Send>(
+    files: &[ChangeFile],
+    work: impl Fn(&ChangeFile) -> Result<T> + Sync,
+) -> Vec<Result<T>> {
+    thread::scope(|scope| {
+        let threads = Vec::from_iter(files.iter().map(|file| scope.spawn(|| work(file))));
+        let lost = |_| Err(Error::failed("a thread ended without a result"));
+        Vec::from_iter(threads.into_iter().map(|it| it.join().unwrap_or_else(lost)))
+    })
+}

@@ -1,0 +1,58 @@
+//! What events lack about leases: their times to live, and the leases without keys.
+//!
+//! A lease without keys is saved only with the next change of any key. An ID that is granted twice within one interval gets the
+//! later TTL.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::changes::content::SavedLeases;
+
+#[derive(Default)]
+pub(super) struct Leases {
+    /// For the next file with revisions.
+    saved: SavedLeases,
+    /// Leases of events. They are looked up for each file, since an ID can be granted again.
+    unknown: BTreeSet<i64>,
+    /// The cluster's last list, and the leases in it that are not looked up yet.
+    listed: BTreeSet<i64>,
+    new: BTreeSet<i64>,
+}
+
+impl Leases {
+    pub(super) fn add(&mut self, leases: Vec<i64>) {
+        let leases = leases.into_iter();
+        (self.unknown).extend(leases.filter(|lease| !self.saved.ttls.contains_key(lease)));
+    }
+
+    pub(super) fn list(&mut self, leases: BTreeSet<i64>) {
+        for ended in self.listed.difference(&leases) {
+            // No file needs to end a lease that no file has.
+            if !self.new.remove(ended) && self.saved.listed.remove(ended).is_none() {
+                self.saved.listed.insert(*ended, 0);
+            }
+        }
+        self.new.extend(leases.difference(&self.listed));
+        self.listed = leases;
+    }
+
+    pub(super) fn unknown(&self) -> impl Iterator<Item = i64> {
+        self.unknown.union(&self.new).copied()
+    }
+
+    pub(super) fn found(&mut self, ttls: Vec<(i64, i64)>) {
+        for (lease, ttl) in ttls {
+            let save = |wanted: &mut BTreeSet<i64>, saved: &mut BTreeMap<i64, i64>| {
+                if wanted.remove(&lease) && ttl > 0 {
+                    saved.insert(lease, ttl);
+                }
+            };
+            save(&mut self.unknown, &mut self.saved.ttls);
+            save(&mut self.new, &mut self.saved.listed);
+        }
+    }
+
+    /// The leases for a file. One that is still unknown is listed in the next file.
+    pub(super) fn take(&mut self) -> SavedLeases {
+        std::mem::take(&mut self.saved)
+    }
+}

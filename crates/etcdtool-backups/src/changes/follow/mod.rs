@@ -1,0 +1,453 @@
+//! The rules of `backup follow`: which files it stores, what is a gap, and when a snapshot is due.
+//!
+//! The command makes the requests and reads the clocks. It passes each result to [`FollowState::handle`], and performs the
+//! actions that this returns.
+
+mod leases;
+mod snapshots;
+mod start;
+mod timing;
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use self::leases::Leases;
+pub use self::snapshots::SavedSnapshot;
+use self::snapshots::Snapshots;
+pub use self::start::{Start, WatchedRevision};
+pub use self::timing::PROBE_INTERVAL;
+use etcdtool_client::Position;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::files::Encoding;
+use etcdtool_client::base::time::date_and_time;
+
+use self::timing::Timing;
+use super::content::{Batch, EncodedEvents, ReceivedRevision};
+use super::name::{ChangeFile, RECEIVED_LATE, UNCONFIRMED};
+
+/// The size of the events from which on a file is stored before its time.
+const MAX_BATCH: usize = 4 << 20;
+/// In milliseconds. After a smaller step back, files keep the last time until the clock has reached it again.
+const MAX_CLOCK_STEP: i64 = 1000;
+
+pub struct FollowOptions {
+    pub snapshot_interval: Duration,
+    /// The time between two [`Action::CheckChain`].
+    pub check_interval: Duration,
+    pub encoding: Encoding,
+}
+
+/// A reading of both clocks.
+#[derive(Clone, Copy, Debug)]
+pub struct Now {
+    /// Unix milliseconds. This clock can jump.
+    pub time: i64,
+    pub uptime: Duration,
+}
+
+/// A position, and when the request for it was sent.
+#[derive(Clone, Copy, Debug)]
+pub struct TimedPosition {
+    /// Unix milliseconds. No later revision was made before then.
+    pub time: i64,
+    pub position: Position,
+}
+
+pub enum Event {
+    /// The store was listed, as [`FollowState::needs_listing`] demands: the results of `Changes::last_file` and
+    /// `Changes::abandoned_positions`.
+    Listed(Option<(ChangeFile, i64)>, Vec<Position>),
+    /// A watch was started after this position.
+    Started(TimedPosition, Start),
+    Received(WatchedRevision),
+    /// An interval is over: a position that [`FollowState::is_followed_by`] accepts, and the [`ChangeFile::users`] if those are
+    /// known.
+    Asked(TimedPosition, Option<u64>),
+    /// The revision of a linearizable read, and the uptime before that. One is due in each [`PROBE_INTERVAL`].
+    Probed(i64, Duration),
+    /// All leases of the cluster.
+    ListedLeases(BTreeSet<i64>),
+    /// Leases with their times to live in seconds; 0 or less for one that has ended.
+    LookedUp(Vec<(i64, i64)>),
+    Saved(SavedSnapshot),
+    /// The store has lost a file or the snapshot that the files of this period need.
+    Broken {
+        period: u64,
+    },
+    /// No confirmation is in sight: the watch has ended or is behind.
+    Stalled,
+}
+
+#[derive(Debug)]
+pub enum Action {
+    /// The files must be stored in their order.
+    Store(ChangeFile, Vec<u8>),
+    /// The result is an [`Event::Saved`] with this period.
+    SaveSnapshot {
+        period: u64,
+    },
+    /// If this file is stored and cannot be restored, the result is an [`Event::Broken`] with this period.
+    CheckChain {
+        period: u64,
+        file: ChangeFile,
+    },
+    /// A file waits for an [`Event::LookedUp`] with the [`FollowState::unknown_leases`].
+    LookUpLeases,
+    Warn(String),
+}
+
+/// A position that the watch has to reach.
+#[derive(Clone, Copy)]
+struct Awaited {
+    asked: TimedPosition,
+    /// The time of the answer. All revisions up to the position were made before then.
+    answered: i64,
+    /// A snapshot that was complete before the position was asked for.
+    snapshot: Option<SavedSnapshot>,
+}
+
+pub struct FollowState {
+    options: FollowOptions,
+    /// The last file, which may not be stored yet.
+    tip: Option<ChangeFile>,
+    /// The last position of each earlier history. A rollback can bring one of them back.
+    abandoned: Vec<Position>,
+    /// The mark of `tip` with values, if this process has received its last revision.
+    digest: Option<u32>,
+    /// The next file so far. Its `until` is the time of the last confirmation.
+    next: ChangeFile,
+    batch: Batch,
+    /// The events of the last revision, until a file has their mark.
+    unmarked: Option<EncodedEvents>,
+    /// The last revision that was made before the watch began.
+    made_before: i64,
+    awaited: Option<Awaited>,
+    /// The highest time in a file or in `batch` since the clock was last set back.
+    time: i64,
+    /// The time by which readers sort `tip`.
+    order: i64,
+    /// Whether the clock was set back since the last confirmation, whose age is unknown then.
+    was_set_back: bool,
+    /// Whether `batch` has a revision that was received late.
+    has_late: bool,
+    timing: Timing,
+    leases: Leases,
+    snapshots: Snapshots,
+    actions: Vec<Action>,
+}
+
+impl FollowState {
+    pub fn new(options: FollowOptions) -> Self {
+        Self {
+            options,
+            tip: None,
+            abandoned: Vec::new(),
+            digest: None,
+            next: ChangeFile::default(),
+            batch: Batch::default(),
+            unmarked: None,
+            made_before: 0,
+            awaited: None,
+            time: 0,
+            order: 0,
+            was_set_back: false,
+            has_late: false,
+            timing: Timing::default(),
+            leases: Leases::default(),
+            snapshots: Snapshots::default(),
+            actions: Vec::new(),
+        }
+    }
+
+    /// The last revision that was received.
+    pub fn revision(&self) -> i64 {
+        self.next.last
+    }
+
+    /// Whether the watch has not reached the last position yet. No further position is needed then.
+    pub fn is_waiting(&self) -> bool {
+        self.awaited.is_some()
+    }
+
+    /// False if the cluster has another history than the watch, which must then be started again.
+    pub fn is_followed_by(&self, position: &Position) -> bool {
+        !position.has_left(&self.next.position())
+    }
+
+    /// Whether a file since the last gap names a snapshot.
+    pub fn has_snapshot(&self) -> bool {
+        self.snapshots.named_period().is_some()
+    }
+
+    pub fn unknown_leases(&self) -> impl Iterator<Item = i64> {
+        self.leases.unknown()
+    }
+
+    /// After an error, the watch must be started again.
+    pub fn handle(&mut self, event: Event, now: Now) -> Result<Vec<Action>> {
+        match event {
+            Event::Listed(last, abandoned) => {
+                self.abandoned = abandoned;
+                (self.tip, self.digest, self.awaited) = (last.map(|(file, _)| file), None, None);
+                let (tip, order) = last.unwrap_or_default();
+                (self.time, self.order) = (tip.until, order);
+                self.begin_period(tip.last);
+            }
+            Event::Started(asked, start) => {
+                self.start(&asked, start);
+                self.check_clock(now)?;
+            }
+            Event::Received(revision) => {
+                self.check_clock(now)?;
+                self.receive(revision, now)?;
+            }
+            Event::Asked(asked, users) => {
+                self.check_clock(now)?;
+                self.awaited = Some(Awaited {
+                    asked,
+                    answered: now.time,
+                    snapshot: self.snapshots.complete(),
+                });
+                let interval = self.options.snapshot_interval;
+                let period = self.snapshots.request_if_due(users, now.uptime, interval);
+                (self.actions).extend(period.map(|period| Action::SaveSnapshot { period }));
+                let period = self
+                    .snapshots
+                    .check_if_due(now.uptime, self.options.check_interval);
+                let check = period.zip(self.tip);
+                (self.actions)
+                    .extend(check.map(|(period, file)| Action::CheckChain { period, file }));
+            }
+            Event::Broken { period } if self.snapshots.named_period() == Some(period) => {
+                self.snapshots.begin_period(self.next.last);
+                let warning = "the saved changes cannot be restored: a file or their snapshot is missing or damaged; a new snapshot follows";
+                self.actions.push(Action::Warn(warning.to_owned()));
+            }
+            Event::Probed(revision, sent) => {
+                self.check_clock(now)?;
+                self.timing.add(revision, sent, self.next.last);
+            }
+            Event::ListedLeases(leases) => self.leases.list(leases),
+            Event::LookedUp(ttls) => self.leases.found(ttls),
+            Event::Saved(snapshot) => self.snapshots.finish(snapshot),
+            Event::Stalled if self.batch.size() > 0 => self.seal()?,
+            Event::Stalled | Event::Broken { .. } => {}
+        }
+        self.seal_if_due()?;
+        Ok(std::mem::take(&mut self.actions))
+    }
+
+    fn start(&mut self, TimedPosition { time, position }: &TimedPosition, start: Start) {
+        (self.unmarked, self.awaited, self.timing) = (None, None, Timing::default());
+        let revision = position.revision;
+        self.made_before = revision;
+        let tip = self.tip.unwrap_or_default();
+        if start == Start::Continued {
+            self.next = successor(&tip);
+            self.snapshots.resume(tip.last);
+            return;
+        }
+        let may_be_rolled_back = self.may_be_rolled_back(&tip, position);
+        // Without missing revisions, a parent would mean that the history is verified.
+        let is_linked = start != Start::Unrelated && revision > tip.last && !may_be_rolled_back;
+        if self.tip.is_some() {
+            if start == Start::Unrelated || may_be_rolled_back {
+                self.abandoned.push(tip.position());
+            }
+            let reason = match start {
+                Start::Compacted | Start::Unmarked if may_be_rolled_back => {
+                    "that revision cannot be verified, and the cluster may have been rolled back to its data from before a restore"
+                }
+                Start::Compacted if is_linked => "the changes since then were compacted",
+                Start::Compacted => "that revision was compacted, and cannot be verified",
+                Start::Unmarked => "that revision had no events, and cannot be verified",
+                _ => "the cluster does not have the same revision, as after a restore",
+            };
+            let time = date_and_time(tip.until / 1000);
+            self.actions.push(Action::Warn(format!(
+                "there is a gap after {time} (revision {}): {reason}; a new snapshot follows",
+                tip.last
+            )));
+        }
+        if !is_linked {
+            // Only its time places a new history after the old one.
+            self.time = self.time.max(self.order);
+        }
+        self.begin_period(revision);
+        self.next = ChangeFile {
+            until: *time,
+            cluster: position.cluster,
+            after: revision,
+            last: revision,
+            parent: if is_linked { tip.id } else { 0 },
+            surplus: position.min_surplus.unwrap_or(i64::MIN),
+            ..ChangeFile::default()
+        };
+    }
+
+    fn begin_period(&mut self, revision: i64) {
+        self.leases = Leases::default();
+        self.snapshots.begin_period(revision);
+    }
+
+    /// If the clock was set back, writes a file with its highest time and one with its new time. Readers then know which times
+    /// have occurred twice.
+    fn check_clock(&mut self, now: Now) -> Result<()> {
+        let highest = self.time.max(self.next.until);
+        if now.time + MAX_CLOCK_STEP >= highest {
+            return Ok(());
+        }
+        self.next.until = highest;
+        self.seal()?;
+        self.write(ChangeFile {
+            until: now.time,
+            ..self.next
+        })?;
+        (self.time, self.was_set_back, self.awaited) = (now.time, true, None);
+        self.timing = Timing::default();
+        // For earlier releases, and for readers that ignore the first file as one from the future, this is a gap.
+        self.snapshots.begin_period(self.next.last);
+        let [highest, now] = [highest, now.time].map(|time| date_and_time(time / 1000));
+        self.actions.push(Action::Warn(format!(
+            "the clock shows {now}, but changes up to {highest} are saved: --at is uncertain between these times; check the clock"
+        )));
+        Ok(())
+    }
+
+    fn receive(&mut self, revision: WatchedRevision, now: Now) -> Result<()> {
+        let (number, last) = (revision.number, self.next.last);
+        // A watch begins with the last revision of the file before.
+        if number != last {
+            if number - 1 != last {
+                let message = format!("the member has sent revision {number} after {last}");
+                return Err(Error::failed(message));
+            }
+            let awaited = self
+                .awaited
+                .filter(|awaited| number <= awaited.asked.position.revision);
+            let time = awaited.map_or(now.time, |awaited| awaited.answered);
+            self.time = self.time.max(time);
+            let since = self.timing.made_since(number, now).max(self.next.until);
+            let is_late = timing::is_late(since, self.time)
+                || self.was_set_back
+                || number <= self.made_before;
+            self.has_late |= is_late;
+            let head = ReceivedRevision {
+                revision: number,
+                time: self.time,
+                late_since: if is_late { since } else { 0 },
+                events: Vec::new(),
+            };
+            self.leases.add(revision.leases);
+            self.batch.add(&head, &revision.events);
+            self.next.last = number;
+        }
+        self.unmarked = Some(revision.events);
+        Ok(())
+    }
+
+    fn seal_if_due(&mut self) -> Result<()> {
+        let reached =
+            (self.awaited).filter(|awaited| awaited.asked.position.revision <= self.next.last);
+        if reached.is_none() && self.batch.size() < MAX_BATCH {
+            return Ok(());
+        }
+        if self.unknown_leases().next().is_some() {
+            self.actions.push(Action::LookUpLeases);
+            return Ok(());
+        }
+        match reached {
+            Some(awaited) => self.confirm(&awaited.asked, awaited.snapshot),
+            None => self.seal(),
+        }
+    }
+
+    /// The watch has delivered all revisions that were made before the position, so the cluster had this history then.
+    fn confirm(
+        &mut self,
+        TimedPosition { time, position }: &TimedPosition,
+        snapshot: Option<SavedSnapshot>,
+    ) -> Result<()> {
+        (self.awaited, self.was_set_back) = (None, false);
+        self.next.until = self.next.until.max(*time);
+        self.next.surplus = self
+            .next
+            .surplus
+            .max(position.min_surplus.unwrap_or(i64::MIN));
+        self.next.users = self.snapshots.users();
+        if let Some(saved) = snapshot
+            && let Some(users) = self.snapshots.accept(&saved, position)
+        {
+            // A file that names a snapshot has the users of that, and would hide newer ones.
+            if users != self.next.users {
+                self.seal()?;
+            }
+            (self.next.snapshot, self.next.users) = (Some(saved.name), users);
+        }
+        // Also without revisions: only a file shows readers that nothing has changed.
+        self.seal()
+    }
+
+    /// Writes the next file with a time after its parent's. Late revisions get a file of their own.
+    fn seal(&mut self) -> Result<()> {
+        let (mut file, tip) = (self.next, self.tip.unwrap_or_default());
+        let mut earliest = tip.until;
+        if std::mem::take(&mut self.has_late) && (tip.id, tip.last) == (file.parent, file.after) {
+            earliest += RECEIVED_LATE;
+            self.write(ChangeFile {
+                until: earliest,
+                snapshot: None,
+                users: self.snapshots.users(),
+                ..file
+            })?;
+            if file.until <= earliest && file.snapshot.is_none() {
+                return Ok(());
+            }
+            file = ChangeFile {
+                until: file.until,
+                snapshot: file.snapshot,
+                users: file.users,
+                ..self.next
+            };
+        }
+        if file.until <= earliest + RECEIVED_LATE {
+            file.until = earliest + UNCONFIRMED;
+        }
+        self.write(file)
+    }
+
+    fn write(&mut self, mut file: ChangeFile) -> Result<()> {
+        let encoding = &self.options.encoding;
+        if let Some(events) = self.unmarked.take() {
+            file.mark = events.mark(encoding.form().is_encrypted);
+            self.digest = Some(events.mark(false));
+        }
+        // Readers skip files without revisions.
+        let leases = (file.last > file.after).then(|| self.leases.take());
+        let batch = std::mem::take(&mut self.batch);
+        let bytes = batch.seal(&mut file, leases.unwrap_or_default(), encoding)?;
+        self.actions.push(Action::Store(file, bytes));
+        (self.time, self.order) = (self.time.max(file.until), file.until.max(self.order + 1));
+        (self.tip, self.next) = (Some(file), successor(&file));
+        Ok(())
+    }
+}
+
+/// The next file, so far without revisions.
+fn successor(file: &ChangeFile) -> ChangeFile {
+    ChangeFile {
+        after: file.last,
+        parent: file.id,
+        snapshot: None,
+        users: if file.snapshot.is_some() {
+            0
+        } else {
+            file.users
+        },
+        is_damaged: false,
+        ..*file
+    }
+}
+
+#[cfg(test)]
+mod tests;

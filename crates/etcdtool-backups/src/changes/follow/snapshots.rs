@@ -1,0 +1,111 @@
+//! When a follower needs a snapshot, and which snapshots its files may name.
+
+use std::time::Duration;
+
+use etcdtool_client::Position;
+
+use crate::catalog::BackupName;
+
+/// A complete snapshot.
+#[derive(Clone, Copy, Debug)]
+pub struct SavedSnapshot {
+    /// The period in which it was requested.
+    pub period: u64,
+    pub name: BackupName,
+    pub revision: i64,
+}
+
+#[derive(Default)]
+pub(super) struct Snapshots {
+    /// The number of gaps so far. A snapshot continues only the files of the period in which it was requested.
+    period: u64,
+    /// The revision after which this period has all changes.
+    start: i64,
+    /// The revision up to which the history is verified, if the watch was started again since the last request. A snapshot
+    /// with a higher one can be from before a restore.
+    resumed_at: Option<i64>,
+    /// The uptime of the last request; none if a snapshot is due.
+    requested: Option<Duration>,
+    is_running: bool,
+    /// Whether a file of this period names a snapshot.
+    is_named: bool,
+    /// The uptime of the last request or check.
+    checked: Duration,
+    /// A snapshot that no file names yet.
+    complete: Option<SavedSnapshot>,
+    /// The `users` of the cluster, and those before the last request.
+    users: u64,
+    requested_users: u64,
+}
+
+impl Snapshots {
+    pub(super) fn begin_period(&mut self, revision: i64) {
+        self.period += 1;
+        (self.start, self.requested, self.is_named) = (revision, None, false);
+    }
+
+    pub(super) fn users(&self) -> u64 {
+        self.users
+    }
+
+    /// The current period, if one of its files names a snapshot.
+    pub(super) fn named_period(&self) -> Option<u64> {
+        self.is_named.then_some(self.period)
+    }
+
+    /// The period, if it is time to find out whether the store still has its files.
+    pub(super) fn check_if_due(&mut self, uptime: Duration, interval: Duration) -> Option<u64> {
+        let is_idle = self.is_named && !self.is_running && self.complete.is_none();
+        (is_idle && uptime.saturating_sub(self.checked) >= interval).then(|| {
+            self.checked = uptime;
+            self.period
+        })
+    }
+
+    pub(super) fn resume(&mut self, revision: i64) {
+        self.resumed_at.get_or_insert(revision);
+    }
+
+    /// The period, if a snapshot is to be saved now.
+    pub(super) fn request_if_due(
+        &mut self,
+        users: Option<u64>,
+        uptime: Duration,
+        interval: Duration,
+    ) -> Option<u64> {
+        // Events lack users and roles.
+        if let Some(users) = users.filter(|users| *users != self.users) {
+            (self.users, self.requested) = (users, None);
+        }
+        let is_due = (self.requested).is_none_or(|last| uptime.saturating_sub(last) >= interval);
+        if !is_due || self.is_running || self.complete.is_some() {
+            return None;
+        }
+        (self.requested, self.is_running) = (Some(uptime), true);
+        self.checked = uptime;
+        (self.requested_users, self.resumed_at) = (self.users, None);
+        Some(self.period)
+    }
+
+    pub(super) fn finish(&mut self, snapshot: SavedSnapshot) {
+        (self.is_running, self.complete) = (false, Some(snapshot));
+    }
+
+    pub(super) fn complete(&self) -> Option<SavedSnapshot> {
+        self.complete
+    }
+
+    /// The snapshot's `users`, if it has the history that the watch has at a later position. Otherwise another one is due.
+    pub(super) fn accept(&mut self, saved: &SavedSnapshot, position: &Position) -> Option<u64> {
+        self.complete = None;
+        let has_history = saved.period == self.period
+            && saved.name.cluster == position.cluster
+            && self
+                .resumed_at
+                .is_none_or(|verified| saved.revision <= verified)
+            && (self.start..=position.revision).contains(&saved.revision);
+        self.requested = self.requested.filter(|_| has_history);
+        self.is_named |= has_history;
+        has_history.then_some(self.requested_users)
+    }
+}

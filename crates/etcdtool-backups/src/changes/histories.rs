@@ -1,0 +1,197 @@
+//! Which files are of one history, as far as their names show. A restored cluster can keep its ID, and reuses revisions.
+
+use std::collections::HashSet;
+
+use etcdtool_client::Position;
+use etcdtool_client::base::time::date_and_time;
+
+use super::{ChangeFile, ChangeListing, Changes, Lineage, Node, Route};
+use crate::catalog::{BackupName, ClusterSpan};
+
+impl ChangeListing {
+    /// The cluster of the file with this ID.
+    pub fn cluster_of(&self, id: u64) -> Option<u64> {
+        Some(self.files.iter().find(|it| it.id == id)?.cluster)
+    }
+
+    /// Leaves out the files from the second of a backup on.
+    pub fn end_with(&mut self, last: BackupName) {
+        self.files
+            .retain(|it| it.until < last.time.as_millisecond());
+    }
+
+    /// The clusters that have files, in the order of their first ones.
+    pub fn spans(&self) -> Vec<ClusterSpan> {
+        ClusterSpan::of(self.files.iter().map(|it| (it.cluster, it.until / 1000)))
+    }
+}
+
+impl ChangeFile {
+    /// Names the flag that selects the history up to this file.
+    pub fn choice(&self) -> String {
+        let time = date_and_time(self.until / 1000);
+        format!(
+            "--last-file {:016x} selects the changes up to {time}",
+            self.id
+        )
+    }
+}
+
+impl Changes {
+    fn place_of(&self, id: u64) -> Option<usize> {
+        self.nodes.iter().position(|it| it.file.id == id)
+    }
+
+    pub fn file(&self, id: u64) -> Option<ChangeFile> {
+        Some(self.node(self.place_of(id)?)?.file)
+    }
+
+    /// Whether the files lead to a revision, in any history.
+    pub fn has_revision(&self, revision: i64) -> bool {
+        self.spans()
+            .any(|(_, it)| (it.first_revision..=it.last_revision).contains(&revision))
+    }
+
+    /// The file before this one in its history.
+    fn before(&self, node: &Node) -> Option<&Node> {
+        match node.parent {
+            // A follower cannot verify a link across missing revisions, so the snapshots can still show a restore there.
+            Some(parent) => self.node(parent).filter(|parent| {
+                parent.file.last == node.file.after || !self.backups_show_restore(parent, node)
+            }),
+            None => self
+                .before_loss(node)
+                .or_else(|| self.before_resumption(node)),
+        }
+    }
+
+    /// The file at whose very revision a follower has begun anew. It cannot verify a revision that has only deletions and is
+    /// compacted. Such files are shown together, with a warning, but never restored together.
+    fn before_resumption(&self, node: &Node) -> Option<&Node> {
+        let before = self.node(self.place_of(node.file.id)?.checked_sub(1)?)?;
+        (node.file.resumes(&before.file) && !self.is_restored_between(before, node))
+            .then_some(before)
+    }
+
+    /// Whether the names show a restore before `first`, which continues no file.
+    fn is_restored_between(&self, last: &Node, first: &Node) -> bool {
+        first.file.start().has_left(&last.file.position()) || self.backups_show_restore(last, first)
+    }
+
+    /// Whether the only sign of a restore between two files is that the cluster has overtaken an abandoned history.
+    fn is_rollback_assumed(&self, last: &Node, first: &Node) -> bool {
+        let (before, after) = (last.file.position(), first.file.start());
+        let mut ends = self.abandoned_positions().into_iter();
+        !after.has_left(&before) && ends.any(|end| before.has_left(&end) && !after.has_left(&end))
+    }
+
+    /// Whether the backups put two files into different histories.
+    fn backups_show_restore(&self, last: &Node, first: &Node) -> bool {
+        // The snapshot that shows a restore follows the first file of the new history.
+        let mut later = self
+            .nodes
+            .iter()
+            .skip_while(|it| it.file.id != first.file.id);
+        let history = later
+            .find_map(|it| self.snapshot_of(it))
+            .map(|it| it.history);
+        self.history_of(last).is_some_and(|it| Some(it) < history)
+    }
+
+    /// Whether the backups or the cluster's position show a restore after a file.
+    fn is_restored_after(&self, node: &Node, position: Option<&Position>) -> bool {
+        let present = self.backups.iter().rfind(|it| it.has_record);
+        position.is_some_and(|it| it.has_left(&node.file.position()))
+            || self
+                .history_of(node)
+                .is_some_and(|it| Some(it) < present.map(|it| it.history))
+    }
+
+    /// The history up to a file; empty without one.
+    pub fn lineage(&self, last: Option<ChangeFile>) -> Lineage {
+        let last = last.and_then(|it| self.node(self.place_of(it.id)?));
+        let mut nodes = Vec::from_iter(
+            std::iter::successors(last, |it| self.before(it)).take(self.nodes.len()),
+        );
+        nodes.reverse();
+        let left_out = nodes.first().and_then(|first| {
+            let earlier = || self.nodes.iter().take_while(|it| it.time < first.time);
+            let last = earlier()
+                .last()
+                .filter(|_| earlier().any(|it| it.file.last > it.file.after))?;
+            Some((
+                last.file,
+                self.is_restored_between(last, first) && !self.is_rollback_assumed(last, first),
+            ))
+        });
+        let snapshots = nodes.iter().filter_map(|it| self.snapshot_of(it));
+        let history = snapshots.clone().next_back().map(|it| it.history);
+        let snapshots = snapshots
+            .filter_map(|it| Some((it.revision?, self.folder.backups().address_of(&it.file()))));
+        Lineage {
+            folder: self.folder.clone(),
+            files: nodes.iter().map(|it| it.file).collect(),
+            snapshots: snapshots.collect(),
+            history,
+            left_out,
+            skipped: 0,
+        }
+    }
+
+    /// The history up to the newest file. Empty if the cluster was restored after that.
+    pub fn present_lineage(&self, position: Option<&Position>) -> Lineage {
+        match self.nodes.last() {
+            Some(newest) if self.is_restored_after(newest, position) => Lineage {
+                left_out: Some((newest.file, true)),
+                ..self.lineage(None)
+            },
+            newest => self.lineage(newest.map(|it| it.file)),
+        }
+    }
+
+    /// The last file in the history of a route, if the cluster was restored after it.
+    pub fn last_before_restore(
+        &self,
+        route: &Route,
+        position: Option<&Position>,
+    ) -> Option<ChangeFile> {
+        // Of two followers, the newest file can be of the other one.
+        let present = self.present_lineage(position);
+        if present
+            .files
+            .first()
+            .is_some_and(|it| it.until <= route.end.until)
+        {
+            return None;
+        }
+        let start = self.place_of(route.end.id)?;
+        let (mut ids, mut last) = (HashSet::from([route.end.id]), start);
+        for (place, node) in self.nodes.iter().enumerate().skip(start + 1) {
+            if self
+                .before(node)
+                .is_some_and(|it| ids.contains(&it.file.id))
+            {
+                ids.insert(node.file.id);
+                last = place;
+            }
+        }
+        let (node, next) = (self.node(last)?, self.node(last + 1));
+        let is_restored = self.is_restored_after(node, position)
+            || next.is_some_and(|next| self.is_restored_between(node, next));
+        is_restored.then_some(node.file)
+    }
+
+    /// The last file that leads to a revision and is from before the present history.
+    pub fn earlier_file_with(
+        &self,
+        revision: i64,
+        position: Option<&Position>,
+    ) -> Option<ChangeFile> {
+        let (end, _) = self.present_lineage(position).left_out?;
+        let end = self.place_of(end.id)?;
+        let (place, _) = self.spans().rfind(|(place, it)| {
+            *place <= end && (it.first_revision..=it.last_revision).contains(&revision)
+        })?;
+        Some(self.node(place)?.file)
+    }
+}

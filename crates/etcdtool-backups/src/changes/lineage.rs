@@ -1,0 +1,232 @@
+//! The saved changes of one history of a cluster, with their times.
+
+use std::collections::BTreeMap;
+use std::ops::ControlFlow;
+
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::base::time::date_and_time;
+use etcdtool_client::request::KeyRange;
+use etcdtool_client::{Event, KeyValue, Pair};
+
+use super::name::RECEIVED_LATE;
+use super::{ChangeFile, ChangeFolder, Route};
+use crate::{Address, Storage};
+
+/// When a follower has received a revision, in Unix milliseconds.
+#[derive(Clone, Copy, Debug)]
+pub struct Receipt {
+    pub time: i64,
+    /// Whether the revision can be much older, because it was received after an outage.
+    pub is_late: bool,
+}
+
+impl Receipt {
+    pub fn timestamp(&self) -> String {
+        date_and_time(self.time / 1000)
+    }
+}
+
+/// A file and those before it, back to a restore.
+#[derive(Clone)]
+pub struct Lineage {
+    pub(super) folder: ChangeFolder,
+    /// The oldest first.
+    pub(super) files: Vec<ChangeFile>,
+    /// The snapshots that the files continue, with their revisions.
+    pub(super) snapshots: Vec<(i64, Address)>,
+    /// The number of the history of the last one.
+    pub history: Option<u32>,
+    /// The last file before `files`, and whether the names show a restore after it.
+    pub(super) left_out: Option<(ChangeFile, bool)>,
+    /// The files up to this revision are not read.
+    pub(super) skipped: i64,
+}
+
+/// The changes of a range of keys.
+#[derive(Default)]
+pub struct SavedEvents {
+    /// The oldest first.
+    pub events: Vec<Event>,
+    /// For the revisions of the events.
+    pub receipts: BTreeMap<i64, Receipt>,
+    /// Whether a file could not be read.
+    pub has_damage: bool,
+}
+
+impl SavedEvents {
+    /// The first revision from a Unix second on. `route` leads to that second.
+    pub fn first_since(&self, at: i64, route: &Route) -> i64 {
+        let mut receipts = self.receipts.range(..=route.end.last);
+        let first = receipts.find(|(_, it)| it.time >= at.saturating_mul(1000));
+        first.map_or(route.end.last.saturating_add(1), |(revision, _)| *revision)
+    }
+}
+
+fn warn_of_gap(after: i64, last: i64, reason: &str, reporter: &Reporter) {
+    reporter.warn_always(&format!(
+        "the saved changes have a gap: the revisions {} to {last} {reason}",
+        after.saturating_add(1)
+    ));
+}
+
+impl Lineage {
+    /// Warns of the gaps and unverified links after a revision. Without `has_start`, it also names the files before this history.
+    pub fn warn(&self, after: i64, has_start: bool, reporter: &Reporter) {
+        if let Some((file, is_restored)) = self.left_out.filter(|_| !has_start) {
+            let verb = if is_restored { "was" } else { "may have been" };
+            reporter.warn(&format!(
+                "leaving out saved changes, since the cluster {verb} restored after them: {}",
+                file.choice()
+            ));
+        }
+        let pairs = self.files.iter().zip(self.files.iter().skip(1));
+        for (file, next) in pairs.filter(|(_, next)| next.after > after) {
+            if file.last < next.after {
+                warn_of_gap(file.last, next.after, "are missing", reporter);
+            } else if next.parent == 0 {
+                reporter.warn(&format!(
+                    "`backup follow` could not verify that the cluster had the same history at {}; its revision was still {}",
+                    date_and_time(next.until / 1000),
+                    file.last
+                ));
+            }
+        }
+    }
+
+    /// The same, without reading the files up to a revision.
+    #[must_use]
+    pub fn after(&self, skipped: i64) -> Self {
+        Self {
+            skipped,
+            ..self.clone()
+        }
+    }
+
+    pub fn last_file(&self) -> Option<ChangeFile> {
+        self.files.last().copied()
+    }
+
+    /// The Unix second of the last file before a restore that precedes these files.
+    pub fn restored_after(&self) -> Option<i64> {
+        let (file, _) = self.left_out.filter(|(_, is_restored)| *is_restored)?;
+        // The first snapshot of the new history can be of the same second.
+        Some(file.until / 1000 - 1)
+    }
+
+    /// The last snapshot up to a revision and the files after it, or else the first snapshot and all files.
+    pub fn start_for(&self, revision: i64) -> Option<(&Address, Self)> {
+        match self.snapshots.iter().rfind(|(own, _)| *own <= revision) {
+            Some((revision, address)) => Some((address, self.after(*revision))),
+            None => Some((&self.snapshots.first()?.1, self.clone())),
+        }
+    }
+
+    /// A revision that was received before a Unix second, to which `route` leads. A file can have revisions from after its time,
+    /// but the files before two confirmed times cannot.
+    pub fn revision_before(&self, at: i64, route: &Route) -> i64 {
+        let pairs = self.files.iter().zip(self.files.iter().skip(1));
+        let mut confirmed = pairs.rev().filter(|(before, file)| {
+            file.until > before.until + RECEIVED_LATE
+                && file.until < at.saturating_mul(1000)
+                && file.after <= route.end.last
+        });
+        let file = confirmed
+            .nth(1)
+            .map(|(_, file)| file)
+            .or(self.files.first());
+        file.map_or(0, |it| it.after)
+    }
+
+    /// Whether the files have all revisions after the first one, at least up to the second one.
+    pub fn covers(&self, after: i64, last: i64) -> bool {
+        let mut pairs = self.files.iter().zip(self.files.iter().skip(1));
+        let ends = self.files.first().zip(self.files.last());
+        ends.is_some_and(|(first, end)| first.after <= after && last <= end.last)
+            && pairs.all(|(file, next)| next.after <= after.max(file.last))
+    }
+
+    /// Whether the files begin before a Unix second.
+    pub fn reaches(&self, at: i64) -> bool {
+        let first = self.files.first();
+        first.is_some_and(|it| it.until <= at.saturating_mul(1000))
+    }
+
+    pub fn file_with(&self, revision: i64) -> Option<&ChangeFile> {
+        let place = self.files.partition_point(|it| it.last < revision);
+        self.files.get(place).filter(|it| it.after < revision)
+    }
+
+    pub fn has(&self, revision: i64) -> bool {
+        self.file_with(revision).is_some()
+    }
+
+    /// Passes each change of the range to `handle`, the oldest first. A damaged or removed file is a gap, with a warning.
+    /// Returns whether there was one.
+    pub fn each(
+        &self,
+        range: &KeyRange,
+        storage: &Storage,
+        mut handle: impl FnMut(Event, Receipt) -> Result<()>,
+    ) -> Result<bool> {
+        let files = self
+            .files
+            .iter()
+            .filter(|it| it.last > it.after.max(self.skipped));
+        let files = Vec::from_iter(files.copied());
+        let (mut done, mut has_damage) = (0, false);
+        loop {
+            let rest = files.get(done..).unwrap_or_default();
+            let read = self.folder.read_each(rest, storage, |content| {
+                for revision in content.revisions() {
+                    let receipt = Receipt {
+                        time: revision.time,
+                        is_late: revision.late_since != 0,
+                    };
+                    for mut event in revision.events {
+                        if let Some(kv) = event.kv.take().filter(|it| range.contains(&it.key)) {
+                            // A copy does not keep the whole file in memory.
+                            event.kv = Some(KeyValue::from(Pair::from(&kv)));
+                            handle(event, receipt)?;
+                        }
+                    }
+                }
+                done += 1;
+                Ok(ControlFlow::Continue(()))
+            });
+            match (read, files.get(done)) {
+                (Err(error), Some(file)) if error.kind() == Kind::Unhealthy => {
+                    let reason = format!("cannot be read: {}", error.message());
+                    warn_of_gap(file.after, file.last, &reason, storage.reporter());
+                    (done, has_damage) = (done + 1, true);
+                }
+                (Err(_), Some(first)) if self.folder.is_gone(first, storage) => {
+                    let gone = files
+                        .iter()
+                        .skip(done)
+                        .take_while(|it| self.folder.is_gone(it, storage));
+                    let (count, last) = gone.fold((0, first), |(count, _), it| (count + 1, it));
+                    warn_of_gap(
+                        first.after,
+                        last.last,
+                        "were removed meanwhile",
+                        storage.reporter(),
+                    );
+                    (done, has_damage) = (done + count.max(1), true);
+                }
+                (read, _) => return read.map(|()| has_damage),
+            }
+        }
+    }
+
+    pub fn read(&self, range: &KeyRange, storage: &Storage) -> Result<SavedEvents> {
+        let mut saved = SavedEvents::default();
+        saved.has_damage = self.each(range, storage, |event, receipt| {
+            let revision = event.kv.as_ref().map(|it| it.mod_revision);
+            saved.receipts.extend(revision.map(|it| (it, receipt)));
+            saved.events.push(event);
+            Ok(())
+        })?;
+        Ok(saved)
+    }
+}

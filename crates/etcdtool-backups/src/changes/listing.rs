@@ -1,0 +1,102 @@
+//! Reads the names of the files of changes, from which the other files of this folder decide.
+
+use std::collections::BTreeSet;
+
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::time;
+use jiff::Timestamp;
+
+use super::folder::{ChangeFolder, FOLDER, SIGN};
+use super::{ChangeListing, Changes, MAX_CLOCK_DIFFERENCE, Target};
+use crate::catalog::Catalog;
+
+/// In seconds.
+const HOUR: i64 = 3600;
+const DAY: i64 = 24 * HOUR;
+/// The number of requests from which on all names are listed.
+const MAX_REQUESTS: i64 = 24;
+
+impl ChangeListing {
+    /// Nothing is requested from a location that was never followed.
+    pub fn of(catalog: &Catalog) -> Result<Self> {
+        Self::read(ChangeFolder::of(catalog.location()), is_followed(catalog))
+    }
+
+    /// Enough for the state of a Unix second: a store needs about a second for 10,000 names. All names are listed unless the
+    /// location has one history, and those around the time are a single chain that leads there.
+    pub fn around(catalog: &Catalog, at: i64) -> Result<Self> {
+        let histories = catalog
+            .backups()
+            .iter()
+            .map(|it| (it.name.cluster, it.history));
+        let histories = Vec::from_iter(BTreeSet::from_iter(histories));
+        let (&[(cluster, _)], Some(starts)) = (&*histories, starts_around(catalog, at)) else {
+            return Self::of(catalog);
+        };
+        let mut listing = Self::read(ChangeFolder::of(catalog.location()), false)?;
+        (listing.files, listing.is_followed) = (listing.folder.list_some(&starts)?, true);
+        let mut pairs = listing.files.iter().zip(listing.files.iter().skip(1));
+        let target = Target {
+            at: Some(at),
+            ..Target::default()
+        };
+        let route = Changes::new(&listing, catalog.backups(), cluster).route(target);
+        if pairs.all(|(file, next)| next.parent == file.id) && matches!(route, Ok(Some(_))) {
+            return Ok(listing);
+        }
+        Self::of(catalog)
+    }
+
+    pub fn read(folder: ChangeFolder, is_followed: bool) -> Result<Self> {
+        let files = is_followed.then(|| folder.list()).transpose()?;
+        Ok(Self {
+            folder,
+            is_followed,
+            files: files.unwrap_or_default(),
+            time: time::now(),
+        })
+    }
+}
+
+fn is_followed(catalog: &Catalog) -> bool {
+    // A lifecycle rule removes the sign first, since that is the oldest object.
+    let names = [SIGN, FOLDER, &format!("{FOLDER}/")];
+    names.iter().any(|name| catalog.has_file(name))
+}
+
+/// The hours or days with which the names around a Unix second begin. A file can name a snapshot long after its start, and a
+/// damaged snapshot needs the one before it, so the time begins three snapshots earlier.
+fn starts_around(catalog: &Catalog, at: i64) -> Option<Vec<String>> {
+    let good = catalog
+        .backups()
+        .iter()
+        .rev()
+        .filter(|it| it.problem.is_none() && !it.is_piped);
+    let first = good.filter(|it| it.name.is_until(Some(at))).take(3).last();
+    let first = first.filter(|_| is_followed(catalog) && catalog.location().is_bucket())?;
+    let from = first.name.time.as_second() - MAX_CLOCK_DIFFERENCE;
+    let to = at.saturating_add(MAX_CLOCK_DIFFERENCE);
+    let is_few = |(unit, _): &(i64, &str)| to / unit - from / unit < MAX_REQUESTS;
+    let (unit, format) = [(HOUR, "%Y%m%dT%H"), (DAY, "%Y%m%d")]
+        .into_iter()
+        .find(is_few)?;
+    let start = |number| {
+        Some(
+            Timestamp::from_second(number * unit)
+                .ok()?
+                .strftime(format)
+                .to_string(),
+        )
+    };
+    (from / unit..=to / unit).map(start).collect()
+}
+
+impl Changes {
+    pub fn read(catalog: &Catalog, cluster: u64) -> Result<Self> {
+        Ok(Self::new(
+            &ChangeListing::of(catalog)?,
+            catalog.backups(),
+            cluster,
+        ))
+    }
+}

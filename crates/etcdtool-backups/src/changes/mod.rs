@@ -1,0 +1,286 @@
+//! The files of `backup follow`: changes of keys that continue snapshots. docs/formats.md describes the format.
+//!
+//! Revisions and IDs do not identify a history, since a restored cluster reuses them. So each file names the file before it, and
+//! some files name a snapshot. A follower writes such a link only after it has verified that the history is the same, and readers
+//! combine only linked files. Each follower writes its own branch.
+
+mod build;
+mod content;
+mod damage;
+mod folder;
+pub mod follow;
+mod histories;
+mod lineage;
+mod listing;
+mod name;
+mod numbering;
+mod overview;
+mod proof;
+mod restore;
+mod retention;
+mod route;
+#[cfg(test)]
+mod simulation;
+mod status;
+
+use std::collections::{HashMap, HashSet};
+
+pub use self::build::Damage;
+pub use self::content::Content;
+pub use self::folder::ChangeFolder;
+pub use self::lineage::{Lineage, Receipt, SavedEvents};
+pub use self::name::ChangeFile;
+pub use self::numbering::NextHistory;
+pub use self::overview::Selection;
+pub use self::restore::ChosenBackup;
+pub use self::route::{Route, Target};
+pub use self::status::{ChangeStatus, Doubt};
+use etcdtool_client::base::time::date_and_time;
+
+use crate::catalog::Backup;
+
+/// In seconds, between the machines that write and read the files.
+const MAX_CLOCK_DIFFERENCE: i64 = 600;
+
+/// The names of the files of changes in a location.
+#[derive(Clone)]
+pub struct ChangeListing {
+    folder: ChangeFolder,
+    /// Whether a follower has used the location.
+    is_followed: bool,
+    /// Of all clusters, in the order of their names.
+    files: Vec<ChangeFile>,
+    /// The Unix second of the listing.
+    time: i64,
+}
+
+/// The files of changes of one cluster, with their links.
+pub struct Changes {
+    folder: ChangeFolder,
+    /// In the order of their times, but each one after its parent.
+    nodes: Vec<Node>,
+    is_followed: bool,
+    /// The IDs of the files that are left out.
+    future: HashSet<u64>,
+    /// The cluster's backups, the oldest first.
+    backups: Vec<Backup>,
+}
+
+/// A file. The numbers are places in [`Changes`].
+struct Node {
+    file: ChangeFile,
+    /// Its `until`, but later than the `time` of its parent, also if the clock was set back. It orders files and snapshots.
+    time: i64,
+    /// The file before it, if that exists.
+    parent: Option<usize>,
+    /// The same, unless revisions are missing between the two.
+    previous: Option<usize>,
+    /// The backup that it names, if that is good and all changes since then exist.
+    snapshot: Option<usize>,
+    /// The nearest file with a `snapshot`: itself or one of the `previous` ones. Without one, it cannot be restored.
+    base: Option<usize>,
+}
+
+/// A time without a gap, in Unix milliseconds.
+#[derive(Clone, Copy, Debug)]
+pub struct Period {
+    pub from: i64,
+    pub to: i64,
+    pub first_revision: i64,
+    pub last_revision: i64,
+}
+
+impl Period {
+    /// Its first and its last whole second. The first one is later if it has none.
+    pub fn seconds(&self) -> (i64, i64) {
+        ((self.from + 999) / 1000, self.to / 1000)
+    }
+}
+
+impl Changes {
+    /// Links the files of a cluster. Files from the future are left out: they would hide that a follower has stopped.
+    pub fn new(listing: &ChangeListing, backups: &[Backup], cluster: u64) -> Self {
+        let latest = (listing.time + MAX_CLOCK_DIFFERENCE) * 1000;
+        let files = listing.files.iter().filter(|file| file.cluster == cluster);
+        let (files, future): (Vec<_>, Vec<ChangeFile>) =
+            files.partition(|file| file.until <= latest);
+        let backups = backups.iter();
+        let backups = backups.filter(|backup| backup.name.cluster == cluster && !backup.is_piped);
+        let mut changes = Self {
+            folder: listing.folder.clone(),
+            nodes: Vec::new(),
+            is_followed: listing.is_followed,
+            future: future.iter().map(|file| file.id).collect(),
+            backups: backups.cloned().collect(),
+        };
+        let ids = HashSet::<u64>::from_iter(files.iter().map(|file| file.id));
+        // A file waits for its parent if the clock was set back.
+        let (mut places, mut waiting) = (HashMap::new(), HashMap::<u64, Vec<_>>::new());
+        for file in files {
+            if ids.contains(&file.parent) && !places.contains_key(&file.parent) {
+                waiting.entry(file.parent).or_default().push(file);
+                continue;
+            }
+            let mut ready = vec![file];
+            while let Some(file) = ready.pop() {
+                let node = changes.link(file, places.get(&file.parent).copied());
+                places.insert(file.id, changes.nodes.len());
+                changes.nodes.push(node);
+                ready.extend(waiting.remove(&file.id).into_iter().flatten().rev());
+            }
+        }
+        changes
+    }
+
+    fn link(&self, file: ChangeFile, parent: Option<usize>) -> Node {
+        let previous = parent.filter(|it| {
+            self.node(*it)
+                .is_some_and(|it| it.file.last == file.readable_after())
+        });
+        let is_continued = |backup: &Backup| {
+            let mut starts = self
+                .back_from(previous)
+                .map(|(_, it)| it.file.readable_after());
+            backup.revision.is_some_and(|revision| {
+                revision <= file.last
+                    && (file.readable_after() <= revision || starts.any(|it| it <= revision))
+            })
+        };
+        let snapshot = file.snapshot.and_then(|name| {
+            let mut backups = self.backups.iter();
+            backups.position(|it| it.name == name && it.problem.is_none() && is_continued(it))
+        });
+        let inherited = previous.and_then(|it| self.node(it)?.base);
+        let earliest = parent.and_then(|parent| Some(self.node(parent)?.time + 1));
+        Node {
+            file,
+            time: file.until.max(earliest.unwrap_or_default()),
+            parent,
+            previous,
+            snapshot,
+            base: snapshot.map(|_| self.nodes.len()).or(inherited),
+        }
+    }
+
+    fn node(&self, place: usize) -> Option<&Node> {
+        self.nodes.get(place)
+    }
+
+    /// A file and the ones before it, back to a gap.
+    fn back_from(&self, place: Option<usize>) -> impl Iterator<Item = (usize, &Node)> {
+        let at = |place: Option<usize>| Some((place?, self.node(place?)?));
+        std::iter::successors(at(place), move |(_, node)| at(node.previous))
+    }
+
+    fn snapshot_of(&self, node: &Node) -> Option<&Backup> {
+        self.backups.get(node.snapshot?)
+    }
+
+    /// The good snapshots with their Unix seconds.
+    fn snapshots(&self) -> impl DoubleEndedIterator<Item = (i64, &Backup)> {
+        let good = self.backups.iter().filter(|it| it.problem.is_none());
+        good.map(|it| (it.name.time.as_second(), it))
+    }
+
+    /// The files that can be restored, each with the time and the revisions that it adds.
+    fn spans(&self) -> impl DoubleEndedIterator<Item = (usize, Period)> {
+        self.nodes.iter().enumerate().filter_map(|(place, node)| {
+            node.base?;
+            let previous = node.previous.and_then(|previous| self.node(previous));
+            let (from, first_revision) = match previous.filter(|previous| previous.base.is_some()) {
+                Some(_) if self.set_back_from(node).is_some() => (node.file.until, node.file.after),
+                Some(previous) => (previous.file.until, node.file.after.saturating_add(1)),
+                None => (node.file.until, self.snapshot_of(node)?.revision?),
+            };
+            let span = Period {
+                from,
+                to: node.file.until,
+                first_revision,
+                last_revision: node.file.last,
+            };
+            Some((place, span))
+        })
+    }
+
+    /// The time that the clock showed before, if it was set back for this file.
+    fn set_back_from(&self, node: &Node) -> Option<i64> {
+        Some(self.node(node.parent?)?.file.until).filter(|before| *before > node.file.until)
+    }
+
+    /// The file that a new follower continues, and the time that orders it.
+    pub fn last_file(&self) -> Option<(ChangeFile, i64)> {
+        self.nodes.last().map(|node| (node.file, node.time))
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.nodes.is_empty()
+    }
+
+    /// The times that can be restored, the oldest first. A clock that was set back begins a new period.
+    pub fn periods(&self) -> Vec<Period> {
+        let jumps = self.nodes.iter().enumerate();
+        let jumps = jumps.filter_map(|(place, node)| self.set_back_from(node).and(Some(place)));
+        let jumps = Vec::from_iter(jumps);
+        let spans = self
+            .spans()
+            .map(|(place, span)| (jumps.partition_point(|jump| *jump <= place), span));
+        let mut spans = Vec::from_iter(spans);
+        spans.sort_by_key(|(clock, span)| (*clock, span.from));
+        spans.dedup_by(|(next_clock, next), (clock, period)| {
+            let is_joined = next_clock == clock
+                && next.from <= period.to
+                && next.first_revision - 1 <= period.last_revision;
+            if is_joined {
+                period.to = period.to.max(next.to);
+                period.last_revision = period.last_revision.max(next.last_revision);
+            }
+            is_joined
+        });
+        // A restore needs a backup from before its time, and the name of one can be ahead of the clock.
+        let first = self
+            .snapshots()
+            .next()
+            .map_or(0, |(second, _)| second * 1000);
+        Vec::from_iter(spans.into_iter().map(|(_, period)| Period {
+            from: period.from.max(first),
+            ..period
+        }))
+    }
+
+    /// A warning if the newest changes cannot be restored.
+    pub fn problem(&self) -> Option<String> {
+        let unusable = self.nodes.iter().rev().take_while(|it| it.base.is_none());
+        let mut unusable = unusable.filter(|it| it.file.last > it.file.after);
+        let (last, until) = unusable.next().map(|it| (it.file.last, it.file.until))?;
+        Some(format!(
+            "the saved changes up to {} (revision {last}) cannot be restored: a file before them or their snapshot is missing or damaged",
+            date_and_time(until / 1000)
+        ))
+    }
+
+    /// Whether a stored file has no snapshot and files that lead to it. False if the store does not show that.
+    pub fn is_broken_at(&self, id: u64) -> bool {
+        let Some(place) = self.nodes.iter().rposition(|node| node.file.id == id) else {
+            return !self.future.contains(&id);
+        };
+        let named = self
+            .back_from(Some(place))
+            .find_map(|(_, node)| node.file.snapshot);
+        let is_unread = |backup: &Backup| Some(backup.name) == named && backup.failure.is_some();
+        self.node(place).is_some_and(|node| node.base.is_none())
+            && !self.backups.iter().any(is_unread)
+    }
+
+    /// The number of the cluster's history when a file was written.
+    fn history_of(&self, node: &Node) -> Option<u32> {
+        let is_earlier = |it: &Backup| it.name.time.as_millisecond() <= node.time;
+        let earlier = self
+            .backups
+            .get(..self.backups.partition_point(is_earlier))?;
+        let last = earlier.iter().rfind(|it| it.has_record);
+        last.map(|it| it.history)
+    }
+}
+
+#[cfg(test)]
+mod tests;

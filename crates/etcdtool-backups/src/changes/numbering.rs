@@ -1,0 +1,199 @@
+//! The restores that separate backups, as far as the cluster's position and the files of a follower show them.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+
+use etcdtool_client::{Break, Continuity, Position};
+
+use super::{ChangeFile, ChangeListing, Changes};
+use crate::catalog::{Backup, BackupName, Catalog, LastWrites, Predecessor, number_histories_with};
+
+const QUESTION: &str = "was the cluster restored or started empty";
+const CONSEQUENCE: &str = "Earlier backups are kept as those of another cluster";
+
+/// The history to which a new backup belongs.
+#[derive(Debug, PartialEq, Eq)]
+pub struct NextHistory {
+    pub number: u32,
+    /// Set if the history is a new one.
+    pub warning: Option<String>,
+    /// None if the history is a new one.
+    pub predecessor: Option<Predecessor>,
+}
+
+impl Catalog {
+    /// The last backup that shows where the cluster was.
+    pub fn last_known(&self) -> Option<&Backup> {
+        self.backups().iter().rfind(|it| is_known(it))
+    }
+
+    /// The last writes that are known of the newest history, and their backup.
+    pub fn last_writes(&self) -> Option<(BackupName, &LastWrites)> {
+        let history = self.last_known()?.history;
+        let backups = self.backups().iter().rev();
+        let mut backups = backups.filter(|backup| is_known(backup) && backup.history == history);
+        backups.find_map(|backup| Some((backup.name, backup.last_writes.as_ref()?)))
+    }
+
+    /// The catalog has the recent backups of one cluster. Both it and the changes were read before the position. `writes`
+    /// are those of the new snapshot under the revisions of [`Catalog::last_writes`].
+    pub fn next_history(
+        &self,
+        changes: Option<&Changes>,
+        now: &Position,
+        writes: Option<&LastWrites>,
+    ) -> NextHistory {
+        let last = self.last_known();
+        let (number, revision) = (last.map_or(0, |it| it.history), now.revision);
+        let known = self.backups().iter().rev();
+        let mut known = known.filter(|it| is_known(it) && it.history == number);
+        let by_backups = known.find_map(|backup| {
+            let (name, continuity) = (backup.name, now.continues(&backup.position()));
+            let sign = match continuity {
+                Continuity::No(Break::Revision) => {
+                    format!("the revision is {revision}, lower than in {name}")
+                }
+                Continuity::No(_) => format!("the raft log has begun again since {name}"),
+                Continuity::Yes | Continuity::Unknown => return None,
+            };
+            Some(format!(
+                "{sign}: {QUESTION}, or has another one the same ID? {CONSEQUENCE}"
+            ))
+        });
+        // A cluster that was restored from the last snapshot is behind only the changes after it.
+        let by_changes = || {
+            let since = last.or(self.backups().last())?.name;
+            let left = changes?
+                .files_since(since)
+                .filter(|file| now.has_left(&file.position()));
+            let sign = match left.map(|file| file.last).max()? {
+                saved if revision < saved => {
+                    format!("the revision is {revision}, and the saved changes reach {saved}")
+                }
+                saved => format!(
+                    "the raft log has begun again since revision {saved} of the saved changes"
+                ),
+            };
+            Some(format!("{sign}: {QUESTION}? {CONSEQUENCE}"))
+        };
+        let by_keys = || {
+            let (name, saved) = self.last_writes()?;
+            let revision = saved.last_difference(writes?)?;
+            Some(format!(
+                "the cluster has other keys at revision {revision} than {name}: {QUESTION}? {CONSEQUENCE}"
+            ))
+        };
+        let warning = by_backups.or_else(by_changes).or_else(by_keys);
+        let continued = last.filter(|last| warning.is_none() && last.shows_history());
+        NextHistory {
+            number: number.saturating_add(warning.is_some().into()),
+            predecessor: continued.and_then(|last| as_predecessor(last, writes)),
+            warning,
+        }
+    }
+
+    /// Also counts the restores that only a follower has noticed.
+    #[must_use]
+    pub fn with_restores_in(mut self, listing: &ChangeListing) -> Self {
+        listing.number_histories(self.backups_mut());
+        self
+    }
+}
+
+fn is_known(backup: &Backup) -> bool {
+    backup.problem.is_none() || backup.has_revision_with_problem()
+}
+
+/// What a new backup records about the `last` one, which it continues. `writes` are as in [`Catalog::next_history`].
+fn as_predecessor(last: &Backup, writes: Option<&LastWrites>) -> Option<Predecessor> {
+    let recorded_start = last.predecessor.as_ref().map(|it| it.history_start);
+    let history_start = recorded_start.or(last.revision)?;
+    let compared = last.last_writes.as_ref().zip(writes);
+    Some(Predecessor {
+        name: last.name.to_string(),
+        history_start,
+        is_confirmed: compared
+            .is_some_and(|(saved, new)| saved.shares_writes_after(history_start, new)),
+    })
+}
+
+impl Changes {
+    /// The last position of each history that a follower has left.
+    pub fn abandoned_positions(&self) -> Vec<Position> {
+        let files = Vec::from_iter(self.nodes.iter().map(|node| node.file));
+        breaks(&files).map(|(last, _)| last.position()).collect()
+    }
+
+    /// The files after a backup. Those of its own second can be from before it.
+    fn files_since(&self, backup: BackupName) -> impl Iterator<Item = ChangeFile> {
+        let files = self.nodes.iter().map(|node| node.file);
+        files.filter(move |file| file.until / 1000 > backup.time.as_second())
+    }
+}
+
+impl ChangeListing {
+    /// Corrects the numbers with what a follower has seen: an unbroken chain of files rules out a rollback, and a new chain shows a
+    /// restore that no position shows. The backups are sorted by name.
+    pub(crate) fn number_histories(&self, backups: &mut [Backup]) {
+        let chained = self.chained_snapshots();
+        if !chained.is_empty() {
+            number_histories_with(backups, |name| chained.get(&name).copied());
+        }
+        for cluster in BTreeSet::from_iter(backups.iter().map(|it| it.name.cluster)) {
+            let files = self.files.iter().filter(|file| file.cluster == cluster);
+            let files = Vec::from_iter(files.copied());
+            let own = backups
+                .iter_mut()
+                .filter(|it| it.name.cluster == cluster && it.shows_history());
+            let mut own = Vec::from_iter(own);
+            for (last, first) in breaks(&files) {
+                separate(&mut own, last, first);
+            }
+        }
+    }
+
+    /// For each snapshot that a file names, the previous snapshot in the same chain of files, if no revision is missing between them.
+    fn chained_snapshots(&self) -> BTreeMap<BackupName, BackupName> {
+        // By the ID and the last revision of a file.
+        let mut latest = HashMap::<(u64, i64), BackupName>::new();
+        let mut chained = BTreeMap::new();
+        for file in &self.files {
+            let previous = latest.get(&(file.parent, file.after)).copied();
+            chained.extend(file.snapshot.zip(previous));
+            if let Some(snapshot) = file.snapshot.or(previous) {
+                latest.insert((file.id, file.last), snapshot);
+            }
+        }
+        chained
+    }
+}
+
+/// The last file of each history and the first file of the next one, among the files of one cluster.
+fn breaks(files: &[ChangeFile]) -> impl Iterator<Item = (&ChangeFile, &ChangeFile)> {
+    let parents = HashSet::<u64>::from_iter(files.iter().map(|file| file.parent));
+    let pairs = files.iter().zip(files.iter().skip(1));
+    // Two followers that begin together have no common file either, but both continue.
+    pairs.filter(move |(last, first)| {
+        first.parent == 0 && !parents.contains(&last.id) && !first.resumes(last)
+    })
+}
+
+/// Gives the backups after the `first` file of a history another number than those before the `last` one of the old history. The
+/// backups between the two can be of either, and get a number of their own.
+fn separate(backups: &mut [&mut Backup], last: &ChangeFile, first: &ChangeFile) {
+    let before = |second| backups.partition_point(|it| it.name.time.as_second() < second);
+    let new = before(first.until / 1000);
+    let unclear = before(last.until / 1000 + 1).min(new);
+    let old = unclear.checked_sub(1).and_then(|place| backups.get(place));
+    // Followers of earlier releases also began anew if they could not verify a revision.
+    let is_missed = old
+        .zip(backups.get(new))
+        .is_some_and(|(old, new)| old.history == new.history && new.raft.is_some());
+    for start in BTreeSet::from([unclear, new])
+        .into_iter()
+        .filter(|_| is_missed)
+    {
+        for backup in backups.iter_mut().skip(start) {
+            backup.history = backup.history.saturating_add(1);
+        }
+    }
+}

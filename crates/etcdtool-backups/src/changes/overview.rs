@@ -1,0 +1,96 @@
+//! Tells the reader of a location with several histories which one a command reads, and how to select the others.
+
+use etcdtool_client::base::time::date_and_time;
+
+use super::{ChangeListing, Changes};
+use crate::catalog::{Backup, BackupName, Catalog};
+
+/// The number of other histories that are named.
+const MAX_NAMED: usize = 5;
+
+/// The flags by which a command selects a history.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Selection {
+    /// `--at`.
+    Time,
+    /// `--last-file`.
+    File,
+    /// `--last-file` with `--cluster-id`, or else `--at`.
+    Restore,
+}
+
+/// The first and the last good backup of a history.
+type Span<'a> = (&'a Backup, &'a Backup);
+
+impl Catalog {
+    /// No lines for a location with one history. `read` is a backup of the history that is read, if that has one.
+    pub fn describe_histories(
+        &self,
+        listing: &ChangeListing,
+        read: Option<BackupName>,
+        selection: Selection,
+    ) -> Vec<String> {
+        let mut spans = Vec::<Span<'_>>::new();
+        for backup in self.backups().iter().filter(|it| it.problem.is_none()) {
+            let key = |it: &Backup| (it.name.cluster, it.history);
+            match spans
+                .iter_mut()
+                .find(|(first, _)| key(first) == key(backup))
+            {
+                Some((_, last)) => *last = backup,
+                None => spans.push((backup, backup)),
+            }
+        }
+        let is_read = |(first, last): &Span<'_>| {
+            read.is_some_and(|name| {
+                name.cluster == first.name.cluster && (first.name..=last.name).contains(&name)
+            })
+        };
+        let others = Vec::from_iter(spans.iter().zip(1..).filter(|(span, _)| !is_read(span)));
+        if others.is_empty() {
+            return Vec::new();
+        }
+        let (location, count) = (self.location(), spans.len());
+        let first = match spans.iter().zip(1..).find(|(span, _)| is_read(span)) {
+            Some(((first, _), number)) => format!(
+                "reading history {number} of {count} in {location}, which begins with {}",
+                first.name
+            ),
+            None => format!("reading a history that has no backup in {location}"),
+        };
+        let unnamed = others.len().saturating_sub(MAX_NAMED);
+        let named = others.iter().skip(unnamed).map(|(span, number)| {
+            format!("history {number} {}", self.choice(listing, span, selection))
+        });
+        let more =
+            (unnamed > 0).then(|| "'backup list' shows the backups of the earlier ones".to_owned());
+        [first].into_iter().chain(named).chain(more).collect()
+    }
+
+    fn choice(
+        &self,
+        listing: &ChangeListing,
+        (first, last): &Span<'_>,
+        selection: Selection,
+    ) -> String {
+        let file =
+            Changes::new(listing, self.backups(), last.name.cluster).last_file_after(last.name);
+        let end = file
+            .map_or(0, |it| it.until / 1000)
+            .max(last.name.time.as_second());
+        let choice = match (selection, file) {
+            (Selection::File, Some(file)) => format!("--last-file {:016x} selects it", file.id),
+            (Selection::Restore, Some(file)) => format!(
+                "--cluster-id {:x} --last-file {:016x} selects its last state",
+                file.cluster, file.id
+            ),
+            (Selection::File, None) => format!("--last-file {} selects it", last.name),
+            _ => format!("--at {} selects its last backup", last.name),
+        };
+        format!(
+            "was saved from {} to {}: {choice}",
+            first.name.timestamp(),
+            date_and_time(end)
+        )
+    }
+}

@@ -1,0 +1,206 @@
+//! Checks files of changes: each one by itself, and all between two snapshots against the later one.
+
+use std::collections::HashSet;
+
+use etcd_files::Backend;
+use etcdtool_client::base::counted;
+use etcdtool_client::base::error::{Error, Kind, Result};
+
+use super::{ChangeFile, ChangeListing, Changes, Node, Target};
+use crate::Storage;
+use crate::catalog::{Backup, Catalog};
+use crate::snapshot::Verify;
+
+/// How often a check begins again because another job has removed files.
+const MAX_REPEATS: usize = 10;
+
+/// What a check has found so far. The numbers are IDs of files.
+#[derive(Default)]
+struct Findings {
+    problems: Vec<String>,
+    read: HashSet<u64>,
+    damaged: HashSet<u64>,
+}
+
+impl Changes {
+    /// Checks the changes that lead to these backups of a cluster, and all later ones, and records the damage. Returns the
+    /// problems; an error means that there is no result.
+    pub fn check(
+        catalog: &Catalog,
+        cluster: u64,
+        backups: &[Backup],
+        storage: &Storage,
+    ) -> Result<Vec<String>> {
+        let (mut catalog, mut listing) = (catalog.clone(), ChangeListing::of(catalog)?);
+        let mut repeats = 0..MAX_REPEATS;
+        loop {
+            let result = Self::check_listed(&catalog, listing.clone(), cluster, backups, storage);
+            if result.as_ref().is_ok_and(Vec::is_empty) || repeats.next().is_none() {
+                return result;
+            }
+            let Ok(later) = Catalog::read(catalog.location()) else {
+                return result;
+            };
+            let Ok(names) = ChangeListing::of(&later) else {
+                return result;
+            };
+            let ids = HashSet::<u64>::from_iter(names.files.iter().map(|file| file.id));
+            let is_removed = |backup: &Backup| {
+                catalog.has_file(&backup.file()) && !later.has_file(&backup.file())
+            };
+            if listing.files.iter().all(|file| ids.contains(&file.id))
+                && !catalog.backups().iter().any(is_removed)
+            {
+                return result;
+            }
+            storage
+                .reporter()
+                .status("files were removed meanwhile: checking the changes again");
+            (catalog, listing) = (later, names);
+        }
+    }
+
+    fn check_listed(
+        catalog: &Catalog,
+        mut listing: ChangeListing,
+        cluster: u64,
+        backups: &[Backup],
+        storage: &Storage,
+    ) -> Result<Vec<String>> {
+        // A file can have been repaired.
+        let files = listing.files.iter_mut();
+        let recorded =
+            files.filter_map(|file| std::mem::take(&mut file.is_damaged).then_some(file.id));
+        let recorded = HashSet::<u64>::from_iter(recorded);
+        let found = Self::new(&listing, catalog.backups(), cluster).examine(backups, storage)?;
+        let mut changed = listing.files.iter().filter(|file| {
+            found.read.contains(&file.id)
+                && found.damaged.contains(&file.id) != recorded.contains(&file.id)
+        });
+        let record = |file: &ChangeFile| {
+            listing
+                .folder
+                .record_check(file, found.damaged.contains(&file.id))
+        };
+        if let Err(error) = changed.try_for_each(record) {
+            let message = format!("the result is not recorded, so the status ignores it: {error}");
+            storage.reporter().warn_always(&message);
+        }
+        Ok(found.problems)
+    }
+
+    fn examine(&self, backups: &[Backup], storage: &Storage) -> Result<Findings> {
+        let mut found = Findings::default();
+        let is_good = |backup: &Backup| {
+            let mut checked = backups.iter();
+            checked.any(|it| it.name == backup.name && it.problem.is_none())
+        };
+        for (place, node) in self.nodes.iter().enumerate() {
+            if let Some(next) = self.snapshot_of(node).filter(|it| is_good(it)) {
+                match self.prove(place, next, &mut found, storage) {
+                    Err(error) if error.kind() == Kind::Unhealthy => {
+                        found.problems.push(error.to_string())
+                    }
+                    result => result?,
+                }
+            }
+        }
+        let later = self.nodes_since(backups);
+        let files = later.iter().map(|it| it.file);
+        let files = Vec::from_iter(files.filter(|it| found.read.insert(it.id)));
+        let problems = &mut found.problems;
+        for (id, error) in self.folder.damaged(&files, storage)? {
+            found.damaged.insert(id);
+            problems.extend(Some(error.to_string()).filter(|problem| !problems.contains(problem)));
+        }
+        for node in later.iter().filter(|it| self.before_loss(it).is_some()) {
+            problems.push(format!("the file before {} is missing", node.file));
+        }
+        if problems.is_empty() && !later.is_empty() {
+            problems.extend(self.problem().filter(|_| !self.is_abandoned()));
+        }
+        if problems.is_empty() && !later.is_empty() {
+            let files = counted(later.len(), "file", "files");
+            storage
+                .reporter()
+                .status(&format!("{files} of changes: no damage"));
+        }
+        problems.dedup();
+        Ok(found)
+    }
+
+    /// The files from the last named snapshot before these backups on; none if they end before the backups.
+    fn nodes_since(&self, backups: &[Backup]) -> Vec<&Node> {
+        let oldest = backups.iter().map(|it| it.name).min().unwrap_or_default();
+        let newest = self.nodes.last();
+        if newest.is_none_or(|it| it.time < oldest.time.as_millisecond()) {
+            return Vec::new();
+        }
+        let named = self.nodes.iter().filter_map(|it| self.snapshot_of(it));
+        let start = named.map(|it| it.name).filter(|it| *it < oldest).max();
+        let start = start.unwrap_or(oldest).time.as_millisecond();
+        Vec::from_iter(self.nodes.iter().filter(|it| it.time >= start))
+    }
+
+    /// Compares a snapshot with the one before it and the changes between them, if those exist.
+    fn prove(
+        &self,
+        end: usize,
+        next: &Backup,
+        found: &mut Findings,
+        storage: &Storage,
+    ) -> Result<()> {
+        let mut earlier = self
+            .back_from(Some(end))
+            .filter_map(|(_, it)| self.snapshot_of(it));
+        let base = earlier.find(|it| it.name != next.name && it.revision <= next.revision);
+        let target = Target {
+            revision: next.revision,
+            ..Target::default()
+        };
+        let Some(route) = base.and_then(|base| self.route_from(base, end, target)) else {
+            storage.reporter().status(&format!(
+                "{} is not compared: no saved changes lead to it from an earlier snapshot",
+                next.name
+            ));
+            return Ok(());
+        };
+        let (built, ..) = route.build(storage)?;
+        found.read.extend(route.files_up_to_target());
+        let built = Backend::parse(&built).map_err(|it| route.failed(it.into()))?;
+        let snapshot = next.snapshot(self.folder.backups(), storage);
+        let difference = snapshot.read(Verify::PagesRead, |it: &Backend<'_>| {
+            it.first_difference(&built)
+        })?;
+        let (base, next) = (route.base.name, next.name);
+        if let Some(revision) = difference {
+            let files = route.files.iter();
+            let wrong = files.filter(|file| file.after < revision && revision <= file.last);
+            found.damaged.extend(wrong.map(|file| file.id));
+            let message =
+                format!("{base} with its changes differs from {next} in revision {revision}");
+            return Err(Error::new(Kind::Unhealthy, message));
+        }
+        storage
+            .reporter()
+            .status(&format!("{base} with its changes gives {next}"));
+        Ok(())
+    }
+
+    /// The file before the missing parent of a node. Retention removes only the oldest files of a history, so an earlier file
+    /// without a successor shows a loss.
+    pub(super) fn before_loss(&self, node: &Node) -> Option<&Node> {
+        if node.parent.is_some() || node.file.parent == 0 || self.future.contains(&node.file.parent)
+        {
+            return None;
+        }
+        let parents = HashSet::<usize>::from_iter(self.nodes.iter().filter_map(|it| it.parent));
+        let is_cut_off = |(place, it): &(usize, &Node)| {
+            !parents.contains(place)
+                && it.time < node.time
+                && it.file.last <= node.file.after
+                && self.history_of(it) == self.history_of(node)
+        };
+        Some(self.nodes.iter().enumerate().rfind(is_cut_off)?.1)
+    }
+}

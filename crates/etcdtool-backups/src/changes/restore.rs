@@ -1,0 +1,124 @@
+//! What `backup restore` uses for a target: a snapshot alone, or one with changes.
+
+use etcdtool_client::base::error::Result;
+
+use super::Changes;
+use super::route::{Route, Target};
+use crate::catalog::{Backup, BackupName, Catalog};
+
+/// The last good backup up to the target's time.
+pub struct ChosenBackup<'a> {
+    catalog: &'a Catalog,
+    pub backup: &'a Backup,
+    /// The good backup before it.
+    pub previous: Option<BackupName>,
+    /// The last backup before a restore of the cluster that precedes it.
+    before_restore: Option<BackupName>,
+}
+
+pub struct RestorePlan {
+    /// None if the chosen backup alone is the best answer.
+    pub route: Option<Route>,
+    /// The newer data that the plan leaves out.
+    pub warnings: Vec<String>,
+}
+
+impl<'a> ChosenBackup<'a> {
+    /// None without a good backup. Fails if a better one may exist, or if the cluster is uncertain.
+    pub fn of(catalog: &'a Catalog, at: Option<i64>) -> Result<Option<Self>> {
+        let timeline = catalog.restorable(at)?;
+        let choice = timeline.last_before(None);
+        catalog.check_newer(choice.as_ref().map(|choice| choice.chosen.name), at)?;
+        Ok(choice.and_then(|choice| {
+            let mut backups = catalog.backups().iter();
+            Some(Self {
+                catalog,
+                backup: backups.find(|backup| backup.name == choice.chosen.name)?,
+                previous: choice.previous().map(|known| known.name),
+                before_restore: choice.last_before_restore().map(|known| known.name),
+            })
+        }))
+    }
+
+    /// `changes` are those of the backup's cluster. Fails for a target in a gap.
+    pub fn plan(&self, changes: &Changes, target: Target) -> Result<RestorePlan> {
+        let (name, revision) = (self.backup.name, self.backup.revision.unwrap_or_default());
+        let route = changes.route(target)?;
+        let is_by_time = target.revision.is_none() && target.file.is_none();
+        let is_latest = is_by_time && target.at.is_none();
+        let mut warnings = self.catalog.skipped(name, target.at);
+        warnings.extend(target.backup.and_then(|name| self.catalog.unusable(name)));
+        warnings.extend(self.catalog.archived_cluster(name.cluster));
+        warnings.extend(changes.loss().filter(|_| is_latest));
+        let mut earlier = self.catalog.backups().iter();
+        let earlier = earlier.rfind(|it| {
+            it.name.cluster == name.cluster
+                && it.history < self.backup.history
+                && it.has_revision_with_problem()
+        });
+        if let Some(earlier) =
+            earlier.filter(|it| is_by_time && Some(it.name) > self.before_restore)
+        {
+            warnings.push(format!(
+                "the cluster was restored or has started empty after {}: {}",
+                earlier.name,
+                earlier.problem.as_deref().unwrap_or_default()
+            ));
+        }
+        if let Some(before) = self.before_restore.filter(|_| is_by_time) {
+            let flag = match changes.last_file_after(before) {
+                Some(file) => format!("--last-file {:016x}", file.id),
+                None => format!("--at {}", before.timestamp()),
+            };
+            warnings.push(format!(
+                "the cluster was restored or has started empty before this backup; {flag} selects the last one before that"
+            ));
+        }
+        if let Some(route) = route
+            .as_ref()
+            .filter(|_| !is_by_time && target.file.is_none())
+            && let Some(last) = changes.last_before_restore(route, None)
+        {
+            warnings.push(format!(
+                "this revision is from before a restore of the cluster; {}",
+                last.choice()
+            ));
+        }
+        // The names do not show whether the snapshot is older than the last changes, or of a restored cluster.
+        if let Some(file) = changes.last_file_after(name)
+            && route.is_none()
+            && is_latest
+            && file.last > revision
+        {
+            warnings.push(format!(
+                "the saved changes reach revision {}, and the newest snapshot only {revision}: unless the cluster was restored before that snapshot, --last-file {:016x} selects a later state",
+                file.last, file.id
+            ));
+        }
+        // A follower that has missed a restore and the way back continues its old files.
+        if let Some(file) = self
+            .before_restore
+            .and_then(|before| changes.last_file_after(before))
+            && route.is_none()
+            && is_latest
+            && file.until / 1000 > name.time.as_second()
+        {
+            warnings.push(format!(
+                "the changes of the history before it continue after this backup, as if the restore was taken back: {}",
+                file.choice()
+            ));
+        }
+        if let Some(Route { base, .. }) = &route
+            && base
+                .etcd_version
+                .as_ref()
+                .is_some_and(|version| version.starts_with("3.4."))
+        {
+            warnings.push(format!(
+                "the users and roles are those of {}: etcd 3.4 does not report their changes",
+                base.name.timestamp()
+            ));
+        }
+        Ok(RestorePlan { route, warnings })
+    }
+}

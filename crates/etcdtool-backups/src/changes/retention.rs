@@ -1,0 +1,172 @@
+//! Which files of changes to keep, and which snapshots they need.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::time::Duration;
+
+use super::{ChangeFile, ChangeListing, Changes, Node};
+use crate::catalog::Kept;
+
+const NEEDED: &str = "kept changes begin with it";
+const LATER: &str = "kept changes will begin with it";
+const KEY: &str = "the encryption key has changed";
+const USERS: &str = "users or roles have changed";
+/// In milliseconds.
+const HOUR: i64 = 3_600_000;
+/// In milliseconds. The last file of a follower stays longer, since the next one needs it.
+const GRACE: i64 = 600_000;
+/// The period of a limit has a snapshot in each of this many parts. Otherwise its changes would always begin with the same
+/// snapshot, and none could be removed.
+const PARTS: i64 = 7;
+
+impl Changes {
+    /// Adds the snapshots that kept changes need to the plan, and returns the files to remove. Changes are kept from the oldest
+    /// kept snapshot of their history on. With a `limit`, they are kept for that period instead, from the last snapshot before it.
+    pub fn retain(
+        listing: &ChangeListing,
+        plan: &mut [Kept],
+        limit: Option<Duration>,
+    ) -> Vec<ChangeFile> {
+        // The plan has the results of verifications.
+        let backups = Vec::from_iter(plan.iter().map(|kept| kept.backup.clone()));
+        let good = backups.iter().filter(|backup| backup.may_be_good());
+        let mut old = Vec::new();
+        for cluster in BTreeSet::from_iter(good.map(|backup| backup.name.cluster)) {
+            let changes = Self::new(listing, &backups, cluster);
+            old.extend(changes.removable(cluster, plan, limit));
+        }
+        old
+    }
+
+    fn removable(
+        &self,
+        cluster: u64,
+        plan: &mut [Kept],
+        limit: Option<Duration>,
+    ) -> Vec<ChangeFile> {
+        // The limit counts from the latest state that can be restored, so that it never removes that one.
+        let restorable = self.nodes.iter().rfind(|node| node.base.is_some());
+        let Some(newest) = restorable.or(self.nodes.last()) else {
+            return Vec::new();
+        };
+        let mut plan = Vec::from_iter(
+            plan.iter_mut()
+                .filter(|it| it.backup.name.cluster == cluster),
+        );
+        // A snapshot that the store does not return may be the only start of some changes.
+        let is_unclear = self.backups.iter().any(|it| it.failure.is_some());
+        let starts = self.starts(&plan);
+        let period = limit.map(|limit| i64::try_from(limit.as_millis()).unwrap_or(i64::MAX));
+        let limit = period.map(|period| newest.time.saturating_sub(period));
+        let parents = HashSet::<usize>::from_iter(self.nodes.iter().filter_map(|it| it.parent));
+        // The seconds of a file begin at the end of the one before it.
+        let recent = self.nodes.iter().filter(|node| Some(node.time) > limit);
+        let before_recent = HashSet::<usize>::from_iter(recent.filter_map(|node| node.previous));
+        let is_wanted = |place: usize, node: &Node| {
+            let grace = if parents.contains(&place) { 0 } else { GRACE };
+            let start = self.history_of(node).and_then(|it| starts.get(&it));
+            let start = start.or(starts.values().min()).copied();
+            let is_needed = limit.is_some() && before_recent.contains(&place);
+            is_unclear || is_needed || Some(node.time + grace) >= limit.or(start)
+        };
+        let (mut kept, mut restorable) = (HashSet::new(), HashSet::new());
+        // The reasons to keep snapshots, by the places of the files that name them.
+        let mut needed = HashMap::new();
+        for (place, node) in self
+            .nodes
+            .iter()
+            .enumerate()
+            .filter(|(place, it)| is_wanted(*place, it))
+        {
+            kept.insert(place);
+            let Some(base) = node.base else { continue };
+            restorable.insert(place);
+            if let Some(previous) = node.previous.filter(|it| restorable.contains(it)) {
+                let before = self.node(previous).and_then(|it| it.base);
+                if let Some(before) = before.filter(|_| base == place) {
+                    self.keep_further_start((before, place), period, &mut needed);
+                }
+                continue;
+            }
+            let Some(snapshot) = self.node(base).and_then(|it| self.snapshot_of(it)) else {
+                continue;
+            };
+            let path = self.back_from(Some(place));
+            let path =
+                path.take_while(|(at, it)| *at >= base || Some(it.file.last) > snapshot.revision);
+            kept.extend(path.map(|(at, _)| at));
+            needed.insert(base, NEEDED);
+        }
+        for (place, reason) in needed {
+            let name = self.node(place).and_then(|it| it.file.snapshot);
+            let mut entries = plan.iter_mut().filter(|it| it.reasons.is_empty());
+            if let Some(entry) = entries.find(|it| Some(it.backup.name) == name) {
+                entry.reasons.push(reason.to_owned());
+            }
+        }
+        // Only the oldest files of a history are removed: readers take a hole for a loss.
+        let mut begun = HashSet::new();
+        let old = self.nodes.iter().enumerate().filter(|(place, node)| {
+            let history = self.history_of(node);
+            if kept.contains(place) {
+                begun.insert(history);
+            }
+            !begun.contains(&history)
+        });
+        Vec::from_iter(old.map(|(_, it)| it.file))
+    }
+
+    /// Adds the reasons to keep two snapshots in a row, which kept changes connect. The numbers are the places of the files
+    /// that name them.
+    fn keep_further_start(
+        &self,
+        places: (usize, usize),
+        period: Option<i64>,
+        needed: &mut HashMap<usize, &str>,
+    ) {
+        let (Some(before), Some(node)) = (self.node(places.0), self.node(places.1)) else {
+            return;
+        };
+        let is_in_one = |part: i64| before.file.until / part == node.file.until / part;
+        // Events lack users and roles. One snapshot an hour limits the space if those change all the time.
+        if before.file.users != node.file.users {
+            if is_in_one(HOUR) && needed.get(&places.0) == Some(&USERS) {
+                needed.remove(&places.0);
+            }
+            needed.insert(places.1, USERS);
+        }
+        // The later changes must not depend on a key that is given up.
+        let recipients = |node| self.snapshot_of(node).map(|it| &it.recipients);
+        if recipients(before) != recipients(node) {
+            needed.insert(places.1, KEY);
+        }
+        if period.is_some_and(|period| !is_in_one((period / PARTS).max(1))) {
+            needed.entry(places.0).or_insert(LATER);
+        }
+    }
+
+    /// For each history, the time from which its oldest kept snapshot can be continued.
+    fn starts(&self, plan: &[&mut Kept]) -> HashMap<u32, i64> {
+        let named = self
+            .nodes
+            .iter()
+            .filter_map(|it| Some((it.file.snapshot?, it.time)));
+        let named = BTreeMap::from_iter(named);
+        let mut starts = HashMap::new();
+        for Kept { backup, reasons } in plan.iter().map(|it| &**it) {
+            if !reasons.is_empty() && backup.problem.is_none() && !backup.is_piped {
+                let time = named.get(&backup.name).copied();
+                starts
+                    .entry(backup.history)
+                    .or_insert(time.unwrap_or(backup.name.time.as_millisecond()));
+            }
+        }
+        // In a history without a good snapshot, the changes are the only copy of its last writes.
+        for Kept { backup, reasons } in plan.iter().map(|it| &**it) {
+            if !reasons.is_empty() && !backup.is_piped {
+                let time = backup.name.time.as_millisecond();
+                starts.entry(backup.history).or_insert(time);
+            }
+        }
+        starts
+    }
+}

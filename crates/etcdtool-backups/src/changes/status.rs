@@ -1,0 +1,113 @@
+//! The verdict of `backup status` on the changes of a cluster.
+
+use std::time::Duration;
+
+use etcdtool_client::base::go_duration;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::name::{RECEIVED_LATE, UNCONFIRMED};
+use super::{Changes, Period};
+
+const DEFAULT_LAG: Duration = Duration::from_secs(600);
+/// In seconds. Clocks that differ by less are right.
+const CLOCK_TOLERANCE: u64 = 5;
+
+/// Why the state of a time is not exact.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Doubt {
+    /// The follower has received the changes late, so the state can lack some.
+    Outage,
+    /// The follower's clock was set back, so the time has occurred twice.
+    Clock,
+}
+
+#[derive(Debug)]
+pub struct ChangeStatus {
+    /// The times that can be restored, the oldest first.
+    pub periods: Vec<Period>,
+    /// The times whose states are not exact: the first and the last Unix second, and the cause.
+    pub inexact: Vec<(i64, i64, Doubt)>,
+    /// The time until the end of the last period, if that is in the future. A stopped follower is not noticed until then.
+    pub ahead: Option<Duration>,
+    /// Seconds since the end of the last period.
+    pub lag: Option<u64>,
+    pub max_lag: Duration,
+    pub is_ok: bool,
+    /// Whether `is_ok` counts for the exit code.
+    pub is_required: bool,
+    pub warning: Option<String>,
+}
+
+impl Changes {
+    /// None without changes, unless `max_lag` demands them. `now` is a Unix second.
+    pub fn status(&self, now: i64, max_lag: Option<Duration>) -> Option<ChangeStatus> {
+        if self.is_empty() && max_lag.is_none() {
+            return None;
+        }
+        let is_required = max_lag.is_some() || !self.is_abandoned();
+        let (periods, max_lag) = (self.periods(), max_lag.unwrap_or(DEFAULT_LAG));
+        let end = periods.last().map(|period| period.seconds().1);
+        let lag = end.map(|end| u64::try_from(now - end).unwrap_or(0));
+        let ahead = end.and_then(|end| u64::try_from(end - now).ok());
+        let is_far_ahead = ahead > Some(max_lag.as_secs() + 1);
+        let ahead = ahead.filter(|ahead| is_far_ahead || *ahead > CLOCK_TOLERANCE);
+        let (ahead, problem) = (ahead.map(Duration::from_secs), self.problem());
+        let unknown_age = ahead.map(go_duration).map(|ahead| {
+            format!("the time of the newest changes is {ahead} in the future, so their age is unknown: check the clocks")
+        });
+        let stopped = "`backup follow` has stopped, and only snapshots are saved; with --max-lag, that is a failure";
+        Some(ChangeStatus {
+            periods,
+            inexact: self.inexact_seconds(),
+            ahead,
+            lag,
+            max_lag,
+            is_ok: problem.is_none()
+                && !is_far_ahead
+                && lag.is_some_and(|lag| lag <= max_lag.as_secs()),
+            is_required,
+            warning: (!is_required)
+                .then(|| stopped.to_owned())
+                .or(problem)
+                .or(unknown_age)
+                .or_else(|| self.loss()),
+        })
+    }
+
+    fn inexact_seconds(&self) -> Vec<(i64, i64, Doubt)> {
+        let mut times = Vec::new();
+        // For each file, whether late revisions have arrived since the last confirmed time.
+        let mut in_outage = Vec::with_capacity(self.nodes.len());
+        for node in &self.nodes {
+            let parent = node.parent.and_then(|parent| self.node(parent));
+            let (from, to) = (
+                parent.map_or(0, |parent| parent.file.until),
+                node.file.until,
+            );
+            let is_late = to - from == RECEIVED_LATE
+                || node.parent.and_then(|parent| in_outage.get(parent)) == Some(&true);
+            in_outage.push(is_late && matches!(to - from, UNCONFIRMED | RECEIVED_LATE));
+            if to < from {
+                times.push((Doubt::Clock, to, from));
+            } else if node.base.is_some() && is_late {
+                times.push((Doubt::Outage, from, to));
+            }
+        }
+        times.sort_unstable();
+        times.dedup_by(|(next_doubt, next_from, next_to), (doubt, _, to)| {
+            let is_joined = next_doubt == doubt && next_from <= to;
+            if is_joined {
+                *to = (*to).max(*next_to);
+            }
+            is_joined
+        });
+        let seconds = times
+            .into_iter()
+            .map(|(doubt, from, to)| ((from + 999) / 1000, to / 1000, doubt));
+        let mut seconds = Vec::from_iter(seconds.filter(|(from, to, _)| from <= to));
+        seconds.sort_unstable();
+        seconds
+    }
+}

@@ -1,0 +1,268 @@
+//! The content of a snapshot or of a member's database, read without a server.
+
+pub mod error;
+mod hash;
+pub mod kind;
+pub mod open;
+
+use std::io;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
+use std::thread;
+use std::time::SystemTime;
+
+use etcd_files::{Backend, Checksum, Damage, MappedFile, Record, Summary};
+
+use self::error::{cannot_read, damaged};
+pub use self::hash::FileHash;
+use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::{Reporter, Suggestion, Unit, message};
+
+use crate::{Address, Storage};
+
+/// How often a file that changes is read.
+const ATTEMPTS: usize = 5;
+
+/// A snapshot, or the database of a member. It is opened at the first use, and only once: a pipe has its content only once,
+/// and unpacking takes long.
+pub struct Snapshot {
+    address: Address,
+    /// The size that an object is known to have.
+    size: Option<u64>,
+    storage: Storage,
+    opened: OnceLock<Result<Arc<MappedFile>>>,
+    /// The first result, and the time of the file's last change before it.
+    checksum: OnceLock<(SystemTime, Checksum)>,
+}
+
+/// Which damage a read finds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verify {
+    /// Also a changed value, if the file has a checksum. That reads the whole file.
+    Checksum,
+    /// Only damage in the structure of the pages that are read.
+    PagesRead,
+}
+
+/// Takes what a caller needs from a database. It is called again if the database has changed meanwhile.
+pub trait ReadBackend<T>: Fn(&Backend<'_>) -> std::result::Result<T, etcd_files::Error> {}
+
+impl<T, F: Fn(&Backend<'_>) -> std::result::Result<T, etcd_files::Error>> ReadBackend<T> for F {}
+
+/// What was found in a file.
+#[derive(Debug)]
+pub struct Inspected<T> {
+    /// The name of the file, for messages.
+    pub path: PathBuf,
+    pub file: Arc<MappedFile>,
+    /// Missing if it was not verified.
+    pub checksum: Checksum,
+    /// The first damage, if there is any. Damage inside of values is detected only by the checksum.
+    pub content: std::result::Result<T, Damage>,
+}
+
+impl<T> Inspected<T> {
+    pub fn is_sound(&self) -> bool {
+        self.content.is_ok() && self.checksum != Checksum::Wrong
+    }
+
+    /// Fails for damage.
+    pub fn sound(self) -> Result<(Arc<MappedFile>, T)> {
+        match (self.content, self.checksum) {
+            (Err(damage), _) => Err(damaged(&self.path, &damage.to_string())),
+            (Ok(_), Checksum::Wrong) => Err(damaged(&self.path, "the checksum is wrong")),
+            (Ok(content), _) => Ok((self.file, content)),
+        }
+    }
+}
+
+impl Snapshot {
+    /// Nothing is read yet. The address can be a member's data directory.
+    pub fn new(address: &Address, storage: &Storage) -> Self {
+        Self {
+            address: address.database(),
+            size: None,
+            storage: storage.clone(),
+            opened: OnceLock::new(),
+            checksum: OnceLock::new(),
+        }
+    }
+
+    #[must_use]
+    pub(super) fn with_size(self, size: Option<u64>) -> Self {
+        Self { size, ..self }
+    }
+
+    /// The database of a member, which is neither encrypted nor in a bucket.
+    pub fn of_member(database: &Path, reporter: &Reporter) -> Self {
+        let address = Address::File(database.to_owned());
+        Self::new(&address, &Storage::files_only(reporter))
+    }
+
+    /// A database that is open already. `name` is for messages.
+    pub fn of_file(name: &Path, file: MappedFile, reporter: &Reporter) -> Self {
+        Self {
+            opened: OnceLock::from(Ok(Arc::new(file))),
+            ..Self::of_member(name, reporter)
+        }
+    }
+
+    pub fn address(&self) -> &Address {
+        &self.address
+    }
+
+    /// The name of the file, for messages.
+    pub fn path(&self) -> &Path {
+        self.address.as_written()
+    }
+
+    pub fn reporter(&self) -> &Reporter {
+        self.storage.reporter()
+    }
+
+    /// The bytes, unchecked. The database of a running member is opened again each time, because it grows.
+    pub fn file(&self) -> Result<Arc<MappedFile>> {
+        let open = || open::open(&self.address, self.size, &self.storage).map(Arc::new);
+        match self.opened.get_or_init(open) {
+            Ok(file) if file.is_in_use() => open(),
+            opened => opened.clone(),
+        }
+    }
+
+    /// A command can read several ranges, and the checksum takes longer than each of these reads.
+    fn checksum(&self, file: &MappedFile) -> Checksum {
+        if let Some(now) = file.changed_at().ok().filter(|_| !file.is_in_use()) {
+            let (then, checksum) = *self.checksum.get_or_init(|| (now, Checksum::verify(file)));
+            if then == now {
+                return checksum;
+            }
+        }
+        Checksum::verify(file)
+    }
+
+    /// Fails for damage, and if a running etcd changes the file faster than it can be read.
+    pub fn read<T: Send>(&self, verify: Verify, read: impl ReadBackend<T>) -> Result<T> {
+        Ok(self.inspect(verify, read)?.sound()?.1)
+    }
+
+    /// Like [`Snapshot::read`], but returns the damage.
+    pub fn inspect<T: Send>(
+        &self,
+        verify: Verify,
+        read: impl ReadBackend<T>,
+    ) -> Result<Inspected<T>> {
+        let path = self.path();
+        for _ in 0..ATTEMPTS {
+            let file = self.file()?;
+            let backend = Backend::parse(&file);
+            let mut checksum = Checksum::Missing;
+            let content = thread::scope(|scope| {
+                if verify == Verify::Checksum {
+                    scope.spawn(|| checksum = self.checksum(&file));
+                }
+                read(backend.as_ref().map_err(Clone::clone)?)
+            });
+            check_complete(path, &file)?;
+            let content = damage_of(content).map_err(|error| {
+                let reason = format!("a temporary file: {}", system_reason(&error));
+                let message = format!("reading {} failed", path.display());
+                Error::failed(message).local_cause(reason)
+            })?;
+            let has_changed = file.is_in_use()
+                && match &backend {
+                    Ok(backend) => {
+                        let transaction = backend.database().transaction();
+                        let changed = file.has_changed(transaction);
+                        changed.map_err(|error| cannot_read(path, &error))?
+                    }
+                    Err(_) => true,
+                };
+            if !has_changed {
+                return Ok(Inspected {
+                    path: path.to_owned(),
+                    file,
+                    checksum,
+                    content,
+                });
+            }
+        }
+        let message = format!(
+            "{} changes while it is read: etcd is running on it",
+            path.display()
+        );
+        Err(Error::failed(message).hint(message!(
+            "read a copy that `{}` makes",
+            Suggestion::on_cluster("snapshot save")
+        )))
+    }
+}
+
+/// Separates damage from the failure of a temporary file.
+pub fn damage_of<T>(
+    content: std::result::Result<T, etcd_files::Error>,
+) -> io::Result<std::result::Result<T, Damage>> {
+    match content {
+        Ok(content) => Ok(Ok(content)),
+        Err(etcd_files::Error::Damage(damage)) => Ok(Err(damage)),
+        Err(etcd_files::Error::Io(error)) => Err(error),
+    }
+}
+
+/// Fails if another program has shortened the file while it was read.
+pub fn check_complete(path: &Path, file: &MappedFile) -> Result<()> {
+    file.check_complete().map_err(|error| {
+        Error::failed(format!("reading {} failed", path.display()))
+            .local_cause(system_reason(&error))
+            .hint("if the file is being copied or downloaded, wait for the end")
+    })
+}
+
+/// Checks every page and entry, with a progress bar.
+pub fn summarize(
+    backend: &Backend<'_>,
+    reporter: &Reporter,
+) -> std::result::Result<Summary, etcd_files::Error> {
+    summarize_with(backend, reporter, |_| ())
+}
+
+/// The same, and calls `on_record` with each change of a key.
+pub fn summarize_with(
+    backend: &Backend<'_>,
+    reporter: &Reporter,
+    mut on_record: impl FnMut(&Record<'_>),
+) -> std::result::Result<Summary, etcd_files::Error> {
+    let progress = reporter.progress("checking", Some(backend.database().size()), Unit::Bytes);
+    Summary::read_with(backend, &|bytes| progress.advance(bytes), &mut on_record)
+}
+
+#[cfg(test)]
+#[cfg(unix)]
+mod tests {
+    use std::io::{Seek, Write};
+    use std::time::Instant;
+
+    use ring::digest::{SHA256, digest};
+
+    use super::*;
+
+    #[test]
+    fn checksum_is_verified_again_after_an_overwrite_that_keeps_the_mtime() {
+        let (mut file, content) = (tempfile::NamedTempFile::new().unwrap(), [0; 512]);
+        file.write_all(&content).unwrap();
+        file.write_all(digest(&SHA256, &content).as_ref()).unwrap();
+        file.as_file().set_modified(SystemTime::UNIX_EPOCH).unwrap();
+        let mapped = MappedFile::open(file.path()).unwrap();
+        let snapshot = Snapshot::of_file(file.path(), mapped, &Reporter::silent());
+        let checksum = || snapshot.checksum(&snapshot.file().unwrap());
+        assert_eq!([checksum(), checksum()], [Checksum::Correct; 2]);
+        // The clock of a file system advances in steps of some milliseconds.
+        let changed_at = || snapshot.file().unwrap().changed_at().unwrap();
+        let (before, start) = (changed_at(), Instant::now());
+        while changed_at() == before && start.elapsed().as_secs() < 5 {
+            file.rewind().unwrap();
+            file.write_all(b"new").unwrap();
+            file.as_file().set_modified(SystemTime::UNIX_EPOCH).unwrap();
+        }
+        assert_eq!(checksum(), Checksum::Wrong);
+    }
+}

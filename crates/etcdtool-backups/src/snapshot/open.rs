@@ -1,0 +1,305 @@
+//! Opens snapshots as people have them: also compressed or encrypted, from a pipe, or from an object store.
+
+use std::borrow::Cow;
+use std::fs::File;
+use std::io::{self, BufRead, BufReader, IsTerminal, Read, Seek, Write};
+use std::path::Path;
+
+use etcd_files::MappedFile;
+use etcdtool_client::base::Unit;
+use etcdtool_client::base::error::{Error, Kind, Result, Stage, system_reason};
+use etcdtool_client::base::files::{
+    Compression, Form, Identities, Undecryptable, is_encrypted, is_unsupported, peek,
+};
+
+use super::error::{cannot_read, damaged};
+use super::kind::{can_be_database, container_of, is_database, kind_of};
+use crate::store::{Bucket, Download};
+use crate::{Address, Storage};
+
+/// The number of bytes by which other kinds of files are detected.
+const SAMPLE: usize = 512;
+const BUFFER: usize = 1 << 20;
+const CANNOT_DECRYPT: &str = "cannot decrypt";
+
+type Input<'r> = Box<dyn BufRead + Send + 'r>;
+
+/// What a file is by its first bytes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Content {
+    /// A database, perhaps a compressed one.
+    Snapshot,
+    Encrypted,
+    Other,
+}
+
+impl Content {
+    pub fn of(input: impl Read + Send) -> Self {
+        let detect = || -> io::Result<Self> {
+            let (mut start, input) = peek(BufReader::new(input), SAMPLE)?;
+            if is_encrypted(&start) {
+                return Ok(Self::Encrypted);
+            }
+            if let Some(compression) = Compression::of(&start) {
+                let decoder = compression.decoder(input, can_be_database)?;
+                start = peek(BufReader::new(decoder), SAMPLE)?.0;
+            }
+            Ok(if is_database(&start) {
+                Self::Snapshot
+            } else {
+                Self::Other
+            })
+        };
+        detect().unwrap_or(Self::Other)
+    }
+
+    pub fn of_file(path: &Path) -> Result<Self> {
+        // Reading a pipe would lose its start.
+        if !path.is_file() {
+            return Ok(Self::Other);
+        }
+        let file = File::open(path).map_err(|error| cannot_read(path, &error))?;
+        Ok(Self::of(file))
+    }
+
+    /// Encrypted content counts as a snapshot if there is a key.
+    pub fn is_snapshot(self, storage: &Storage) -> bool {
+        self == Self::Snapshot || self == Self::Encrypted && storage.identity_file().is_some()
+    }
+}
+
+/// Whether a command that also reads text has to read this as a snapshot. Objects can be nothing else.
+pub fn is_snapshot(address: &Address, storage: &Storage) -> bool {
+    match address.database() {
+        Address::Object(_) => true,
+        Address::File(path) => Content::of_file(&path).is_ok_and(|it| it.is_snapshot(storage)),
+        Address::Stdin => false,
+    }
+}
+
+/// Opens a file that may be damaged, or in use by etcd. `size` is the one that an object is known to have.
+pub fn open(address: &Address, size: Option<u64>, storage: &Storage) -> Result<MappedFile> {
+    match open_start(address, size, storage)? {
+        (file, None) => Ok(file),
+        (_, Some(error)) => Err(undecodable(address.as_written(), &error)),
+    }
+}
+
+/// Like [`open`], but accepts the first part of a compressed file that is incomplete.
+pub fn open_damaged(address: &Address, storage: &Storage) -> Result<MappedFile> {
+    let (file, error) = open_start(address, None, storage).map_err(|error| match error.kind() {
+        // The usual hint leads here.
+        Kind::Unhealthy => error.hint("use another snapshot"),
+        _ => error,
+    })?;
+    if let Some(error) = error {
+        let reason = undecompressed(&error);
+        let message = format!("{address}: {reason}; reading the part before that");
+        storage.reporter().status(&message);
+    }
+    Ok(file)
+}
+
+/// Returns the error after which nothing more can be decompressed, if there is one.
+fn open_start(
+    address: &Address,
+    size: Option<u64>,
+    storage: &Storage,
+) -> Result<(MappedFile, Option<io::Error>)> {
+    let path = address.as_written();
+    let unreadable = |error: io::Error| cannot_read(path, &error);
+    if *address == Address::Stdin {
+        let stdin = io::stdin();
+        if stdin.is_terminal() {
+            return Err(Error::usage("a snapshot can't be read from a terminal")
+                .hint("name a file, or redirect standard input"));
+        }
+        return unpack(path, stdin, None, storage);
+    }
+    if let Some(object) = storage.bucket(address)? {
+        // As for a file. Exit code 4 would mean that the snapshot lacks a key.
+        let download = download(&object, address, storage);
+        let mut download = download.map_err(|error| match error.kind() {
+            Kind::NotFound => Error::usage(error.message()).because(&error),
+            _ => error,
+        })?;
+        size.map_or(Ok(()), |size| check_size(address, download.size(), size))?;
+        let size = Some(download.size());
+        let unpacked = unpack(path, &mut download, size, storage);
+        return download.check().and(unpacked);
+    }
+    let mut file = File::open(path).map_err(unreadable)?;
+    let metadata = file.metadata().map_err(unreadable)?;
+    if !metadata.is_file() {
+        return unpack(path, file, None, storage);
+    }
+    let mut start = Vec::new();
+    let read = (&file).take(SAMPLE as u64).read_to_end(&mut start);
+    read.map_err(unreadable)?;
+    if Compression::of(&start).is_some() || is_encrypted(&start) {
+        file.rewind().map_err(unreadable)?;
+        return unpack(path, file, Some(metadata.len()), storage);
+    }
+    check_kind(path, &start)?;
+    Ok((MappedFile::of(file).map_err(unreadable)?, None))
+}
+
+/// The object, or else the snapshot of the backup with its name.
+fn download(object: &Bucket, address: &Address, storage: &Storage) -> Result<Download> {
+    let is_missing =
+        |it: &Result<Download>| it.as_ref().is_err_and(|it| it.kind() == Kind::NotFound);
+    let exact = object.download();
+    if is_missing(&exact)
+        && let (Some(name), Some((prefix, _))) = (address.backup_name(), address.split())
+        && let Some(prefix) = storage.bucket(&prefix)?
+    {
+        let forms = Form::ALL.into_iter();
+        let mut snapshots = forms.map(|form| prefix.join(&name.snapshot(form)).download());
+        return snapshots.find(|it| !is_missing(it)).unwrap_or(exact);
+    }
+    exact
+}
+
+/// Fails if the store sends something else than the object that it has listed.
+pub fn check_size(address: &Address, sent: u64, listed: u64) -> Result<()> {
+    if sent == listed {
+        return Ok(());
+    }
+    let reason = format!("the store sends {sent} bytes, and has listed {listed}");
+    let error = Error::failed(format!("cannot read {address}"));
+    Err(error
+        .cause(Stage::Transport, None, reason)
+        .hint("try again, and check a proxy in front of the store"))
+}
+
+/// Copies a stream to a temporary file, which has no name and so vanishes with the process. Decrypts and decompresses it if
+/// necessary.
+fn unpack(
+    path: &Path,
+    input: impl Read + Send,
+    size: Option<u64>,
+    storage: &Storage,
+) -> Result<(MappedFile, Option<io::Error>)> {
+    let broken = |error: io::Error| undecodable(path, &error);
+    let progress = storage.reporter().progress("reading", size, Unit::Bytes);
+    let input = BufReader::with_capacity(BUFFER, progress.reading(input));
+    let (mut start, mut content) = start_of(input).map_err(|error| cannot_read(path, &error))?;
+    if is_encrypted(&start)
+        && let Some(identities) = storage.identities()?
+    {
+        let decrypted = identities.decrypt(content).map_err(broken)?;
+        let decrypted = decrypted.ok_or_else(|| wrong_key(path, identities))?;
+        (start, content) = start_of(BufReader::new(decrypted)).map_err(broken)?;
+    }
+    if let Some(compression) = Compression::of(&start) {
+        let decoder = compression.decoder(content, can_be_database);
+        (start, content) = start_of(BufReader::new(decoder.map_err(broken)?)).map_err(broken)?;
+    }
+    check_kind(path, &start)?;
+    let unwritable = |error: io::Error| {
+        let folder = std::env::temp_dir();
+        let message = format!("cannot write a temporary file to {}", folder.display());
+        Error::failed(message)
+            .local_cause(system_reason(&error))
+            .hint("the variable TMPDIR names another directory")
+    };
+    let mut file = tempfile::tempfile().map_err(unwritable)?;
+    let mut buffer = vec![0; BUFFER];
+    let end = loop {
+        match content.read(&mut buffer) {
+            Ok(0) => break None,
+            Ok(read) => {
+                let written = file.write_all(buffer.get(..read).unwrap_or_default());
+                written.map_err(unwritable)?;
+            }
+            Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
+            Err(error) => break Some(error),
+        }
+    };
+    let file = MappedFile::of(file).map_err(|error| cannot_read(path, &error))?;
+    Ok((file, end))
+}
+
+/// The first bytes, and the whole input.
+fn start_of<'r>(input: impl BufRead + Send + 'r) -> io::Result<(Vec<u8>, Input<'r>)> {
+    let (start, mut input) = peek(input, SAMPLE)?;
+    if start.is_empty() {
+        // Fails unless the content is really empty.
+        input.fill_buf()?;
+    }
+    Ok((start, Box::new(input)))
+}
+
+/// Whether no key was given, or none that fits. A changed header of the file has the same effect.
+pub(crate) fn lacks_key(error: &Error) -> bool {
+    error.message().starts_with(CANNOT_DECRYPT)
+}
+
+fn cannot_decrypt(path: &Path) -> Error {
+    Error::failed(format!("{CANNOT_DECRYPT} {} without a key", name_of(path)))
+}
+
+fn wrong_key(path: &Path, identities: &Identities) -> Error {
+    let reason = format!("no key in {} fits", identities.file().display());
+    Error::usage(format!("{CANNOT_DECRYPT} {}", name_of(path)))
+        .cause(Stage::Settings, None, reason)
+        .hint("--identity needs a private key for one of the public keys of --encrypt-to; its one file can have several keys")
+}
+
+/// The error of a decoder. Only errors in the data are damage.
+fn undecodable(path: &Path, error: &io::Error) -> Error {
+    if error.raw_os_error().is_some() {
+        cannot_read(path, error)
+    } else if error.kind() == io::ErrorKind::NotFound {
+        no_snapshot(path)
+            .local_cause("it is a zip archive without a snapshot")
+            .hint("`unzip -l` lists its files")
+    } else if is_unsupported(error) {
+        unsupported(path)
+            .local_cause(system_reason(error))
+            .hint("unpack it, and name the snapshot")
+    } else {
+        damaged(path, &undecompressed(error))
+    }
+}
+
+/// The error for a file that can contain an intact snapshot.
+fn unsupported(path: &Path) -> Error {
+    Error::failed(format!("{} has an unsupported format", name_of(path)))
+}
+
+fn no_snapshot(path: &Path) -> Error {
+    Error::new(
+        Kind::Unhealthy,
+        format!("{} is not a snapshot", name_of(path)),
+    )
+}
+
+fn name_of(path: &Path) -> Cow<'_, str> {
+    match path.to_string_lossy() {
+        name if name == "-" => "standard input".into(),
+        name => name,
+    }
+}
+
+fn undecompressed(error: &io::Error) -> String {
+    match error.kind() {
+        _ if Undecryptable::is_reason_of(error) => error.to_string(),
+        io::ErrorKind::UnexpectedEof => "the compressed file is incomplete".to_owned(),
+        _ => format!("it can't be decompressed: {}", system_reason(error)),
+    }
+}
+
+/// Fails if the first bytes show that the content is something else than a database.
+fn check_kind(path: &Path, start: &[u8]) -> Result<()> {
+    let (error, (kind, remedy)) = match (container_of(start), kind_of(start)) {
+        (Some(container), _) if is_encrypted(start) => (cannot_decrypt(path), container),
+        (Some(container), _) => (unsupported(path), container),
+        (None, Some(kind)) => (no_snapshot(path), kind),
+        (None, None) => return Ok(()),
+    };
+    let file = Some(path.to_string_lossy()).filter(|name| name != "-");
+    Err(error
+        .local_cause(format!("it is {kind}"))
+        .hint(remedy.hint(file.as_deref())))
+}

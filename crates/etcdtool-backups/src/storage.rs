@@ -1,0 +1,118 @@
+//! Access to backups that need more than a path: those in object stores, and encrypted ones.
+
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
+
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::files::Identities;
+use etcdtool_client::base::prompt::exposure;
+
+use crate::Address;
+use crate::store::{Bucket, StoreSettings, settings_warning};
+
+#[derive(Debug, Default)]
+pub struct StorageSettings {
+    /// None where only files are read.
+    stores: Option<StoreSettings>,
+    identity_file: Option<PathBuf>,
+    /// The file is read once, since it may be a pipe.
+    identities: OnceLock<Result<Identities>>,
+    /// Set after the first warning of each kind: a command opens many addresses below the one of its argument.
+    checked_settings: OnceLock<()>,
+    mistyped_address: OnceLock<()>,
+}
+
+impl StorageSettings {
+    pub fn new(stores: StoreSettings, identity_file: Option<PathBuf>) -> Self {
+        Self {
+            stores: Some(stores),
+            identity_file,
+            ..Self::default()
+        }
+    }
+}
+
+/// Everything that is needed to open a backup. Cheap to clone.
+#[derive(Clone)]
+pub struct Storage {
+    settings: Arc<StorageSettings>,
+    reporter: Reporter,
+}
+
+impl Storage {
+    pub fn new(settings: &Arc<StorageSettings>, reporter: &Reporter) -> Self {
+        Self {
+            settings: Arc::clone(settings),
+            reporter: reporter.clone(),
+        }
+    }
+
+    /// Without object stores and keys.
+    pub fn files_only(reporter: &Reporter) -> Self {
+        Self {
+            settings: Arc::default(),
+            reporter: reporter.clone(),
+        }
+    }
+
+    pub fn reporter(&self) -> &Reporter {
+        &self.reporter
+    }
+
+    /// The place in an object store; none for other addresses. Nothing is sent yet.
+    pub fn bucket(&self, address: &Address) -> Result<Option<Bucket>> {
+        let Address::Object(url) = address else {
+            self.warn_if_mistyped(address);
+            return Ok(None);
+        };
+        let missing = || Error::usage(format!("{url}: this command uses no object stores"));
+        let stores = self.settings.stores.as_ref().ok_or_else(missing)?;
+        if self.settings.checked_settings.set(()).is_ok()
+            && let Some(warning) = settings_warning(url, stores)
+        {
+            self.reporter.warn(&warning);
+        }
+        Bucket::new(url, stores).map(Some)
+    }
+
+    /// A job with such a path keeps its backups on the machine whose loss they should outlast. The warning does not repeat the
+    /// path, which can have credentials.
+    pub fn warn_if_mistyped(&self, address: &Address) {
+        if let Some(url) = address.intended_url()
+            && self.settings.stores.is_some()
+            && self.settings.mistyped_address.set(()).is_ok()
+        {
+            self.reporter.warn_always(&format!(
+                "the path is a local one: write {url} for an object store, or begin a local path with ./"
+            ));
+        }
+    }
+
+    /// Whether a file is known not to exist, as after the retention of another job.
+    pub fn is_gone(&self, address: &Address) -> bool {
+        match self.bucket(address) {
+            Ok(Some(object)) => matches!(object.size(), Ok(None)),
+            Ok(None) => matches!(address.as_written().try_exists(), Ok(false)),
+            Err(_) => false,
+        }
+    }
+
+    pub fn identity_file(&self) -> Option<&Path> {
+        self.settings.identity_file.as_deref()
+    }
+
+    /// The private keys of `--identity`.
+    pub fn identities(&self) -> Result<Option<&Identities>> {
+        let Some(file) = self.identity_file() else {
+            return Ok(None);
+        };
+        let read = self.settings.identities.get_or_init(|| {
+            if let Some(warning) = exposure(file) {
+                self.reporter.warn(&warning);
+            }
+            Identities::read(file)
+        });
+        read.as_ref().map(Some).map_err(Clone::clone)
+    }
+}

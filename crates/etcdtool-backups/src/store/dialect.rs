@@ -1,0 +1,51 @@
+//! What the HTTP client needs to understand the responses of a kind of store.
+
+use etcdtool_client::base::Message;
+use etcdtool_client::base::error::Kind;
+use object_store::path::Path as Key;
+
+use super::error::Refusal;
+use super::xml;
+
+/// The kind of an error, and its hint.
+pub(super) type Advice = (Kind, Message);
+
+#[derive(Debug)]
+pub(super) struct Dialect {
+    /// The prefix of the variables that all stores have, such as `AWS_MAX_ATTEMPTS`.
+    pub(super) prefix: &'static str,
+    /// The hint for a server that is absent, or is no store.
+    pub(super) address_hint: &'static str,
+    /// Returns why a response is not a usable page of a listing. `object_store` takes any XML for the last page.
+    pub(super) page_problem: fn(&str) -> Option<&'static str>,
+    /// The element of a listing that names a folder.
+    pub(super) folder_element: &'static str,
+    /// The element in [`Dialect::folder_element`] that has the prefix.
+    pub(super) prefix_element: &'static str,
+    /// The element of a listing that describes an object.
+    pub(super) object_element: &'static str,
+    /// The element in [`Dialect::object_element`] that has the key.
+    pub(super) key_element: &'static str,
+    /// Recognizes refusals, which are then not retried.
+    pub(super) advice: fn(&Refusal) -> Option<Advice>,
+}
+
+impl Dialect {
+    /// The page without entries whose names are like `Icon\r`. No backup has such a name, and `object_store` would
+    /// refuse the whole page.
+    pub(super) fn without_foreign_entries(&self, page: &str) -> String {
+        let is_foreign = |key: xml::Element<'_>| {
+            let text = xml::with_characters(key.text);
+            // Azure encodes the names that XML cannot hold.
+            key.tag.contains(r#"Encoded="true""#)
+                || Key::parse(&text).is_err()
+                || Key::parse(text.trim()).is_err()
+        };
+        let page = xml::without(page, self.folder_element, |entry| {
+            xml::element(entry, self.prefix_element).is_none_or(is_foreign)
+        });
+        xml::without(&page, self.object_element, |entry| {
+            xml::element(entry, self.key_element).is_some_and(is_foreign)
+        })
+    }
+}

@@ -1,0 +1,106 @@
+//! The errors of stores.
+
+use std::error::Error as StdError;
+use std::iter::successors;
+
+use etcdtool_client::base::error::{Error, Stage};
+use etcdtool_client::base::without_controls;
+use http::StatusCode;
+use http::response::Parts;
+use serde_json::Value;
+
+use super::xml;
+
+/// The error of an `action` such as "read".
+pub(super) fn explain(action: &str, url: &str, error: &object_store::Error) -> Error {
+    let chain = || {
+        successors(Some(error as &(dyn StdError + 'static)), |it| {
+            (*it).source()
+        })
+    };
+    let ours = chain().find_map(|it| it.downcast_ref::<Error>()).cloned();
+    // The outer errors of `object_store` have the URL, which can have a token.
+    let ours = ours
+        .unwrap_or_else(|| unusable(&chain().last().map_or(String::new(), |it| it.to_string())));
+    let error = Error::new(ours.kind(), format!("cannot {action} {url}")).because(&ours);
+    match ours.hint_message() {
+        Some(hint) => error.hint(hint),
+        None => error,
+    }
+}
+
+/// Whether the store has refused a read because the object is in an archive class. It can still be removed.
+pub fn is_archived(error: &Error) -> bool {
+    let codes = ["InvalidObjectState", "BlobArchived", "BlobBeingRehydrated"];
+    let mut reasons = error.causes().iter().map(|cause| &cause.message);
+    reasons.any(|reason| codes.iter().any(|code| reason.starts_with(code)))
+}
+
+/// The error for a response that has no error itself.
+pub(super) fn unusable(reason: &str) -> Error {
+    let error = Error::failed("the response of the object store is unusable");
+    error.cause(Stage::ServerRefusal, None, first_words(reason))
+}
+
+/// Passes an error through `object_store` to [`explain`].
+pub(super) fn wrap(error: impl StdError + Send + Sync + 'static) -> object_store::Error {
+    object_store::Error::Generic {
+        store: "etcdtool",
+        source: Box::new(error),
+    }
+}
+
+/// The first line, up to any markup or query of a URL.
+fn first_words(text: &str) -> String {
+    let words: String = text.split(['<', '{', '?', '\r', '\n']).take(1).collect();
+    without_controls(words.trim_end_matches([':', ' ', '.']).as_bytes()).to_string()
+}
+
+/// An error response. The rest of its body is dropped, since it can repeat the request with its token.
+pub(super) struct Refusal {
+    pub(super) status: StatusCode,
+    /// Empty if the response has none.
+    pub(super) code: String,
+    pub(super) message: String,
+    /// Whether the request was to store something.
+    pub(super) is_of_write: bool,
+}
+
+impl Refusal {
+    pub(super) fn new(head: &Parts, body: &str, is_of_write: bool) -> Self {
+        // Services for OAuth tokens answer in JSON.
+        let json: Value = serde_json::from_str(body).unwrap_or_default();
+        let field = |element, name| xml::text(body, element).or_else(|| json.get(name)?.as_str());
+        // Azure's response to HEAD has only this header.
+        let header = || head.headers.get("x-ms-error-code")?.to_str().ok();
+        Self {
+            status: head.status,
+            code: first_words(field("Code", "error").or_else(header).unwrap_or("")),
+            message: first_words(field("Message", "error_description").unwrap_or("")),
+            is_of_write,
+        }
+    }
+
+    pub(super) fn is_transient(&self) -> bool {
+        #[rustfmt::skip]
+        let codes = [
+            "RequestTimeout", "InternalError", "SlowDown",
+            // The data was damaged on its way.
+            "BadDigest", "Md5Mismatch", "XAmzContentSHA256Mismatch",
+        ];
+        match self.status.as_u16() {
+            // Not implemented, and full.
+            501 | 507 => false,
+            408 | 409 | 429 | 500.. => true,
+            _ => codes.contains(&self.code.as_str()) || self.code.contains("Throttl"),
+        }
+    }
+
+    pub(super) fn reason(&self) -> String {
+        match (self.code.as_str(), self.message.as_str()) {
+            ("", _) => format!("HTTP status {}", self.status),
+            (code, "") => code.to_owned(),
+            (code, message) => format!("{code}: {message}"),
+        }
+    }
+}

@@ -1,0 +1,194 @@
+//! Writes an object in parts. It is invisible until it is completed.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+use std::time::Duration;
+
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::to_hex;
+use object_store::multipart::PartId;
+use object_store::path::Path as Key;
+use object_store::{Attribute, GetOptions};
+use tokio::task::JoinHandle;
+
+use super::Bucket;
+use super::background::{spawn, wait};
+use super::client::{Client, Completion, LABEL_END, MARK};
+use super::error::explain;
+
+/// Some stores need the same size for all parts but the last. An object has at most 10,000 parts: 78 GiB.
+const PART: usize = 8 << 20;
+/// Parts that are sent at the same time.
+const SENDING: usize = 3;
+/// The time to remove the parts after a failure or a signal.
+const ABORT: Duration = Duration::from_secs(3);
+
+type Request<T> = JoinHandle<object_store::Result<T>>;
+
+/// The object that has the name of an upload.
+enum Occupant {
+    None,
+    Own,
+    Foreign,
+}
+
+/// An unfinished object. Dropping it removes its parts.
+pub struct Upload {
+    bucket: Bucket,
+    id: String,
+    /// The label and a random text in the metadata, by which the upload recognizes its object.
+    mark: String,
+    may_replace: bool,
+    size: u64,
+    part: Vec<u8>,
+    sending: VecDeque<Request<PartId>>,
+    sent: Vec<PartId>,
+    is_complete: bool,
+}
+
+impl Upload {
+    /// Unless it `may_replace` an object, [`Upload::finish`] fails with `Kind::ConditionNotMet` if there is one by then.
+    pub async fn start(bucket: &Bucket, may_replace: bool) -> Result<Self> {
+        Self::start_with_label(bucket, may_replace, "").await
+    }
+
+    /// The same for an object whose metadata has a text for [`Bucket::label`].
+    pub async fn start_with_label(bucket: &Bucket, may_replace: bool, label: &str) -> Result<Self> {
+        bucket.check_is_object()?;
+        let mut random = [0; 16];
+        getrandom::fill(&mut random).map_err(anyhow::Error::from)?;
+        let mark = format!("{label}{LABEL_END}{}", to_hex(&random));
+        let (client, key, sent) = (Arc::clone(&bucket.client), bucket.key.clone(), mark.clone());
+        let request = spawn(async move { client.start_upload(&key, &sent).await })?;
+        Ok(Self {
+            id: response(bucket, request).await?,
+            bucket: bucket.clone(),
+            mark,
+            may_replace,
+            size: 0,
+            part: Vec::with_capacity(PART),
+            sending: VecDeque::new(),
+            sent: Vec::new(),
+            is_complete: false,
+        })
+    }
+
+    pub async fn write(&mut self, mut bytes: &[u8]) -> Result<()> {
+        self.size += bytes.len() as u64;
+        while !bytes.is_empty() {
+            if self.part.len() == PART {
+                self.send_part().await?;
+                self.part.reserve_exact(PART);
+            }
+            let (fitting, rest) = bytes.split_at(bytes.len().min(PART - self.part.len()));
+            self.part.extend_from_slice(fitting);
+            bytes = rest;
+        }
+        Ok(())
+    }
+
+    pub async fn finish(mut self) -> Result<()> {
+        // Azure refuses an empty part.
+        if !self.part.is_empty() {
+            self.send_part().await?;
+        }
+        self.wait_for_parts(0).await?;
+        // Some stores ignore the condition of the completion. The user may be allowed only to write.
+        if !self.may_replace && matches!(self.occupant().await, Ok(Occupant::Foreign)) {
+            return Err(self.exists());
+        }
+        if let Err(error) = self.complete().await {
+            // If the response to a completion is lost, the retry fails although the object is there.
+            match self.occupant().await {
+                Ok(Occupant::Own) => {}
+                Ok(Occupant::Foreign) if !self.may_replace => return Err(self.exists()),
+                Err(_) if error.kind() == Kind::Unreachable => {
+                    return Err(error.hint("the store may have completed the object all the same"));
+                }
+                _ => return Err(error),
+            }
+        }
+        self.is_complete = true;
+        Ok(())
+    }
+
+    async fn complete(&mut self) -> Result<()> {
+        let (client, key, id) = self.address();
+        let completion = Completion {
+            id,
+            mark: self.mark.clone(),
+            parts: std::mem::take(&mut self.sent),
+            may_replace: self.may_replace,
+        };
+        let request = spawn(async move { client.complete_upload(&key, completion).await })?;
+        response(&self.bucket, request).await
+    }
+
+    async fn occupant(&self) -> Result<Occupant> {
+        let (client, key, _) = self.address();
+        let options = GetOptions {
+            head: true,
+            ..GetOptions::default()
+        };
+        let request = spawn(async move { client.store().get_opts(&key, options).await })?;
+        let object = match response(&self.bucket, request).await {
+            Err(error) if error.kind() == Kind::NotFound => return Ok(Occupant::None),
+            object => object?,
+        };
+        let mark = object.attributes.get(&Attribute::Metadata(MARK.into()));
+        let has_mark = mark.is_some_and(|mark| mark.as_ref() == self.mark);
+        Ok(if has_mark && object.meta.size == self.size {
+            Occupant::Own
+        } else {
+            Occupant::Foreign
+        })
+    }
+
+    fn exists(&self) -> Error {
+        let message = format!("{} already exists", self.bucket.url());
+        Error::new(Kind::ConditionNotMet, message)
+    }
+
+    async fn send_part(&mut self) -> Result<()> {
+        self.wait_for_parts(SENDING - 1).await?;
+        let ((client, key, id), part) = (self.address(), std::mem::take(&mut self.part));
+        let number = self.sent.len() + self.sending.len();
+        let request = spawn(async move { client.put_part(&key, &id, number, part).await })?;
+        self.sending.push_back(request);
+        Ok(())
+    }
+
+    /// Waits until at most `unfinished` parts are being sent.
+    async fn wait_for_parts(&mut self, unfinished: usize) -> Result<()> {
+        while self.sending.len() > unfinished
+            && let Some(request) = self.sending.pop_front()
+        {
+            self.sent.push(response(&self.bucket, request).await?);
+        }
+        Ok(())
+    }
+
+    fn address(&self) -> (Arc<dyn Client>, Key, String) {
+        let Bucket { client, key, .. } = &self.bucket;
+        (Arc::clone(client), key.clone(), self.id.clone())
+    }
+}
+
+impl Drop for Upload {
+    fn drop(&mut self) {
+        if self.is_complete {
+            return;
+        }
+        self.sending.iter().for_each(JoinHandle::abort);
+        let (client, key, id) = self.address();
+        // Parts that are left are not listed, and only take space.
+        let _ = wait(async move {
+            tokio::time::timeout(ABORT, client.store().abort_multipart(&key, &id)).await
+        });
+    }
+}
+
+async fn response<T>(bucket: &Bucket, request: Request<T>) -> Result<T> {
+    let response = request.await.map_err(anyhow::Error::from)?;
+    response.map_err(|error| explain("write", &bucket.url(), &error))
+}

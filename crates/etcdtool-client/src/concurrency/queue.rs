@@ -1,0 +1,215 @@
+//! The queue of the contenders for a name.
+
+use std::time::Duration;
+
+use etcd_client::proto::{PbKeyValue, PbRangeResponse, PbTxnOpResponse, PbTxnResponse};
+use etcd_client::{SortOrder, SortTarget, Txn, TxnOp};
+use tokio::time;
+
+use super::session::Session;
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::request::{
+    Compare, CompareOperator, CompareTarget, GetRequest, KeyRange, Operation, PutRequest, Sort,
+    TxnRequest, WatchRequest,
+};
+use crate::{Connection, DELETE};
+
+const PAUSE: Duration = Duration::from_millis(250);
+
+#[derive(Clone, Debug)]
+pub struct QueuePlace {
+    /// `NAME/LEASE`.
+    pub key: Vec<u8>,
+    pub create_revision: i64,
+    /// The revision when the place became the first one, or when it was taken.
+    pub revision: i64,
+    /// The first key when the place was taken; `None` if this place is the first one.
+    pub holder: Option<PbKeyValue>,
+    prefix: Vec<u8>,
+}
+
+/// Takes a place in the queue for `name`. The request is repeated until it is answered: a place that was taken by an
+/// earlier attempt is found again.
+pub async fn join(session: &Session, name: &[u8], value: &[u8]) -> Result<QueuePlace> {
+    let prefix = [name, b"/"].concat();
+    let key = [&prefix, format!("{:x}", session.id()).as_bytes()].concat();
+    let first = GetRequest {
+        limit: 1,
+        sort: by_creation(SortOrder::Ascend),
+        ..GetRequest::of(KeyRange::prefix(prefix.as_slice()))
+    };
+    let put = PutRequest {
+        key: key.clone(),
+        value: value.to_vec(),
+        lease: session.id(),
+        ..PutRequest::default()
+    };
+    let own = GetRequest::of(KeyRange::single(key.as_slice()));
+    let request = TxnRequest {
+        compares: vec![Compare {
+            key: key.clone(),
+            operator: CompareOperator::Equal,
+            target: CompareTarget::CreateRevision(0),
+        }],
+        success: vec![Operation::Put(put), Operation::Get(first.clone())],
+        failure: vec![Operation::Get(own), Operation::Get(first)],
+    };
+    let connection = session.connection().with_command_timeout();
+    let answer = connection.repeat_txn(Txn::from(&request)).await?;
+    place(prefix, key, answer)
+}
+
+fn by_creation(order: SortOrder) -> Sort {
+    Sort {
+        target: SortTarget::Create,
+        order,
+    }
+}
+
+/// The lease in the key of a lock or a candidate, `NAME/LEASE_ID`.
+pub fn lease_of_key(key: &[u8]) -> Option<i64> {
+    let slash = key.iter().rposition(|byte| *byte == b'/')?;
+    let lease = str::from_utf8(key.get(slash + 1..)?).ok()?;
+    i64::from_str_radix(lease, 16).ok().filter(|id| *id != 0)
+}
+
+fn place(prefix: Vec<u8>, key: Vec<u8>, answer: PbTxnResponse) -> Result<QueuePlace> {
+    let revision = answer.header.map_or(0, |header| header.revision);
+    let mut ranges = answer
+        .responses
+        .into_iter()
+        .filter_map(|answer| match answer.response {
+            Some(PbTxnOpResponse::ResponseRange(range)) => Some(range.kvs.into_iter().next()),
+            _ => None,
+        });
+    let create_revision = if answer.succeeded {
+        revision
+    } else {
+        let own = ranges.next().flatten();
+        let own = own.ok_or_else(|| Error::failed("the server's response has no key"))?;
+        own.create_revision
+    };
+    let first = ranges.next().flatten();
+    Ok(QueuePlace {
+        key,
+        create_revision,
+        revision,
+        holder: first.filter(|first| first.create_revision != create_revision),
+        prefix,
+    })
+}
+
+impl QueuePlace {
+    /// Waits until this place is the first one, through any member that responds. Does not notice a lost session, but
+    /// returns [`Kind::NotFound`] if the key is gone.
+    pub async fn wait(&mut self, session: &Session) -> Result<()> {
+        let mut connection = session.connection().clone();
+        while self.holder.is_some() {
+            if let Err(error) = Box::pin(self.wait_through(&connection)).await {
+                connection = after(error, session, &connection).await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn wait_through(&mut self, connection: &Connection) -> Result<()> {
+        let previous = GetRequest {
+            limit: 1,
+            sort: by_creation(SortOrder::Descend),
+            create_revision: (0, self.create_revision.saturating_sub(1)),
+            keys_only: true,
+            ..GetRequest::of(KeyRange::prefix(self.prefix.clone()))
+        };
+        while let (Some(previous), revision) = get(connection, &previous).await? {
+            wait_for_deletion(connection, &previous.key, revision).await?;
+        }
+        let (own, revision) = get(connection, &self.request()).await?;
+        if own.is_none() {
+            return Err(Error::new(Kind::NotFound, "the key in the queue is gone"));
+        }
+        self.revision = revision;
+        self.holder = None;
+        Ok(())
+    }
+
+    /// Leaves the queue. The session stays open for another place.
+    pub async fn leave(self, session: &Session) -> Result<()> {
+        let delete = TxnOp::delete(self.key, None);
+        let connection = session.connection().with_command_timeout();
+        connection.repeat_txn(Txn::new().and_then([delete])).await?;
+        Ok(())
+    }
+
+    /// Waits until the key is deleted, even if the lease still exists.
+    pub async fn gone(&self, session: &Session) {
+        let mut connection = session.connection().clone();
+        let mut revision = self.revision;
+        loop {
+            let seen = async {
+                wait_for_deletion(&connection, &self.key, revision).await?;
+                get(&connection, &self.request()).await
+            };
+            match seen.await {
+                Ok((None, _)) => return,
+                Ok((Some(_), seen)) => revision = seen,
+                Err(error) => match after(error, session, &connection).await {
+                    Ok(other) => connection = other,
+                    // The key cannot be watched.
+                    Err(_) => std::future::pending().await,
+                },
+            }
+        }
+    }
+
+    pub async fn read(&self, session: &Session) -> Result<PbRangeResponse> {
+        let mut kv = session.connection().with_command_timeout().kv().await?;
+        Ok(kv.get(self.key.as_slice(), None).await?.0)
+    }
+
+    fn request(&self) -> GetRequest {
+        GetRequest::of(KeyRange::single(self.key.as_slice()))
+    }
+}
+
+/// Another connection to try after a transient error.
+async fn after(error: Error, session: &Session, failed: &Connection) -> Result<Connection> {
+    if !matches!(error.kind(), Kind::OutcomeUnknown | Kind::Unreachable) {
+        return Err(error);
+    }
+    failed.report_refused_credentials(&error);
+    time::sleep(PAUSE).await;
+    let endpoint = failed.endpoint();
+    Ok(session.connection().elsewhere(endpoint.as_deref()))
+}
+
+/// The first key, and the revision of the response.
+async fn get(connection: &Connection, request: &GetRequest) -> Result<(Option<PbKeyValue>, i64)> {
+    let mut kv = connection.with_command_timeout().kv().await?;
+    let answer = kv.get(request.range.key(), Some(request.options())).await?;
+    let revision = answer.0.header.map_or(0, |header| header.revision);
+    Ok((answer.0.kvs.into_iter().next(), revision))
+}
+
+/// Waits until the key is deleted, or until its history is compacted. `revision` is one at which the key existed: older
+/// servers do not send a deletion at the compacted revision.
+async fn wait_for_deletion(connection: &Connection, key: &[u8], revision: i64) -> Result<()> {
+    let request = WatchRequest {
+        range: KeyRange::single(key),
+        revision,
+        prev_kv: false,
+        progress_notify: false,
+        only: None,
+    };
+    let mut changes = connection.watch(&request, None).await?;
+    let ended = Error::new(Kind::Unreachable, "the server ended the watch");
+    while let Some(change) = changes.next().await? {
+        let deleted = change.events.iter().any(|event| event.r#type == DELETE);
+        if deleted || change.compact_revision > 0 {
+            return Ok(());
+        }
+        if change.canceled {
+            return Err(ended.cause(Stage::ServerRefusal, None, change.cancel_reason));
+        }
+    }
+    Err(ended)
+}

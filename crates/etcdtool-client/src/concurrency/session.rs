@@ -1,0 +1,121 @@
+//! The lease of a contender.
+
+use std::time::Duration;
+
+use tokio::time::{self, Instant};
+
+use crate::base::error::{Error, Kind, Result, ServerError};
+use crate::base::{Suggestion, message};
+use crate::lease::{Keeper, hex_id, new_id};
+use crate::{Connection, raw};
+
+/// The TTL in seconds that etcd's clients use instead of an invalid one.
+pub const DEFAULT_TTL: i64 = 60;
+
+/// Timeout of the first attempt to revoke the lease.
+const TIMEOUT: Duration = Duration::from_secs(1);
+
+/// Time for a grant without a response to reach the server.
+const GRANT_DELAY: Duration = Duration::from_millis(250);
+
+/// A contender's lease. An operation under it may be cancelled at any time: [`Session::close`] removes its result.
+pub struct Session {
+    connection: Connection,
+    id: i64,
+    state: State,
+}
+
+enum State {
+    New,
+    Requested,
+    Open(Keeper),
+}
+
+impl Session {
+    /// The connection should have no deadline. The lease gets a random ID, so that it can be revoked even if the answer
+    /// to its grant is lost.
+    pub fn new(connection: Connection) -> Result<Self> {
+        Ok(Self {
+            connection,
+            id: new_id()?,
+            state: State::New,
+        })
+    }
+
+    /// Grants the lease. After a loss it grants the same ID again, or renews the lease if that still exists.
+    pub async fn open(&mut self, ttl: i64) -> Result<()> {
+        let is_new = matches!(self.state, State::New);
+        self.connection.confirm("granting the lease").await?;
+        self.state = State::Requested;
+        let requested_at = Instant::now();
+        let connection = self.connection.with_command_timeout();
+        let keeper = match raw::grant_lease_repeatedly(&connection, ttl, self.id).await {
+            Ok(granted) => Keeper::granted(self.connection.clone(), granted, requested_at),
+            // By an attempt whose response was lost.
+            Err(error) if error.is(ServerError::LeaseExists) => {
+                Keeper::keep(self.connection.clone(), self.id).await?
+            }
+            Err(error) => {
+                if is_new && error.kind() != Kind::OutcomeUnknown {
+                    self.state = State::New;
+                }
+                return Err(error);
+            }
+        };
+        self.state = State::Open(keeper);
+        Ok(())
+    }
+
+    pub fn connection(&self) -> &Connection {
+        &self.connection
+    }
+
+    pub fn id(&self) -> i64 {
+        self.id
+    }
+
+    /// Waits until the lease is lost; returns the reason.
+    pub async fn lost(&self) -> Error {
+        match &self.state {
+            State::Open(keeper) => keeper.lost().await,
+            State::New | State::Requested => std::future::pending().await,
+        }
+    }
+
+    /// Revokes the lease, which deletes its key. Requests in flight under the lease then fail. Returns false if
+    /// the lease was lost before.
+    pub async fn close(self) -> Result<bool> {
+        if matches!(self.state, State::New) {
+            return Ok(true);
+        }
+        let is_granted = matches!(self.state, State::Open(_));
+        // Ends the renewals.
+        drop(self.state);
+        let (connection, id) = (self.connection.with_command_timeout(), self.id);
+        if !is_granted {
+            // The last grant may still be in flight, and would create the lease again.
+            time::sleep(GRANT_DELAY).await;
+        }
+        match time::timeout(TIMEOUT, crate::revoke_lease(&connection, id)).await {
+            Ok(Ok(_)) => return Ok(true),
+            Ok(Err(error)) if error.kind() == Kind::NotFound => return Ok(false),
+            _ => {}
+        }
+        match raw::revoke_lease_repeatedly(&connection, id).await {
+            Ok(_) => Ok(true),
+            // By an attempt whose response was lost.
+            Err(error) if error.kind() == Kind::NotFound => Ok(true),
+            Err(error) => {
+                let id = hex_id(id);
+                let message = format!("the lease {id} was not revoked");
+                Err(Error::new(Kind::OutcomeUnknown, message)
+                    .because(&error)
+                    .hint(message!(
+                        "`{}` ends it at once",
+                        Suggestion::on_cluster("lease revoke").arg(id)
+                    ))
+                    .etcdctl_message(error.etcdctl_text()))
+            }
+        }
+    }
+}

@@ -1,0 +1,295 @@
+//! Dials an endpoint: socket, TLS, HTTP/2, then the first byte of the server.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use http::Uri;
+use hyper::client::conn::http2;
+use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
+use tokio_rustls::TlsConnector;
+use tokio_rustls::rustls::ClientConfig;
+use tokio_rustls::rustls::pki_types::ServerName;
+
+use super::socket;
+use super::stream::Stream;
+use super::trace::{Step, TlsSession, Trace};
+use crate::base::error::Stage;
+use crate::cluster_id::ExpectedCluster;
+use crate::deadline::Deadline;
+use crate::dial_error::{DialError, NOT_ETCD, root_cause};
+use crate::endpoint::Endpoint;
+use crate::first_byte::FirstByte;
+use crate::packets::Packets;
+use crate::session::Session;
+use crate::{Certificate, ConnectionSettings, tls};
+
+/// HTTP/2 window of a stream: enough for a fast or distant server. It also limits unread data.
+const WINDOW: u32 = 12 << 20;
+/// Window of a connection, so large that unread streams do not block the others.
+const ALL_WINDOWS: u32 = 512 << 20;
+
+/// Servers close a connection with more frequent pings. Go's client has the same minimum.
+const MIN_PING_INTERVAL: Duration = Duration::from_secs(10);
+
+pub(crate) struct Dialer {
+    pub(crate) settings: Arc<ConnectionSettings>,
+    pub(crate) cluster: Arc<ExpectedCluster>,
+    pub(crate) tls: Option<Arc<ClientConfig>>,
+}
+
+impl Dialer {
+    pub(crate) async fn dial(
+        &self,
+        endpoint: &Endpoint,
+        trace: &mut Trace,
+    ) -> Result<Session, DialError> {
+        let limit = Deadline::after(self.settings.dial_timeout);
+        let tls = self.tls.as_ref().filter(|_| endpoint.is_tls());
+        let opened = self.open(endpoint, tls, limit, trace).await;
+        trace.end();
+        if opened.as_ref().is_err_and(|error| error.is_closed)
+            && let Some(reason) = trace.forwarding_error().await
+        {
+            trace.is_tunneled = false;
+            let error = DialError::new(Stage::Connect, reason);
+            return Err(error
+                .hint("check that etcd runs in the pod, and listens on 127.0.0.1 there")
+                .at(endpoint));
+        }
+        // The next dial gets certificates that were renewed on the SSH host.
+        if opened
+            .as_ref()
+            .is_err_and(|error| error.stage == Stage::Tls)
+        {
+            let _ = Box::pin(self.settings.read_host_files()).await;
+        }
+        match opened.map_err(|error| self.with_renewal_problem(error)) {
+            Err(error) if error.is_scheme_suspect => {
+                let mismatch = Box::pin(self.scheme_mismatch(endpoint, limit)).await;
+                Err(mismatch.unwrap_or(error).at(endpoint))
+            }
+            Err(error) if self.settings.is_destination => Err(error.of_destination().at(endpoint)),
+            opened => opened.map_err(|error| error.at(endpoint)),
+        }
+    }
+
+    /// Adds why renewed files were not used, which can be the reason for a refusal.
+    fn with_renewal_problem(&self, mut error: DialError) -> DialError {
+        if error.stage == Stage::Tls
+            && let Some(problem) = self.settings.tls.renewal_problem()
+        {
+            let (object, reason) = (problem.message(), problem.reason());
+            error.message = format!(
+                "{}; the earlier files are still in use: {object}: {reason}",
+                error.message
+            );
+        }
+        error
+    }
+
+    /// A socket to one endpoint, with TLS if it has that, for another protocol than HTTP/2.
+    pub(crate) async fn connect(&self, endpoint: &Endpoint) -> Result<Box<dyn Stream>, DialError> {
+        let limit = Deadline::after(self.settings.dial_timeout);
+        let tls = self.tls.as_ref().filter(|_| endpoint.is_tls());
+        let mut trace = Trace::default();
+        let socket = self.secure_socket(endpoint, tls, limit, &mut trace);
+        socket.await.map_err(|error| error.at(endpoint))
+    }
+
+    /// Tries the other scheme after a failure: only the server can tell whether it uses TLS.
+    async fn scheme_mismatch(&self, endpoint: &Endpoint, limit: Deadline) -> Option<DialError> {
+        let trace = &mut Trace::default();
+        if endpoint.is_tls() {
+            self.open(endpoint, None, limit, trace).await.ok()?;
+            let error = DialError::new(Stage::Tls, "the server does not use TLS on this port");
+            return Some(error.hint("write http:// before the endpoint, or remove the TLS flags"));
+        }
+        let name = self.server_name(endpoint).ok()?;
+        let socket = self.socket(endpoint, limit, trace).await.ok()?;
+        uses_tls(socket, name, limit).await?.then(|| {
+            let error = DialError::new(Stage::Tls, "the server requires TLS");
+            error.hint("write https:// before the endpoint, and add --cacert FILE if the system does not trust its authority")
+        })
+    }
+
+    async fn open(
+        &self,
+        endpoint: &Endpoint,
+        tls: Option<&Arc<ClientConfig>>,
+        limit: Deadline,
+        trace: &mut Trace,
+    ) -> Result<Session, DialError> {
+        let origin = endpoint.origin();
+        let origin = origin.map_err(|error| DialError::new(Stage::Settings, error.to_string()))?;
+        let socket = self.secure_socket(endpoint, tls, limit, trace).await?;
+        trace.begin(Step::Http2);
+        let http2 = Box::pin(self.http2(endpoint, origin, socket, tls.is_some()));
+        let mut session = socket::wait(limit, Stage::Connect, http2).await?;
+        session.certificates = trace.tls.iter().flat_map(|tls| tls.chain.clone()).collect();
+        Ok(session)
+    }
+
+    async fn secure_socket(
+        &self,
+        endpoint: &Endpoint,
+        tls: Option<&Arc<ClientConfig>>,
+        limit: Deadline,
+        trace: &mut Trace,
+    ) -> Result<Box<dyn Stream>, DialError> {
+        let socket = self.socket(endpoint, limit, trace).await?;
+        let Some(config) = tls else {
+            return Ok(socket);
+        };
+        trace.begin(Step::Tls);
+        // The steps are boxed: they are large, and each caller would copy them.
+        let handshake = Box::pin(self.tls_handshake(endpoint, socket, config, trace));
+        socket::wait(limit, Stage::Tls, handshake).await
+    }
+
+    async fn socket(
+        &self,
+        endpoint: &Endpoint,
+        limit: Deadline,
+        trace: &mut Trace,
+    ) -> Result<Box<dyn Stream>, DialError> {
+        if endpoint.is_plain_by_advertisement() && self.settings.requires_tls() {
+            return Err(plain_address(endpoint));
+        }
+        let socket = socket::connect_to_member(endpoint, &self.settings, limit, trace).await;
+        socket.map_err(|error| {
+            if endpoint.is_advertised() && self.settings.tunnel.is_none() {
+                error.hint(&advertised_hint(endpoint))
+            } else {
+                error
+            }
+        })
+    }
+
+    async fn tls_handshake(
+        &self,
+        endpoint: &Endpoint,
+        socket: Box<dyn Stream>,
+        config: &Arc<ClientConfig>,
+        trace: &mut Trace,
+    ) -> Result<Box<dyn Stream>, DialError> {
+        let name = self.server_name(endpoint)?;
+        let mut config = Arc::clone(config);
+        if tls::is_substitute(&name) {
+            Arc::make_mut(&mut config).enable_sni = false;
+        }
+        let connector = TlsConnector::from(config);
+        let error = match connector.connect(name, socket).await {
+            Ok(stream) => {
+                trace.tls = Some(TlsSession::new(stream.get_ref().1));
+                return Ok(Box::new(stream));
+            }
+            Err(error) => error,
+        };
+        let explained =
+            tls::explain(&error, self.own_certificate().as_ref()).unwrap_or_else(|| {
+                let message = format!("the server closed the connection ({})", root_cause(&error));
+                DialError::closed(Stage::Tls, message)
+            });
+        Err(DialError {
+            is_scheme_suspect: tls::is_no_tls(&error),
+            ..explained
+        })
+    }
+
+    fn own_certificate(&self) -> Option<Certificate> {
+        self.settings.tls.own_certificate()
+    }
+
+    /// The name that the server's certificate must have.
+    fn server_name(&self, endpoint: &Endpoint) -> Result<ServerName<'static>, DialError> {
+        let wanted = self.settings.tls.settings().server_name.as_deref();
+        let tunnel = self.settings.tunnel.as_ref();
+        let of_pod = tunnel.and_then(|tunnel| tunnel.current_endpoint(endpoint));
+        let name = wanted.unwrap_or_else(|| of_pod.as_ref().unwrap_or(endpoint).server_name());
+        tls::server_name(name).ok_or_else(|| {
+            let message = format!("'{name}' is not a valid name for a certificate");
+            DialError::new(Stage::Tls, message)
+                .hint("--tls-server-name NAME sets the expected name")
+        })
+    }
+
+    async fn http2(
+        &self,
+        endpoint: &Endpoint,
+        origin: Uri,
+        socket: Box<dyn Stream>,
+        over_tls: bool,
+    ) -> Result<Session, DialError> {
+        let (stream, first_byte) = FirstByte::new(socket);
+        let (sender, connection) = http2::Builder::new(TokioExecutor::new())
+            .timer(TokioTimer::new())
+            .initial_stream_window_size(WINDOW)
+            .initial_connection_window_size(ALL_WINDOWS)
+            .keep_alive_interval(self.settings.keepalive_time.max(MIN_PING_INTERVAL))
+            .keep_alive_timeout(self.settings.keepalive_timeout)
+            .handshake(TokioIo::new(Packets::new(stream)))
+            .await
+            .map_err(|error| DialError::new(Stage::Connect, root_cause(&error)))?;
+        tokio::spawn(connection);
+        let first_byte = first_byte.await;
+        if let Ok(Err(error)) = &first_byte
+            && let Some(error) = tls::explain(error, self.own_certificate().as_ref())
+        {
+            return Err(error);
+        }
+        let error = match first_byte {
+            Ok(Ok(true)) => {
+                let cluster = Arc::clone(&self.cluster);
+                return Ok(Session::new(endpoint, origin, sender, cluster));
+            }
+            Ok(Ok(false)) => {
+                let message = "this is not etcd: it does not speak HTTP/2";
+                DialError::new(Stage::Connect, message).hint(NOT_ETCD)
+            }
+            Ok(Err(_)) if over_tls && self.settings.tls.has_certificate() => {
+                let message =
+                    "the server closed the connection after receiving the client certificate";
+                DialError::new(Stage::Tls, message).hint(
+                    "the certificate is revoked or not valid for this machine; the server's log has the reason",
+                )
+            }
+            _ => DialError::closed(Stage::Connect, "the server closed the connection at once"),
+        };
+        Err(DialError {
+            is_scheme_suspect: !over_tls,
+            ..error
+        })
+    }
+}
+
+/// Whether the server answers a TLS handshake, with any certificate. None if it does not respond in time.
+pub(crate) async fn uses_tls(
+    socket: Box<dyn Stream>,
+    name: ServerName<'static>,
+    limit: Deadline,
+) -> Option<bool> {
+    let handshake = TlsConnector::from(tls::for_diagnosis().ok()?).connect(name, socket);
+    let result = limit.limit(Box::pin(handshake)).await?;
+    Some(!result.is_err_and(|error| tls::is_no_tls(&error)))
+}
+
+/// The error for an address without TLS that only the member has chosen. Nothing is sent to it.
+fn plain_address(endpoint: &Endpoint) -> DialError {
+    let message = format!("{endpoint} was not used: it has no TLS, but all of --endpoints have it");
+    let hint = if endpoint.is_advertised() {
+        let address = endpoint.without_scheme();
+        format!(
+            "let the member advertise an address with TLS, or allow this one: --endpoint-map {address}={endpoint}"
+        )
+    } else {
+        "let the member advertise an address with TLS, or write http:// before this one in --endpoint-map".to_owned()
+    };
+    DialError::new(Stage::Settings, message).hint(&hint)
+}
+
+fn advertised_hint(endpoint: &Endpoint) -> String {
+    let address = endpoint.without_scheme();
+    format!(
+        "the member is down, or it advertises an address that cannot be reached from here: --endpoint-map {address}=HOST:PORT names one that can"
+    )
+}

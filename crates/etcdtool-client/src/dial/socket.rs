@@ -1,0 +1,165 @@
+//! Connects to an address: host name lookup, proxy, TCP or Unix socket.
+
+use std::net::{Ipv6Addr, SocketAddr};
+
+use tokio::net::TcpStream;
+
+use super::proxy::{Proxy, Route};
+use super::stream::Stream;
+use super::trace::{Step, Trace};
+use crate::ConnectionSettings;
+use crate::base::error::Stage;
+use crate::base::no_response_within;
+use crate::deadline::Deadline;
+use crate::dial_error::DialError;
+use crate::endpoint::{Address, Endpoint};
+use crate::read_ahead::ReadAhead;
+
+const SILENT: &str = "a member that has started is silent until a majority of the members runs: start the others; otherwise it is frozen or overloaded, or this is not etcd: check its machine and its log, or add other members to --endpoints";
+const UNREACHABLE: &str = "a firewall or a route drops the packets, or the machine is down: check the address, then the network path";
+const NO_ROUTE: &str = "check the address, and this machine's network: its routes, a VPN";
+const NO_NAME: &str = "check the name in --endpoints, /etc/hosts and the name server";
+
+/// Waits for a step after the connection was accepted.
+pub(crate) async fn wait<T>(
+    limit: Deadline,
+    stage: Stage,
+    step: impl Future<Output = Result<T, DialError>>,
+) -> Result<T, DialError> {
+    let detail = ": the connection opened, but the server sent nothing";
+    let late = || Err(timeout(limit, stage, detail, SILENT));
+    limit.limit(step).await.unwrap_or_else(late)
+}
+
+fn timeout(limit: Deadline, stage: Stage, detail: &str, hint: &str) -> DialError {
+    let message = no_response_within(limit.allowed()) + detail;
+    DialError::new(stage, message).hint(hint)
+}
+
+/// Connects to a port of a member. With a tunnel, nothing is dialled or looked up from this machine.
+pub(crate) async fn connect_to_member(
+    endpoint: &Endpoint,
+    settings: &ConnectionSettings,
+    limit: Deadline,
+    trace: &mut Trace,
+) -> Result<Box<dyn Stream>, DialError> {
+    match &settings.tunnel {
+        Some(tunnel) => Box::pin(tunnel.connect(endpoint, limit, trace)).await,
+        None => connect(endpoint, settings.proxy.as_ref(), limit, trace).await,
+    }
+}
+
+/// Connects to the endpoint, through the proxy if there is one for it.
+pub(crate) async fn connect(
+    endpoint: &Endpoint,
+    proxy: Option<&Proxy>,
+    limit: Deadline,
+    trace: &mut Trace,
+) -> Result<Box<dyn Stream>, DialError> {
+    match endpoint.address() {
+        Address::Tcp(host, port) => {
+            let route = proxy.map(|proxy| proxy.route(host, *port)).transpose()?;
+            match route.flatten() {
+                None => Ok(buffered(tcp(host, *port, limit, trace).await?)),
+                Some(route) => {
+                    let stream = tunnel(&route, (host, *port), limit, trace).await?;
+                    Ok(buffered(stream))
+                }
+            }
+        }
+        Address::Unix(path) => {
+            trace.begin(Step::Connect);
+            wait(limit, Stage::Connect, unix(path)).await
+        }
+    }
+}
+
+fn buffered(stream: impl Stream + 'static) -> Box<dyn Stream> {
+    Box::new(ReadAhead::new(stream))
+}
+
+/// A tunnel through the proxy, which looks up the host name itself.
+async fn tunnel(
+    route: &Route,
+    (host, port): (&str, u16),
+    limit: Deadline,
+    trace: &mut Trace,
+) -> Result<impl Stream + 'static, DialError> {
+    let (proxy, proxy_port) = route.address();
+    let stream = tcp(proxy, proxy_port, limit, trace).await;
+    let stream = stream.map_err(|error| route.unreachable(error))?;
+    let tunnel = limit.limit(route.tunnel(stream, host, port)).await;
+    tunnel.unwrap_or_else(|| {
+        let error = timeout(limit, Stage::Connect, "", UNREACHABLE);
+        Err(route.unreachable(error))
+    })
+}
+
+pub(crate) const REFUSED: &str = "connection refused, nothing listens there";
+
+async fn tcp(
+    host: &str,
+    port: u16,
+    limit: Deadline,
+    trace: &mut Trace,
+) -> Result<TcpStream, DialError> {
+    trace.begin(Step::Dns);
+    let lookup = async {
+        let found = tokio::net::lookup_host((without_needless_zone(host), port)).await;
+        let found = found.map_err(|error| unknown_host(host, &error))?;
+        Ok(found.collect::<Vec<SocketAddr>>())
+    };
+    let late = || Err(timeout(limit, Stage::Dns, " from the name server", NO_NAME));
+    trace.addresses = limit.limit(lookup).await.unwrap_or_else(late)?;
+    trace.begin(Step::Connect);
+    let connect = TcpStream::connect(trace.addresses.as_slice());
+    let late = || timeout(limit, Stage::Connect, "", UNREACHABLE);
+    let stream = limit.limit(connect).await.ok_or_else(late)?;
+    let stream = stream.map_err(connect_error)?;
+    trace.address = stream.peer_addr().ok();
+    // Requests are small, and each waits for its response.
+    let _ = stream.set_nodelay(true);
+    Ok(stream)
+}
+
+/// Only a link-local address needs its zone. The system refuses the name of an interface after any other.
+fn without_needless_zone(host: &str) -> &str {
+    let address = host.split('%').next().unwrap_or(host);
+    match address.parse::<Ipv6Addr>() {
+        Ok(parsed) if !parsed.is_unicast_link_local() => address,
+        _ => host,
+    }
+}
+
+#[cfg(unix)]
+async fn unix(path: &std::path::Path) -> Result<Box<dyn Stream>, DialError> {
+    let stream = tokio::net::UnixStream::connect(path).await;
+    Ok(buffered(stream.map_err(connect_error)?))
+}
+
+#[cfg(not(unix))]
+async fn unix(_: &std::path::Path) -> Result<Box<dyn Stream>, DialError> {
+    let message = "this system has no unix sockets";
+    Err(DialError::new(Stage::Connect, message))
+}
+
+fn connect_error(error: std::io::Error) -> DialError {
+    use std::io::ErrorKind as Kind;
+    let failed = |message: &str| DialError::new(Stage::Connect, message);
+    match error.kind() {
+        Kind::ConnectionRefused => failed(REFUSED),
+        Kind::NotFound => failed("no such socket"),
+        Kind::HostUnreachable | Kind::NetworkUnreachable => {
+            failed("no route to host").hint(NO_ROUTE)
+        }
+        Kind::TimedOut => failed("connection timed out").hint(UNREACHABLE),
+        _ => failed(&error.to_string()),
+    }
+}
+
+fn unknown_host(host: &str, error: &std::io::Error) -> DialError {
+    let text = error.to_string();
+    // The system puts the name of the operation before the reason.
+    let reason = text.rsplit(": ").next().unwrap_or_default();
+    DialError::new(Stage::Dns, format!("no address for '{host}' ({reason})")).hint(NO_NAME)
+}

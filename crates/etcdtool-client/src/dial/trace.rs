@@ -1,0 +1,153 @@
+//! The steps of connecting to an endpoint and their times, for `ping`.
+
+use std::net::SocketAddr;
+use std::time::{Duration, Instant};
+
+use schemars::JsonSchema;
+use serde::Serialize;
+use tokio_rustls::rustls::pki_types::CertificateDer;
+use tokio_rustls::rustls::{ClientConnection, ProtocolVersion};
+
+use crate::base::printable;
+use crate::base::process::Log;
+
+/// A step on the way to an answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Step {
+    /// The tunnel of --via. Only present with that setting.
+    Tunnel,
+    /// Host name lookup.
+    Dns,
+    /// Connecting to an address or to a socket.
+    Connect,
+    /// TLS handshake.
+    Tls,
+    /// The server's first bytes of HTTP/2.
+    Http2,
+    /// Authentication.
+    Authentication,
+    /// Status of the member.
+    Status,
+    /// A read that the member answers by itself.
+    SerializableRead,
+    /// A read that needs a majority.
+    LinearizableRead,
+    /// A read through the JSON gateway. Only present with --gateway.
+    Gateway,
+}
+
+impl Step {
+    pub const ALL: [Self; 10] = [
+        Self::Tunnel,
+        Self::Dns,
+        Self::Connect,
+        Self::Tls,
+        Self::Http2,
+        Self::Authentication,
+        Self::Status,
+        Self::SerializableRead,
+        Self::LinearizableRead,
+        Self::Gateway,
+    ];
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TlsSession {
+    /// As in `TLS 1.3`.
+    pub version: String,
+    pub cipher: String,
+    /// The protocol inside TLS, if the server chose one.
+    pub alpn: Option<String>,
+    pub(crate) chain: Vec<CertificateDer<'static>>,
+}
+
+impl TlsSession {
+    pub(crate) fn new(connection: &ClientConnection) -> Self {
+        let version = match connection.protocol_version() {
+            Some(ProtocolVersion::TLSv1_2) => "TLS 1.2".to_owned(),
+            Some(ProtocolVersion::TLSv1_3) => "TLS 1.3".to_owned(),
+            other => format!("{other:?}"),
+        };
+        let cipher = connection.negotiated_cipher_suite();
+        let alpn = connection.alpn_protocol();
+        let chain = connection.peer_certificates();
+        Self {
+            version,
+            cipher: cipher.map_or_else(String::new, |cipher| format!("{:?}", cipher.suite())),
+            alpn: alpn.map(|alpn| String::from_utf8_lossy(alpn).into_owned()),
+            chain: chain.unwrap_or_default().to_vec(),
+        }
+    }
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct Trace {
+    steps: Vec<(Step, Duration)>,
+    current: Option<(Step, Instant)>,
+    pub(crate) addresses: Vec<SocketAddr>,
+    pub(crate) address: Option<SocketAddr>,
+    pub(crate) tls: Option<TlsSession>,
+    /// Whether a tunnel has opened the socket, which then has no `address`.
+    pub(crate) is_tunneled: bool,
+    /// The output of `kubectl port-forward`, and when the socket was opened.
+    pub(crate) forwarder: Option<(Log, Instant)>,
+}
+
+impl Trace {
+    pub(crate) fn begin(&mut self, step: Step) {
+        self.end();
+        self.current = Some((step, Instant::now()));
+    }
+
+    pub(crate) fn end(&mut self) {
+        if let Some((step, start)) = self.current.take() {
+            self.steps.push((step, start.elapsed()));
+        }
+    }
+
+    /// Why kubectl has closed the socket, which it accepts before it connects in the pod.
+    pub(crate) async fn forwarding_error(&self) -> Option<String> {
+        let (log, since) = self.forwarder.as_ref()?;
+        // kubectl prints the reason first, but another thread reads it.
+        tokio::time::sleep(Duration::from_millis(20)).await;
+        let line = log.find(*since, "error occurred forwarding")?;
+        let reason = printable(forwarding_reason(&line)?.as_bytes());
+        Some(format!("kubectl: {reason}"))
+    }
+
+    pub(crate) fn steps(&self) -> &[(Step, Duration)] {
+        &self.steps
+    }
+
+    pub(crate) fn time_since(&self, first: Step) -> Duration {
+        let steps = self.steps.iter().filter(|(step, _)| *step >= first);
+        steps.map(|(_, time)| *time).sum()
+    }
+}
+
+/// The reason in a line of kubectl. Newer versions print the ports after it, and older ones before it.
+fn forwarding_reason(line: &str) -> Option<&str> {
+    if let Some((_, rest)) = line.split_once("forwarding\" err=\"") {
+        return Some(rest.rsplit_once('"').map_or(rest, |(reason, _)| reason));
+    }
+    let (_, reason) = line.split_once(" -> ")?;
+    let reason = reason.split_once(": ").map_or(reason, |(_, reason)| reason);
+    Some(reason.trim_end_matches('"'))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn reason_is_found_in_each_format_of_kubectl() {
+        for line in [
+            "an error occurred forwarding 1 -> 2379: dial: refused",
+            r#""Unhandled Error" err="an error occurred forwarding 1 -> 2379: dial: refused""#,
+            r#""An error occurred forwarding" err="dial: refused" localPort=1 remotePort=2379"#,
+        ] {
+            assert_eq!(forwarding_reason(line), Some("dial: refused"), "{line}");
+        }
+    }
+}

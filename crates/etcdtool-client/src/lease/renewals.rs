@@ -1,0 +1,93 @@
+//! A stream that renews a lease at one member.
+
+use std::time::Duration;
+
+use etcd_client::proto::PbLeaseKeepAliveResponse;
+use tokio::sync::mpsc;
+use tokio::time;
+use tonic::Streaming;
+
+use super::hex_id;
+use crate::Connection;
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::no_response_within;
+
+/// Renews the lease once, within the command timeout; [`Kind::NotFound`] if there is none.
+pub async fn renew(connection: &Connection, id: i64) -> Result<PbLeaseKeepAliveResponse> {
+    connection.with_command_timeout().connect().await?;
+    let allowed = connection.command_timeout();
+    let opened = time::timeout(allowed, Renewals::open(connection, id)).await;
+    let (_, renewed) = opened.unwrap_or_else(|_| Err(too_late(id, allowed)))?;
+    Ok(renewed)
+}
+
+pub struct Renewals {
+    id: i64,
+    requests: mpsc::Sender<i64>,
+    answers: Streaming<PbLeaseKeepAliveResponse>,
+}
+
+impl Renewals {
+    /// Opens the stream with a first renewal; [`Kind::NotFound`] if there is no such lease.
+    pub async fn open(
+        connection: &Connection,
+        id: i64,
+    ) -> Result<(Self, PbLeaseKeepAliveResponse)> {
+        // There is one renewal at a time.
+        let (requests, ids) = mpsc::channel(1);
+        let sent = requests.try_send(id);
+        sent.map_err(|_| ended(id))?;
+        let answers = crate::keep_leases(connection, ids).await?;
+        let mut this = Self {
+            id,
+            requests,
+            answers,
+        };
+        let renewed = this.answer().await?;
+        Ok((this, renewed))
+    }
+
+    /// Renews another lease, which the stream keeps from then on. After [`Kind::NotFound`] the stream is still usable.
+    pub async fn renew_other(&mut self, id: i64) -> Result<PbLeaseKeepAliveResponse> {
+        self.id = id;
+        self.renew().await
+    }
+
+    pub(super) async fn renew(&mut self) -> Result<PbLeaseKeepAliveResponse> {
+        let sent = self.requests.send(self.id).await;
+        sent.map_err(|_| ended(self.id))?;
+        self.answer().await
+    }
+
+    pub(super) async fn broken(&mut self) -> Error {
+        loop {
+            if let Err(error) = self.answer().await {
+                return error;
+            }
+        }
+    }
+
+    async fn answer(&mut self) -> Result<PbLeaseKeepAliveResponse> {
+        match self.answers.message().await? {
+            Some(answer) if answer.ttl > 0 => Ok(answer),
+            Some(_) => Err(lost(self.id)),
+            None => Err(ended(self.id)),
+        }
+    }
+}
+
+fn lost(id: i64) -> Error {
+    let message = format!("the lease {} has expired or was revoked", hex_id(id));
+    Error::new(Kind::NotFound, message).etcdctl_message("etcdserver: requested lease not found")
+}
+
+pub(super) fn too_late(id: i64, allowed: Duration) -> Error {
+    let message = format!("renewing the lease {} failed", hex_id(id));
+    let error = Error::new(Kind::Unreachable, message);
+    error.cause(Stage::Timeout, None, no_response_within(allowed))
+}
+
+fn ended(id: i64) -> Error {
+    let message = format!("the server ended the renewals of the lease {}", hex_id(id));
+    Error::new(Kind::Unreachable, message)
+}

@@ -1,0 +1,84 @@
+//! Probes the port at which a member serves the other members. Only the start of a TLS handshake is sent: it needs no
+//! certificate, and a port without TLS answers it, too.
+
+use tokio_rustls::rustls::pki_types::ServerName;
+
+use crate::base::error::{Error, Kind, Result};
+use crate::base::no_response_within;
+use crate::dial::dialer::uses_tls;
+use crate::dial::socket;
+use crate::dial::stream::Stream;
+use crate::dial::trace::Trace;
+use crate::{Certificate, Connection, tls};
+
+/// What a peer port shows about its member.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum PeerPort {
+    Responds,
+    /// The machine runs, and nothing listens.
+    Closed,
+    /// With the reason. A lost machine is silent, and so are a frozen process and a firewall.
+    Silent(String),
+}
+
+impl Connection {
+    /// The state of the first endpoint.
+    pub async fn peer_port(&self) -> PeerPort {
+        match self.socket(&mut Trace::default()).await {
+            Err(error) if error.message() == socket::REFUSED => PeerPort::Closed,
+            Err(error) => PeerPort::Silent(error.message().to_owned()),
+            Ok(_) => match self.probe().await {
+                Some(Some(_)) => PeerPort::Responds,
+                Some(None) => PeerPort::Silent(no_response_within(self.deadline.allowed())),
+                None => PeerPort::Closed,
+            },
+        }
+    }
+
+    /// Whether anything accepts connections at the first endpoint, with its scheme.
+    pub async fn is_listening(&self) -> bool {
+        let (Ok(endpoint), Some(uses_tls)) = (self.first_endpoint(), self.probe().await) else {
+            return false;
+        };
+        uses_tls.is_none_or(|uses_tls| uses_tls == endpoint.is_tls())
+    }
+
+    /// Whether a process answers at the first endpoint. The system also accepts connections for one that is frozen.
+    pub async fn is_running(&self) -> bool {
+        self.probe().await.flatten().is_some()
+    }
+
+    /// The result of [`uses_tls`]; `None` if nothing listens.
+    async fn probe(&self) -> Option<Option<bool>> {
+        let mut trace = Trace::default();
+        let (socket, name) = self.socket(&mut trace).await.ok()?;
+        let uses_tls = uses_tls(socket, name, self.deadline).await;
+        trace.forwarding_error().await.is_none().then_some(uses_tls)
+    }
+
+    /// The certificate at the first endpoint, and its authorities as far as they are known. Nothing is verified.
+    /// The member logs this probe as a rejected connection.
+    pub async fn presented_certificates(&self) -> Result<Vec<Certificate>> {
+        let (socket, name) = self.socket(&mut Trace::default()).await?;
+        let presented = self.shared.settings.tls.presented_by(socket, name);
+        let chain = self.deadline.limit(presented).await;
+        chain.ok_or_else(|| {
+            Error::new(
+                Kind::Unreachable,
+                no_response_within(self.deadline.allowed()),
+            )
+        })
+    }
+
+    async fn socket(&self, trace: &mut Trace) -> Result<(Box<dyn Stream>, ServerName<'static>)> {
+        let endpoint = self.first_endpoint()?;
+        let socket =
+            socket::connect_to_member(endpoint, &self.shared.settings, self.deadline, trace).await;
+        let socket = socket.map_err(|error| Error::new(Kind::Unreachable, error.message))?;
+        // Without a name, the handshake has none.
+        let none = ServerName::from(std::net::Ipv4Addr::UNSPECIFIED);
+        let name = tls::server_name(endpoint.server_name());
+        let name = name.filter(|name| !tls::is_substitute(name));
+        Ok((socket, name.unwrap_or(none)))
+    }
+}

@@ -1,0 +1,100 @@
+//! What a member did between two samples of its metrics.
+
+use serde::{Deserialize, Serialize};
+
+use crate::metrics::Sample;
+
+/// The gRPC codes that count as failures of the server, as in the alerts of etcd's monitoring mixin.
+const FAILURES: [&str; 7] = [
+    "Unknown",
+    "FailedPrecondition",
+    "ResourceExhausted",
+    "Internal",
+    "Unavailable",
+    "DataLoss",
+    "DeadlineExceeded",
+];
+pub(super) const WAL_FSYNC: &str = "etcd_disk_wal_fsync_duration_seconds";
+/// A single slow sync must not decide the mean.
+const MIN_SYNCS: f64 = 5.0;
+pub(super) const REQUESTS: &str = "grpc_server_handled_total";
+
+/// A value is `None` if the member lacks the metric, has restarted, or if there was no event. Percentiles are in seconds.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Activity {
+    pub wal_fsync_p99: Option<f64>,
+    /// `None` also for fewer than five syncs.
+    #[serde(default)]
+    pub wal_fsync_mean: Option<f64>,
+    pub backend_commit_p99: Option<f64>,
+    /// The member measures it every 30 seconds.
+    pub peer_round_trip_p99: Option<f64>,
+    pub requests_per_second: Option<f64>,
+    pub failed_requests_per_second: Option<f64>,
+    pub failed_proposals_per_second: Option<f64>,
+    pub watchers: Option<f64>,
+    /// Maximum size of the database in bytes.
+    pub quota: Option<f64>,
+}
+
+impl Activity {
+    /// The activity since an earlier sample; without one, only what a single sample shows.
+    pub fn new(sample: &Sample, earlier: Option<&Sample>) -> Self {
+        let p99 = |name| sample.quantile_since(earlier?, name, 0.99);
+        // Streams end when their client does, which is no failure.
+        let is_request = |labels: &str| labels.contains("grpc_type=\"unary\"");
+        let is_failure = |labels: &str| {
+            let mut codes = FAILURES.iter();
+            is_request(labels)
+                && codes.any(|code| labels.contains(&format!("grpc_code=\"{code}\"")))
+        };
+        Self {
+            wal_fsync_p99: p99(WAL_FSYNC),
+            wal_fsync_mean: earlier.and_then(|it| sample.mean_since(it, WAL_FSYNC, MIN_SYNCS)),
+            backend_commit_p99: p99("etcd_disk_backend_commit_duration_seconds"),
+            peer_round_trip_p99: p99("etcd_network_peer_round_trip_time_seconds"),
+            requests_per_second: earlier
+                .and_then(|earlier| sample.rate_since_where(earlier, REQUESTS, is_request)),
+            failed_requests_per_second: earlier
+                .and_then(|earlier| sample.rate_since_where(earlier, REQUESTS, is_failure)),
+            failed_proposals_per_second: earlier.and_then(|earlier| {
+                sample.rate_since(earlier, "etcd_server_proposals_failed_total")
+            }),
+            watchers: sample.value("etcd_debugging_mvcc_watcher_total"),
+            quota: sample.value("etcd_server_quota_backend_bytes"),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::{Duration, Instant};
+
+    use super::*;
+
+    fn sample(start: Instant, seconds: u64, calls: [u64; 3]) -> Sample {
+        let [good, failed, streams] = calls;
+        let text = format!(
+            "grpc_server_handled_total{{grpc_code=\"OK\",grpc_type=\"unary\"}} {good}\n\
+             grpc_server_handled_total{{grpc_code=\"Unavailable\",grpc_type=\"unary\"}} {failed}\n\
+             grpc_server_handled_total{{grpc_code=\"Unavailable\",grpc_type=\"bidi_stream\"}} {streams}\n\
+             etcd_debugging_mvcc_watcher_total 7\n"
+        );
+        Sample::new(text, start + Duration::from_secs(seconds))
+    }
+
+    #[test]
+    fn ended_streams_are_neither_requests_nor_failures() {
+        let start = Instant::now();
+        let (before, after) = (sample(start, 0, [10, 0, 5]), sample(start, 2, [30, 4, 50]));
+        let activity = Activity::new(&after, Some(&before));
+        assert_eq!(activity.requests_per_second, Some(12.0));
+        assert_eq!(activity.failed_requests_per_second, Some(2.0));
+        assert_eq!(activity.wal_fsync_p99, None);
+        let first = Activity::new(&after, None);
+        assert_eq!(
+            (first.requests_per_second, first.watchers),
+            (None, Some(7.0))
+        );
+    }
+}

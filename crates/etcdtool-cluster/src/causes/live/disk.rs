@@ -1,0 +1,98 @@
+//! Disks that are slow or hang.
+
+use etcdtool_client::base::counted;
+
+use super::subject::{Subject, is_stalled, receives, sends};
+use crate::causes::{Cause, Step, safety};
+use crate::health::{Member, readable};
+
+/// A lack of CPU delays syncs, too, but less than responses. Syncs must take this many times as long as that delay.
+const MIN_CPU_RATIO: f64 = 1.5;
+/// The same at a member that lacks CPU: a limit stops it in the middle of a sync.
+const MIN_LIMITED_CPU_RATIO: f64 = 4.0;
+/// In seconds: load does not explain syncs that are so slow at one member alone, or at all members.
+const VERY_SLOW: [f64; 2] = [0.05, 0.1];
+/// The metrics have no times. With at least one stall in this many seconds of uptime, stalls are recent or regular.
+const STALL_INTERVAL: f64 = 3600.0;
+
+const FASTER_DISK: &str = "move its data to a faster disk, or other writers away from its disk";
+
+/// The raft loop of a member waits for each sync. Meanwhile it commits nothing and sends nothing.
+pub(super) fn hangs(it: &Subject<'_>) -> Option<Cause> {
+    let work = it.member.work().filter(|_| is_stalled(it.member))?;
+    let input = match it.other_leader() {
+        Some(leader) if receives(it.member, leader)? => "receives messages from the leader",
+        None if it.leads() && work.pending_proposals > 0.0 => "has writes that wait",
+        _ => return None,
+    };
+    if work.committed_entries > 1.0 || sends(it.member)? {
+        return None;
+    }
+    let evidence = format!("it {input}, but saves no log entry and sends nothing");
+    let mut cause = it.cause("the disk of", "hangs").evidence(evidence);
+    if safety::can_stop(it.members, &it.member.id) {
+        let stop = format!("stop {}, so that its clients fail over", it.name());
+        cause = cause.now(Step::advice(stop));
+    }
+    Some(cause.then(Step::advice(
+        "repair the disk or its mount, and restart the member with the data that it has",
+    )))
+}
+
+/// Comes before the rules for load: requests pile up behind a slow disk, which looks like too many of them.
+pub(super) fn very_slow(it: &Subject<'_>) -> Option<Cause> {
+    let (sync, stands_out) = slow_syncs(it)?;
+    let [alone, all] = VERY_SLOW;
+    slow(it).filter(|_| sync >= if stands_out { alone } else { all })
+}
+
+pub(super) fn slow(it: &Subject<'_>) -> Option<Cause> {
+    let sync = readable(slow_syncs(it)?.0);
+    let others = it.slowest_sync_of_others().map(readable);
+    let others = others.map_or_else(String::new, |it| {
+        format!("the others need {it} at most, and ")
+    });
+    let evidence = format!("a sync of its log takes {sync}; {others}good is below 10ms");
+    let cause = it.with_effect(it.cause("the disk of", "is slow").evidence(evidence));
+    Some(it.with_bypass(cause).then(Step::advice(FASTER_DISK)))
+}
+
+/// As in `health`, but without means that a single sync or a lack of CPU explains.
+fn slow_syncs(it: &Subject<'_>) -> Option<(f64, bool)> {
+    let work = it.member.work();
+    // Syncs of half a second are too few for the usual mean.
+    let few = work.filter(|it| it.slow_syncs >= 2.0 && it.sync_seconds >= 0.25);
+    let (sync, stands_out) = it.slow_syncs().or(few.map(|it| (it.sync_seconds, false)))?;
+    let share = if stands_out { 0.2 } else { 0.5 };
+    let is_steady = work.is_none_or(|it| it.slow_syncs >= (it.syncs * share).max(2.0));
+    let ratio = it
+        .cpu_shortage()
+        .map_or(MIN_CPU_RATIO, |_| MIN_LIMITED_CPU_RATIO);
+    let is_own = sync > it.member.delay_seconds.unwrap_or(0.0) * ratio;
+    (is_steady && is_own).then_some((sync, stands_out))
+}
+
+pub(super) fn stalled(it: &Subject<'_>) -> Option<Cause> {
+    let (evidence, _) = stalls(it.member, it.taken).filter(|(_, is_recent)| *is_recent)?;
+    let cause = it
+        .cause("the disk of", "has stalled")
+        .evidence(evidence)
+        .now(Step::advice(
+            "find what used the disk then: the member logs the times as 'slow fdatasync'",
+        ))
+        .then(Step::advice(FASTER_DISK));
+    Some(cause)
+}
+
+/// The syncs of more than a second as a sentence, and whether they are recent or regular.
+pub(super) fn stalls(member: &Member, now: i64) -> Option<(String, bool)> {
+    let count = Some(member.work()?.stalled_syncs).filter(|it| *it > 0.0)?;
+    let uptime = (now as f64 - member.metrics.as_ref().ok()?.started?).max(1.0);
+    let sentence = format!(
+        "{} of the log of {} took more than a second since its start {} ago",
+        counted(count as u64, "sync", "syncs"),
+        member.shown_name(),
+        readable(uptime.round()),
+    );
+    Some((sentence, uptime / count <= STALL_INTERVAL))
+}

@@ -1,0 +1,157 @@
+//! What the measurements of a cluster leave open, and the source that would decide it.
+
+use etcdtool_client::base::{Message, Suggestion, message};
+
+use super::disk::stalls;
+use super::subject::is_stalled;
+use crate::causes::{Cause, Gap, MEMBER_DOWN, NO_QUORUM};
+use crate::health::{Finding, LOG_IN, Level, Member, Observation, ProblemKind, readable};
+
+/// The checks of `health` whose warnings show a slow or broken cluster. The others are about its future.
+const SYMPTOMS: [&str; 9] = [
+    "members", "leader", "reads", "requests", "raft_lag", "disk", "network", "cpu", "clock",
+];
+/// In seconds: from this duration on, etcd logs a request as too slow.
+const SLOW_REQUEST: f64 = 0.1;
+/// With fewer log entries during the sample, the disks have had too little to do.
+const MIN_ENTRIES: f64 = 5.0;
+
+const LOGS: &str = "add the logs of the members with --log FILE";
+
+pub(in crate::causes) fn find(
+    seen: &Observation,
+    findings: &[Finding],
+    causes: &[Cause],
+) -> Vec<Gap> {
+    let members = match &seen.members {
+        Ok(_) if seen.is_kine => {
+            let needs = message!(
+                "check its database; `{}` measures a read",
+                Suggestion::on_cluster("health")
+            );
+            return vec![essential(
+                "kine, which has no members and no metrics of etcd",
+                needs,
+            )];
+        }
+        Ok(members) => members,
+        Err(problem) => {
+            let needs = match problem.kind {
+                ProblemKind::Refused => LOG_IN,
+                _ => "set --endpoints to a member that runs, or use --log FILE and --data-dir DIR",
+            };
+            return vec![essential(format!("the cluster: {}", problem.reason), needs)];
+        }
+    };
+    let mut gaps: Vec<_> = findings.iter().filter_map(unknown).collect();
+    let mut measured = members.iter().filter(|it| it.metrics.is_ok());
+    if seen.proxy.is_none() && measured.any(|it| it.work().is_none()) {
+        let needs = "measure again with this version, and a --sample of at least 2s";
+        gaps.push(essential("the load and the links of the members", needs));
+    }
+    gaps.extend(causes.iter().filter_map(details));
+    if causes.is_empty() {
+        let symptoms = symptoms(members, findings);
+        if symptoms.is_empty() {
+            gaps.extend(idle_disks(members));
+        }
+        gaps.extend(symptoms);
+    }
+    let old = members.iter().filter_map(|it| stalls(it, seen.taken));
+    let old = old.filter(|(_, is_recent)| !is_recent);
+    gaps.extend(old.map(|(stalls, _)| optional(format!("when {stalls}"), LOGS)));
+    gaps
+}
+
+fn essential(subject: impl Into<String>, needs: impl Into<Message>) -> Gap {
+    Gap {
+        subject: subject.into(),
+        needs: needs.into(),
+        is_essential: true,
+    }
+}
+
+fn optional(subject: impl Into<String>, needs: &str) -> Gap {
+    Gap {
+        is_essential: false,
+        ..essential(subject, needs)
+    }
+}
+
+/// A check of `health` that could not run.
+fn unknown(finding: &Finding) -> Option<Gap> {
+    let needs = match finding.check {
+        _ if finding.level != Level::Unknown => return None,
+        "metrics" => "name the values of --listen-metrics-urls with --metrics-url",
+        "members" => "run the command where it reaches each member",
+        "quorum" | "status" => LOG_IN,
+        "leader" => LOGS,
+        _ => return None,
+    };
+    Some(essential(&finding.message, needs))
+}
+
+/// What other sources could add to a cause.
+pub(in crate::causes) fn details(cause: &Cause) -> Option<Gap> {
+    let member = cause.member.as_deref().unwrap_or("a member");
+    let subject = match cause.id {
+        MEMBER_DOWN | NO_QUORUM => {
+            let needs = "add its log with --log FILE, and its data with --data-dir DIR";
+            return Some(optional(format!("why {member} is down"), needs));
+        }
+        "large-ranges" => "the keys that are read, and the address of the client",
+        "login-storm" | "write-flood" => "the address of the client",
+        _ => return None,
+    };
+    Some(optional(
+        subject,
+        &format!("add the log of {member} with --log FILE"),
+    ))
+}
+
+/// Signs of a slow or broken cluster that no rule explains.
+fn symptoms(members: &[Member], findings: &[Finding]) -> Vec<Gap> {
+    let needs = format!("{LOGS}, or measure longer with --sample 30s");
+    let is_symptom = |it: &&Finding| {
+        it.level == Level::Critical || it.level == Level::Warn && SYMPTOMS.contains(&it.check)
+    };
+    let found = findings
+        .iter()
+        .filter(is_symptom)
+        .map(|it| it.message.clone());
+    let mut found: Vec<_> = found.collect();
+    if found.is_empty() {
+        found.extend(
+            members
+                .iter()
+                .filter(|it| it.is_up())
+                .filter_map(slow_requests),
+        );
+    }
+    let gaps = found
+        .iter()
+        .map(|it| essential(format!("the cause of this finding: {it}"), &needs));
+    gaps.collect()
+}
+
+fn slow_requests(member: &Member) -> Option<String> {
+    let (name, latency) = (member.shown_name(), member.latency);
+    if is_stalled(member) {
+        return Some(format!("{name} has not answered a read"));
+    }
+    let times = [(latency.write, "write"), (latency.read, "read")].into_iter();
+    let mut times = times.filter_map(|(time, kind)| Some((time?, kind)));
+    let (time, kind) = times.find(|it| it.0 >= SLOW_REQUEST)?;
+    Some(format!("{name} needs {} for a {kind}", readable(time)))
+}
+
+/// The timed writes have been refused, or there was no time for them.
+fn idle_disks(members: &[Member]) -> Option<Gap> {
+    let entries = members
+        .iter()
+        .filter_map(Member::work)
+        .map(|it| it.committed_entries);
+    entries.reduce(f64::max).filter(|it| *it < MIN_ENTRIES)?;
+    let needs = "log in as a user with the role root, or measure longer with --sample 30s";
+    Some(essential("the disks: there were too few writes", needs))
+}

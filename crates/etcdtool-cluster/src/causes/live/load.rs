@@ -1,0 +1,151 @@
+//! Clients that overload a member.
+
+use etcdtool_client::base::counted;
+use etcdtool_client::base::golang::humanize;
+
+use super::subject::Subject;
+use crate::causes::{Cause, Step, THROTTLE};
+use crate::health::{Member, Work};
+
+/// Per second. Each costs 50 to 80 ms of CPU time.
+const LOGINS: f64 = 3.0;
+/// Per second.
+const EVENTS: f64 = 10_000.0;
+const EVENTS_PER_PUT: f64 = 100.0;
+/// Per second.
+const READ_BYTES: f64 = 20e6;
+/// Per second. Each costs a commit of the database.
+const EXPIRED_LEASES: f64 = 50.0;
+/// Per second, in the whole cluster.
+const WRITES: f64 = 500.0;
+const WAITING_WRITES: f64 = 50.0;
+/// The buffer of a watch stream holds 128 responses. A watcher that is behind without a full one only catches up.
+const UNSENT_EVENTS: f64 = 100.0;
+
+/// Adds the effect and the remedy that all kinds of load have.
+fn overload(it: &Subject<'_>, cause: Cause, for_good: &str) -> Cause {
+    let throttle = Step::advice(THROTTLE);
+    it.with_effect(cause)
+        .now(throttle)
+        .then(Step::advice(for_good))
+}
+
+pub(super) fn logins(it: &Subject<'_>) -> Option<Cause> {
+    let work = it.member.work().filter(|it| it.login_rate >= LOGINS)?;
+    let cause = it
+        .cause("clients log in too often at", "")
+        .evidence(format!(
+            "{:.0} log-ins per second, each with a password hash; the member uses {:.1} cores",
+            work.login_rate, work.cpu
+        ));
+    Some(overload(
+        it,
+        cause,
+        "let clients reuse their connection and token, or use client certificates",
+    ))
+}
+
+pub(super) fn watchers(it: &Subject<'_>) -> Option<Cause> {
+    let work = it.member.work()?;
+    let per_put = work.event_rate / work.put_rate.max(1.0);
+    if work.event_rate <= EVENTS || per_put <= EVENTS_PER_PUT {
+        return None;
+    }
+    let watchers = it
+        .member
+        .metrics
+        .as_ref()
+        .ok()?
+        .activity
+        .watchers
+        .unwrap_or(0.0);
+    let cause = it
+        .cause("", "has too many watchers of the same keys")
+        .evidence(format!(
+            "{watchers:.0} watchers receive {:.0} events per second, {per_put:.0} for each put",
+            work.event_rate
+        ));
+    Some(overload(
+        it,
+        cause,
+        "let clients share one watch, or watch through etcd's gRPC proxy",
+    ))
+}
+
+pub(super) fn ranges(it: &Subject<'_>) -> Option<Cause> {
+    let work = it
+        .member
+        .work()
+        .filter(|it| it.read_byte_rate > READ_BYTES)?;
+    let bytes = humanize::bytes(work.read_byte_rate as i64);
+    let cause = it
+        .cause("clients read large ranges from", "")
+        .evidence(format!(
+            "it sends {bytes} per second, without events and snapshots"
+        ))
+        .now(Step::advice(
+            "measure again, and continue only if the load lasts: a single list ends by itself",
+        ));
+    Some(overload(
+        it,
+        cause,
+        "let clients read in pages, or read once and then watch",
+    ))
+}
+
+pub(super) fn leases(it: &Subject<'_>) -> Option<Cause> {
+    let work = it
+        .member
+        .work()
+        .filter(|it| it.lease_expiry_rate > EXPIRED_LEASES)?;
+    let cause = it
+        .cause("", "revokes too many expired leases")
+        .evidence(format!(
+            "{:.0} leases expire per second, and each costs a commit of the database",
+            work.lease_expiry_rate
+        ));
+    let cause = overload(it, cause, "let keys share a lease, and renew it");
+    Some(cause.now(Step::advice("wait until the remaining leases have expired")))
+}
+
+/// Names the member that receives the most writes.
+pub(super) fn writes(it: &Subject<'_>) -> Option<Cause> {
+    let all = || it.members.iter().filter_map(Member::work);
+    let sum = |value: fn(&Work) -> f64| all().map(value).sum::<f64>();
+    let (own, rate) = (it.member.work()?.write_rate, sum(|it| it.write_rate));
+    // The number of pending proposals varies much. The rate times the duration is its mean.
+    let duration = it.leader.and_then(|it| it.latency.write).unwrap_or(0.0);
+    let waiting = sum(|it| it.pending_proposals).max(rate * duration);
+    if rate <= WRITES || waiting <= WAITING_WRITES || all().any(|it| it.write_rate > own) {
+        return None;
+    }
+    let cause = it.cause("clients write too much through", "").evidence(format!(
+        "the cluster gets {rate:.0} write requests per second, {own:.0} of them here; about {waiting:.0} wait at a time"
+    ));
+    Some(overload(
+        it,
+        cause,
+        "let clients write less often, or several keys in one transaction",
+    ))
+}
+
+pub(super) fn slow_watcher(it: &Subject<'_>) -> Option<Cause> {
+    let work = it
+        .member
+        .work()
+        .filter(|it| it.slow_watchers > 0.0 && it.unsent_events >= UNSENT_EVENTS)?;
+    let watchers = counted(work.slow_watchers as u64, "watcher is", "watchers are");
+    let cause = it
+        .cause("a client of", "does not read its events fast enough")
+        .evidence(format!(
+            "{watchers} behind at the start and at the end of the sample, and {:.0} events wait",
+            work.unsent_events
+        ))
+        .now(Step::advice(
+            "find out why that client is busy; other clients are not slowed down",
+        ))
+        .then(Step::advice(
+            "let it read events at once, or watch fewer keys",
+        ));
+    Some(cause)
+}

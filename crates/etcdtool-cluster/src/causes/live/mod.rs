@@ -1,0 +1,105 @@
+//! The rules for a running cluster. Each is a function of the observation alone, so that a saved one has the same causes.
+
+mod disk;
+pub(super) mod gaps;
+mod load;
+mod network;
+mod outages;
+mod process;
+mod subject;
+
+use self::SymptomOf::{Leader, Nothing, Own};
+use self::subject::Subject;
+use super::{Cause, Diagnosis, MEMBER_DOWN, separate};
+use crate::health::{Compared, Member, Observation, judge, leader};
+
+/// The earlier causes that explain the sign of a rule, so that it is no further cause.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum SymptomOf {
+    Nothing,
+    /// A cause at the same member, or in all members.
+    Own,
+    /// Those, and a cause at the leader.
+    Leader,
+}
+
+type Rule = (&'static str, fn(&Subject<'_>) -> Option<Cause>, SymptomOf);
+
+/// The order matters: load also looks like a lack of CPU, and that like a slow disk and a slow network.
+#[rustfmt::skip]
+const RULES: &[Rule] = &[
+    (MEMBER_DOWN,         outages::member_down,     Nothing),
+    ("defragmentation",   process::defragmentation, Own),
+    ("disk-hangs",        disk::hangs,              Own),
+    ("link-cut",          network::link_cut,        Leader),
+    ("peer-port-blocked", network::port_blocked,    Leader),
+    ("disk-slow",         disk::very_slow,          Own),
+    ("login-storm",       load::logins,             Nothing),
+    ("many-watchers",     load::watchers,           Nothing),
+    ("large-ranges",      load::ranges,             Nothing),
+    ("lease-flood",       load::leases,             Nothing),
+    ("write-flood",       load::writes,             Leader),
+    ("compaction",        process::compaction,      Leader),
+    ("cpu-shortage",      process::cpu,             Own),
+    ("disk-slow",         disk::slow,               Leader),
+    ("peer-delay",        network::delay,           Leader),
+    ("peer-loss",         network::loss,            Leader),
+    ("slow-watcher",      load::slow_watcher,       Own),
+    ("disk-stalled",      disk::stalled,            Own),
+    ("clock-drift",       process::clock,           Nothing),
+];
+
+#[cfg(test)]
+pub(super) fn ids() -> impl Iterator<Item = &'static str> {
+    RULES.iter().map(|(id, ..)| *id)
+}
+
+/// The causes whose work every member does.
+const IN_ALL_MEMBERS: [&str; 3] = ["lease-flood", "write-flood", "compaction"];
+
+pub(super) fn diagnose(seen: &Observation) -> Diagnosis {
+    let findings = judge(seen);
+    let lost_quorum = outages::no_quorum(seen);
+    let has_rules = lost_quorum.is_none() && seen.proxy.is_none() && !seen.is_kine;
+    let mut causes = Vec::from_iter(lost_quorum);
+    causes.extend(separate::of_endpoints(seen));
+    causes.extend(outages::alarms(&findings));
+    if has_rules {
+        causes.extend(apply_rules(seen));
+    }
+    let gaps = gaps::find(seen, &findings, &causes);
+    Diagnosis {
+        causes,
+        gaps,
+        notes: Vec::new(),
+        findings,
+    }
+}
+
+fn apply_rules(seen: &Observation) -> Vec<Cause> {
+    let members = seen.members.as_deref().unwrap_or_default();
+    let leader = leader(members).map(|(leader, _)| leader);
+    let compare = |member| Compared {
+        member,
+        members,
+        leader,
+    };
+    let mut all: Vec<_> = members.iter().map(compare).collect();
+    // Every write waits for the leader, so its causes come first.
+    all.sort_by_key(|it| !it.leads());
+    let mut causes: Vec<Cause> = Vec::new();
+    for &(id, rule, symptom_of) in RULES {
+        for &compared in &all {
+            let explains = |cause: &Cause| {
+                let is_at = |it: &Member| cause.member.as_deref() == Some(it.shown_name());
+                is_at(compared.member)
+                    || IN_ALL_MEMBERS.contains(&cause.id)
+                    || symptom_of == Leader && leader.is_some_and(is_at)
+            };
+            if symptom_of == Nothing || !causes.iter().any(explains) {
+                causes.extend(rule(&Subject::new(id, compared, seen.taken)));
+            }
+        }
+    }
+    causes
+}

@@ -1,0 +1,157 @@
+//! Links between members that are cut, slow or lossy.
+
+use super::subject::{Subject, is_stalled, move_leader, receives, sends};
+use crate::causes::{Cause, Step};
+use crate::health::{Member, has_backlog, readable};
+
+/// In seconds: etcd's default heartbeat interval.
+const GOOD_ROUND_TRIP: f64 = 0.1;
+/// The network is blamed only for this many times what the CPU or the disk of a member explains.
+const MIN_RATIO: f64 = 2.0;
+const MIN_LATE_READS: usize = 3;
+/// One pause of the leader makes a read late at every member.
+const MIN_LATE_READS_OF_EACH: usize = 2;
+
+const REPAIR: &str = "repair the network between the members";
+
+pub(super) fn link_cut(it: &Subject<'_>) -> Option<Cause> {
+    let leader = it.other_leader().filter(|leader| !is_stalled(leader))?;
+    if !is_stalled(it.member) || receives(it.member, leader)? {
+        return None;
+    }
+    let cause = it
+        .cause(
+            "",
+            &format!("is cut off from the leader {}", leader.shown_name()),
+        )
+        .evidence("it runs, but receives nothing from the leader and serves no reads");
+    // A member without a leader sends only a request for votes now and then.
+    let is_bridge = |other: &&Member| {
+        let rate = other
+            .work()
+            .and_then(|work| work.received_rates.get(&it.member.id));
+        other.id != leader.id && !is_stalled(other) && rate.is_some_and(|rate| *rate > 0.0)
+    };
+    let cause = match it.others().find(is_bridge) {
+        Some(bridge) => cause
+            .evidence(format!(
+                "{} receives messages from both",
+                bridge.shown_name()
+            ))
+            .now(move_leader(bridge)),
+        None => it.with_bypass(cause),
+    };
+    Some(cause.then(Step::advice(REPAIR)))
+}
+
+/// A member receives on the connections that it has opened itself. So the leader gets nothing through a blocked port.
+pub(super) fn port_blocked(it: &Subject<'_>) -> Option<Cause> {
+    let leader = it.other_leader().filter(|_| is_stalled(it.member))?;
+    if !receives(it.member, leader)? || !sends(it.member)? || receives(leader, it.member)? {
+        return None;
+    }
+    let urls = it.member.peer_urls.join(", ");
+    let cause = it
+        .cause("the leader does not reach the peer port of", "")
+        .evidence(
+            "it receives messages from the leader and responds, but the leader receives nothing",
+        )
+        .evidence("it serves no reads")
+        .now(Step::advice(format!(
+            "allow connections from the other members to {urls}"
+        )));
+    Some(cause)
+}
+
+/// The members whose CPU or disk a read through this one waits for.
+fn involved<'a>(it: &'a Subject<'_>) -> impl Iterator<Item = &'a Member> {
+    let is_leader = |member: &Member| it.leader.is_some_and(|it| it.id == member.id);
+    let members = it.members.iter();
+    members.filter(move |member| it.leads() || member.id == it.member.id || is_leader(member))
+}
+
+/// How much longer than at best the leader takes on average to confirm a read; 0 for the leader itself.
+/// The reads of a follower wait for that, too, so that a slow member in the majority delays them over a good link.
+fn majority_pause(it: &Subject<'_>) -> f64 {
+    let pause = |leader: &Member| Some(leader.latency.read? - leader.latency.fastest_read?);
+    it.other_leader().and_then(pause).unwrap_or(0.0)
+}
+
+pub(super) fn delay(it: &Subject<'_>) -> Option<Cause> {
+    let (time, partner) = it.round_trip().filter(|it| it.0 >= GOOD_ROUND_TRIP)?;
+    let mut pauses = involved(it).map(typical_pause).chain([majority_pause(it)]);
+    if it.members.len() == 1 || pauses.any(|pause| time < pause * MIN_RATIO) {
+        return None;
+    }
+    let evidence = format!(
+        "a round trip to {partner} takes about {}, which disks and CPUs do not explain; good is below 100ms",
+        readable(time)
+    );
+    let cause = it.with_effect(
+        it.cause("the network link of", "is slow")
+            .evidence(evidence),
+    );
+    Some(it.with_bypass(cause).then(Step::advice(REPAIR)))
+}
+
+pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
+    let late = |member: &Member| member.latency.late_reads;
+    let followers = it.others().filter(|it| it.latency.reads > 0);
+    // The leader waits only for the fastest followers, so that its own reads hardly show its losses. Those of all followers do.
+    let is_common = it.leads()
+        && followers.clone().count() > 1
+        && followers
+            .clone()
+            .all(|it| late(it) >= MIN_LATE_READS_OF_EACH);
+    let affected = followers.filter(|_| is_common).chain([it.member]);
+    let late_reads: usize = affected.clone().map(late).sum();
+    let is_blamed = is_common || !it.leads() && it.leader.is_some_and(|it| late(it) == 0);
+    let late_by = affected
+        .clone()
+        .filter_map(|it| it.latency.late_by)
+        .reduce(f64::min)?;
+    // A late read can have missed one confirmation, and waited for the next one.
+    let mut pauses = involved(it)
+        .map(longest_pause)
+        .chain([2.0 * majority_pause(it)]);
+    let is_explained = pauses.any(|pause| late_by < pause * MIN_RATIO);
+    if !is_blamed || late_reads < MIN_LATE_READS || is_explained {
+        return None;
+    }
+    let reads: usize = affected.map(|it| it.latency.reads).sum();
+    let through = if is_common { "all members" } else { it.name() };
+    let cause = it.cause("the network link of", "loses or delays packets").evidence(format!(
+        "{late_reads} of {reads} reads through {through} were about {} late, which disks and CPUs do not explain", readable(late_by)
+    ));
+    Some(
+        it.with_bypass(it.with_effect(cause))
+            .then(Step::advice(REPAIR)),
+    )
+}
+
+/// The time that a read typically waits for the member itself: twice for its CPU, and for its disk. Infinite if that is unknown.
+fn typical_pause(member: &Member) -> f64 {
+    let delay = 2.0 * member.delay_seconds.unwrap_or(0.0);
+    match &member.metrics {
+        _ if has_backlog(member) => f64::INFINITY,
+        Ok(metrics) => {
+            let syncs = metrics.work.as_ref().map(|it| it.sync_seconds);
+            let activity = metrics.activity;
+            let disk = [syncs, activity.wal_fsync_mean, activity.backend_commit_p99];
+            delay + disk.into_iter().flatten().fold(0.0, f64::max)
+        }
+        Err(_) if member.is_up() => f64::INFINITY,
+        Err(_) => 0.0,
+    }
+}
+
+/// The same at the worst moment of the sample.
+fn longest_pause(member: &Member) -> f64 {
+    let sync = member
+        .metrics
+        .as_ref()
+        .ok()
+        .and_then(|it| it.activity.wal_fsync_p99);
+    let pauses = [member.latency.slowest_check, sync].into_iter().flatten();
+    pauses.fold(typical_pause(member), f64::max)
+}

@@ -1,0 +1,108 @@
+//! Members that are down, a lost quorum, and alarms.
+
+use etcdtool_client::base::{Suggestion, message};
+
+use super::subject::{Subject, receives};
+use crate::causes::{Cause, NO_QUORUM, Step};
+use crate::health::{Finding, Level, Member, Observation, ProblemKind, has_quorum};
+use crate::quorum::majority;
+
+fn is_down(member: &Member) -> bool {
+    !member.is_up() && !member.is_unreached() && !member.is_untried() && member.metrics.is_err()
+}
+
+pub(super) fn member_down(it: &Subject<'_>) -> Option<Cause> {
+    let problem = it
+        .member
+        .status
+        .as_ref()
+        .err()
+        .filter(|_| is_down(it.member))?;
+    // The member is too busy to respond, or only its clients cannot reach it.
+    if it.leader.and_then(|leader| receives(leader, it.member)) == Some(true) {
+        return None;
+    }
+    let (state, step) = if it.member.name.is_empty() {
+        (
+            "was added, but has never started",
+            message!(
+                "start it with --initial-cluster-state existing, or use `{}`",
+                Suggestion::on_cluster("member remove")
+            ),
+        )
+    } else {
+        (
+            "is down",
+            message!(
+                "start {} with the data that it has; if its process runs, read its log first: it can still be starting",
+                it.name()
+            ),
+        )
+    };
+    Some(
+        it.cause("", state)
+            .evidence(&problem.reason)
+            .now(Step::advice(step)),
+    )
+}
+
+pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
+    let cause = Cause::new(NO_QUORUM, None, "the cluster has no quorum");
+    let start = Step::advice("start the members that are down, with the data that they have");
+    let members = match &seen.members {
+        Ok(members) => members,
+        Err(problem) if problem.kind == ProblemKind::NoQuorum => {
+            let cause = cause.evidence(&problem.reason);
+            return Some(cause.now(start).then(Step::lost_majority()));
+        }
+        Err(_) => return None,
+    };
+    let mut reads = members
+        .iter()
+        .filter_map(|it| it.read_seconds.as_ref().err());
+    let is_refused = reads.any(|it| it.kind == ProblemKind::Refused);
+    if has_quorum(members) || is_refused || seen.proxy.is_some() || seen.is_kine {
+        return None;
+    }
+    let voters = members.iter().filter(|it| !it.is_learner);
+    let down = voters.clone().filter(|it| is_down(it));
+    let all = voters.count();
+    let (running, needed) = (all - down.clone().count(), majority(all));
+    let statuses = || members.iter().filter_map(|it| it.status.as_ref().ok());
+    let has_no_leader = statuses().next().is_some() && statuses().all(|it| it.leader.is_none());
+    let mut cause = match () {
+        () if running < needed => cause
+            .evidence(format!(
+                "voters that run: {running} of {all}; a quorum is {needed}"
+            ))
+            .now(start),
+        () if has_no_leader => cause
+            .evidence(format!(
+                "voters that run: {running} of {all}, but none has a leader"
+            ))
+            .now(Step::advice(
+                "check that the members reach each other at their peer URLs",
+            )),
+        () => return None,
+    };
+    cause.evidence.extend(down.filter_map(|it| {
+        Some(format!(
+            "{} is down: {}",
+            it.shown_name(),
+            it.status.as_ref().err()?.reason
+        ))
+    }));
+    Some(cause.then(Step::lost_majority()))
+}
+
+/// The findings of `health` already have the kind of each alarm, and the command for it.
+pub(super) fn alarms(findings: &[Finding]) -> impl Iterator<Item = Cause> {
+    let raised = findings
+        .iter()
+        .filter(|it| it.check == "alarms" && it.level == Level::Critical);
+    raised.map(|finding| Cause {
+        now: Vec::from_iter(finding.command.clone().map(Step::Tool)),
+        ..Cause::new("alarm", finding.member.as_deref(), &finding.message)
+            .evidence("the alarm is in the status of the members")
+    })
+}

@@ -1,0 +1,160 @@
+//! The conditions of a step that stops a member, changes or removes it, or moves its data.
+//!
+//! `diagnose` checks them before it prints such a step. `member set-aside` checks them again, on the machine where it is typed.
+
+use etcdtool_client::base::{Message, Suggestion, message};
+
+use super::others_have_quorum;
+use crate::health::{Member, Observation};
+use crate::member_files::{History, MemberFiles, State};
+use crate::quorum::majority;
+
+/// A quorum that a saved report shows may be gone after this number of seconds.
+const MAX_AGE: i64 = 300;
+
+/// A condition that does not hold, or that could not be checked.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Obstacle {
+    pub reason: String,
+    /// What to do about it, as an instruction.
+    pub next: Message,
+}
+
+impl Obstacle {
+    pub(super) fn new(reason: impl Into<String>, next: impl Into<Message>) -> Self {
+        Self {
+            reason: reason.into(),
+            next: next.into(),
+        }
+    }
+}
+
+/// Whether a majority runs without the member. Their reads can wait for it, if it is a leader that hangs.
+pub(super) fn can_stop(members: &[Member], id: &str) -> bool {
+    let voters = members.iter().filter(|it| !it.is_learner);
+    let others = voters.clone().filter(|it| it.id != id && it.is_up());
+    others.count() >= majority(voters.count())
+}
+
+/// The names of the members other than `id`, if they had a quorum shortly before the Unix time `now`.
+pub(super) fn quorum<'a>(seen: &'a Observation, id: &str, now: i64) -> Option<Vec<&'a str>> {
+    let members = seen.members.as_deref().ok()?;
+    let others = members
+        .iter()
+        .filter(|it| it.id != id && it.read_seconds.is_ok());
+    (now - seen.taken <= MAX_AGE && others_have_quorum(members, id))
+        .then(|| others.map(Member::shown_name).collect())
+}
+
+/// Checks that the files are those of the stopped member `id`, in hex, and that the cluster works without them.
+pub fn check_member(
+    files: &MemberFiles,
+    id: &str,
+    seen: &Observation,
+    now: i64,
+) -> Result<(), Obstacle> {
+    check_directory(files, id)?;
+    let members = seen.members.as_deref().unwrap_or_default();
+    let obstacle = |reason: &str, next: &str| Err(Obstacle::new(reason, next));
+    if quorum(seen, id, now).is_none() {
+        return obstacle(
+            "the others were not seen to have a quorum",
+            "start the other members, and name them in --endpoints",
+        );
+    }
+    if !seen.copies.is_empty() {
+        return obstacle(
+            "separate servers respond with the same IDs",
+            "name only the members of one cluster in --endpoints",
+        );
+    }
+    let mut alarms = members
+        .iter()
+        .filter(|it| it.id != id)
+        .flat_map(|it| &it.alarms);
+    if alarms.any(|it| it == "CORRUPT") {
+        return Err(Obstacle::new(
+            "another member has the alarm CORRUPT",
+            message!(
+                "compare the members with `{}`",
+                Suggestion::on_cluster("endpoint hashkv --compare --cluster")
+            ),
+        ));
+    }
+    if members.iter().any(|it| it.id == id && it.is_up()) {
+        let reason = format!("the member {id} responds");
+        return obstacle(&reason, "check that the directory is not a copy");
+    }
+    if files.ids.is_none() && members.iter().any(|it| !it.is_up() && it.id != id) {
+        return obstacle(
+            &format!("the files have no member ID, and {id} is not the only member that is down"),
+            "start the other members",
+        );
+    }
+    Ok(())
+}
+
+/// The part of [`check_member`] that needs no cluster.
+pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Obstacle> {
+    let path = files.data_dir.display();
+    let stored = files.ids.map(|it| format!("{:x}", it.member));
+    if let Some(stored) = stored.filter(|it| it != id) {
+        return Err(Obstacle::new(
+            format!("{path} belongs to the member {stored}, not to {id}"),
+            "run the command on the machine of that member",
+        ));
+    }
+    Err(match &files.state {
+        State::InUse => Obstacle::new(
+            format!("etcd runs on {path}"),
+            "check that this is the right machine, and stop etcd there",
+        ),
+        State::Unreadable(reason) => Obstacle::new(reason, "run the command as the user of etcd"),
+        State::Empty => Obstacle::new(
+            format!("{path} has no data of etcd"),
+            "check the path and its mount",
+        ),
+        _ if files.data_dir.ends_with("db/etcd-tmp") => Obstacle::new(
+            format!("{path} is the temporary copy of k3s or RKE2"),
+            "give the directory etcd beside it as --data-dir",
+        ),
+        _ => match &files.stray_path {
+            Some(stray) => Obstacle::new(
+                format!("{} does not fit the given directories", stray.display()),
+                "give --data-dir and --wal-dir as the member has them, and keep other files out of its log's directory",
+            ),
+            None => return Ok(()),
+        },
+    })
+}
+
+/// The result of the comparison, unless it suggests that the others lack a write in the files.
+pub fn check_history(files: &MemberFiles) -> Result<&str, Obstacle> {
+    match &files.history {
+        History::Shared(evidence) | History::Incomplete(evidence) => Ok(evidence),
+        History::Unconfirmed(reason) => Err(Obstacle::new(
+            reason,
+            message!(
+                "check whether that write is needed: see `{}`",
+                Suggestion::local("help diagnose")
+            ),
+        )),
+        History::Differs(reason) => Err(Obstacle::new(
+            format!("the files have writes that the others lack: {reason}"),
+            message!(
+                "decide which data is right, and save the keys that are needed: see `{}`",
+                Suggestion::local("help diagnose")
+            ),
+        )),
+        History::Unknown(reason) => Err(Obstacle::new(
+            format!("the others were not shown to have the data: {reason}"),
+            message!(
+                "check that the cluster was not restored or founded again: see `{}`",
+                Suggestion::local("help diagnose")
+            ),
+        )),
+    }
+}
+
+#[cfg(test)]
+pub(crate) mod tests;

@@ -1,0 +1,80 @@
+//! Members that should be one cluster, but are each a cluster of their own.
+
+use etcdtool_client::base::{Suggestion, message};
+
+use super::{Cause, Step};
+use crate::health::Observation;
+use crate::logs::{LogOutput, Sign};
+
+pub(super) const ID: &str = "separate-clusters";
+
+/// The cause if the endpoints lead to several clusters, and the checked one has a single member.
+pub(super) fn of_endpoints(seen: &Observation) -> Option<Cause> {
+    let [member] = seen.members.as_deref().ok()? else {
+        return None;
+    };
+    // Members that were restored with the same name and peer URL even have the same IDs.
+    let copies = seen.copies.iter().map(|[_, other]| other.as_str());
+    let others = Vec::from_iter(seen.other_clusters.iter().map(String::as_str).chain(copies));
+    if others.is_empty() {
+        return None;
+    }
+    let name = member.shown_name();
+    let cause = cause(name)
+        .evidence(format!("{name} is the only member of its cluster"))
+        .evidence(format!(
+            "these endpoints belong to another cluster: {}",
+            others.join(", ")
+        ))
+        .now(Step::advice(
+            "if the servers are meant to be separate, give only the --endpoints of one of them",
+        ));
+    Some(with_remedy(cause))
+}
+
+/// The cause if a member runs without any peer, although its flags list another member that runs alone, too.
+pub(super) fn of_logs(logs: &[LogOutput]) -> Option<Cause> {
+    let alone = logs
+        .iter()
+        .filter(|log| log.has(Sign::Ready) && log.others().next().is_none());
+    let alone =
+        alone.filter_map(|log| Some((log, log.flags.name.as_ref()?, log.cluster_id.as_ref()?)));
+    let mut pairs = alone
+        .clone()
+        .flat_map(|one| alone.clone().map(move |other| [one, other]));
+    let pair = pairs.find(|[(log, name, _), (_, other_name, _)]| {
+        name != other_name && log.flags.lists(other_name)
+    })?;
+    let mut cause = cause(pair[0].1);
+    cause.evidence.extend(pair.map(|(log, name, id)| {
+        format!(
+            "{}: {name} is the only member of the cluster {id}",
+            log.source
+        )
+    }));
+    Some(with_remedy(cause))
+}
+
+fn cause(name: &str) -> Cause {
+    let summary = format!(
+        "{name} is a cluster of its own, as after a restore with only itself in --initial-cluster"
+    );
+    Cause::new(ID, None, summary)
+}
+
+fn with_remedy(cause: Cause) -> Cause {
+    cause
+        .now(Step::advice(message!(
+            "keep the files of all members, because each one can have writes that the others lack; run `{}` for each endpoint, to see which members belong together",
+            Suggestion::local("member list --endpoints").arg("ENDPOINT")
+        )))
+        .then(Step::advice(message!(
+            "if the other members form a working cluster, keep the clients away from the stray member, save its keys with `{}`, and replace it: see `{}`",
+            Suggestion::local("export --endpoints").arg("STRAY-MEMBER").arg("FILE"),
+            Suggestion::local("help members")
+        )))
+        .then(Step::advice(message!(
+            "only if each member is alone: stop the clients, save each member's keys in the same way, and restore all members from a snapshot of one of them, with the same --initial-cluster: see `{}`",
+            Suggestion::local("help restore")
+        )))
+}

@@ -1,0 +1,305 @@
+//! One member with all that the sources show about it.
+
+use crate::causes::{Cause, safety};
+use crate::health::{Member, Observation};
+use crate::logs::{LogOutput, Order, Sign, Tally};
+use crate::member_files::{MemberFiles, State};
+
+const MAX_QUOTE: usize = 300;
+
+/// All sources of a diagnosis.
+#[derive(Clone, Copy)]
+pub struct Sources<'a> {
+    /// `None` if no cluster was given.
+    pub seen: Option<&'a Observation>,
+    pub logs: &'a [LogOutput],
+    pub files: Option<&'a MemberFiles>,
+    /// Unix time of the diagnosis. `seen` can be from an earlier report.
+    pub now: i64,
+}
+
+pub(super) struct Case<'a> {
+    pub sources: Sources<'a>,
+    pub log: Option<&'a LogOutput>,
+    pub files: Option<&'a MemberFiles>,
+    /// In hex.
+    pub id: Option<String>,
+    /// In hex.
+    pub cluster_id: Option<String>,
+    /// The members of its cluster; empty if that was not reached.
+    pub members: &'a [Member],
+    /// The one of them that it is, or that has taken its place.
+    pub listed: Option<&'a Member>,
+    pub name: Option<String>,
+    /// Whether only the cluster shows which member it is.
+    is_inferred: bool,
+}
+
+impl<'a> Sources<'a> {
+    /// A case for each member with a log or files.
+    pub(super) fn cases(self) -> Vec<Case<'a>> {
+        let is_replaced = |(place, log): &(usize, &LogOutput)| {
+            let mut others = self.logs.iter().enumerate();
+            others.any(|(at, other)| {
+                is_same_member(log, other) && (other.end, at) > (log.end, *place)
+            })
+        };
+        let logs = self
+            .logs
+            .iter()
+            .enumerate()
+            .filter(|it| it.1.has_entries && !is_replaced(it));
+        let mut files = self.files;
+        let with_files = logs
+            .map(|(_, log)| Case::new(self, Some(log), files.take_if(|it| has_written(log, it))));
+        let mut cases = Vec::from_iter(with_files);
+        cases.extend(files.map(|files| Case::new(self, None, Some(files))));
+        cases
+    }
+
+    fn members(self) -> &'a [Member] {
+        let members = self.seen.and_then(|seen| seen.members.as_deref().ok());
+        members.unwrap_or_default()
+    }
+
+    /// The member of the cluster with this ID.
+    pub(super) fn listed(self, id: &str) -> Option<&'a Member> {
+        self.members().iter().find(|it| it.id == id)
+    }
+
+    /// The name of a member in any source, or else its ID.
+    pub(super) fn name_of(self, id: &str) -> String {
+        let listed = self.listed(id).map(|it| &it.name);
+        let logs = self.logs.iter().filter(|it| it.id.as_deref() == Some(id));
+        let stored = self.files.iter().flat_map(|it| &it.members);
+        let stored = stored
+            .filter(|it| format!("{:x}", it.id) == id)
+            .map(|it| &it.name);
+        let mut names = listed
+            .into_iter()
+            .chain(logs.flat_map(|it| &it.flags.name))
+            .chain(stored);
+        names
+            .find(|name| !name.is_empty())
+            .map_or(id, String::as_str)
+            .to_owned()
+    }
+}
+
+fn is_same_member(log: &LogOutput, other: &LogOutput) -> bool {
+    match (&log.id, &other.id) {
+        (Some(id), Some(other)) => id == other,
+        _ => log.flags.name.is_some() && log.flags.name == other.flags.name,
+    }
+}
+
+/// Whether the files are those of the log's member. The path does not show it: all members can have the same one.
+fn has_written(log: &LogOutput, files: &MemberFiles) -> bool {
+    // A process that has ended holds no files.
+    if log.has_failed() && files.state == State::InUse {
+        return false;
+    }
+    let Some(ids) = files.ids else {
+        return log.has_failed() || log.has(Sign::Waits);
+    };
+    let stored = files
+        .members
+        .iter()
+        .find(|it| it.id == ids.member && !it.name.is_empty());
+    let id = log.id.as_ref().or(log.earlier_id.as_ref());
+    match (id, log.flags.name.as_ref().zip(stored)) {
+        (Some(id), _) => *id == format!("{:x}", ids.member),
+        (None, Some((name, stored))) => *name == stored.name,
+        (None, None) => log.has_failed(),
+    }
+}
+
+impl<'a> Case<'a> {
+    fn new(
+        sources: Sources<'a>,
+        log: Option<&'a LogOutput>,
+        files: Option<&'a MemberFiles>,
+    ) -> Self {
+        let stored = files.and_then(|it| it.ids);
+        let id = stored
+            .map(|it| format!("{:x}", it.member))
+            .or_else(|| log?.id.clone());
+        let cluster_id = stored
+            .map(|it| format!("{:x}", it.cluster))
+            .or_else(|| log?.cluster_id.clone());
+        let by_id = id.as_deref().and_then(|id| sources.listed(id));
+        let seen_id = sources.seen.and_then(|seen| seen.cluster_id.as_ref());
+        let is_related = by_id.is_some() || cluster_id.is_none() || cluster_id.as_ref() == seen_id;
+        let name = log.and_then(|it| it.flags.name.clone());
+        let mut case = Self {
+            sources,
+            log,
+            files,
+            name: name.or_else(|| Some(sources.name_of(id.as_deref()?))),
+            id,
+            cluster_id,
+            members: if is_related { sources.members() } else { &[] },
+            listed: by_id,
+            is_inferred: false,
+        };
+        case.listed = by_id.or_else(|| case.find_listed());
+        let has_failed = log.map_or(case.state() != Some(&State::InUse), LogOutput::has_failed);
+        if case.name.is_none() && has_failed {
+            let stored = files.map(|it| it.members.as_slice()).unwrap_or_default();
+            let is_stored = |it: &&Member| {
+                stored.is_empty() || stored.iter().any(|own| format!("{:x}", own.id) == it.id)
+            };
+            case.listed = only(case.members.iter().filter(|it| !it.is_up())).filter(is_stored);
+            case.is_inferred = case.listed.is_some();
+        }
+        let listed_name = case
+            .listed
+            .map(|it| it.name.clone())
+            .filter(|it| !it.is_empty());
+        case.name = listed_name.or(case.name);
+        case
+    }
+
+    /// The member with its name or at its address.
+    fn find_listed(&self) -> Option<&'a Member> {
+        let urls = self
+            .log
+            .map(|it| it.flags.peer_urls.as_slice())
+            .unwrap_or_default();
+        let is_at = |it: &&Member| {
+            it.peer_urls
+                .iter()
+                .any(|url| urls.contains(url) || self.stored_urls().contains(url))
+        };
+        let named = self
+            .members
+            .iter()
+            .filter(|it| Some(&it.name) == self.name.as_ref());
+        // etcd 3.4 does not log the address with which it tries to join.
+        let is_joining = |it: &&Member| it.name.is_empty() && self.has(Sign::WrongList);
+        only(named)
+            .or_else(|| only(self.members.iter().filter(is_at)))
+            .or_else(|| only(self.members.iter().filter(is_joining)))
+    }
+
+    /// Its peer URLs in its own list of members.
+    pub(super) fn stored_urls(&self) -> &'a [String] {
+        let in_files = || {
+            let files = self.files?;
+            let id = files.ids?.member;
+            Some(&files.members.iter().find(|it| it.id == id)?.peer_urls)
+        };
+        let in_log = || Some(&self.log?.peers.get(self.id.as_ref()?)?.urls);
+        in_files().or_else(in_log).map_or(&[], Vec::as_slice)
+    }
+
+    /// The name for sentences.
+    pub(super) fn who(&self) -> &str {
+        self.name.as_deref().unwrap_or("the member")
+    }
+
+    pub(super) fn sign(&self, sign: Sign) -> Option<&'a Tally> {
+        self.log?.get(sign)
+    }
+
+    pub(super) fn has(&self, sign: Sign) -> bool {
+        self.sign(sign).is_some()
+    }
+
+    /// The line with this sign, as evidence.
+    pub(super) fn line(&self, sign: Sign) -> Option<String> {
+        Some(quote(self.log?, self.sign(sign)?))
+    }
+
+    pub(super) fn state(&self) -> Option<&'a State> {
+        self.files.map(|it| &it.state)
+    }
+
+    /// Whether the cluster shows that it works now, whatever an earlier start has logged.
+    pub(super) fn works(&self) -> bool {
+        self.listed.is_some_and(works)
+    }
+
+    /// Whether the log shows lost or damaged files, although the given ones are intact.
+    pub(super) fn is_contradicted(&self) -> bool {
+        let signs = [
+            Sign::WalCorrupt,
+            Sign::WalNotFound,
+            Sign::DatabaseCorrupt,
+            Sign::DatabaseBehind,
+            Sign::Bootstrapped,
+        ];
+        self.state() == Some(&State::Sound) && signs.into_iter().any(|sign| self.has(sign))
+    }
+
+    /// Why the log may not be about the member that has its name now, unless the files of that member show a fault, too.
+    pub(super) fn doubt(&self) -> Option<String> {
+        let is_shown = |it: &MemberFiles| it.ids.is_some() && it.state != State::Sound;
+        let log = self.log.filter(|_| !self.files.is_some_and(is_shown))?;
+        if log.is_mixed {
+            return Some(format!("{} has lines of several members", log.source));
+        }
+        if log.order != Order::Certain {
+            return Some(format!("the times in {} go back", log.source));
+        }
+        let id = log.id.as_ref().or(log.earlier_id.as_ref())?;
+        // A member that was added again has no name until it has started with data of its own.
+        let is_stale = self
+            .listed
+            .is_some_and(|it| it.id != *id && !it.name.is_empty());
+        is_stale.then(|| {
+            format!(
+                "{} is the log of the member {id}, and it has another ID",
+                log.source
+            )
+        })
+    }
+
+    /// The names of the others, if they were seen to have a quorum without it.
+    pub(super) fn quorum(&self) -> Option<Vec<&'a str>> {
+        let own = self.listed.map_or("", |it| it.id.as_str());
+        // A member that is not found in the list can be any of them, unless it was removed.
+        let is_known = self.listed.is_some() || self.cluster_id.is_some();
+        safety::quorum(self.sources.seen?, own, self.sources.now)
+            .filter(|_| is_known && !self.members.is_empty())
+    }
+
+    /// A cause about this member; `None` without evidence.
+    pub(super) fn cause(
+        &self,
+        id: &'static str,
+        summary: String,
+        evidence: impl IntoIterator<Item = Option<String>>,
+    ) -> Option<Cause> {
+        let mut cause = Cause::new(id, self.name.as_deref(), summary);
+        cause.evidence.extend(evidence.into_iter().flatten());
+        cause.evidence.first()?;
+        let inferred = self
+            .is_inferred
+            .then(|| format!("{} is the only member that does not respond", self.who()));
+        cause.evidence.extend(inferred);
+        Some(cause)
+    }
+}
+
+/// A learner refuses reads, but has a leader.
+pub(super) fn works(member: &Member) -> bool {
+    let has_leader = member.status.as_ref().is_ok_and(|it| it.leader.is_some());
+    member.read_seconds.is_ok() || (member.is_learner && has_leader)
+}
+
+fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
+    items.next().filter(|_| items.next().is_none())
+}
+
+/// The last message of a series, with its file.
+pub(super) fn quote(log: &LogOutput, tally: &Tally) -> String {
+    let mut characters = tally.text.chars();
+    let start = String::from_iter(characters.by_ref().take(MAX_QUOTE));
+    let more = if characters.next().is_some() {
+        "..."
+    } else {
+        ""
+    };
+    format!("{}: {start}{more}", log.source)
+}

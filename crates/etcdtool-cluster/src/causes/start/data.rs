@@ -1,0 +1,276 @@
+//! Causes in the data of a member.
+
+use etcd_files::Mismatch;
+use etcdtool_client::base::{Suggestion, message};
+
+use super::case::Case;
+use crate::causes::{Cause, Step};
+use crate::logs::Sign;
+use crate::member_files::{History, State};
+
+pub(super) const COPIED: &str = "data-of-other-member";
+const CHECK_PATHS: &str =
+    "check --data-dir, --wal-dir and their mounts first: the data can be elsewhere";
+
+pub(super) fn removed(case: &Case<'_>) -> Option<Cause> {
+    let who = case.who();
+    // Only a list that a quorum confirms is current.
+    let id = case
+        .id
+        .as_ref()
+        .filter(|_| case.cluster_id.is_some() && case.quorum().is_some());
+    let id = id.filter(|id| case.members.iter().all(|it| it.id != **id));
+    let evidence = [
+        case.line(Sign::Removed),
+        id.map(|id| format!("the cluster has no member {id}")),
+    ];
+    let cause = match case
+        .listed
+        .filter(|it| Some(&it.id) != case.id.as_ref() && case.id.is_some())
+    {
+        Some(new) => {
+            let summary =
+                format!("{who} was added again, but still has the data from before its removal");
+            let added = format!(
+                "the cluster has the new member {} at {}",
+                new.id,
+                new.peer_urls.join(",")
+            );
+            case.cause("added-with-old-data", summary, evidence)?
+                .evidence(added)
+        }
+        None => case.cause(
+            "member-removed",
+            format!("{who} was removed from the cluster"),
+            evidence,
+        )?,
+    };
+    Some(case.replace(cause))
+}
+
+pub(super) fn other_cluster(case: &Case<'_>) -> Option<Cause> {
+    let ids = case
+        .cluster_id
+        .as_ref()
+        .zip(case.sources.seen.and_then(|it| it.cluster_id.as_ref()));
+    let ids = ids.filter(|(own, seen)| own != seen && case.listed.is_some());
+    let ids =
+        ids.map(|(own, seen)| format!("its cluster ID is {own}, that of the others is {seen}"));
+    // Both sides log the mismatch. The one that has no peer of its own cluster is the wrong one.
+    let log = case.log.filter(|log| {
+        let foreign = log
+            .others()
+            .filter(|(_, it)| it.signs.contains_key(&Sign::PeerForeign));
+        log.others().all(|(_, it)| !it.is_active) && (log.has(Sign::Start) || foreign.count() != 1)
+    });
+    let line = log.and_then(|_| case.line(Sign::ForeignRequest));
+    let summary = format!(
+        "{} has the data of another cluster than the members that connect to it",
+        case.who()
+    );
+    let cause = case.cause("cluster-id-mismatch", summary, [ids, line])?;
+    let warning = "keep clients away from it, and do not delete its data: the writes that it has accepted are nowhere else";
+    Some(case.replace(cause.now(Step::advice(warning))))
+}
+
+pub(super) fn wal_corrupt(case: &Case<'_>) -> Option<Cause> {
+    let damage = match case.state() {
+        Some(State::WalDamaged(damage)) => Some(damage.clone()),
+        Some(State::Mismatch(gap @ (Mismatch::EntriesMissing(_) | Mismatch::LogBehind(_)))) => {
+            Some(gap.to_string())
+        }
+        _ => None,
+    };
+    let summary = format!("the write-ahead log of {} is damaged", case.who());
+    let cause = case.cause(
+        "wal-corrupt",
+        summary,
+        [damage, case.line(Sign::WalCorrupt)],
+    )?;
+    Some(case.replace(cause).then(check_disk()))
+}
+
+pub(super) fn database_corrupt(case: &Case<'_>) -> Option<Cause> {
+    let damage = match case.state() {
+        Some(State::DatabaseDamaged(damage)) => Some(damage.clone()),
+        _ => None,
+    };
+    let summary = format!("the database of {} is damaged", case.who());
+    let cause = case.cause(
+        "db-corrupt",
+        summary,
+        [damage, case.line(Sign::DatabaseCorrupt)],
+    )?;
+    Some(case.replace(cause).then(check_disk()))
+}
+
+pub(super) fn snap_missing(case: &Case<'_>) -> Option<Cause> {
+    let missing = match case.state() {
+        Some(State::Mismatch(it @ Mismatch::SnapFileMissing(_))) => Some(it.to_string()),
+        _ => None,
+    };
+    let summary = format!(
+        "{} lacks the .snap file at which its write-ahead log begins",
+        case.who()
+    );
+    Some(case.replace(case.cause(
+        "snap-missing",
+        summary,
+        [missing, case.line(Sign::WalNotFound)],
+    )?))
+}
+
+pub(super) fn database_behind(case: &Case<'_>) -> Option<Cause> {
+    let indexes = case.files.and_then(|files| match files.state {
+        State::Mismatch(Mismatch::DatabaseBehind(snapshot)) => {
+            Some((files.applied_index, snapshot))
+        }
+        _ => None,
+    });
+    let (id, state) = match indexes {
+        Some((0, _)) => ("db-missing", "missing or empty"),
+        Some(_) => (
+            "db-old",
+            "older than its log, as after a disk has lost writes",
+        ),
+        None => ("db-old", "older than its log, or missing"),
+    };
+    let indexes = indexes.map(|(applied, snapshot)| {
+        format!(
+            "the database has applied entry {applied}; the log begins with a snapshot at {snapshot}"
+        )
+    });
+    let summary = format!("the database of {} is {state}", case.who());
+    let cause = case.cause(id, summary, [indexes, case.line(Sign::DatabaseBehind)])?;
+    Some(case.replace(cause).then(check_disk()))
+}
+
+pub(super) fn wal_missing(case: &Case<'_>) -> Option<Cause> {
+    let files = case.files.filter(|it| it.applied_index > 0)?;
+    let is_missing = files.state == State::NoWalFiles
+        || (files.state == State::NoWalDir && case.has(Sign::Bootstrapped));
+    let entry = files.applied_index;
+    let missing = is_missing
+        .then(|| format!("the database has applied entry {entry}, but there is no .wal file"))?;
+    let summary = format!("the write-ahead log of {} is missing", case.who());
+    let cause = case.cause(
+        "wal-missing",
+        summary,
+        [Some(missing), case.line(Sign::Bootstrapped)],
+    )?;
+    Some(case.replace(cause.now(Step::advice(CHECK_PATHS))))
+}
+
+pub(super) fn wiped(case: &Case<'_>) -> Option<Cause> {
+    let empty_log = case
+        .sign(Sign::LogTooShort)
+        .filter(|it| it.text.contains("[lastIndex(0)]"));
+    let line = case
+        .line(Sign::Bootstrapped)
+        .or_else(|| empty_log.and(case.line(Sign::LogTooShort)));
+    // A member that has never started has no data, either. The cluster lists it without a name.
+    let has_started =
+        line.is_some() || (case.log.is_none() && case.listed.is_some_and(|it| !it.name.is_empty()));
+    let files = case.files.filter(|it| {
+        it.applied_index == 0
+            && matches!(it.state, State::NoWalDir | State::NoWalFiles)
+            && has_started
+    });
+    let empty = files.map(|it| {
+        format!(
+            "{} has no write-ahead log and no keys",
+            it.data_dir.display()
+        )
+    });
+    let summary = format!(
+        "{} has lost its data, and the cluster still lists it",
+        case.who()
+    );
+    let cause = case.cause("data-wiped", summary, [line, empty])?;
+    Some(case.replace(cause.now(Step::advice(CHECK_PATHS))))
+}
+
+pub(super) fn rolled_back(case: &Case<'_>) -> Option<Cause> {
+    let summary = format!(
+        "{} lacks entries that it had confirmed, as after a start without its data, or on an old copy",
+        case.who()
+    );
+    let cause = case.cause("data-rolled-back", summary, [case.line(Sign::LogTooShort)])?;
+    Some(case.replace(cause).then(Step::advice(
+        "never start a single member from a backup or a disk snapshot",
+    )))
+}
+
+/// The files are intact and have the IDs of the cluster, but one side was restored.
+pub(super) fn other_history(case: &Case<'_>) -> Option<Cause> {
+    let History::Differs(reason) = &case.files?.history else {
+        return None;
+    };
+    case.listed?;
+    let summary = format!(
+        "the data of {} has another history than the cluster, although the IDs are equal",
+        case.who()
+    );
+    let cause = case.cause("data-of-other-history", summary, [Some(reason.clone())])?;
+    Some(case.replace(cause))
+}
+
+/// A member was started on a copy of another member's directory, and so with the ID of that one.
+pub(super) fn of_other_member(case: &Case<'_>) -> Option<Cause> {
+    let log = case.log.filter(|it| !it.is_mixed)?;
+    let owner = case.sources.listed(log.id.as_ref()?)?;
+    let mut others = case.members.iter().filter(|it| it.id != owner.id);
+    let member = others.find(|it| {
+        let is_at = it
+            .peer_urls
+            .iter()
+            .any(|it| log.flags.peer_urls.contains(it));
+        is_at && it.read_seconds.is_err()
+    })?;
+    // The owner can have the flags of the other member by mistake, and then does not respond.
+    if !owner.is_up() {
+        return None;
+    }
+    let who = member.shown_name();
+    let summary = format!("{who} runs on a copy of the data of another member");
+    let evidence = format!(
+        "{}: it starts as the member {}, and the member at its peer URL is {}",
+        log.source, owner.id, member.id
+    );
+    Some(
+        Cause::new(COPIED, Some(who), summary)
+            .evidence(evidence)
+            .now(Step::advice(format!(
+                "stop etcd at {}, and keep its files: two processes with one ID can break the cluster",
+                member.peer_urls.join(",")
+            )))
+            .then(Step::advice(
+                message!("start it on its own data, or use `{}` and a new, empty --data-dir", Suggestion::on_cluster("member replace")),
+            )),
+    )
+}
+
+pub(super) fn wal_torn(case: &Case<'_>) -> Option<Cause> {
+    // It explains an interruption that is over, and not why a member is down.
+    if !case.has(Sign::Ready) || case.listed.is_some() {
+        return None;
+    }
+    let summary = format!(
+        "etcd has cut off the end of the write-ahead log of {}, as after a crash during a write",
+        case.who()
+    );
+    let cause = case.cause("wal-torn", summary, [case.line(Sign::WalRepaired)])?;
+    Some(
+        cause
+            .now(Step::advice(
+                "nothing after a crash: the write was not confirmed",
+            ))
+            .then(Step::advice(
+                "if there was no crash, the file was damaged: check the disk",
+            )),
+    )
+}
+
+fn check_disk() -> Step {
+    Step::advice("check the disk, and that it does not lose writes that it has confirmed")
+}

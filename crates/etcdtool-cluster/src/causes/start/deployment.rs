@@ -1,0 +1,163 @@
+//! The programs that run etcd, and how each one stops a member and lets it join again.
+
+use std::path::Path;
+
+use etcdtool_client::base::Suggestion;
+
+use crate::causes::Step;
+use crate::logs::LogOutput;
+
+const MANIFESTS: &str = "/etc/kubernetes/manifests";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Deployment {
+    /// The flags of etcd are in the hands of its operator.
+    Plain,
+    Kubeadm,
+    /// With the name of its service.
+    Rancher(&'static str),
+    Talos,
+    OpenShift,
+    Bitnami,
+}
+
+const K3S: Deployment = Deployment::Rancher("k3s");
+const RKE2: Deployment = Deployment::Rancher("rke2-server");
+
+/// The data directories that only one deployment has, also below a mount point.
+const DATA_DIRS: [(&str, Deployment); 2] = [
+    ("rancher/k3s/server/db/etcd", K3S),
+    ("rancher/rke2/server/db/etcd", RKE2),
+];
+/// The paths at which a deployment mounts the certificates into the container.
+const CERTIFICATES: [(&str, Deployment); 3] = [
+    ("/system/secrets/etcd/", Deployment::Talos),
+    ("/etc/kubernetes/static-pod-", Deployment::OpenShift),
+    ("/etc/kubernetes/pki/etcd/", Deployment::Kubeadm),
+];
+
+/// The directory with the data. k3s and RKE2 first start etcd on a copy of it.
+pub(super) fn real_data_dir(logged: &str) -> &Path {
+    let real = logged.strip_suffix("-tmp");
+    Path::new(real.filter(|it| it.ends_with("db/etcd")).unwrap_or(logged))
+}
+
+impl Deployment {
+    /// Without evidence of another one it is `Plain`, whose steps are general.
+    pub(super) fn of(log: Option<&LogOutput>, given: Option<&Path>) -> Self {
+        match log.and_then(|it| it.service.as_deref()) {
+            Some("k3s") => return K3S,
+            Some("rke2") => return RKE2,
+            // A service of its own, at any paths.
+            Some("etcd" | "bash" | "sh") => return Self::Plain,
+            _ => {}
+        }
+        let flags = log.map(|it| &it.flags);
+        let logged = flags.and_then(|it| it.data_dir.as_deref().map(real_data_dir));
+        let has_data_in = |end: &str| logged.iter().chain(&given).any(|it| it.ends_with(end));
+        // Bitnami's image also runs without Kubernetes. The chart names the members after its service.
+        let mut urls = flags.iter().flat_map(|it| &it.peer_urls);
+        if has_data_in("bitnami/etcd/data") && urls.any(|it| it.contains("-headless.")) {
+            return Self::Bitnami;
+        }
+        let certificate = flags.and_then(|it| it.cert_file.as_deref());
+        let is_mounted = |start: &str| certificate.is_some_and(|it| it.starts_with(start));
+        let by_data = DATA_DIRS.into_iter().find(|it| has_data_in(it.0));
+        let found = by_data.or_else(|| CERTIFICATES.into_iter().find(|it| is_mounted(it.0)));
+        found.map_or(Self::Plain, |(_, deployment)| deployment)
+    }
+
+    /// Whether a person sets `--initial-cluster` and adds the member. The other deployments do both themselves.
+    pub(super) fn has_own_flags(self) -> bool {
+        matches!(self, Self::Plain | Self::Kubeadm)
+    }
+
+    /// Stops etcd so that nothing restarts it.
+    pub(super) fn stop(self, who: &str) -> Step {
+        Step::advice(match self {
+            Self::Kubeadm => format!(
+                "on {who}, move etcd.yaml out of {MANIFESTS}, and wait until the kubelet has stopped etcd"
+            ),
+            Self::OpenShift => format!(
+                "on {who}, move etcd-pod.yaml out of {MANIFESTS}, and wait until the kubelet has stopped etcd"
+            ),
+            Self::Rancher("rke2-server") => format!(
+                "on {who}, stop the service rke2-server, and then its containers with rke2-killall.sh"
+            ),
+            Self::Rancher(service) => format!("on {who}, stop the service {service}"),
+            Self::Plain | Self::Talos | Self::Bitnami => {
+                format!("stop etcd on {who}, so that nothing restarts it")
+            }
+        })
+    }
+
+    /// Where the flags of etcd are set.
+    pub(super) fn configuration(self, who: &str) -> String {
+        match self {
+            Self::Kubeadm => format!("etcd.yaml of {who}"),
+            _ => format!("the configuration of {who}"),
+        }
+    }
+
+    /// Starts etcd after [`stop`](Self::stop).
+    pub(super) fn start(self, who: &str) -> String {
+        match self {
+            Self::Kubeadm => format!("move etcd.yaml back into {MANIFESTS} on {who}"),
+            _ => format!("start {who}"),
+        }
+    }
+
+    /// The procedure of a deployment that adds the member itself; `None` for the others. `removed` is the member's ID, unless the
+    /// cluster no longer has it.
+    pub(super) fn rejoin(
+        self,
+        who: &str,
+        removed: Option<&str>,
+        set_aside: Step,
+    ) -> Option<Vec<Step>> {
+        let advice = |text: String| Some(Step::advice(text));
+        let remove = removed.map(|id| Step::Tool(Suggestion::on_cluster("member remove").arg(id)));
+        let steps = match self {
+            Self::Plain | Self::Kubeadm => return None,
+            Self::Rancher(service) => vec![
+                Some(self.stop(who)),
+                advice(format!(
+                    "in the configuration of {who}, set server to the URL of another server, set the token, and remove cluster-init"
+                )),
+                Some(set_aside),
+                advice(format!(
+                    "on another server, delete the node of {who} with kubectl delete node, which also removes the member"
+                )),
+                advice(format!("on {who}, start the service {service}")),
+            ],
+            Self::OpenShift => vec![
+                advice("take a backup, and turn off the quorum guard as in OpenShift's \"Replacing an unhealthy etcd member\"".to_owned()),
+                Some(self.stop(who)),
+                Some(set_aside),
+                remove,
+                advice(format!(
+                    "continue that procedure: delete the secrets of {who} in openshift-etcd, set a new forceRedeploymentReason, and turn the guard on"
+                )),
+            ],
+            Self::Talos => vec![
+                advice(format!("save /var/lib/etcd of {who} with talosctl copy")),
+                removed.map(|id| {
+                    Step::advice(format!("at another node, run talosctl etcd remove-member {id}"))
+                }),
+                advice(format!(
+                    "reset only {who} with talosctl reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL, which erases all of /var, also local volumes"
+                )),
+                advice(format!("wait until {who} has joined, and do not run talosctl bootstrap")),
+            ],
+            Self::Bitnami => vec![
+                advice(format!("save a copy of the volume of {who}")),
+                advice("if the chart has initialClusterState, set it to existing, and turn off startFromSnapshot".to_owned()),
+                remove,
+                advice(format!(
+                    "delete the volume claim of {who} and then its pod, while the other pods run: the new pod adds itself"
+                )),
+            ],
+        };
+        Some(steps.into_iter().flatten().collect())
+    }
+}

@@ -1,0 +1,171 @@
+//! Causes outside of the data. Their remedies keep it.
+
+use etcdtool_client::base::golang::humanize;
+use etcdtool_client::base::{Suggestion, message};
+use regex::Regex;
+
+use super::case::Case;
+use super::remedy::shell_path;
+use crate::causes::{Cause, Step};
+use crate::logs::Sign;
+use crate::member_files::{Disk, State};
+
+/// etcd reserves this number of bytes for the next file of its write-ahead log.
+const RESERVED: u64 = 64_000_000;
+
+pub(super) fn unknown_flag(case: &Case<'_>) -> Option<Cause> {
+    // Without etcd's help after it, the line can be that of another program.
+    if !case.has(Sign::Usage) && case.log?.end.is_some() {
+        return None;
+    }
+    let (_, flag) = case.sign(Sign::UnknownFlag)?.text.split_once(": -")?;
+    let flag = format!("--{}", flag.trim_start_matches('-'));
+    let summary = format!(
+        "{} has the flag {flag}, which its version of etcd lacks",
+        case.who()
+    );
+    let cause = case.cause("unknown-flag", summary, [case.line(Sign::UnknownFlag)])?;
+    Some(cause.now(Step::advice(format!(
+        "remove or rename {flag}, and start etcd again"
+    ))))
+}
+
+pub(super) fn port_in_use(case: &Case<'_>) -> Option<Cause> {
+    let summary = format!("another process listens at a port of {}", case.who());
+    let mut cause = case.cause("port-in-use", summary, [case.line(Sign::PortInUse)])?;
+    let (before, _) = case
+        .sign(Sign::PortInUse)?
+        .text
+        .split_once(": bind")
+        .unwrap_or_default();
+    let port = before
+        .rsplit(':')
+        .next()
+        .and_then(|port| port.parse::<u16>().ok());
+    cause
+        .now
+        .extend(port.map(|port| Step::Shell(format!("ss -ltnp 'sport = :{port}'"))));
+    Some(cause.now(Step::advice(
+        "unless that process is a member that works, end it or change the port, and start etcd again",
+    )))
+}
+
+/// The disk of files on which etcd does not run.
+fn disk<'a>(case: &Case<'a>) -> Option<&'a Disk> {
+    case.files
+        .filter(|it| it.state != State::InUse)
+        .map(|it| &it.disk)
+}
+
+pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
+    // An etcd that runs as root opens any file.
+    let disk = disk(case).filter(|_| case.has(Sign::Denied) || case.log.is_none());
+    let foreign = disk.and_then(|it| Some((it.owner, it.foreign_file.as_ref()?)));
+    let owners = foreign.map(|((user, _), (path, owner))| {
+        format!(
+            "{} belongs to user {owner}, and member/ to user {user}",
+            path.display()
+        )
+    });
+    let summary = format!("{} lacks the permission to open a file", case.who());
+    let mut cause = case.cause(
+        "wrong-permissions",
+        summary,
+        [case.line(Sign::Denied), owners],
+    )?;
+    cause.now.push(match foreign.zip(case.files) {
+        Some((((user, group), _), files)) => {
+            // The given directories can hold the files of other users. The slash follows a link.
+            let member = files.data_dir.join("member/");
+            let wal = files.wal_dir.iter().filter(|_| files.stray_path.is_none());
+            let paths = [&member].into_iter().chain(wal);
+            let paths = Vec::from_iter(paths.map(|it| shell_path(it))).join(" ");
+            Step::Shell(format!("chown -R {user}:{group} {paths}"))
+        }
+        None => Step::advice("give the user of etcd access to that path"),
+    });
+    Some(cause.now(Step::advice("start etcd again")))
+}
+
+pub(super) fn disk_full(case: &Case<'_>) -> Option<Cause> {
+    let free = disk(case)
+        .and_then(|it| it.free)
+        .filter(|free| *free < RESERVED);
+    let free = free.map(|free| {
+        let free = humanize::bytes(free.cast_signed());
+        format!("{free} are free; etcd reserves 64 MB for the next file of its write-ahead log")
+    });
+    let summary = format!("the disk of {} is full", case.who());
+    let cause = case.cause("disk-full", summary, [case.line(Sign::NoSpace), free])?;
+    Some(
+        cause
+            .now(Step::advice(
+                "move other files off that disk, none of member/ or --wal-dir, and start etcd again",
+            ))
+            .then(Step::advice("give etcd a disk of its own")),
+    )
+}
+
+pub(super) fn newer_data(case: &Case<'_>) -> Option<Cause> {
+    let summary = format!(
+        "the data of {} is of a newer version than its program",
+        case.who()
+    );
+    let cause = case.cause(
+        "data-of-newer-version",
+        summary,
+        [case.line(Sign::NewerData)],
+    )?;
+    Some(
+        cause
+            .now(Step::advice("start the newer etcd again"))
+            .then(Step::advice(message!(
+                "to return to the older one, downgrade the cluster first: `{}`",
+                Suggestion::local("help upgrades")
+            ))),
+    )
+}
+
+pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
+    let summary = format!(
+        "the --initial-cluster of {} differs from the members of the cluster",
+        case.who()
+    );
+    let text = &case.sign(Sign::WrongList)?.text;
+    let (_, reason) = text.rsplit_once("}: ").unwrap_or(("", "they differ"));
+    let line = format!("{}: error validating peerURLs: {reason}", case.log?.source);
+    let cause = case.cause("join-wrong-list", summary, [Some(line)])?;
+    let member = Regex::new(r"PeerURLs:\[([^\]]*)\][^{]*\{Name:([^ ]*) ").ok()?;
+    let members = Vec::from_iter(member.captures_iter(text).map(|it| it.extract::<2>().1));
+    let is_listed = members
+        .iter()
+        .any(|[_, name]| name.is_empty() || *name == case.who());
+    let pairs = members.iter().flat_map(|&[urls, name]| {
+        let name = if name.is_empty() { case.who() } else { name };
+        urls.split(' ').map(move |url| format!("{name}={url}"))
+    });
+    Some(cause.now(Step::advice(if members.is_empty() {
+        message!(
+            "compare its --initial-cluster with `{}`",
+            Suggestion::on_cluster("member list")
+        )
+    } else if is_listed {
+        message!(
+            "start it with --initial-cluster {}",
+            Vec::from_iter(pairs).join(",")
+        )
+    } else {
+        message!(
+            "add it with `{}`, and start it with the variables that this prints",
+            Suggestion::on_cluster("member add")
+        )
+    })))
+}
+
+pub(super) fn other_error(case: &Case<'_>) -> Option<Cause> {
+    let summary = format!("{} has ended with an error", case.who());
+    let cause = case.cause("fatal-error", summary, [case.line(Sign::Fatal)])?;
+    Some(cause.now(Step::advice(
+        "keep its files, and remove the reason that the message names",
+    )))
+}

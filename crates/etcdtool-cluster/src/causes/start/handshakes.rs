@@ -1,0 +1,130 @@
+//! Connections that fail in the TLS handshake, with the side that must change.
+
+use etcdtool_client::base::{Message, Suggestion, counted, message};
+
+use super::case::{Case, quote};
+use super::peers::UNREACHABLE;
+use crate::causes::{Cause, Step};
+use crate::logs::{Fault, Refusal, Side, Sign, Tally};
+
+/// In a cluster that works, fewer refusals are a mistake at a terminal.
+const MIN_REFUSALS: u64 = 3;
+/// A scanner leaves within this number of seconds. A client with wrong settings keeps trying.
+const MAX_SCAN: i64 = 60;
+
+/// The ID for a client, the ID for a peer, the summary and the remedy. [`cause`] adds the command for a peer URL.
+#[rustfmt::skip]
+fn texts(fault: Fault) -> [&'static str; 4] {
+    match fault {
+        Fault::Expired => ["client-cert-expired", "peer-cert-expired",
+            "the certificate of OTHER has expired, or is not valid yet",
+            "renew the certificate of OTHER; if its dates are right, correct the clocks"],
+        Fault::Authority => ["client-cert-refused", "peer-cert-refused",
+            "the certificate of OTHER is of an authority that MEMBER does not trust",
+            "give OTHER a certificate of the authority in the --FLAGtrusted-ca-file of MEMBER, or correct that file"],
+        Fault::Usage => ["client-cert-refused", "peer-cert-refused",
+            "the certificate of OTHER lacks a key usage",
+            "issue the certificate of OTHER with clientAuth; that of a member needs serverAuth, too, and it also connects to itself"],
+        Fault::Name => ["client-cert-refused", "peer-cert-wrong-address",
+            "the certificate of OTHER is not valid for its address or name",
+            "issue the certificate of OTHER with its address, or with a name that resolves to it"],
+        Fault::Invalid => ["client-cert-refused", "peer-cert-refused",
+            "MEMBER refuses the certificate of OTHER",
+            "replace the certificate of OTHER; the message has the reason"],
+        Fault::Missing => ["client-cert-missing", "peer-cert-refused",
+            "OTHER sends no certificate, and MEMBER requires one",
+            "give OTHER a certificate and a key of the authority in the --FLAGtrusted-ca-file of MEMBER"],
+        Fault::Own => ["server-cert-refused", "peer-cert-refused",
+            "OTHER refuses the certificate of MEMBER",
+            "read the reason in the log of OTHER: for an unknown authority, correct the CA file there; else renew the --FLAGcert-file of MEMBER with the right names and key usage"],
+        Fault::Plain => ["tls-mismatch", "tls-mismatch",
+            "one of MEMBER and OTHER uses plain HTTP, and the other one TLS",
+            "use the same scheme on both sides; the list of members keeps the peer URLs of the first start until"],
+        Fault::Protocol => ["tls-mismatch", "tls-mismatch",
+            "MEMBER and OTHER have no version of TLS or cipher suite in common",
+            "update OTHER, or change --cipher-suites and --tls-min-version of MEMBER"],
+    }
+}
+
+fn cause(case: &Case<'_>, refusal: Refusal, tally: &Tally, host: Option<&str>) -> Option<Cause> {
+    let Refusal { fault, side } = refusal;
+    let [of_client, of_peer, mut summary, mut remedy] = texts(fault);
+    if fault == Fault::Plain && side != Side::Dialed {
+        summary = "OTHER sends plain HTTP to a TLS port of MEMBER";
+        remedy = match side {
+            Side::Client => "make OTHER use https, with the authority of MEMBER",
+            _ => "make OTHER use https; for a peer, correct the URL of MEMBER with",
+        };
+    }
+    let (id, other, flag) = match side {
+        Side::Client => (of_client, "client", ""),
+        Side::Unknown if !case.has(Sign::Waits) => (of_client, "client or peer", "[peer-]"),
+        _ => (of_peer, "peer", "peer-"),
+    };
+    let other = host.map_or_else(|| format!("a {other}"), |it| format!("the {other} at {it}"));
+    let fill = |text: &str| {
+        let text = text.replace("FLAG", flag).replace("OTHER", &other);
+        text.replace("MEMBER", case.who())
+    };
+    let count = counted(tally.count, "connection has", "connections have");
+    let evidence = [
+        quote(case.log?, tally),
+        format!("{count} failed in this way"),
+    ];
+    let cause = case.cause(id, fill(summary), evidence.map(Some))?;
+    let mut remedy = Message::from(fill(remedy));
+    if fault == Fault::Plain && side != Side::Client {
+        remedy.push(message!(" `{}`", Suggestion::on_cluster("member update")));
+    }
+    Some(cause.now(Step::Advice(remedy)))
+}
+
+/// The refusals for which a member finds no majority, or cannot join.
+pub(super) fn of_start(case: &Case<'_>) -> Option<Cause> {
+    let (log, is_joining) = (case.log?, case.has(Sign::JoinUnanswered));
+    let probes = log.others();
+    let probes = probes.filter_map(|(_, it)| it.signs.get(&Sign::PeerUnreachable));
+    let closed = Vec::from_iter(probes.map(|it| it.text.contains("dial tcp")));
+    let are_down = !closed.is_empty() && !closed.contains(&false);
+    if !is_joining && (are_down || !case.has(Sign::Waits)) {
+        return None;
+    }
+    // The rules for peers name the member in the other cases.
+    let (refusal, tally, host) = log.refusals.iter().find(|(it, ..)| match it.side {
+        Side::Client => false,
+        Side::Dialed => is_joining || it.fault >= Fault::Plain,
+        _ => it.fault != Fault::Own,
+    })?;
+    cause(case, refusal, tally, host)
+}
+
+/// Adds the most specific refusal of a member that runs, unless a cause has it already.
+pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) -> Option<()> {
+    let log = case.log.filter(|it| !it.has_failed())?;
+    let is_of_peers = |it: &Cause| it.id.starts_with("peer-cert-") || it.id == "tls-mismatch";
+    let has_peer_cause = causes.iter().any(is_of_peers);
+    let serves = case.works() || case.has(Sign::Ready);
+    let is_starting = case.has(Sign::Start) || case.has(Sign::Waits);
+    let is_enough = |refusal: &Refusal, tally: &Tally| {
+        let can_be_scan = refusal.fault >= Fault::Missing;
+        let is_repeated = tally.count >= MIN_REFUSALS && (!can_be_scan || tally.span() >= MAX_SCAN);
+        is_repeated || (!serves && (!can_be_scan || is_starting || log.is_mostly(tally)))
+    };
+    // Scanners and probes send these, too, so they are no further cause.
+    let is_noise =
+        |it: &Refusal| it.fault >= Fault::Missing && causes.iter().any(|it| it.id != UNREACHABLE);
+    let (refusal, tally, host) = log.refusals.iter().find(|(it, tally, _)| {
+        // The probes of a peer repeat their last error after it is back. The rules for peers allow for that.
+        let is_probe = it.side == Side::Dialed && log.has(Sign::Ready);
+        is_enough(it, tally)
+            && !is_probe
+            && !is_noise(it)
+            && (it.side == Side::Client || !has_peer_cause)
+    })?;
+    if refusal.side != Side::Client {
+        let is_closed = |it: &Cause| it.evidence.iter().any(|it| it.contains("dial tcp"));
+        causes.retain(|it| it.id != UNREACHABLE || is_closed(it));
+    }
+    causes.push(cause(case, refusal, tally, host)?);
+    Some(())
+}

@@ -1,0 +1,146 @@
+//! The findings that no rule covers: messages without a rule, the age of a log, and a cluster that was not reached.
+
+use std::cmp::Reverse;
+
+use etcdtool_client::base::{counted, time};
+
+use super::case::{Case, Sources, quote};
+use crate::causes::{Cause, Gap, Step};
+use crate::health::ProblemKind;
+use crate::logs::{LogOutput, Order, Precision, Side, Sign};
+
+const MIN_WARNINGS: u64 = 3;
+const MAX_MESSAGES: usize = 5;
+const HOUR: i64 = 3600;
+
+pub(super) fn of_log(log: &LogOutput) -> impl Iterator<Item = Gap> {
+    let earlier = log.is_of_earlier_start.then(|| Gap {
+        subject: format!(
+            "the last start in {}: it has no result yet, and the cause is that of the start before",
+            log.source
+        ),
+        needs: "give the log again after 15 seconds".into(),
+        is_essential: true,
+    });
+    messages(log).chain(earlier).chain(age(log))
+}
+
+/// The doubt about a log whose times go back.
+pub(super) fn order(case: &Case<'_>) -> Option<Gap> {
+    let log = case.log?;
+    let effect = match log.order {
+        Order::Certain => return None,
+        Order::FailedByTime => "only the order of time shows this failure",
+        Order::FailedByPosition => "it ends with a failure, but a later time has a good start",
+        Order::TooLong => "it has too many warnings to be sorted",
+    };
+    Some(Gap {
+        subject: format!("the order of {}: its times go back, and {effect}", log.source),
+        needs: "name joined files one by one; if the clock was set back, give only the lines since then".into(),
+        is_essential: !case.works(),
+    })
+}
+
+/// The timeouts, delays and refusals that are too few for a cause, or have no reason. For a diagnosis without any cause.
+pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
+    let Some(log) = case.log else {
+        return Vec::new();
+    };
+    let is_shown = |count| count >= MIN_WARNINGS || log.is_excerpt();
+    let measure = "run this command with --endpoints while that happens";
+    let timeouts = log.get(Sign::Timeout).filter(|it| is_shown(it.count));
+    let timeouts = timeouts.map(|it| Gap {
+        subject: format!(
+            "the reason of {} in {}",
+            counted(it.count, "timeout", "timeouts"),
+            quote(log, it)
+        ),
+        needs: measure.into(),
+        is_essential: !case.works() && (log.is_excerpt() || log.ends_with(it)),
+    });
+    let delays = log.get(Sign::Delay).filter(|it| is_shown(it.count));
+    let delays = delays.map(|it| Gap {
+        subject: format!(
+            "the reason of {} in {}",
+            counted(it.count, "short delay", "short delays"),
+            log.source
+        ),
+        needs: measure.into(),
+        is_essential: false,
+    });
+    let refusals = log.refusals.iter();
+    let refusals =
+        refusals.filter(|(it, tally, _)| it.side != Side::Dialed && is_shown(tally.count));
+    let refusals = refusals.map(|(_, tally, host)| Gap {
+        subject: format!(
+            "{}, the last from {}, in {}",
+            counted(tally.count, "refused connection", "refused connections"),
+            host.unwrap_or("an unknown address"),
+            quote(log, tally)
+        ),
+        needs: "unless that is a scanner, correct the TLS settings there".into(),
+        is_essential: false,
+    });
+    timeouts.into_iter().chain(delays).chain(refusals).collect()
+}
+
+/// The errors first, then the most frequent warnings.
+fn messages(log: &LogOutput) -> impl Iterator<Item = Gap> {
+    let all = log.unexplained.iter();
+    let mut all =
+        Vec::from_iter(all.filter(|(it, is_error)| *is_error || it.count >= MIN_WARNINGS));
+    all.sort_by_key(|(it, is_error)| Reverse((*is_error, it.count)));
+    // The errors before a fatal one repeat it.
+    all.truncate(if log.has_failed() { 0 } else { MAX_MESSAGES });
+    all.into_iter().map(|(tally, is_error)| {
+        let count = if is_error {
+            counted(tally.count, "error", "errors")
+        } else {
+            counted(tally.count, "warning", "warnings")
+        };
+        let last = tally.time.map(|it| format!(", last on {}", time::date(it)));
+        Gap {
+            subject: format!(
+                "{count} that no rule explains{}, in {}",
+                last.unwrap_or_default(),
+                quote(log, tally)
+            ),
+            needs: "read the lines around that message".into(),
+            is_essential: is_error,
+        }
+    })
+}
+
+fn age(log: &LogOutput) -> Option<Gap> {
+    let seconds = time::now() - log.end?;
+    if seconds < HOUR + log.uncertainty() {
+        return None;
+    }
+    let age = match seconds / HOUR {
+        hours @ ..48 => counted(hours, "hour", "hours"),
+        hours => counted(hours / 24, "day", "days"),
+    };
+    let end = match log.precision {
+        Precision::NoYear => "has no year, and ends at least".to_owned(),
+        _ => format!("ends on {},", time::date(log.end?)),
+    };
+    Some(Gap {
+        subject: format!("the present state: {} {end} {age} ago", log.source),
+        needs: "give a current log, if there is one".into(),
+        is_essential: false,
+    })
+}
+
+/// The failure of this program's own connection.
+pub(super) fn connection(sources: Sources<'_>) -> Option<Cause> {
+    let problem = sources.seen?.members.as_ref().err();
+    let problem = problem.filter(|it| it.kind == ProblemKind::Failed)?;
+    let cause = Cause::new(
+        "connection-failed",
+        None,
+        "the connection to the cluster fails",
+    );
+    let advice =
+        "correct the endpoints or the certificates that the reason names, or start the member";
+    Some(cause.evidence(&problem.reason).now(Step::advice(advice)))
+}

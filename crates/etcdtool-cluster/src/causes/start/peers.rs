@@ -1,0 +1,227 @@
+//! Causes between the members. A log can show them about its own member, and about others.
+
+use etcdtool_client::base::{Suggestion, message};
+
+use super::case::{Case, quote, works};
+use super::remedy::listing;
+use crate::causes::{Cause, Step};
+use crate::logs::{Peer, Sign, Tally};
+use crate::quorum::majority;
+
+pub(super) const ALONE: &str = "alone";
+pub(super) const UNREACHABLE: &str = "peer-unreachable";
+const EXPIRED: &str = "peer-cert-expired";
+/// What a member advertises without the flag, which it needs only at its first start.
+const DEFAULT_PEER_URL: &str = "http://localhost:2380";
+
+/// The failed probes of a peer that is out of reach. Two are logged every 5 seconds: once more after the peer is back, and
+/// for a moment if it is busy.
+fn failed_probes<'a>(case: &Case<'_>, peer: &'a Peer) -> Option<&'a Tally> {
+    let is_excerpt = case.members.is_empty() && case.log?.is_excerpt();
+    let dial = peer.last_dial.as_ref().filter(|_| is_excerpt);
+    let probes = peer.signs.get(&Sign::PeerUnreachable).or(dial)?;
+    let tolerated = match (peer.is_active, case.has(Sign::Waits)) {
+        (true, _) => 6,
+        (false, false) if is_excerpt => 0,
+        (false, false) => 2,
+        (false, true) => 0,
+    };
+    (probes.count > tolerated).then_some(probes)
+}
+
+/// The ID and the words for a failed probe whose reason is the peer's certificate.
+fn certificate_fault(probes: &Tally) -> Option<(&'static str, &'static str)> {
+    let (_, reason) = probes.text.split_once("x509: ")?;
+    Some(if reason.starts_with("certificate has expired") {
+        (EXPIRED, "has expired, or is not valid yet")
+    } else if reason.contains("valid for") || reason.contains("IP SANs") {
+        ("peer-cert-wrong-address", "is not valid for its address")
+    } else {
+        ("peer-cert-refused", "is refused")
+    })
+}
+
+/// The end of a summary, if the probes fail in DNS.
+fn in_dns<'a>(probes: impl IntoIterator<Item = &'a Tally>) -> &'static str {
+    if probes.into_iter().all(|it| it.text.contains(": lookup ")) {
+        "; the host name does not resolve"
+    } else {
+        ""
+    }
+}
+
+fn renew(cause: Cause) -> Cause {
+    cause.now(Step::advice(
+        "replace the files of --peer-cert-file and --peer-key-file; etcd needs no restart",
+    ))
+}
+
+/// What the log of a member shows about the others.
+pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
+    let Some(log) = case.log else {
+        return Vec::new();
+    };
+    let others = log
+        .others()
+        .filter(|(id, _)| !case.sources.listed(id).is_some_and(works));
+    let causes = others.filter_map(|(id, peer)| {
+        let name = case.sources.name_of(id);
+        let cause = |id, summary: String, tally: &Tally| {
+            Cause::new(id, Some(&name), summary).evidence(quote(log, tally))
+        };
+        let ask = || {
+            Step::advice(format!(
+                "run this command with the --log and the --data-dir of {name}"
+            ))
+        };
+        if let Some(tally) = peer.signs.get(&Sign::PeerForeign) {
+            let summary = format!("{name} has the data of another cluster than {}", case.who());
+            return Some(cause("cluster-id-mismatch", summary, tally).now(ask()));
+        }
+        let probes = failed_probes(case, peer)?;
+        Some(match certificate_fault(probes) {
+            Some((id, fault)) => renew(cause(
+                id,
+                format!("the peer certificate of {name} {fault}"),
+                probes,
+            )),
+            None => cause(
+                UNREACHABLE,
+                format!("{} does not reach {name}{}", case.who(), in_dns([probes])),
+                probes,
+            )
+            .now(Step::advice(message!(
+                "start {name} with the data that it has, or open its peer port; if it has moved, see `{}`", Suggestion::on_cluster("member update")
+            )))
+            .now(ask()),
+        })
+    });
+    causes.collect()
+}
+
+/// The member's own log shows only that its certificate is refused. That of a peer has the reason.
+pub(super) fn own_certificate(case: &Case<'_>) -> Option<Cause> {
+    let log = case.log?;
+    if !case.has(Sign::Waits) || log.others().any(|(_, it)| it.is_active) {
+        return None;
+    }
+    let probes = log
+        .others()
+        .filter_map(|(_, it)| it.signs.get(&Sign::PeerUnreachable));
+    let refusal = probes
+        .chain(log.get(Sign::Handshake))
+        .find(|it| it.text.contains("remote error: tls"))?;
+    let of_peers = case.sources.logs.iter().find_map(|other| {
+        let probes = other
+            .peers
+            .get(case.id.as_ref()?)?
+            .signs
+            .get(&Sign::PeerUnreachable)?;
+        Some((certificate_fault(probes)?, quote(other, probes)))
+    });
+    let (fault, reason) = of_peers.unzip();
+    let (id, fault) = fault.unwrap_or(if refusal.text.contains("expired certificate") {
+        (EXPIRED, "has expired, or is not valid yet")
+    } else {
+        (
+            "peer-cert-refused",
+            "is refused; the log of another member has the reason",
+        )
+    });
+    let summary = format!("the peer certificate of {} {fault}", case.who());
+    Some(renew(case.cause(
+        id,
+        summary,
+        [reason, Some(quote(log, refusal))],
+    )?))
+}
+
+pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
+    let log = case.log?;
+    let flags = &log.flags.peer_urls;
+    let listed = case.listed.map_or(case.stored_urls(), |it| &it.peer_urls);
+    let differ = !listed.is_empty()
+        && !flags.is_empty()
+        && flags
+            .iter()
+            .all(|url| url != DEFAULT_PEER_URL && !listed.contains(url));
+    // A member that has moved still connects to the others.
+    if !differ || !case.has(Sign::Waits) || log.others().all(|(_, it)| !it.is_active) {
+        return None;
+    }
+    let (flags, listed) = (flags.join(","), listed.join(","));
+    let urls = format!("its flags have {flags}, and the list of members has {listed}");
+    let summary = format!("the others send to an old peer URL of {}", case.who());
+    let cause = case.cause(
+        "peer-url-changed",
+        summary,
+        [Some(urls), case.line(Sign::Waits)],
+    )?;
+    let member = match case.check_change() {
+        Ok(_) => &case.listed?.id,
+        Err(obstacle) => {
+            let later = message!(
+                "give it the new URL with `{}`",
+                Suggestion::on_cluster("member update")
+            );
+            return Some(case.keep(cause, obstacle).then(Step::advice(later)));
+        }
+    };
+    Some(
+        cause
+            .now(Step::Tool(
+                Suggestion::on_cluster("member update")
+                    .arg(member)
+                    .words("--peer-urls")
+                    .arg(&flags),
+            ))
+            // On an idle etcd 3.7 the member completes its start only with an entry after its snapshot, which this makes.
+            .now(Step::Tool(Suggestion::on_cluster("alarm list")))
+            .now(Step::advice(format!(
+                "repeat the last command until {} responds",
+                case.who()
+            ))),
+    )
+}
+
+pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
+    let log = case.log?;
+    let failed = log
+        .others()
+        .filter_map(|(id, peer)| Some((id, failed_probes(case, peer)?)));
+    let failed = Vec::from_iter(failed.filter(|(_, it)| certificate_fault(it).is_none()));
+    // Without its start, a log does not show how many members there are. A single peer can be a learner.
+    let is_certain = case.has(Sign::Waits) || (log.has(Sign::Start) && failed.len() > 1);
+    let peers = log
+        .others()
+        .filter(|(id, it)| !it.urls.is_empty() || failed.iter().any(|(failed, _)| failed == id));
+    if !is_certain || failed.len() < majority(peers.count()) {
+        return None;
+    }
+    let names = Vec::from_iter(failed.iter().map(|(id, _)| case.sources.name_of(id)));
+    let names = listing(&Vec::from_iter(names.iter().map(String::as_str)));
+    let who = case.who();
+    let evidence = failed.iter().map(|(_, probes)| Some(quote(log, probes)));
+    let cause = case.cause(
+        ALONE,
+        format!(
+            "{who} has no majority: it does not reach {names}{}",
+            in_dns(failed.iter().map(|(_, probes)| *probes))
+        ),
+        evidence,
+    )?;
+    let keep = Step::advice(format!(
+        "keep all files of {who}: it can have the only copy of the latest writes"
+    ));
+    Some(match case.quorum() {
+        Some(_) => cause.now(Step::advice(format!(
+            "the others run: open the network from {who} to their peer ports"
+        ))),
+        None => cause
+            .now(keep)
+            .now(Step::advice(format!(
+                "start {names} with the existing data, or open the peer ports"
+            )))
+            .then(Step::lost_majority()),
+    })
+}

@@ -1,0 +1,280 @@
+//! The remedies that change a member or give up its data. Only this file makes them, and only under the conditions of `safety`.
+
+use std::path::Path;
+
+use etcdtool_client::base::{Suggestion, message, shell_bytes, shell_word};
+
+use super::case::Case;
+use super::deployment::{Deployment, real_data_dir};
+use crate::causes::safety::{self, Obstacle};
+use crate::causes::{Cause, Step};
+use crate::logs::Sign;
+use crate::member_files::History;
+
+const AGAIN: &str = "run this command again";
+
+impl Case<'_> {
+    /// Adds the steps that give the member a new copy of the data, or else the open question.
+    pub(super) fn replace(&self, cause: Cause) -> Cause {
+        let others = match self.check_change() {
+            Ok(others) => others,
+            Err(obstacle) => return self.keep(cause, obstacle),
+        };
+        let verb = if others.len() == 1 { "has" } else { "have" };
+        let cause = cause.evidence(format!("{} {verb} a quorum without it", listing(&others)));
+        let (set_aside, evidence) = match self.check_data() {
+            Ok(checked) => checked,
+            Err(obstacle) => {
+                let mut cause = self.keep(cause, obstacle);
+                cause.then.extend(self.later_steps());
+                return cause;
+            }
+        };
+        let mut cause = cause.evidence(evidence);
+        let steps = self.procedure(set_aside);
+        match self.check_join() {
+            Ok(()) => cause.now.extend(steps),
+            Err(obstacle) => {
+                cause = self.keep(cause, obstacle);
+                cause.then.extend(steps.into_iter().map(unchecked));
+            }
+        }
+        cause
+    }
+
+    /// The names of the others, if the sources are about this member and the cluster works without it.
+    pub(super) fn check_change(&self) -> Result<Vec<&str>, Obstacle> {
+        if let Some(doubt) = self.doubt() {
+            let next = format!("{AGAIN} with its current log, or with its --data-dir");
+            return Err(Obstacle::new(doubt, next));
+        }
+        self.quorum().ok_or_else(|| {
+            let has_peers = self.log.is_some_and(|log| log.has(Sign::ForeignRequest));
+            let next = if self.members.len() <= 1 && has_peers {
+                message!("{AGAIN} with --endpoints of the other members")
+            } else if self.members.len() <= 1 {
+                message!(
+                    "{AGAIN} with --endpoints of the other members; if it is the only one, `{}` restores a backup: see `{}`",
+                    Suggestion::local("snapshot restore --in-place"),
+                    Suggestion::local("help restore")
+                )
+            } else {
+                message!("start the other members, and {AGAIN}")
+            };
+            Obstacle::new("the others were not seen to have a quorum", next)
+        })
+    }
+
+    /// The command that moves the data, and the evidence that the others have it.
+    fn check_data(&self) -> Result<(Step, &str), Obstacle> {
+        let flags = self.log.map(|it| &it.flags);
+        let logged = flags.and_then(|it| it.data_dir.as_deref().map(real_data_dir));
+        let logged = logged.filter(|it| it.is_absolute());
+        let elsewhere = |reason: String| {
+            let mut sources = "--data-dir".to_owned();
+            sources.extend(logged.map(|it| format!(" {}", shell_path(it))));
+            let wal = flags.and_then(|it| it.wal_dir.as_deref());
+            sources.extend(wal.map(|it| format!(" --wal-dir {}", shell_word(it))));
+            let next = format!("{AGAIN} on the machine of {}, with {sources}", self.who());
+            Obstacle::new(reason, next)
+        };
+        let id = self.files.and_then(|it| it.ids).and(self.id.as_ref());
+        let id = id.or(self.listed.map(|it| &it.id));
+        let Some(((files, id), seen)) = self.files.zip(id).zip(self.sources.seen) else {
+            return Err(elsewhere(
+                "its data directory was not compared with the cluster".to_owned(),
+            ));
+        };
+        safety::check_member(files, id, seen, self.sources.now)?;
+        // The path in a container does not exist on its host.
+        let used = logged.and_then(|it| it.canonicalize().ok());
+        if used.is_some_and(|it| it != files.data_dir) {
+            let given = files.data_dir.display();
+            return Err(elsewhere(format!(
+                "its log names another directory than {given}"
+            )));
+        }
+        if flags.is_some_and(|it| it.wal_dir.is_some()) && files.wal_dir.is_none() {
+            return Err(elsewhere("its write-ahead log was not checked".to_owned()));
+        }
+        let evidence = safety::check_history(files)?;
+        let mut command = Suggestion::on_cluster("member set-aside").arg(id);
+        for (flag, path) in [
+            ("--data-dir", Some(&files.data_dir)),
+            ("--wal-dir", files.wal_dir.as_ref()),
+        ] {
+            if let Some(path) = path {
+                command = command
+                    .words(flag)
+                    .bytes(path.as_os_str().as_encoded_bytes());
+            }
+        }
+        Ok((Step::Tool(command), evidence))
+    }
+
+    /// Checks that a restart without data can't found a cluster. A supervisor can restart it between any two steps.
+    fn check_join(&self) -> Result<(), Obstacle> {
+        let deployment = self.deployment();
+        let joins = self.log.and_then(|it| it.flags.joins());
+        let reason = match (deployment, joins) {
+            (Deployment::OpenShift, _) | (Deployment::Plain | Deployment::Kubeadm, Some(true)) => {
+                return Ok(());
+            }
+            (Deployment::Plain | Deployment::Kubeadm, Some(false)) => {
+                "without them, its flags would found an empty cluster"
+            }
+            _ => "it was not shown to join without them, and could found an empty cluster",
+        };
+        let next = if deployment.has_own_flags() {
+            format!("{}, start it, and {AGAIN} with that log", self.join_flags())
+        } else {
+            "configure it to join before its data is moved".to_owned()
+        };
+        Err(Obstacle::new(reason, next))
+    }
+
+    /// Its data can be the last copy of the latest writes.
+    pub(super) fn keep(&self, cause: Cause, obstacle: Obstacle) -> Cause {
+        let keep = format!("keep all files of {}: {}", self.who(), obstacle.reason);
+        let mut cause = cause
+            .now(Step::advice(keep))
+            .now(Step::advice(obstacle.next));
+        cause
+            .then
+            .extend(self.quorum().is_none().then(Step::lost_majority));
+        cause
+    }
+
+    fn deployment(&self) -> Deployment {
+        let given = self.files.map(|it| it.data_dir.as_path());
+        Deployment::of(self.log, given)
+    }
+
+    /// What follows once the open question about its data is answered.
+    fn later_steps(&self) -> Vec<Step> {
+        let differs = matches!(self.files.map(|it| &it.history), Some(History::Differs(_)));
+        let condition = if differs {
+            "only if the data of the others is the right one:"
+        } else {
+            "once the others are known to have its data:"
+        };
+        let set_aside = Suggestion::on_cluster("member set-aside");
+        let steps = if self.deployment().has_own_flags() {
+            vec![Step::advice(message!(
+                "{}, and use `{}` and `{}`",
+                self.join_flags(),
+                set_aside,
+                Suggestion::on_cluster("member replace")
+            ))]
+        } else {
+            let set_aside = message!("on {}, use `{}`", self.who(), set_aside);
+            self.procedure(Step::advice(set_aside))
+        };
+        let steps = steps.into_iter().map(unchecked);
+        [Step::advice(condition)].into_iter().chain(steps).collect()
+    }
+
+    fn join_flags(&self) -> String {
+        let mut members = self.initial_cluster();
+        if self.listed.is_none() {
+            let urls = self.peer_urls().iter();
+            members.extend(urls.map(|url| format!(",{}={url}", self.who())));
+        }
+        format!(
+            "in {}, set --initial-cluster-state=existing --initial-cluster={members}",
+            self.deployment().configuration(self.who())
+        )
+    }
+
+    /// All steps of a replacement, in the way of the deployment.
+    fn procedure(&self, set_aside: Step) -> Vec<Step> {
+        let (who, deployment) = (self.who(), self.deployment());
+        let id = self.listed.map(|it| it.id.as_str());
+        if let Some(steps) = deployment.rejoin(who, id, set_aside.clone()) {
+            return steps;
+        }
+        let start = deployment.start(who);
+        let mut steps = vec![
+            deployment.stop(who),
+            Step::advice(self.join_flags()),
+            set_aside,
+        ];
+        match self.listed {
+            Some(listed) if listed.name.is_empty() => steps.push(Step::advice(start)),
+            // An hour later, the name would select the new member.
+            Some(listed) => steps.extend([
+                Step::Tool(
+                    Suggestion::on_cluster("member replace")
+                        .arg(&listed.id)
+                        .words("--peer-urls")
+                        .arg(listed.peer_urls.join(",")),
+                ),
+                Step::advice(format!("while that command waits, {start}")),
+            ]),
+            None => steps.extend(self.add_again(start)),
+        }
+        steps
+    }
+
+    /// Its peer URLs, if the cluster does not list it.
+    fn peer_urls(&self) -> &[String] {
+        match self.stored_urls() {
+            [] => self.log.map_or(&[], |it| it.flags.peer_urls.as_slice()),
+            stored => stored,
+        }
+    }
+
+    fn add_again(&self, start: String) -> Vec<Step> {
+        let urls = self.peer_urls().join(",");
+        let Some(name) = self.name.as_deref().filter(|_| !urls.is_empty()) else {
+            return vec![Step::advice(message!(
+                "unless a new member has taken its place, add it again as a learner with `{}`",
+                Suggestion::on_cluster("member add")
+            ))];
+        };
+        let add = Suggestion::on_cluster("member add").arg(name);
+        let promote = Suggestion::on_cluster("member promote").arg(name);
+        vec![
+            Step::Tool(add.words("--peer-urls").arg(urls).words("--learner")),
+            Step::advice(start),
+            Step::Tool(promote.words("--wait=10m")),
+        ]
+    }
+
+    /// The value of `--initial-cluster` for this member.
+    pub(super) fn initial_cluster(&self) -> String {
+        let pairs = self.members.iter().flat_map(|member| {
+            let is_own = self.listed.is_some_and(|it| it.id == member.id);
+            let name = if is_own {
+                self.who()
+            } else {
+                member.shown_name()
+            };
+            member
+                .peer_urls
+                .iter()
+                .map(move |url| format!("{name}={url}"))
+        });
+        Vec::from_iter(pairs).join(",")
+    }
+}
+
+/// The same step if its conditions were not all checked.
+fn unchecked(step: Step) -> Step {
+    match step {
+        Step::Tool(command) => Step::Unchecked(command),
+        step => step,
+    }
+}
+
+pub(super) fn shell_path(path: &Path) -> String {
+    shell_bytes(path.as_os_str().as_encoded_bytes())
+}
+
+/// `m1, m2 and m3`.
+pub(super) fn listing(names: &[&str]) -> String {
+    match names {
+        [others @ .., last] if !others.is_empty() => format!("{} and {last}", others.join(", ")),
+        _ => names.concat(),
+    }
+}

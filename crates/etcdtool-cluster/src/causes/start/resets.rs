@@ -1,0 +1,104 @@
+//! A member that has started without its data, or with `--force-new-cluster`. It works, so only its log shows the loss.
+
+use etcdtool_client::base::{Suggestion, message, time};
+
+use super::case::{Case, quote};
+use crate::causes::{Cause, Gap, Step};
+use crate::logs::{Sign, Tally};
+
+/// After this number of seconds, such a start before the last one no longer prevents "nothing found".
+const DAY: i64 = 24 * 3600;
+
+pub(super) fn empty_start(case: &Case<'_>) -> Option<Cause> {
+    let (log, who) = (case.log?, case.who());
+    let start = log.empty_start()?;
+    let line = quote(log, start);
+    let earlier = format!("an earlier start in {} had data", log.source);
+    let date = start.time.map(|it| format!(" on {}", time::date(it)));
+    let summary = format!(
+        "{who} has started without its data{}, as a new and empty member",
+        date.unwrap_or_default()
+    );
+    let cause = case.cause("empty-start", summary, [Some(line), Some(earlier)])?;
+    if start.time.is_some_and(|it| case.sources.now - it > DAY) {
+        return Some(cause.now(Step::advice(
+            "if that was intended, give only the later lines; otherwise keep all files: the old data and its backups lack the writes since then",
+        )));
+    }
+    Some(
+        cause
+            .now(Step::advice(format!(
+                "unless that was intended, keep clients away from {who}, and keep its new files"
+            )))
+            .now(Step::advice(
+                "check --data-dir, --wal-dir and their mounts: the old data can be elsewhere, and etcd can start on it again",
+            ))
+            .then(Step::advice(message!(
+                "if no member has the old data, `{}` restores a backup: see `{}`",
+                Suggestion::local("snapshot restore --in-place"),
+                Suggestion::local("help restore")
+            ))),
+    )
+}
+
+/// Evidence for another cause: the member runs without its data, and the rest of its cluster still connects to it.
+pub(super) fn loss_beside_peers(case: &Case<'_>) -> Option<String> {
+    let log = case
+        .log
+        .filter(|log| log.has(Sign::ForeignRequest) && !log.has_failed())?;
+    log.empty_start()?;
+    Some(format!(
+        "{} has started without the data of an earlier start: keep clients away from it",
+        case.who()
+    ))
+}
+
+pub(super) fn forced_start(case: &Case<'_>) -> Option<Cause> {
+    let (log, who) = (case.log?, case.who());
+    let line = quote(log, log.forced_start()?);
+    let summary =
+        format!("{who} has --force-new-cluster, which removes all other members at each start");
+    let cause = case.cause("forced-new-cluster", summary, [Some(line)])?;
+    Some(
+        cause
+            .now(Step::advice(format!(
+                "remove --force-new-cluster or ETCD_FORCE_NEW_CLUSTER from the configuration of {who}, and restart it"
+            )))
+            .now(Step::advice(format!(
+                "keep the files of the other members: they can have writes that {who} lacks"
+            )))
+            .then(Step::advice(
+                "run this command with the --log and the --data-dir of each of them, to add them again",
+            ))
+            .then(Step::advice(message!(
+                "if one of them has more writes, keep clients away, and continue from that one with `{}`",
+                Suggestion::local("member recover")
+            ))),
+    )
+}
+
+/// The empty or forced starts before the last start. Each can have been a repair, or an unnoticed loss.
+pub(super) fn earlier(case: &Case<'_>) -> Vec<Gap> {
+    // A member that has joined with new data has nothing of its earlier starts.
+    let Some(log) = case.log.filter(|it| !it.has(Sign::NoData)) else {
+        return Vec::new();
+    };
+    let gap = |tally: &Tally, how: &str| {
+        let date = tally.time.map(|it| format!(" on {}", time::date(it)));
+        let age = log.end.zip(tally.time).map(|(end, time)| end - time);
+        Gap {
+            subject: format!(
+                "whether keys were lost: {} has started {how}{}, before its last start in {}",
+                case.who(),
+                date.unwrap_or_default(),
+                log.source
+            ),
+            needs: "if that was intended, give only the later lines".into(),
+            is_essential: age.is_none_or(|age| age <= DAY),
+        }
+    };
+    let empty = log.resets.empty.iter().filter(|_| !log.has_failed());
+    let forced = (log.resets.forced.iter()).filter(|_| log.forced_start().is_none());
+    let empty = empty.map(|it| gap(it, "without its data"));
+    Vec::from_iter(empty.chain(forced.map(|it| gap(it, "with --force-new-cluster"))))
+}

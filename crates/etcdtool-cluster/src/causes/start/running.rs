@@ -1,0 +1,210 @@
+//! The causes in the log of a member that does start. No remedy here changes data.
+
+use std::time::Duration;
+
+use etcdtool_client::base::{counted, rounded};
+
+use super::case::{Case, quote};
+use super::messages::{self, INCOMPATIBLE, NO_DESCRIPTORS, Row};
+use super::{handshakes, peers};
+use crate::causes::{Cause, NO_QUORUM, Step};
+use crate::logs::{Sign, Tally};
+
+/// Fewer restarts are maintenance: a new certificate authority takes three.
+const MIN_RESTARTS: u64 = 4;
+/// A signal after more than this number of seconds is an ordinary stop.
+const SHORT_RUN: i64 = 600;
+/// This number of delays in a row is a cause.
+const MANY_DELAYS: u64 = 20;
+/// So is this number, if one of them takes `LONG_DELAY` seconds.
+const FEW_DELAYS: u64 = 5;
+const LONG_DELAY: f64 = 0.5;
+/// The types of alarms in a database.
+const ALARM_TYPES: [i32; 2] = [1, 2];
+
+#[rustfmt::skip]
+const ALARMS: [Row; 2] = [
+    (Sign::Quota, "alarm", "the database of {} has exceeded its quota: the alarm NOSPACE refuses writes",
+        "start the member if it is down, with a higher --quota-backend-bytes if need be, and see"),
+    (Sign::HashMismatch, "alarm", "the data of the members differs, as the log of {} shows: a database is corrupt",
+        "keep all files, and run this command with the --endpoints of all members"),
+];
+
+#[rustfmt::skip]
+const WARNINGS: [Row; 2] = [
+    (Sign::LowSpace, "disk-full", "the disk of {} is full", "delete other files on that disk, none in member/"),
+    NO_DESCRIPTORS,
+];
+
+/// These are mostly symptoms, and count only if nothing else was found. Each has the number of lines that it needs.
+#[rustfmt::skip]
+const SYMPTOMS: [(Row, u64); 7] = [
+    (INCOMPATIBLE, 1),
+    ((Sign::ForeignRequest, "cluster-id-mismatch", "{} receives requests from a member of another cluster",
+        "keep all files, and run this command with the logs of the other members"), 1),
+    ((Sign::RemovedPeer, "member-removed", "a member that was removed still connects to {}",
+        "stop the removed member, and run this command with its log"), 3),
+    ((Sign::Unresolved, "name-not-resolved", "{} cannot resolve the host name of a peer in DNS",
+        "start that peer, or correct its DNS record"), 1),
+    ((Sign::Campaign, NO_QUORUM, "{} gets no votes from a majority, and has no leader",
+        "keep all files; start the other members, or open their peer ports"), 3),
+    ((Sign::Waits, NO_QUORUM, "{} cannot complete its start, because no majority confirms it",
+        "keep all files; start the other members, or open their peer ports"), 2),
+    ((Sign::QueueFull, "peer-delay", "{} drops messages to a peer: the network or that peer does not keep up",
+        "run this command with --endpoints while that happens"), 3),
+];
+
+/// Adds the causes that can stand beside others.
+pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
+    let first = alarms(case).chain(WARNINGS.iter().filter_map(|row| messages::cause(case, row)));
+    for cause in first {
+        if causes.iter().all(|it| it.id != cause.id) {
+            causes.push(cause);
+        }
+    }
+    handshakes::add(case, causes);
+    // A peer that is out of reach can be a symptom of the others.
+    causes.sort_by_key(|it| it.id == peers::UNREACHABLE);
+}
+
+/// The alarms in the log or the database. If the cluster responds, its status has the current ones.
+fn alarms<'a>(case: &'a Case<'_>) -> impl Iterator<Item = Cause> + 'a {
+    let rows = ALARMS.iter().zip(ALARM_TYPES);
+    let rows = rows.filter(|_| case.members.is_empty() && !case.has(Sign::Inconsistent));
+    rows.filter_map(|(&(sign, id, summary, remedy), kind)| {
+        let files = case.files.filter(|it| it.alarms.contains(&kind));
+        let stored = files.map(|it| format!("{} has the alarm", it.data_dir.display()));
+        let summary = summary.replace("{}", case.who());
+        let cause = case.cause(id, summary, [case.line(sign), stored])?;
+        Some(cause.now(messages::remedy(sign, remedy)))
+    })
+}
+
+/// The cause of a member for which no other rule has found one. `known` has the causes of all members.
+pub(super) fn last_resort(case: &Case<'_>, known: &[Cause]) -> Option<Cause> {
+    let log = case.log?;
+    let symptom = || {
+        let mut rows = SYMPTOMS.iter().filter(|(row, count)| {
+            case.members.is_empty() && case.sign(row.0).is_some_and(|it| it.count >= *count)
+        });
+        rows.find_map(|(row, _)| messages::cause(case, row))
+    };
+    // Requests also wait for load, and for a peer that is out of reach. Heartbeats do not wait for peers.
+    let explains_delays = |it: &Cause| match it.id {
+        peers::UNREACHABLE => !log.has(Sign::LateHeartbeat),
+        "clock-drift" | "disk-slow" | "tls-mismatch" => false,
+        id => !id.contains("-cert-"),
+    };
+    let is_slow = |it: &Cause| it.id == "disk-slow" && it.member == case.name;
+    let slow =
+        slow_disk(case).filter(|_| !known.iter().any(|it| explains_delays(it) || is_slow(it)));
+    let others = || symptom().or_else(|| stopped(case));
+    let has_own = known
+        .iter()
+        .any(|it| it.member == case.name && it.id != "member-down");
+    let restarts = restart_loop(case).filter(|_| !has_own);
+    let blocked = defragmentation(case).filter(|_| !known.iter().any(explains_delays));
+    slow.or(restarts)
+        .or(blocked)
+        .or_else(|| others().filter(|_| known.is_empty()))
+}
+
+/// The evidence of delays that are many or long enough for a cause.
+fn delays(case: &Case<'_>, delays: &Tally) -> Option<String> {
+    let log = case.log?;
+    let is_repeated = delays.count >= FEW_DELAYS || (log.is_mostly(delays) && !case.works());
+    if delays.count < MANY_DELAYS && !(is_repeated && delays.largest >= LONG_DELAY) {
+        return None;
+    }
+    let longest = rounded(Duration::try_from_secs_f64(delays.largest).unwrap_or_default());
+    let count = counted(
+        delays.count,
+        "small request or heartbeat was",
+        "small requests or heartbeats were",
+    );
+    Some(format!(
+        "{}: {count} late, by up to {longest:?}",
+        log.source
+    ))
+}
+
+fn defragmentation(case: &Case<'_>) -> Option<Cause> {
+    let evidence = delays(case, case.sign(Sign::Blocked)?)? + ", during a defragmentation";
+    let summary = format!(
+        "{} has served no requests while it defragmented its database",
+        case.who()
+    );
+    let cause = case.cause("defragmentation", summary, [Some(evidence)])?;
+    Some(cause.now(Step::advice(
+        "defragment when there is little load, one member at a time",
+    )))
+}
+
+fn slow_disk(case: &Case<'_>) -> Option<Cause> {
+    let evidence = [
+        delays(case, case.sign(Sign::Delay)?)?,
+        "the log does not show which; a slow leader also leaves these lines".to_owned(),
+    ];
+    let summary = format!(
+        "{} is slow: its disk or its CPU does not keep up",
+        case.who()
+    );
+    let cause = case.cause("disk-slow", summary, evidence.map(Some))?;
+    Some(
+        cause
+            .now(Step::advice(
+                "run this command with --endpoints while it is slow: that measures the disks and the CPUs",
+            ))
+            .then(Step::advice("if its syncs are slow, give etcd a faster disk, or one of its own")),
+    )
+}
+
+fn restart_loop(case: &Case<'_>) -> Option<Cause> {
+    let log = case.log?;
+    let (count, signals) = (log.restarts.tally.count, log.restarts.signals);
+    // The last run can be one more.
+    if count + u64::from(log.has(Sign::Stop) && !case.works()) < MIN_RESTARTS {
+        return None;
+    }
+    let no_memory = log.restarts.no_memory.as_ref();
+    let (how, remedy) = match () {
+        () if no_memory.is_some() => ("killed for lack of memory", "raise its memory limit"),
+        () if signals * 2 > count => ("stopped by a signal", find_sender(case)),
+        () => (
+            "killed",
+            "look for the OOM killer in the messages of the kernel, and raise its memory limit if that is the reason",
+        ),
+    };
+    let starts = format!(
+        "{}: {count} runs have ended within minutes of each other, {signals} of them with a logged signal",
+        log.source
+    );
+    let summary = format!("{} is started and {how} again and again", case.who());
+    let evidence = [Some(starts), no_memory.map(|it| quote(log, it))];
+    let cause = case.cause("restart-loop", summary, evidence)?;
+    Some(cause.now(Step::advice(remedy)))
+}
+
+/// The log of a pod has a single run, so it shows only one turn of a loop.
+fn stopped(case: &Case<'_>) -> Option<Cause> {
+    let log = case.log?;
+    let start = case.sign(Sign::Ready).or(case.sign(Sign::Start))?.time?;
+    let is_short = case.sign(Sign::Stop)?.time? - start <= SHORT_RUN;
+    if case.listed.is_some() || !is_short || !(log.is_of_pod || log.is_excerpt()) {
+        return None;
+    }
+    let summary = format!(
+        "{} was stopped by a signal soon after its start, and not by an error of its own",
+        case.who()
+    );
+    let cause = case.cause("stopped-by-signal", summary, [case.line(Sign::Stop)])?;
+    Some(cause.now(Step::advice(find_sender(case))))
+}
+
+fn find_sender(case: &Case<'_>) -> &'static str {
+    if case.log.is_some_and(|it| it.is_of_pod) {
+        "read the events of the pod: the kubelet restarts it if a probe fails, or if containerd has another cgroup driver (SystemdCgroup)"
+    } else {
+        "find the sender in the log of its supervisor: a timeout of systemd, or the kubelet after a failed probe or with a wrong cgroup driver"
+    }
+}

@@ -1,0 +1,32 @@
+//! A member that is still starting. A restart would begin that work again.
+
+use super::case::Case;
+use crate::causes::{Cause, Step};
+use crate::logs::Sign;
+use crate::member_files::State;
+
+pub(super) fn opens_database(case: &Case<'_>) -> Option<Cause> {
+    let log = case.log?;
+    // etcd logs its ID only once the database is open.
+    let is_over = log.id.is_some() || log.has_failed() || case.has(Sign::Stop);
+    if is_over || case.has(Sign::Ready) || case.state().is_some_and(|it| *it != State::InUse) {
+        return None;
+    }
+    let (who, line) = (case.who(), case.line(Sign::OpensDatabase)?);
+    let lock = case
+        .files
+        .map(|it| format!("a process has locked {}", it.database().display()));
+    let summary = format!("{who} is still opening its database");
+    Some(
+        case.cause("slow-start", summary, [Some(line), lock])?
+            .now(Step::advice(format!(
+                "wait while the process of {who} runs: each new start begins again"
+            )))
+            .now(Step::advice(
+                "check that no second etcd runs on the same directory, since that holds the lock",
+            ))
+            .then(Step::advice(
+                "allow more time in its startup probe or service, and defragment it or give it a faster disk",
+            )),
+    )
+}

@@ -1,0 +1,180 @@
+//! The causes of slowness that a log shows, and its evidence for those that the cluster shows.
+
+use std::time::Duration;
+
+use etcdtool_client::base::golang::humanize;
+use etcdtool_client::base::{counted, rounded};
+
+use super::case::Case;
+use super::notes::shown_time;
+use crate::causes::{Cause, Step, THROTTLE};
+use crate::logs::{Sign, Tally};
+use crate::quorum::majority;
+
+/// Fewer large reads are a backup or a listing by hand.
+const MIN_LARGE_READS: u64 = 3;
+/// A single probe that is answered late looks like a drift of up to this number of seconds. Such a probe is logged twice.
+const MAX_PROBE_DELAY: f64 = 5.0;
+
+/// The methods of the requests behind each kind of load.
+const METHODS: [(&str, &[&str]); 4] = [
+    ("write-flood", &["Put", "Txn", "DeleteRange"]),
+    ("lease-flood", &["LeaseGrant"]),
+    ("login-storm", &["Authenticate"]),
+    ("large-ranges", &["Range"]),
+];
+
+/// Adds new causes after the known ones, and evidence to these.
+pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
+    let found = [large_reads(case), stalled_disk(case)];
+    for new in found.into_iter().flatten().chain(clock_drift(case)) {
+        let is_same = |known: &&mut Cause| match new.id {
+            "large-ranges" => known.id == new.id,
+            "disk-stalled" => known.member == new.member && known.id.starts_with("disk-"),
+            _ => known.member == new.member && known.id == new.id,
+        };
+        match causes.iter_mut().find(is_same) {
+            Some(known) => known.evidence.extend(new.evidence),
+            None => causes.push(new),
+        }
+    }
+    for cause in causes {
+        let is_starved = cause.id.starts_with("disk-") || cause.id.starts_with("cpu-");
+        if is_starved && cause.member == case.name {
+            cause.evidence.extend(late_heartbeats(case));
+        }
+        cause.evidence.extend(busiest_client(case, cause.id));
+    }
+}
+
+fn large_reads(case: &Case<'_>) -> Option<Cause> {
+    let log = case.log?;
+    let (applied, answered) = (&log.requests.applied_reads, &log.requests.answered_reads);
+    let groups = applied
+        .iter()
+        .chain(answered)
+        .filter(|(_, it)| it.count >= MIN_LARGE_READS);
+    let (prefix, reads) = groups.max_by_key(|(_, it)| it.count)?;
+    let keys = match prefix.as_str() {
+        "" => "all keys".to_owned(),
+        prefix => format!("the prefix {prefix}"),
+    };
+    let (count, size) = (reads.count, humanize::bytes(reads.largest as i64));
+    let evidence = [
+        Some(format!(
+            "{}: {count} slow reads of {keys} with up to {size}{}",
+            log.source,
+            until(reads)
+        )),
+        answered
+            .get(prefix)
+            .map(|it| format!("the last one came from {}", it.text)),
+    ];
+    let cause = case.cause(
+        "large-ranges",
+        format!("a client reads {keys} from {} again and again", case.who()),
+        evidence,
+    )?;
+    Some(
+        cause
+            .now(Step::advice(THROTTLE))
+            .then(Step::advice("make it read once, in pages, and then watch")),
+    )
+}
+
+fn stalled_disk(case: &Case<'_>) -> Option<Cause> {
+    let syncs = case.sign(Sign::SlowSync)?;
+    let evidence = format!(
+        "{}: {} of the write-ahead log took up to {}{}",
+        case.log?.source,
+        counted(syncs.count, "slow sync", "slow syncs"),
+        duration(syncs.largest),
+        until(syncs)
+    );
+    let cause = case.cause(
+        "disk-stalled",
+        format!("the disk of {} has stalled", case.who()),
+        [Some(evidence)],
+    )?;
+    Some(
+        cause
+            .now(Step::advice(
+                "find out what else used the disk at that time",
+            ))
+            .then(Step::advice("give etcd a disk of its own")),
+    )
+}
+
+/// The member that is ahead logs the drift. If it does so for several peers and no other, its own clock differs from the majority.
+fn clock_drift(case: &Case<'_>) -> Vec<Cause> {
+    let Some(log) = case.log else {
+        return Vec::new();
+    };
+    let drifts = log
+        .others()
+        .filter_map(|(id, peer)| Some((id, peer.signs.get(&Sign::PeerClock)?)));
+    let is_drift = |it: &Tally| it.count > 2 || it.largest > MAX_PROBE_DELAY || log.is_excerpt();
+    let drifts = Vec::from_iter(drifts.filter(|(_, it)| is_drift(it)));
+    let is_ahead = drifts.len() > 1 && drifts.len() >= majority(log.others().count());
+    let causes = drifts.into_iter().map(|(id, drift)| {
+        let (who, peer) = (case.who(), case.sources.name_of(id));
+        let (member, side) = if is_ahead {
+            (case.name.as_deref(), "ahead")
+        } else {
+            (Some(peer.as_str()), "behind")
+        };
+        let name = member.unwrap_or(who);
+        Cause::new(
+            "clock-drift",
+            member,
+            format!("the clock of {name} is {side}"),
+        )
+        .evidence(format!(
+            "{}: {who} is {} ahead of {peer}{}",
+            log.source,
+            duration(drift.largest),
+            until(drift)
+        ))
+        .now(Step::advice(format!(
+            "synchronize the clock of {name} with NTP"
+        )))
+    });
+    causes.collect()
+}
+
+fn late_heartbeats(case: &Case<'_>) -> Option<String> {
+    let late = case.sign(Sign::LateHeartbeat)?;
+    let count = counted(late.count, "late heartbeat", "late heartbeats");
+    Some(format!("{}: {count}{}", case.log?.source, until(late)))
+}
+
+fn busiest_client(case: &Case<'_>, cause: &str) -> Option<String> {
+    let (log, (_, methods)) = (case.log?, METHODS.iter().find(|(id, _)| *id == cause)?);
+    // The evidence of large reads has their client already.
+    if cause == "large-ranges" && large_reads(case).is_some() {
+        return None;
+    }
+    let clients = log
+        .requests
+        .clients
+        .iter()
+        .filter(|((method, _), _)| methods.contains(&method.as_str()));
+    let ((method, host), it) = clients.max_by_key(|(_, it)| it.count)?;
+    let (source, count, address) = (&log.source, it.count, &it.text);
+    Some(format!(
+        "{source}: most slow {method} requests came from {host}: {count}, the last from {address}"
+    ))
+}
+
+fn duration(seconds: f64) -> String {
+    format!(
+        "{:?}",
+        rounded(Duration::try_from_secs_f64(seconds).unwrap_or_default())
+    )
+}
+
+fn until(tally: &Tally) -> String {
+    let time = tally.time.map(shown_time);
+    time.map(|time| format!(", last at {time}"))
+        .unwrap_or_default()
+}

@@ -1,0 +1,256 @@
+//! Compares the data of members by hashes.
+//!
+//! A hash depends on the revision up to which keys are hashed and on the revision at which the store was compacted, so
+//! only hashes with the same two revisions can be compared. Each member compacts at its own time, and since etcd 3.5
+//! members keep the hashes that they calculated at a compaction. So several attempts may be needed, at different revisions.
+
+use std::time::Duration;
+
+use etcd_client::proto::PbHashKvResponse;
+use etcdtool_client::base::error::{Error, ServerError};
+use etcdtool_client::{Connection, Connector, Endpoint, HEALTH_KEY};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::naming::Names;
+
+const MAX_ATTEMPTS: usize = 6;
+/// Longer than a heartbeat, after which a follower usually applies a compaction.
+const PAUSE: Duration = Duration::from_millis(150);
+
+/// The hashes of the members.
+#[derive(Debug)]
+pub struct Hashes {
+    /// Each endpoint in the order given, with its hash or error.
+    pub endpoints: Vec<(String, Result<PbHashKvResponse, Error>)>,
+    /// The requested revision; 0 for the current one of each member.
+    pub rev: i64,
+    pub names: Names,
+}
+
+impl Hashes {
+    /// The endpoints that responded.
+    pub fn answered(&self) -> impl Iterator<Item = (&str, &PbHashKvResponse)> {
+        let endpoints = self.endpoints.iter();
+        endpoints.filter_map(|(endpoint, hash)| Some((endpoint.as_str(), hash.as_ref().ok()?)))
+    }
+
+    /// The hashes, each with the place of its endpoint.
+    pub fn by_place(&self) -> impl Iterator<Item = (usize, &PbHashKvResponse)> {
+        let endpoints = self.endpoints.iter().enumerate();
+        endpoints.filter_map(|(place, (_, hash))| Some((place, hash.as_ref().ok()?)))
+    }
+
+    /// The name of a member, or its endpoint.
+    pub fn label(&self, place: usize) -> &str {
+        let endpoint = self.endpoints.get(place).map(|(it, _)| it.as_str());
+        self.names.get(place).or(endpoint).unwrap_or_default()
+    }
+
+    /// Why hashes are missing: a phrase for each endpoint without one.
+    pub fn missing(&self) -> impl Iterator<Item = String> {
+        self.endpoints.iter().filter_map(|(endpoint, hash)| {
+            let reason = hash.as_ref().err()?.reason();
+            Some(format!("none from {endpoint}: {reason}"))
+        })
+    }
+
+    /// The places of two endpoints with different hashes of the same revisions, and the revision of their keys.
+    pub fn different(&self) -> Option<([usize; 2], i64)> {
+        let revisions =
+            |hash: &PbHashKvResponse| (hashed_revision(hash, self.rev), compacted_at(hash));
+        self.by_place().find_map(|(place, hash)| {
+            let differs = |(_, other): &(usize, &PbHashKvResponse)| {
+                revisions(hash) == revisions(other) && hash.hash != other.hash
+            };
+            let (other, _) = self.by_place().find(differs)?;
+            Some(([place, other], revisions(hash).0))
+        })
+    }
+}
+
+/// The hash of the connected member's keys up to a revision, 0 for the current one.
+pub async fn hash(connection: &Connection, rev: i64) -> Result<PbHashKvResponse, Error> {
+    let mut maintenance = connection.client().await?.maintenance_client();
+    Ok(maintenance.hash_kv(rev).await?.0)
+}
+
+/// The revision up to which keys were hashed. Servers before 3.6 don't return it.
+pub fn hashed_revision(hash: &PbHashKvResponse, requested: i64) -> i64 {
+    let present = hash.header.as_ref().map_or(0, |header| header.revision);
+    let known = [hash.hash_revision, requested].into_iter();
+    known.into_iter().find(|&it| it > 0).unwrap_or(present)
+}
+
+/// The revision at which the store was compacted. Without a compaction, some servers return 0 and others -1.
+pub fn compacted_at(hash: &PbHashKvResponse) -> Option<i64> {
+    (hash.compact_revision > 0).then_some(hash.compact_revision)
+}
+
+/// The result of a comparison.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Verdict {
+    /// All members have the same hash.
+    Equal,
+    /// Two members have different hashes of the same revisions, or one lacks revisions although it does not lag.
+    Differ,
+    /// A member returned no hash; the others agree.
+    NoAnswer,
+    /// The members were compacted at different revisions, or after the requested one, in all attempts.
+    NotComparable,
+}
+
+impl Verdict {
+    pub fn words(self) -> &'static str {
+        match self {
+            Self::Equal => "equal",
+            Self::Differ => "the members differ",
+            Self::NoAnswer => "not all members returned a hash",
+            Self::NotComparable => "the members cannot be compared",
+        }
+    }
+}
+
+/// Calls `hash_all` with a revision, 0 for the current one, until the hashes of the endpoints can be compared. With `pinned`,
+/// always uses that revision.
+pub async fn compare(
+    pinned: Option<i64>,
+    hash_all: impl AsyncFn(i64) -> Hashes,
+    endpoints: &[Endpoint],
+    connector: &Connector,
+) -> (Hashes, Verdict) {
+    let mut rev = pinned.unwrap_or(0);
+    let mut attempt = 1;
+    loop {
+        let hashes = hash_all(rev).await;
+        match judge(&hashes) {
+            Some(Verdict::Equal)
+                if pinned.is_none() && lacks_revisions(&hashes, endpoints, connector).await =>
+            {
+                return (hash_all(0).await, Verdict::Differ);
+            }
+            Some(verdict) => return (hashes, verdict),
+            None if attempt == MAX_ATTEMPTS => return (hashes, Verdict::NotComparable),
+            None => {}
+        }
+        // Alternates: members keep no hash of the current revision, but may not all have reached it.
+        rev = pinned.unwrap_or(if rev == 0 { last_common(&hashes) } else { 0 });
+        attempt += 1;
+        tokio::time::sleep(PAUSE).await;
+    }
+}
+
+/// Returns `None` if another attempt may give a result.
+fn judge(hashes: &Hashes) -> Option<Verdict> {
+    if hashes.different().is_some() {
+        return Some(Verdict::Differ);
+    }
+    let answered: Vec<_> = hashes
+        .answered()
+        .map(|(_, hash)| {
+            (
+                hashed_revision(hash, hashes.rev),
+                compacted_at(hash),
+                hash.hash,
+            )
+        })
+        .collect();
+    let errors = hashes
+        .endpoints
+        .iter()
+        .filter_map(|(_, hash)| hash.as_ref().err());
+    // Learners can't be queried.
+    let errors = errors.filter(|error| !error.is(ServerError::Learner));
+    // The member is behind the revision or has compacted it.
+    let is_transient =
+        |error: &Error| error.is(ServerError::FutureRevision) || error.is(ServerError::Compacted);
+    if answered.is_empty() || !errors.clone().all(is_transient) {
+        return Some(Verdict::NoAnswer);
+    }
+    let is_equal = answered.windows(2).all(|pair| pair.first() == pair.last());
+    (is_equal && errors.count() == 0).then_some(Verdict::Equal)
+}
+
+/// The current revision of each member.
+fn revisions(hashes: &Hashes) -> impl Iterator<Item = i64> {
+    let headers = hashes.answered().filter_map(|(_, hash)| hash.header);
+    headers.map(|header| header.revision)
+}
+
+/// The highest revision that all members have.
+fn last_common(hashes: &Hashes) -> i64 {
+    revisions(hashes).min().unwrap_or(0)
+}
+
+/// Whether a member has applied the whole log, and is still below a revision of another one, as after its restore from an
+/// older backup. The hashes of the last common revision are then equal.
+async fn lacks_revisions(hashes: &Hashes, endpoints: &[Endpoint], connector: &Connector) -> bool {
+    let highest = revisions(hashes).max().unwrap_or(0);
+    if highest == last_common(hashes) {
+        return false;
+    }
+    // A linearizable read waits for all earlier writes.
+    let read = async |connection: Connection| {
+        let response = connection.kv().await?.get(HEALTH_KEY, None).await?;
+        Ok::<_, Error>(response.0.header)
+    };
+    let headers = connector
+        .ask_each_within(connector.fresh_deadline(), endpoints, read)
+        .await;
+    let mut headers = headers.into_iter().filter_map(|(_, header)| header.ok()?);
+    headers.any(|header| header.revision < highest)
+}
+
+#[cfg(test)]
+mod tests {
+    use etcd_client::proto::PbResponseHeader;
+
+    use super::*;
+
+    /// A hash at a revision, of a store compacted at another one.
+    fn hash(hash: u32, revision: i64, compact_revision: i64) -> Result<PbHashKvResponse, Error> {
+        Ok(PbHashKvResponse {
+            header: Some(PbResponseHeader {
+                revision,
+                ..PbResponseHeader::default()
+            }),
+            hash,
+            compact_revision,
+            hash_revision: revision,
+        })
+    }
+
+    fn failed(message: &str) -> Result<PbHashKvResponse, Error> {
+        Err(etcdtool_client::refusal("hashing failed", None, message))
+    }
+
+    #[test]
+    fn only_hashes_of_the_same_revisions_are_compared() {
+        let (equal, differ) = (Some(Verdict::Equal), Some(Verdict::Differ));
+        let unreachable = || failed("no endpoint could be reached");
+        let learner = failed("etcdserver: rpc not supported for learner");
+        let compacted = failed("mvcc: required revision has been compacted");
+        for (hashes, expected) in [
+            (vec![hash(1, 9, 4), hash(1, 9, 4)], equal),
+            (vec![hash(1, 9, -1), hash(1, 9, 0)], equal),
+            (vec![hash(1, 9, 4), hash(2, 9, 4)], differ),
+            (vec![hash(1, 9, 4), hash(2, 8, 4)], None),
+            (vec![hash(1, 9, 4), hash(2, 9, 3)], None),
+            (vec![hash(1, 9, 3), hash(1, 9, 4), hash(2, 9, 4)], differ),
+            (vec![hash(1, 9, 4), unreachable()], Some(Verdict::NoAnswer)),
+            (vec![hash(1, 9, 4), hash(2, 9, 4), unreachable()], differ),
+            (vec![], Some(Verdict::NoAnswer)),
+            (vec![hash(1, 9, 4), learner], equal),
+            (vec![hash(1, 9, 4), compacted], None),
+        ] {
+            let endpoints = hashes.into_iter().map(|hash| (String::new(), hash));
+            let hashes = Hashes {
+                endpoints: endpoints.collect(),
+                rev: 0,
+                names: Names::default(),
+            };
+            assert_eq!(judge(&hashes), expected, "{hashes:?}");
+        }
+    }
+}

@@ -1,0 +1,283 @@
+//! Defragments members one after the other.
+//!
+//! A member that defragments answers no reads, and can't be stopped: after a lost connection the server continues.
+
+use std::str::FromStr;
+use std::time::Duration;
+
+use etcd_client::GetOptions;
+use etcd_client::proto::PbStatusResponse;
+use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::{Connection, Connector, Endpoint, MemberId};
+use tokio::time::{Instant, sleep};
+
+use crate::{Survey, Twins, naming};
+
+const PAUSE: Duration = Duration::from_millis(500);
+/// A member may be restarted: after this time without a listening server, it counts as down.
+const MAX_ABSENCE: Duration = Duration::from_secs(15);
+
+/// A member to defragment.
+#[derive(Clone, Debug)]
+pub struct Target {
+    pub endpoint: Endpoint,
+    /// The member's name, if known.
+    pub name: Option<String>,
+    /// The member's status before the defragmentation.
+    pub status: PbStatusResponse,
+}
+
+/// The members to defragment, and those that can't be.
+#[derive(Debug, Default)]
+pub struct Targets {
+    /// The leader is the last: the cluster accepts no writes while the leader defragments, and may elect another leader.
+    pub members: Vec<Target>,
+    pub failed: Vec<(String, Error)>,
+    /// The names of learners, which can't be requested to defragment.
+    pub learners: Vec<String>,
+}
+
+/// The free space that makes a defragmentation worthwhile.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum MinFree {
+    /// Part of the database file.
+    Percent(f64),
+    Bytes(f64),
+}
+
+impl MinFree {
+    pub fn is_reached(self, status: &PbStatusResponse) -> bool {
+        let size = status.db_size as f64;
+        let free = size - status.db_size_in_use as f64;
+        match self {
+            Self::Percent(percent) => free >= size * percent / 100.0,
+            Self::Bytes(bytes) => free >= bytes,
+        }
+    }
+}
+
+impl FromStr for MinFree {
+    type Err = &'static str;
+
+    fn from_str(text: &str) -> std::result::Result<Self, Self::Err> {
+        const EXPECTED: &str = "expected a part such as 20%, or a size such as 500MB or 1GiB";
+        let is_unit = |c: char| !c.is_ascii_digit() && c != '.';
+        let (number, unit) = text.split_at(text.find(is_unit).unwrap_or(text.len()));
+        let number: f64 = number.parse().map_err(|_| EXPECTED)?;
+        let factor = match unit.trim_start().to_ascii_lowercase().as_str() {
+            "%" if number <= 100.0 => return Ok(Self::Percent(number)),
+            "" | "b" => 1.0,
+            "k" | "kb" => 1e3,
+            "m" | "mb" => 1e6,
+            "g" | "gb" => 1e9,
+            "ki" | "kib" => 1024.0,
+            "mi" | "mib" => 1024.0 * 1024.0,
+            "gi" | "gib" => 1024.0 * 1024.0 * 1024.0,
+            _ => return Err(EXPECTED),
+        };
+        Ok(Self::Bytes(number * factor))
+    }
+}
+
+impl Targets {
+    /// All members of the cluster.
+    pub async fn of_cluster(connector: &Connector) -> Result<Self> {
+        let survey = Survey::of(connector, connector.fresh_deadline()).await?;
+        let mut targets = Self::default();
+        for it in survey.members {
+            let name = naming::name(&it.member);
+            if it.member.is_learner {
+                targets.learners.push(name);
+            } else {
+                targets.add(name, Some(it.member.name), it.answer);
+            }
+        }
+        targets.members.sort_by_key(Target::leads);
+        Ok(targets)
+    }
+
+    /// The members at --endpoints.
+    pub async fn of_endpoints(connector: &Connector) -> Self {
+        let endpoints = &connector.settings().endpoints;
+        let deadline = connector.fresh_deadline();
+        let ask = async |connection: Connection| etcdtool_client::status(&connection).await;
+        let answers = connector.ask_each_within(deadline, endpoints, ask).await;
+        if let Err(several) = etcdtool_client::check_one_cluster(etcdtool_client::headers(&answers))
+        {
+            connector.reporter().warn(several.message());
+        }
+        // Without this list, only the names are missing.
+        let listed =
+            etcdtool_client::list_members(&connector.connection_within(deadline), false).await;
+        let listed = listed.map_or_else(|_| Vec::new(), |listed| listed.members);
+        let mut targets = Self::default();
+        for (endpoint, (text, answer)) in endpoints.iter().zip(answers) {
+            let id = answer.as_ref().map_or(0, id);
+            let member = listed.iter().find(|member| member.id == id);
+            let name = member.map(|member| member.name.clone());
+            match answer {
+                Ok(status) if status.is_learner => {
+                    targets.learners.push(member.map_or(text, naming::name));
+                }
+                answer => {
+                    let answer = answer.map(|it| (endpoint.for_member(MemberId::of(&it)), it));
+                    if let Ok((endpoint, _)) = &answer
+                        && Box::pin(targets.has_server(endpoint, connector)).await
+                    {
+                        continue;
+                    }
+                    targets.add(text, name, answer);
+                }
+            }
+        }
+        targets.members.sort_by_key(Target::leads);
+        targets
+    }
+
+    /// Whether another endpoint of the same server was added. Warns if only the IDs show that.
+    async fn has_server(&self, endpoint: &Endpoint, connector: &Connector) -> bool {
+        let known = self.members.iter().map(|it| &it.endpoint);
+        for first in known.filter(|it| it.member() == endpoint.member()) {
+            let twins = Twins::find(first, endpoint, connector, connector.fresh_deadline()).await;
+            match twins {
+                Some(twins) if twins.are_separate => continue,
+                Some(_) => connector.reporter().warn(&format!(
+                    "skipping {endpoint}: it has the same IDs as {first}; if it is a separate server, run defrag with only this endpoint"
+                )),
+                None => {}
+            }
+            return true;
+        }
+        false
+    }
+
+    fn add(
+        &mut self,
+        shown: String,
+        name: Option<String>,
+        answer: Result<(Endpoint, PbStatusResponse)>,
+    ) {
+        match answer {
+            Err(error) => self.failed.push((shown, error)),
+            Ok((endpoint, status)) => self.members.push(Target {
+                endpoint,
+                name: name.filter(|name| !name.is_empty()),
+                status,
+            }),
+        }
+    }
+}
+
+impl Target {
+    pub fn id(&self) -> u64 {
+        id(&self.status)
+    }
+
+    pub fn leads(&self) -> bool {
+        self.status.leader == self.id()
+    }
+
+    /// The name for messages.
+    pub fn label(&self) -> &str {
+        self.name.as_deref().unwrap_or(self.endpoint.as_str())
+    }
+
+    /// Defragments the member, without a time limit, and returns its status afterwards.
+    ///
+    /// # Errors
+    /// If the member is unhealthy before or after, or refuses; with code 8 if the response was lost and nothing was freed.
+    pub async fn defragment(&self, connector: &Connector) -> Result<PbStatusResponse> {
+        self.read(connector, false).await?;
+        let connection = connector.endless_connection_to(self.endpoint.clone());
+        let lost = match etcdtool_client::defragment(&connection).await {
+            Ok(()) => None,
+            Err(error) if error.kind() == Kind::OutcomeUnknown => Some(error),
+            Err(error) => return Err(error),
+        };
+        if lost.is_some() {
+            connector.reporter().status(&format!(
+                "{}: no response, waiting until it serves reads again",
+                self.label()
+            ));
+            self.wait_until_readable(connector).await?;
+        }
+        self.read(connector, false).await.map_err(|error| {
+            let message = "the member was defragmented, but is unhealthy now";
+            Error::new(Kind::Unhealthy, message).because(&error)
+        })?;
+        let connection =
+            connector.connection_to([self.endpoint.clone()], connector.fresh_deadline());
+        let after = etcdtool_client::status(&connection).await?;
+        let unused = after.db_size.saturating_sub(after.db_size_in_use);
+        let is_done = after.db_size < self.status.db_size || unused <= after.db_size / 10;
+        match lost {
+            Some(error) if !is_done => Err(error),
+            _ => Ok(after),
+        }
+    }
+
+    async fn wait_until_readable(&self, connector: &Connector) -> Result<()> {
+        let mut last_seen = Instant::now();
+        while let Err(error) = self.read(connector, true).await {
+            let is_absent = error.causes().first().map(|cause| cause.stage) == Some(Stage::Connect);
+            if !is_absent {
+                last_seen = Instant::now();
+            } else if last_seen.elapsed() > MAX_ABSENCE {
+                return Err(error);
+            }
+            sleep(PAUSE).await;
+        }
+        Ok(())
+    }
+
+    /// Reads a key: with a majority, or from the member alone. A member that refuses is healthy, as one with an alarm or
+    /// without permission for this user.
+    async fn read(&self, connector: &Connector, alone: bool) -> Result<()> {
+        let connection =
+            connector.connection_to([self.endpoint.clone()], connector.fresh_deadline());
+        let options = alone.then(|| GetOptions::new().with_serializable());
+        let read = connection
+            .kv()
+            .await?
+            .get(etcdtool_client::HEALTH_KEY, options)
+            .await;
+        match read.map_err(Error::from) {
+            Err(error) if error.kind() == Kind::Unreachable => Err(error),
+            _ => Ok(()),
+        }
+    }
+}
+
+fn id(status: &PbStatusResponse) -> u64 {
+    status.header.as_ref().map_or(0, |header| header.member_id)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn free_space_is_compared_with_a_part_or_a_size() {
+        let status = PbStatusResponse {
+            db_size: 1_000_000_000,
+            db_size_in_use: 800_000_000,
+            ..PbStatusResponse::default()
+        };
+        for (text, is_reached) in [
+            ("20%", true),
+            ("20.5 %", false),
+            ("0", true),
+            ("200MB", true),
+            ("0.2 gb", true),
+            ("200MiB", false),
+            ("190Mi", true),
+            ("1GiB", false),
+        ] {
+            let limit: MinFree = text.parse().unwrap();
+            assert_eq!(limit.is_reached(&status), is_reached, "{text}");
+        }
+        for wrong in ["", "%", "-1%", "101%", "1.2.3", "5TBs", "1e3", "half"] {
+            assert!(wrong.parse::<MinFree>().is_err(), "{wrong}");
+        }
+    }
+}

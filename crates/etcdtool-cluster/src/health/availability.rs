@@ -1,0 +1,260 @@
+//! Quorum, members that are down, and the leader.
+
+use etcdtool_client::base::{Suggestion, counted, message};
+
+use super::findings::{Finding, LEADER, LOG_IN, Level, MEMBERS, QUORUM, notable, readable};
+use super::observation::{Member, Observation, Problem, ProblemKind, has_quorum};
+use crate::Presence;
+use crate::quorum::majority;
+use crate::survey::describe_copy;
+use crate::thresholds::{ELECTIONS, READ};
+
+/// The time in seconds that the threshold for elections is about.
+const UNSTABLE_WITHIN: f64 = 15.0 * 60.0;
+
+pub(super) fn check(seen: &Observation) -> Vec<Finding> {
+    let members = match &seen.members {
+        Ok(members) => members,
+        Err(problem) => return vec![unlisted(problem)],
+    };
+    let mut findings = match &seen.proxy {
+        Some(proxy) => through_proxy(proxy, members).into(),
+        None => vec![quorum(members)],
+    };
+    let listed = members
+        .iter()
+        .filter(|it| seen.proxy.is_none() || it.is_up());
+    findings.extend(listed.filter_map(problem_of));
+    if has_quorum(members) {
+        findings.extend(notable(members.iter().filter_map(read)));
+    }
+    if !seen.other_clusters.is_empty() {
+        // Clients read and write in any of the clusters.
+        let message = format!(
+            "the endpoints belong to several clusters, and that of {} was not checked",
+            seen.other_clusters.join(", ")
+        );
+        findings.push(
+            Finding::new(Level::Critical, MEMBERS, message).command(Suggestion::on_cluster("ping")),
+        );
+    }
+    findings.extend(seen.copies.iter().map(|[first, other]| {
+        Finding::new(Level::Critical, MEMBERS, describe_copy(first, other))
+            .command(Suggestion::on_cluster("endpoint status"))
+    }));
+    findings.extend(seen.undecided.iter().map(|[first, other]| {
+        let message =
+            format!("{first} and {other} have the same IDs, and were not shown to be one server");
+        Finding::new(Level::Note, MEMBERS, message).command(Suggestion::on_cluster("health --deep"))
+    }));
+    findings.push(leader(members).unwrap_or_else(|| stability(members, seen)));
+    findings
+}
+
+/// The finding if not even the members are known.
+fn unlisted(problem: &Problem) -> Finding {
+    let reason = &problem.reason;
+    let finding = match problem.kind {
+        ProblemKind::NoQuorum => {
+            let message = format!("the cluster has no quorum: {reason}");
+            Finding::new(Level::Critical, QUORUM, message)
+        }
+        _ => {
+            let message = format!("the members cannot be listed: {reason}");
+            Finding::new(Level::Unknown, QUORUM, message)
+        }
+    };
+    with_log_in(finding, problem).command(Suggestion::on_cluster("ping"))
+}
+
+/// Adds the remedy if the cluster has refused the user.
+fn with_log_in(finding: Finding, problem: &Problem) -> Finding {
+    match problem.kind {
+        ProblemKind::Refused => finding.advice(LOG_IN.into()),
+        _ => finding,
+    }
+}
+
+/// The findings about the quorum and the members if only one of them is known.
+fn through_proxy(proxy: &str, members: &[Member]) -> [Finding; 2] {
+    let quorum = match members.iter().find_map(|it| it.read_seconds.as_ref().err()) {
+        None => Finding::new(Level::Ok, QUORUM, "the cluster has a quorum"),
+        Some(problem) => {
+            let level = match problem.kind {
+                ProblemKind::Refused => Level::Unknown,
+                _ => Level::Critical,
+            };
+            let message = format!("a read through the proxy has failed: {}", problem.reason);
+            with_log_in(Finding::new(level, QUORUM, message), problem)
+        }
+    };
+    let message = format!(
+        "{proxy} is etcd's gRPC proxy, which hides the members: set --endpoints to their addresses to check them"
+    );
+    [quorum, Finding::new(Level::Unknown, MEMBERS, message)]
+}
+
+fn quorum(members: &[Member]) -> Finding {
+    let voters = || members.iter().filter(|member| !member.is_learner);
+    let (all, up) = (voters().count(), voters().filter(|it| it.is_up()).count());
+    let needed = majority(all);
+    let respond = format!(
+        "{up} of {} respond{}",
+        counted(all, "voter", "voters"),
+        if up == 1 { "s" } else { "" }
+    );
+    if has_quorum(members) {
+        let untried = voters().filter(|it| it.is_untried()).count();
+        let elsewhere = |presence| {
+            voters()
+                .filter(|it| it.is_unreached() && it.presence == presence)
+                .count()
+        };
+        let (seen, unknown) = (elsewhere(Presence::Up), elsewhere(Presence::Unknown));
+        let respond = match seen {
+            0 => respond,
+            _ => format!(
+                "{respond} here, {} up",
+                counted(seen, "other is", "others are")
+            ),
+        };
+        let message = match (up + seen).checked_sub(needed) {
+            _ if untried > 0 => format!("{respond}, and {untried} could not be asked"),
+            _ if all == 2 => format!("{respond}, 0 more may fail: add a third member"),
+            Some(left) if unknown == 0 => format!("{respond}, {left} more may fail"),
+            _ => format!("{respond}, and the cluster has a quorum"),
+        };
+        let level = if up + seen + unknown < all || all == 2 {
+            Level::Warn
+        } else {
+            Level::Ok
+        };
+        return Finding::new(level, QUORUM, message);
+    }
+    let mut problems = members.iter().filter(|member| member.is_up());
+    let problems = problems.find_map(|member| member.read_seconds.as_ref().err());
+    match problems {
+        Some(problem) if problem.kind == ProblemKind::Refused => {
+            let message = format!("a read was refused: {}", problem.reason);
+            with_log_in(Finding::new(Level::Unknown, QUORUM, message), problem)
+        }
+        Some(problem) if up >= needed => {
+            let reason = &problem.reason;
+            let message = format!("{respond}, but the cluster confirms no request: {reason}");
+            Finding::new(Level::Critical, QUORUM, message)
+        }
+        _ => {
+            let message = format!("the cluster has no quorum: {respond}, and {needed} are needed");
+            Finding::new(Level::Critical, QUORUM, message).advice(message!(
+                "if the others are lost for good, `{}` continues from a survivor: see `{}`",
+                Suggestion::local("member recover"),
+                Suggestion::local("help lost-majority")
+            ))
+        }
+    }
+    .command(Suggestion::on_cluster("endpoint status --cluster"))
+}
+
+/// Whether the member serves reads, and how fast.
+fn read(member: &Member) -> Option<(f64, Finding)> {
+    let is_refusal = |problem: &Problem| problem.kind == ProblemKind::Refused;
+    let (seconds, level, message) = match &member.read_seconds {
+        Ok(seconds) => {
+            let message = format!("needs {} for a read", readable(*seconds));
+            (*seconds, READ.severity(*seconds).into(), message)
+        }
+        // Learners never serve linearizable reads.
+        Err(problem) if is_refusal(problem) || !member.is_up() || member.is_learner => return None,
+        Err(problem) => {
+            let message = format!("does not serve reads: {}", problem.reason);
+            (f64::INFINITY, Level::Warn, message)
+        }
+    };
+    let finding = Finding::of(member, level, "reads", message);
+    Some((seconds, finding.command(Suggestion::on_cluster("diagnose"))))
+}
+
+fn problem_of(member: &Member) -> Option<Finding> {
+    let finding = |message: &str| Finding::of(member, Level::Warn, MEMBERS, message);
+    match &member.status {
+        _ if member.name.is_empty() && !member.is_up() => {
+            Some(finding("has not started yet").command(Suggestion::on_cluster("member list")))
+        }
+        Ok(status) if status.leader.is_none() => {
+            Some(finding("has no leader").command(Suggestion::on_cluster("diagnose")))
+        }
+        Ok(_) => None,
+        Err(problem) if member.is_untried() => Some(
+            finding(&format!("was not asked: {}", problem.reason))
+                .command(Suggestion::on_cluster("ping --cluster")),
+        ),
+        Err(problem) if member.is_unreached() => {
+            let state = match member.presence {
+                Presence::Up => "is up, but was not checked",
+                _ => "was not checked",
+            };
+            let message = format!("{state}: {}", problem.reason);
+            Some(Finding::of(member, Level::Unknown, MEMBERS, message))
+        }
+        Err(problem) if !member.is_up() => {
+            let finding = finding(&format!("does not respond: {}", problem.reason));
+            Some(finding.command(Suggestion::on_cluster("ping --cluster")))
+        }
+        Err(problem) => {
+            let message = format!(
+                "does not return its status, which most checks need: {}",
+                problem.reason
+            );
+            Some(Finding::of(member, Level::Unknown, "status", message))
+        }
+    }
+}
+
+/// The finding if there is no leader, or none is known.
+fn leader(members: &[Member]) -> Option<Finding> {
+    let mut statuses = members.iter().filter_map(|it| it.status.as_ref().ok());
+    match statuses.clone().next() {
+        None => {
+            let message = "the leader is unknown, since no member has returned its status";
+            Some(Finding::new(Level::Unknown, LEADER, message))
+        }
+        Some(_) if statuses.all(|status| status.leader.is_none()) => {
+            let finding = Finding::new(Level::Critical, LEADER, "the cluster has no leader");
+            Some(finding.command(Suggestion::on_cluster("endpoint status --cluster")))
+        }
+        Some(_) => None,
+    }
+}
+
+/// How often the leader has changed, as reported by the member with the most changes.
+fn stability(members: &[Member], seen: &Observation) -> Finding {
+    let metrics = || members.iter().filter_map(|it| it.metrics.as_ref().ok());
+    let changes = metrics().filter_map(|it| it.recent_leader_changes);
+    let recent = changes.fold(0.0, f64::max);
+    if recent > 0.0 {
+        let changes = counted(recent as u64, "change", "changes");
+        let within = seen.sample_seconds;
+        let message = format!("{changes} of the leader within {within:.0} s");
+        return Finding::new(Level::Warn, LEADER, message)
+            .command(Suggestion::on_cluster("endpoint status --cluster"));
+    }
+    // Metrics have no times. So the rate is known only for a process that started recently.
+    // The first one is the election at the start.
+    let young = metrics().filter_map(|it| Some((it.leader_changes? - 1.0, it.started?)));
+    let young = young.filter(|(_, started)| seen.taken as f64 - started < UNSTABLE_WITHIN);
+    let most = young.max_by(|one, other| one.0.total_cmp(&other.0));
+    if let Some((changes, started)) = most.filter(|(changes, _)| *changes >= ELECTIONS.warning) {
+        let changes = counted(changes as u64, "change", "changes");
+        let message = format!("{changes} of the leader");
+        let finding = Finding::new(Level::Warn, LEADER, message).since(Some(started as i64));
+        return finding.command(Suggestion::on_cluster("endpoint status --cluster"));
+    }
+    let leader = super::replication::leader(members);
+    let message = match leader {
+        Some((member, status)) => {
+            format!("{} leads in term {}", member.shown_name(), status.raft_term)
+        }
+        None => "the leader is not among the members that respond".to_owned(),
+    };
+    Finding::new(Level::Ok, LEADER, message)
+}

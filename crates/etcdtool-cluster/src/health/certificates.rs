@@ -1,0 +1,64 @@
+//! The remaining time of the certificates that clients and members use.
+
+use etcdtool_client::base::{counted, time};
+
+use super::findings::{Finding, Level, notable};
+use super::observation::Observation;
+
+const CERTIFICATES: &str = "certificates";
+const DAY: i64 = 24 * 3600;
+/// In days.
+const EXPIRES_SOON: i64 = 30;
+
+pub(super) fn check(seen: &Observation) -> Vec<Finding> {
+    let members = seen.members.as_deref().unwrap_or_default();
+    let of_servers = members.iter().filter_map(|member| {
+        let end = member.certificate_end?;
+        let name = member.shown_name();
+        let finding = judge(
+            &format!("the server certificate of {name}"),
+            end,
+            seen.taken,
+        );
+        Some((end, finding))
+    });
+    let of_client = seen.client_certificate_end.into_iter();
+    let of_client = of_client.map(|end| (end, judge("the client certificate", end, seen.taken)));
+    let others = seen.certificates.iter().filter_map(|it| {
+        let end = *it.end.as_ref().ok()?;
+        Some((end, judge(&it.name, end, seen.taken)))
+    });
+    let unchecked = seen.certificates.iter().filter_map(|it| {
+        let message = format!(
+            "{} was not checked: {}",
+            it.name,
+            it.end.as_ref().err()?.reason
+        );
+        Some(Finding::new(Level::Unknown, CERTIFICATES, message))
+    });
+    // The one that expires first counts most.
+    let all = of_servers.chain(of_client).chain(others);
+    let mut findings = notable(all.map(|(end, finding)| (-end as f64, finding)));
+    findings.extend(unchecked);
+    findings
+}
+
+fn judge(subject: &str, end: i64, now: i64) -> Finding {
+    let day = time::date(end);
+    if end <= now {
+        let message = format!("{subject} has expired");
+        return Finding::new(Level::Critical, CERTIFICATES, message).since(Some(end));
+    }
+    let days = (end - now) / DAY;
+    let level = if days <= EXPIRES_SOON {
+        Level::Warn
+    } else {
+        Level::Ok
+    };
+    let days = counted(days, "day", "days");
+    Finding::new(
+        level,
+        CERTIFICATES,
+        format!("{subject} expires on {day}, in {days}"),
+    )
+}

@@ -1,0 +1,51 @@
+//! The difference between the members' clocks.
+//!
+//! A member's clock is the `Date` header of its metrics, which has full seconds. So each clock is known to about a second,
+//! and a difference of more than three seconds is always found.
+
+use super::findings::{Finding, Level};
+use super::observation::{Member, Observation};
+
+const CLOCK: &str = "clock";
+/// In seconds. Members log a warning from the same difference on.
+pub(crate) const MAX_CLOCK_DIFFERENCE: f64 = 1.0;
+
+pub(super) fn check(seen: &Observation) -> Vec<Finding> {
+    let members = seen.members.as_deref().unwrap_or_default();
+    let clocks = members.iter().filter_map(|member| {
+        let difference = member.metrics.as_ref().ok()?.clock_difference?;
+        Some((member, difference))
+    });
+    compare(&clocks.collect::<Vec<_>>()).into_iter().collect()
+}
+
+/// Compares clocks, each with its lowest and highest possible difference from the clock of this machine.
+fn compare(clocks: &[(&Member, [f64; 2])]) -> Option<Finding> {
+    if clocks.len() < 2 {
+        return None;
+    }
+    let highest = |end: usize| {
+        let clocks = clocks
+            .iter()
+            .filter_map(|(member, it)| Some((member, *it.get(end)?)));
+        clocks.max_by(|one, other| one.1.total_cmp(&other.1))
+    };
+    let lowest = |end: usize| {
+        let clocks = clocks
+            .iter()
+            .filter_map(|(member, it)| Some((member, *it.get(end)?)));
+        clocks.min_by(|one, other| one.1.total_cmp(&other.1))
+    };
+    let ((ahead, least), (behind, most)) = (highest(0)?, lowest(1)?);
+    if least - most > MAX_CLOCK_DIFFERENCE {
+        let (ahead, behind) = (ahead.shown_name(), behind.shown_name());
+        let message = format!(
+            "the clock of {ahead} is at least {:.0} s ahead of the clock of {behind}",
+            least - most
+        );
+        return Some(Finding::new(Level::Warn, CLOCK, message));
+    }
+    let limit = highest(1)?.1 - lowest(0)?.1;
+    let message = format!("the clocks of the members differ by less than {limit:.1} s");
+    Some(Finding::new(Level::Ok, CLOCK, message))
+}

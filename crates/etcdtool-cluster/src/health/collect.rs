@@ -1,0 +1,331 @@
+//! Measures a cluster.
+
+use std::time::{Duration, Instant};
+
+use etcd_client::proto::PbStatusResponse;
+use etcdtool_backups::catalog::{Catalog, Location};
+use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::{Connection, Connector, Endpoint, MemberId};
+use futures_util::future::join_all;
+
+use super::expiry::{self, end_of};
+use super::kine;
+use super::metrics::Metrics;
+use super::observation::{
+    Backups, CertificateEnd, Data, Member, Observation, Problem, ProblemKind, Reading, Status,
+    has_quorum,
+};
+use super::scrape::Scrape;
+use super::timing::{Latency, Probes, Timing};
+use crate::comparison::{self, Hashes, Verdict};
+use crate::naming::{self, Names};
+use crate::{MemberStatus, Survey};
+
+/// What to measure.
+#[derive(Clone, Debug, Default)]
+pub struct Scope {
+    /// Time between two samples of the metrics; zero for one sample.
+    pub sample: Duration,
+    /// Addresses of the metrics; empty for the members' client URLs.
+    pub metrics: Vec<Endpoint>,
+    /// Whether to compare the data of the members, which reads all of it.
+    pub data: bool,
+    /// The place of the cluster's backups.
+    pub backups: Option<Location>,
+    /// Whether to add what only the search for causes needs: writes that change no key, and the metrics of members that are
+    /// connected and silent.
+    pub causes: bool,
+}
+
+/// Measures all members at the same time. Only wrong settings are an error.
+pub async fn collect(scope: &Scope, connector: &Connector) -> Result<Observation> {
+    let seen = if connector.settings().tls.lacks_host_files() {
+        let reason = "the certificates could not be read from the SSH host".to_owned();
+        Observation::new(Err(Problem::failed(reason)), Duration::ZERO)
+    } else {
+        Box::pin(measure_all(scope, connector)).await?
+    };
+    Ok(seen.unless_tunnel_is_broken(connector).await)
+}
+
+impl Observation {
+    /// Behind a tunnel that is not open, nothing is known about the members.
+    pub async fn unless_tunnel_is_broken(self, connector: &Connector) -> Self {
+        let works = self.members.as_deref().is_ok_and(has_quorum);
+        let Some(tunnel) = connector.settings().tunnel.as_ref().filter(|_| !works) else {
+            return self;
+        };
+        match Box::pin(tunnel.problem()).await {
+            Some(reason) => Self::new(Err(Problem::failed(reason)), Duration::ZERO),
+            None => self,
+        }
+    }
+}
+
+async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation> {
+    let survey = match Survey::for_findings(connector, connector.fresh_deadline()).await {
+        Ok(survey) => survey,
+        Err(error) if error.kind() == Kind::Usage => return Err(error),
+        Err(error) if error.is(ServerError::Kine) && scope.backups.is_some() => return Err(error),
+        Err(error) if error.is(ServerError::Kine) => {
+            return Ok(kine::collect(scope.data, connector).await);
+        }
+        Err(error) => return Ok(Observation::new(Err(Problem::from(&error)), scope.sample)),
+    };
+    let mut backups = None;
+    if let (Some(location), Some(header)) = (&scope.backups, &survey.header) {
+        let catalog = Catalog::recent(location, header.cluster_id)?;
+        catalog.check_answered()?;
+        let newest = catalog.newest();
+        backups = Some(Backups {
+            directory: location.to_string(),
+            newest: newest.map(|backup| backup.name.time.as_second()),
+        });
+    }
+    let targets: Vec<_> = survey.visible().iter().map(Target).collect();
+    let scrape = Scrape {
+        addresses: &scope.metrics,
+        pause: scope.sample,
+        includes_silent: scope.causes,
+    };
+    let (measured, metrics) = tokio::join!(
+        join_all(targets.iter().map(|it| it.measure(scope, connector))),
+        scrape.of_each(survey.visible(), connector),
+    );
+    let members = targets.iter().zip(&measured).zip(metrics);
+    let members = members.map(|((target, it), metrics)| Member {
+        certificate_end: it.certificate_end,
+        delay_seconds: it.timing.delay,
+        confirmation_seconds: it.timing.confirmation,
+        latency: it.timing.latency,
+        ..target.member(&survey, it.read_seconds.clone(), metrics)
+    });
+    let mut seen = Observation::of(&survey, members.collect(), scope.sample);
+    seen.backups = backups;
+    seen.client_certificate_end = measured
+        .iter()
+        .filter_map(|it| it.client_certificate_end)
+        .min();
+    for certificate in measured.into_iter().flat_map(|it| it.certificates) {
+        if !seen.certificates.contains(&certificate) {
+            seen.certificates.push(certificate);
+        }
+    }
+    if scope.data {
+        seen.data = Some(data(&survey, connector).await);
+    } else {
+        seen.undecided = undecided(&survey, connector);
+    }
+    Ok(seen)
+}
+
+/// The twins that may be separate servers. Both must be given: a balancer without metrics is the twin of an advertised URL.
+fn undecided(survey: &Survey, connector: &Connector) -> Vec<[String; 2]> {
+    let given = &connector.settings().endpoints;
+    let twins = survey.twins.iter().filter(|it| !it.are_separate);
+    twins
+        .filter(|it| given.iter().any(|given| given.is_same_place(&it.first)))
+        .map(|it| [&it.first, &it.other].map(Endpoint::to_string))
+        .collect()
+}
+
+/// A member to measure.
+pub struct Target<'a>(pub &'a MemberStatus);
+
+/// What requests to one member show.
+struct Measured {
+    read_seconds: Reading<f64>,
+    timing: Timing,
+    certificate_end: Option<i64>,
+    client_certificate_end: Option<i64>,
+    certificates: Vec<CertificateEnd>,
+}
+
+impl Target<'_> {
+    /// The endpoint of a member that responds, even if it refuses the user.
+    pub fn reached(&self) -> Reading<&Endpoint> {
+        self.0.endpoint().map_err(|error| Problem::from(&error))
+    }
+
+    /// Duration of a linearizable read in seconds. A member without a leader is not asked: it would count each retry as a failed
+    /// request.
+    pub async fn time_of_read(&self, connection: &Connection) -> Reading<f64> {
+        if self.0.status().is_some_and(|status| status.leader == 0) {
+            let (kind, reason) = (ProblemKind::NoQuorum, "quorum: no leader".to_owned());
+            return Err(Problem { kind, reason });
+        }
+        let read = async {
+            connection.connect().await?;
+            let start = Instant::now();
+            etcdtool_client::read_from_majority(connection).await?;
+            Ok(start.elapsed().as_secs_f64())
+        };
+        read.await.map_err(|error: Error| Problem::from(&error))
+    }
+
+    async fn measure(&self, scope: &Scope, connector: &Connector) -> Measured {
+        let mut measured = Measured {
+            read_seconds: self.reached().map(|_| 0.0),
+            timing: Timing::default(),
+            certificate_end: None,
+            client_certificate_end: None,
+            certificates: Vec::new(),
+        };
+        let Ok(endpoint) = self.reached() else {
+            return measured;
+        };
+        let connection = connector.connection_to([endpoint.clone()], connector.fresh_deadline());
+        let leads = self
+            .0
+            .status()
+            .is_some_and(|it| it.leader == self.0.member.id);
+        // A read otherwise waits longer for a member that seems busy, which is the very case to explain.
+        let bounded = connection.with_fixed_timeout(connection.command_timeout());
+        let probes = Probes {
+            reads: !self.0.member.is_learner && self.0.is_healthy(),
+            writes: scope.causes && leads,
+        };
+        (
+            measured.read_seconds,
+            measured.timing,
+            measured.certificates,
+        ) = tokio::join!(
+            self.time_of_read(if scope.causes { &bounded } else { &connection }),
+            Timing::measure(&connection, scope.sample, probes),
+            expiry::of_peer(&self.0.member, connector),
+        );
+        if let Some((server, own)) = connection.certificates().await {
+            measured.certificate_end = end_of(&server);
+            measured.client_certificate_end = own.as_ref().and_then(end_of);
+        }
+        measured
+            .certificates
+            .extend(expiry::of_authorities(&connection.authorities()));
+        measured
+    }
+
+    /// Adds what the survey found to the other measurements.
+    pub fn member(
+        &self,
+        survey: &Survey,
+        read_seconds: Reading<f64>,
+        metrics: Reading<Metrics>,
+    ) -> Member {
+        let listed = &self.0.member;
+        let alarms = survey.alarms().into_iter();
+        let alarms = alarms.filter(|alarm| alarm.member == listed.id);
+        let leader = survey.leader().and_then(MemberStatus::status);
+        let is_serving = read_seconds.is_ok() || listed.is_learner;
+        let status = self.0.answer.as_ref().map(|(_, status)| Status {
+            version: status.version.clone(),
+            leader: (status.leader != 0).then(|| hex(status.leader)),
+            raft_term: status.raft_term,
+            raft_index: status.raft_index,
+            raft_applied_index: applied_index(status, leader.filter(|_| is_serving)),
+            db_size: unsigned(status.db_size),
+            db_size_in_use: unsigned(status.db_size_in_use),
+            db_size_quota: unsigned(status.db_size_quota),
+            downgrade_target: downgrade_target(status),
+        });
+        Member {
+            id: hex(listed.id),
+            name: listed.name.clone(),
+            is_learner: listed.is_learner,
+            client_urls: listed.client_ur_ls.clone(),
+            peer_urls: listed.peer_ur_ls.clone(),
+            status: status.map_err(Problem::from),
+            alarms: alarms.map(|alarm| alarm.name).collect(),
+            read_seconds,
+            metrics,
+            certificate_end: None,
+            delay_seconds: None,
+            confirmation_seconds: None,
+            latency: Latency::default(),
+            presence: self.0.presence,
+        }
+    }
+}
+
+/// The index of the last entry that a member has applied. After catching up from a raft snapshot, a member reports its old index
+/// until the next write, so the leader's index counts if both have the same log and the same revision.
+fn applied_index(status: &PbStatusResponse, leader: Option<&PbStatusResponse>) -> u64 {
+    let state = |it: &PbStatusResponse| (it.raft_index, it.header.map(|it| it.revision));
+    let leader = leader.filter(|leader| state(leader) == state(status));
+    let of_leader = leader.map_or(0, |leader| leader.raft_applied_index);
+    status.raft_applied_index.max(of_leader)
+}
+
+fn hex(id: u64) -> String {
+    format!("{id:x}")
+}
+
+/// Only a broken server reports a negative size.
+fn unsigned(size: i64) -> u64 {
+    u64::try_from(size).unwrap_or(0)
+}
+
+fn downgrade_target(status: &PbStatusResponse) -> Option<String> {
+    let downgrade = status.downgrade_info.as_ref();
+    let downgrade = downgrade.filter(|downgrade| downgrade.enabled);
+    downgrade.map(|downgrade| downgrade.target_version.clone())
+}
+
+/// The given endpoints that were too slow for the survey, but respond with the IDs of a voter.
+async fn late_twins(survey: &Survey, connector: &Connector) -> Vec<Endpoint> {
+    let cluster = survey.header.unwrap_or_default().cluster_id;
+    let found = survey.unanswered.iter().map(async |(endpoint, _)| {
+        let connection = connector.connection_to([endpoint.clone()], connector.fresh_deadline());
+        let connection = connection.with_fixed_timeout(connection.command_timeout());
+        let id = match endpoint.member() {
+            Some(id) => id,
+            None => MemberId::of(&etcdtool_client::status(&connection).await.ok()?)?,
+        };
+        let mut voters = survey.members.iter().filter(|it| !it.member.is_learner);
+        let is_voter = voters.any(|it| MemberId::new(cluster, it.member.id) == Some(id));
+        is_voter.then(|| endpoint.for_member(Some(id)))
+    });
+    join_all(found).await.into_iter().flatten().collect()
+}
+
+/// Compares the data of the voters and their twins. Those that respond can differ, but only all can be equal.
+async fn data(survey: &Survey, connector: &Connector) -> Data {
+    let voters = survey.members.iter().filter(|it| !it.member.is_learner);
+    let endpoints = voters.clone().filter_map(|it| it.endpoint().ok());
+    let mut endpoints: Vec<_> = endpoints.cloned().collect();
+    let twins = survey
+        .twins
+        .iter()
+        .filter(|it| endpoints.contains(&it.first));
+    let twins: Vec<_> = twins.map(|it| it.other.clone()).collect();
+    endpoints.extend(twins);
+    endpoints.extend(late_twins(survey, connector).await);
+    let hash_all = async |rev| {
+        let hash = async |connection| comparison::hash(&connection, rev).await;
+        let deadline = connector.fresh_deadline();
+        Hashes {
+            endpoints: connector.ask_each_within(deadline, &endpoints, hash).await,
+            rev,
+            names: Names::default(),
+        }
+    };
+    let (hashes, verdict) = comparison::compare(None, hash_all, &endpoints, connector).await;
+    let unreached = voters.filter_map(|it| {
+        let (name, reason) = (
+            naming::short_name(&it.member),
+            it.endpoint().err()?.reason(),
+        );
+        Some(format!("none from {name}: {reason}"))
+    });
+    let errors = hashes
+        .endpoints
+        .iter()
+        .filter_map(|(_, it)| it.as_ref().err());
+    let is_refused = errors.into_iter().any(|it| it.kind() == Kind::Refused);
+    match (verdict, unreached.chain(hashes.missing()).next()) {
+        (Verdict::Differ, _) => Data::Differs,
+        (Verdict::Equal, None) => Data::Equal,
+        _ if is_refused => Data::Unknown("only a user with the role root may hash it".to_owned()),
+        (Verdict::NotComparable, _) | (_, None) => Data::Unknown(verdict.words().to_owned()),
+        (_, Some(missing)) => Data::Unknown(format!("{}: {missing}", Verdict::NoAnswer.words())),
+    }
+}

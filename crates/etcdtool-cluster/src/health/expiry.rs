@@ -1,0 +1,62 @@
+//! Reads when certificates expire. An open connection outlives its certificates, so that nothing fails before the next restart.
+
+use std::time::Duration;
+
+use etcd_client::proto::PbMember;
+use etcdtool_client::base::printable;
+use etcdtool_client::{Certificate, Connector, Deadline};
+
+use super::observation::{CertificateEnd, Problem};
+use crate::naming;
+
+/// Firewalls often drop the packets of clients to a peer port.
+const MAX_PEER_DIAL: Duration = Duration::from_secs(1);
+/// The subject of the certificates of `--peer-auto-tls`, which members do not verify.
+const AUTOMATIC: &str = "O=etcd";
+
+pub(super) fn end_of(certificate: &Certificate) -> Option<i64> {
+    let contents = certificate.contents.as_ref().ok()?;
+    Some(contents.not_after.unix())
+}
+
+pub(super) fn of_authorities(authorities: &[Certificate]) -> impl Iterator<Item = CertificateEnd> {
+    authorities.iter().filter_map(|certificate| {
+        let subject = printable(certificate.contents.as_ref().ok()?.subject.as_bytes());
+        Some(CertificateEnd {
+            name: format!("the certificate of the authority {subject}"),
+            end: Ok(end_of(certificate)?),
+        })
+    })
+}
+
+/// The certificate at the member's peer port, and its authorities. Empty without TLS.
+pub(super) async fn of_peer(member: &PbMember, connector: &Connector) -> Vec<CertificateEnd> {
+    let map = &connector.settings().endpoint_map;
+    let mut urls = member.peer_ur_ls.iter().flat_map(|url| map.reach(url));
+    let Some(url) = urls.find(|url| url.is_tls()) else {
+        return Vec::new();
+    };
+    let name = format!("the peer certificate of {}", naming::short_name(member));
+    let connection = connector.connection_to([url.clone()], Deadline::after(MAX_PEER_DIAL));
+    let unchecked = |reason: &str| Err(Problem::failed(format!("{url}: {reason}")));
+    let presented = connection.presented_certificates().await;
+    let (end, authorities) = match presented.as_ref().map(|chain| chain.split_first()) {
+        Ok(Some((own, _))) if is_automatic(own) => return Vec::new(),
+        Ok(Some((own, authorities))) => (
+            end_of(own).map_or_else(|| unchecked("it cannot be read"), Ok),
+            authorities,
+        ),
+        Ok(None) => (unchecked("no certificate is presented"), [].as_slice()),
+        Err(error) => (unchecked(&error.reason()), [].as_slice()),
+    };
+    let own = CertificateEnd { name, end };
+    [own]
+        .into_iter()
+        .chain(of_authorities(authorities))
+        .collect()
+}
+
+fn is_automatic(certificate: &Certificate) -> bool {
+    let contents = certificate.contents.as_ref();
+    contents.is_ok_and(|it| it.subject == AUTOMATIC && it.issuer == AUTOMATIC)
+}

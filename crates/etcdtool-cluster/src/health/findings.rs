@@ -1,0 +1,275 @@
+//! Findings, and the verdict that follows from them.
+
+use std::time::Duration;
+
+use etcdtool_client::base::{Message, Suggestion, message, readable_duration};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::observation::Member;
+use crate::thresholds::Severity;
+
+/// The checks without whose results no verdict is possible.
+pub const QUORUM: &str = "quorum";
+pub(super) const LEADER: &str = "leader";
+/// This check runs only on request.
+pub(super) const DATA: &str = "data";
+
+pub const MEMBERS: &str = "members";
+pub const VERSIONS: &str = "versions";
+
+/// The names of all checks.
+#[rustfmt::skip]
+pub const CHECKS: &[&str] = &[
+    QUORUM, MEMBERS, "status", LEADER, "alarms", "space", "fragmentation", "raft_lag", "metrics", "disk", "network", "cpu", "reads",
+    "requests", "certificates", "clock", VERSIONS, "backups", DATA,
+];
+
+/// The remedy for a check that the cluster has refused.
+pub const LOG_IN: &str = "log in with --user, best as a user with the role root";
+
+/// How bad a finding is.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Level {
+    /// As it should be.
+    #[default]
+    Ok,
+    /// Within the limits of the verdict, but slower than it should be, or with a rare fault.
+    Note,
+    /// Not measured.
+    Unknown,
+    /// The cluster works, but needs attention.
+    Warn,
+    /// The cluster does not work, or is about to stop working.
+    Critical,
+}
+
+impl From<Severity> for Level {
+    fn from(severity: Severity) -> Self {
+        match severity {
+            Severity::Normal => Self::Ok,
+            Severity::Warning => Self::Warn,
+            Severity::Critical => Self::Critical,
+        }
+    }
+}
+
+impl Level {
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Ok => "ok",
+            Self::Note => "note",
+            Self::Unknown => "unknown",
+            Self::Warn => "warn",
+            Self::Critical => "critical",
+        }
+    }
+}
+
+/// The result of a check.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    pub level: Level,
+    /// Name of the check.
+    pub check: &'static str,
+    /// Name of the member, or its ID; `None` for the whole cluster.
+    pub member: Option<String>,
+    /// A sentence that names the member.
+    pub message: String,
+    /// Unix time in seconds; `None` if it cannot be derived.
+    pub since: Option<i64>,
+    /// The command that helps; `None` if nothing needs attention.
+    pub command: Option<Suggestion>,
+    /// A further remedy, which follows the message.
+    pub advice: Option<Message>,
+    /// Whether the user has excluded the check from the verdict.
+    pub is_excluded: bool,
+}
+
+impl Finding {
+    pub fn new(level: Level, check: &'static str, message: impl Into<String>) -> Self {
+        Self {
+            level,
+            check,
+            member: None,
+            message: message.into(),
+            since: None,
+            command: None,
+            advice: None,
+            is_excluded: false,
+        }
+    }
+
+    /// A finding about a member, whose name stands before `message`.
+    pub(crate) fn of(
+        member: &Member,
+        level: Level,
+        check: &'static str,
+        message: impl std::fmt::Display,
+    ) -> Self {
+        let name = member.shown_name();
+        Self {
+            member: Some(name.to_owned()),
+            ..Self::new(level, check, format!("{name} {message}"))
+        }
+    }
+
+    /// Whether the finding is a note about the release of etcd, which stays until the next upgrade.
+    pub fn is_release_note(&self) -> bool {
+        self.level == Level::Note && self.check == VERSIONS
+    }
+
+    #[must_use]
+    pub fn since(self, time: Option<i64>) -> Self {
+        Self {
+            since: time,
+            ..self
+        }
+    }
+
+    #[must_use]
+    pub fn command(self, command: Suggestion) -> Self {
+        Self {
+            command: (self.level != Level::Ok).then_some(command),
+            ..self
+        }
+    }
+
+    #[must_use]
+    pub fn advice(self, advice: Message) -> Self {
+        Self {
+            advice: Some(advice),
+            ..self
+        }
+    }
+
+    /// The message with the advice.
+    pub fn sentence(&self) -> Message {
+        match &self.advice {
+            Some(advice) => message!("{}; {}", &self.message, advice),
+            None => Message::from(&self.message),
+        }
+    }
+}
+
+/// Findings of one check about several members, each with the measured value: those that need attention or, if there are
+/// none, the one with the highest value.
+pub(super) fn notable(findings: impl Iterator<Item = (f64, Finding)>) -> Vec<Finding> {
+    let (good, bad): (Vec<_>, Vec<_>) = findings.partition(|(_, it)| it.level == Level::Ok);
+    let highest = good
+        .into_iter()
+        .max_by(|one, other| one.0.total_cmp(&other.0));
+    if bad.is_empty() {
+        highest.into_iter().map(|(_, finding)| finding).collect()
+    } else {
+        bad.into_iter().map(|(_, finding)| finding).collect()
+    }
+}
+
+/// A duration with three digits, such as `2.15ms` or `3h20m0s`.
+pub(crate) fn readable(seconds: f64) -> String {
+    readable_duration(Duration::try_from_secs_f64(seconds).unwrap_or_default())
+}
+
+/// The health of the whole cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Verdict {
+    /// No finding is `warn` or `critical`.
+    Healthy,
+    /// The worst finding is `warn`.
+    Degraded,
+    /// A finding is `critical`.
+    Unhealthy,
+    /// The quorum, a member or the requested comparison of the data could not be checked.
+    Unknown,
+}
+
+impl Verdict {
+    pub const ALL: [Self; 4] = [
+        Self::Healthy,
+        Self::Degraded,
+        Self::Unhealthy,
+        Self::Unknown,
+    ];
+
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Healthy => "healthy",
+            Self::Degraded => "degraded",
+            Self::Unhealthy => "unhealthy",
+            Self::Unknown => "unknown",
+        }
+    }
+}
+
+pub fn verdict(findings: &[Finding]) -> Verdict {
+    let has = |level| not_excluded(findings).any(|finding| finding.level == level);
+    match () {
+        () if has(Level::Critical) => Verdict::Unhealthy,
+        () if !is_working(findings) => Verdict::Unknown,
+        () if has(Level::Warn) => Verdict::Degraded,
+        () if is_unknown(findings, MEMBERS) => Verdict::Unknown,
+        () => Verdict::Healthy,
+    }
+}
+
+/// Whether the cluster was shown to work. Single members may be down, or not reached from here.
+pub fn is_working(findings: &[Finding]) -> bool {
+    let is_open = |check| is_unknown(findings, check);
+    let mut levels = not_excluded(findings).map(|finding| finding.level);
+    levels.all(|it| it < Level::Critical) && ![QUORUM, LEADER, DATA].into_iter().any(is_open)
+}
+
+fn is_unknown(findings: &[Finding], check: &str) -> bool {
+    not_excluded(findings).any(|it| it.check == check && it.level == Level::Unknown)
+}
+
+/// The findings that count for the verdict.
+pub fn not_excluded(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
+    findings.iter().filter(|finding| !finding.is_excluded)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn verdict_is_that_of_the_worst_finding() {
+        let finding = |level, check| Finding::new(level, check, "");
+        let optional = finding(Level::Unknown, "metrics");
+        let open = finding(Level::Unknown, QUORUM);
+        let warning = finding(Level::Warn, "space");
+        let critical = finding(Level::Critical, "alarms");
+        let unreached = finding(Level::Unknown, MEMBERS);
+        for (findings, expected) in [
+            (vec![finding(Level::Note, "disk")], Verdict::Healthy),
+            (vec![finding(Level::Unknown, DATA)], Verdict::Unknown),
+            (vec![unreached.clone()], Verdict::Unknown),
+            (vec![unreached, warning.clone()], Verdict::Degraded),
+            (vec![optional.clone()], Verdict::Healthy),
+            (vec![optional, warning.clone()], Verdict::Degraded),
+            (vec![open.clone(), warning.clone()], Verdict::Unknown),
+            (vec![open, warning, critical], Verdict::Unhealthy),
+            (vec![finding(Level::Unknown, LEADER)], Verdict::Unknown),
+        ] {
+            assert_eq!(verdict(&findings), expected, "{findings:?}");
+        }
+    }
+
+    #[test]
+    fn excluded_finding_of_any_level_does_not_count() {
+        for level in [Level::Unknown, Level::Warn, Level::Critical] {
+            for check in [MEMBERS, LEADER, DATA] {
+                let excluded = Finding {
+                    is_excluded: true,
+                    ..Finding::new(level, check, "")
+                };
+                let findings = [excluded, Finding::new(Level::Warn, "space", "")];
+                assert_eq!(verdict(&findings[..1]), Verdict::Healthy, "{findings:?}");
+                assert_eq!(verdict(&findings), Verdict::Degraded, "{findings:?}");
+            }
+        }
+    }
+}

@@ -1,0 +1,66 @@
+//! The health of kine, which has no members, no quorum and no alarms. A read shows that its database works.
+
+use std::time::{Duration, Instant};
+
+use etcdtool_client::Connector;
+use etcdtool_client::base::error::Error;
+
+use super::findings::{DATA, Finding, Level, readable};
+use super::observation::{Data, Member, Observation, Problem};
+use super::timing::Latency;
+use crate::Presence;
+use crate::thresholds::READ;
+
+const MISSING: &str = "kine lacks this feature";
+
+pub(super) async fn collect(compares_data: bool, connector: &Connector) -> Observation {
+    let connection = connector.connection_within(connector.fresh_deadline());
+    let read = async {
+        // The first read also recognises kine.
+        etcdtool_client::read_from_majority(&connection).await?;
+        let start = Instant::now();
+        etcdtool_client::read_from_majority(&connection).await?;
+        Ok(start.elapsed().as_secs_f64())
+    };
+    let kine = Member {
+        id: "0".to_owned(),
+        name: "kine".to_owned(),
+        is_learner: false,
+        client_urls: Vec::new(),
+        peer_urls: Vec::new(),
+        status: Err(Problem::failed(MISSING)),
+        alarms: Vec::new(),
+        read_seconds: read.await.map_err(|error: Error| Problem::from(&error)),
+        metrics: Err(Problem::failed(MISSING)),
+        certificate_end: None,
+        delay_seconds: None,
+        confirmation_seconds: None,
+        latency: Latency::default(),
+        presence: Presence::Down,
+    };
+    Observation {
+        is_kine: true,
+        data: compares_data.then(|| Data::Unknown(MISSING.to_owned())),
+        ..Observation::new(Ok(vec![kine]), Duration::ZERO)
+    }
+}
+
+pub(super) fn check(seen: &Observation) -> Vec<Finding> {
+    let members = seen.members.as_deref().unwrap_or_default().iter();
+    let reads = members.map(|kine| match &kine.read_seconds {
+        Ok(seconds) => {
+            let message = format!("needs {} for a read of its database", readable(*seconds));
+            Finding::of(kine, READ.severity(*seconds).into(), "reads", message)
+        }
+        Err(problem) => {
+            let message = format!("does not serve reads: {}", problem.reason);
+            Finding::of(kine, Level::Critical, "reads", message)
+        }
+    });
+    let message = format!("the data was not compared: {MISSING}");
+    let data = seen
+        .data
+        .as_ref()
+        .map(|_| Finding::new(Level::Unknown, DATA, message));
+    data.into_iter().chain(reads).collect()
+}

@@ -1,0 +1,106 @@
+//! The health of a cluster.
+//!
+//! [`collect`] makes an [`Observation`], the only step that needs the cluster. [`judge`] turns it into findings: each check
+//! is a function of the observation alone, so that a saved one can be judged on another machine.
+
+mod availability;
+mod backups;
+mod bundle;
+mod certificates;
+mod clock;
+mod collect;
+mod expiry;
+mod findings;
+mod kine;
+mod metrics;
+mod observation;
+mod performance;
+mod replication;
+mod scrape;
+mod slowness;
+mod space;
+mod timing;
+mod unmeasured;
+mod versions;
+mod work;
+
+pub(crate) use backups::BACKUPS;
+pub use bundle::{load, save};
+pub(crate) use clock::MAX_CLOCK_DIFFERENCE;
+pub use collect::{Scope, Target, collect};
+pub(crate) use findings::readable;
+pub use findings::{
+    CHECKS, Finding, LOG_IN, Level, MEMBERS, QUORUM, VERSIONS, Verdict, is_working, not_excluded,
+    verdict,
+};
+pub use metrics::Metrics;
+pub use observation::{Member, Observation, Problem, ProblemKind, Reading, Status, has_quorum};
+pub use performance::failure_level;
+pub use replication::leader;
+pub(crate) use slowness::{Compared, has_backlog};
+pub use unmeasured::unmeasured;
+pub use versions::{has_different_versions, risks_of_defragmenting};
+pub use work::Work;
+
+use etcdtool_client::base::counted;
+
+/// The findings of all checks, the worst first.
+pub fn judge(seen: &Observation) -> Vec<Finding> {
+    if seen.is_kine {
+        return kine::check(seen);
+    }
+    let checks = [
+        availability::check,
+        space::check,
+        replication::check,
+        performance::check,
+        slowness::check,
+        certificates::check,
+        clock::check,
+        versions::check,
+        backups::check,
+    ];
+    let mut findings: Vec<_> = checks.iter().flat_map(|check| check(seen)).collect();
+    findings.sort_by_key(|finding| std::cmp::Reverse(finding.level));
+    debug_assert!(findings.iter().all(|it| CHECKS.contains(&it.check)));
+    findings
+}
+
+/// Like [`judge`], but marks the findings of the `excluded` checks. The quorum always counts. So do its substitutes: a failed
+/// read of kine, which has no quorum, and endpoints of another cluster, whose quorum was not checked.
+pub fn judge_excluding(seen: &Observation, excluded: &[String]) -> Vec<Finding> {
+    let mut findings = judge(seen);
+    for finding in &mut findings {
+        let is_critical = finding.level == Level::Critical;
+        let is_essential =
+            finding.check == QUORUM || is_critical && (seen.is_kine || finding.check == MEMBERS);
+        finding.is_excluded = !is_essential && excluded.iter().any(|it| it == finding.check);
+    }
+    findings
+}
+
+/// The members that have responded, and the checks that have a complete result and are not `excluded`, as in
+/// `3 members: quorum, leader`.
+pub fn describe_checks(seen: &Observation, excluded: &[String]) -> String {
+    let mut findings = judge_excluding(seen, excluded);
+    findings.retain(|finding| !finding.is_excluded);
+    // Stable: the checks without a problem keep the order in which they run.
+    findings.sort_by_key(|it| it.level);
+    let is_open = |check| {
+        let mut findings = findings.iter();
+        findings.any(|it| it.check == check && it.level == Level::Unknown)
+    };
+    let mut checks = Vec::new();
+    for finding in &findings {
+        if !is_open(finding.check) && !checks.contains(&finding.check) {
+            checks.push(finding.check);
+        }
+    }
+    let checks = checks.join(", ").replace('_', " ");
+    if seen.is_kine {
+        return format!("kine: {checks}");
+    }
+    let members = seen.members.as_deref().unwrap_or_default().iter();
+    let count = members.filter(|it| it.status.is_ok()).count();
+    format!("{}: {checks}", counted(count, "member", "members"))
+}

@@ -1,0 +1,305 @@
+//! The measurements that the checks need. They have no keys, values or secrets.
+
+use std::time::Duration;
+
+use etcdtool_client::Endpoint;
+use etcdtool_client::base::error::{Error, Kind};
+use etcdtool_client::base::time;
+use serde::{Deserialize, Serialize};
+
+use super::metrics::Metrics;
+use super::timing::Latency;
+use super::work::Work;
+use crate::alarms::Alarm;
+use crate::{Presence, Survey};
+
+/// A measured value, or the reason why it could not be measured.
+pub type Reading<T> = Result<T, Problem>;
+
+/// The state of a cluster at one moment.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Observation {
+    /// Unix time in seconds.
+    pub taken: i64,
+    /// In hex; `None` if no member responds.
+    #[serde(default)]
+    pub cluster_id: Option<String>,
+    /// Time between the two metrics samples; 0 for a single sample.
+    pub sample_seconds: f64,
+    #[serde(with = "ReadingForm")]
+    pub members: Reading<Vec<Member>>,
+    /// The endpoint of the gRPC proxy, if it hides the members. Then the list has only one that has answered through it.
+    #[serde(default)]
+    pub proxy: Option<String>,
+    /// Whether the server is kine. Then the list has only it.
+    #[serde(default)]
+    pub is_kine: bool,
+    /// The given endpoints that belong to another cluster than the one that was checked.
+    #[serde(default)]
+    pub other_clusters: Vec<String>,
+    /// Pairs of endpoints that have the same IDs, but are separate servers. The first one was checked.
+    #[serde(default)]
+    pub copies: Vec<[String; 2]>,
+    /// Pairs of given endpoints that have the same IDs, and may be one server or two. Empty if their data was compared.
+    #[serde(default)]
+    pub undecided: Vec<[String; 2]>,
+    /// A warning for each given endpoint that has not returned its status, and is in no finding.
+    #[serde(skip)]
+    pub unanswered: Vec<String>,
+    /// Alarms of members that the cluster does not have.
+    #[serde(default)]
+    pub stray_alarms: Vec<StrayAlarm>,
+    /// Unix time at which the client certificate expires.
+    pub client_certificate_end: Option<i64>,
+    /// The certificates of authorities, and those with which the members serve each other.
+    #[serde(default)]
+    pub certificates: Vec<CertificateEnd>,
+    /// Whether all members have the same data; `None` if that was not requested.
+    pub data: Option<Data>,
+    /// `None` if no directory with backups was given.
+    pub backups: Option<Backups>,
+}
+
+/// A member as the cluster lists it, and its own responses.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Member {
+    /// In hex.
+    pub id: String,
+    /// Empty if the member has never started.
+    pub name: String,
+    pub is_learner: bool,
+    pub client_urls: Vec<String>,
+    #[serde(default)]
+    pub peer_urls: Vec<String>,
+    #[serde(with = "ReadingForm")]
+    pub status: Reading<Status>,
+    /// Alarms of this member: `NOSPACE`, `CORRUPT`.
+    pub alarms: Vec<String>,
+    /// Duration of a linearizable read, in seconds.
+    #[serde(with = "ReadingForm")]
+    pub read_seconds: Reading<f64>,
+    #[serde(with = "ReadingForm")]
+    pub metrics: Reading<Metrics>,
+    /// Unix time at which the server certificate expires.
+    pub certificate_end: Option<i64>,
+    /// Median time that the member needs for a response beyond its shortest one.
+    #[serde(default)]
+    pub delay_seconds: Option<f64>,
+    /// Shortest time that the member needs to have a read confirmed by other members.
+    #[serde(default)]
+    pub confirmation_seconds: Option<f64>,
+    #[serde(default)]
+    pub latency: Latency,
+    /// What another member shows about it, if it does not respond.
+    #[serde(default)]
+    pub presence: Presence,
+}
+
+/// The time at which a certificate expires.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CertificateEnd {
+    /// As in `the peer certificate of m1`.
+    pub name: String,
+    /// Unix time.
+    #[serde(with = "ReadingForm")]
+    pub end: Reading<i64>,
+}
+
+impl Observation {
+    /// An observation of these members, without any further check.
+    pub fn new(members: Reading<Vec<Member>>, sample: Duration) -> Self {
+        Self {
+            taken: time::now(),
+            cluster_id: None,
+            sample_seconds: sample.as_secs_f64(),
+            members,
+            proxy: None,
+            is_kine: false,
+            other_clusters: Vec::new(),
+            copies: Vec::new(),
+            undecided: Vec::new(),
+            unanswered: Vec::new(),
+            stray_alarms: Vec::new(),
+            client_certificate_end: None,
+            certificates: Vec::new(),
+            data: None,
+            backups: None,
+        }
+    }
+
+    /// The same with what the survey has found.
+    pub fn of(survey: &Survey, members: Vec<Member>, sample: Duration) -> Self {
+        let strays = survey.alarms().into_iter();
+        let strays = strays.filter(|alarm| !survey.has_member(alarm.member));
+        let stray = |alarm: Alarm| StrayAlarm {
+            member: format!("{:x}", alarm.member),
+            name: alarm.name,
+        };
+        let copies = survey.copies();
+        let proxy = survey.behind_proxy.as_ref().map(|it| it.endpoint());
+        Self {
+            cluster_id: survey.header.map(|it| format!("{:x}", it.cluster_id)),
+            proxy: proxy.map(|it| it.map_or("the endpoint", Endpoint::as_str).to_owned()),
+            other_clusters: survey
+                .other_clusters
+                .iter()
+                .map(Endpoint::to_string)
+                .collect(),
+            copies: copies
+                .map(|it| [&it.first, &it.other].map(Endpoint::to_string))
+                .collect(),
+            unanswered: survey.describe_unanswered().collect(),
+            stray_alarms: strays.map(stray).collect(),
+            ..Self::new(Ok(members), sample)
+        }
+    }
+}
+
+/// Whether a majority confirms requests: a linearizable read needs it, whichever members can be reached from here.
+pub fn has_quorum(members: &[Member]) -> bool {
+    members.iter().any(|member| member.read_seconds.is_ok())
+}
+
+impl Member {
+    /// The name, or the ID of a member without a name.
+    pub fn shown_name(&self) -> &str {
+        if self.name.is_empty() {
+            &self.id
+        } else {
+            &self.name
+        }
+    }
+
+    /// Maximum size of the database file in bytes. Before etcd 3.6 only the metrics have it.
+    pub fn quota(&self) -> Option<f64> {
+        let quota = match self.status.as_ref().ok()?.db_size_quota {
+            0 => self.metrics.as_ref().ok()?.activity.quota?,
+            quota => quota as f64,
+        };
+        // A negative quota is none.
+        (quota > 0.0).then_some(quota)
+    }
+
+    /// `None` without two samples of its metrics.
+    pub fn work(&self) -> Option<&Work> {
+        self.metrics.as_ref().ok()?.work.as_ref()
+    }
+
+    /// Whether the settings forbid to contact it, so that nothing is known about it.
+    pub fn is_untried(&self) -> bool {
+        let is_untried = |problem: &Problem| problem.kind == ProblemKind::Untried;
+        self.status.as_ref().is_err_and(is_untried)
+    }
+
+    /// Whether it does not respond here, although it is up or may be.
+    pub fn is_unreached(&self) -> bool {
+        self.presence != Presence::Down && !self.is_up() && !self.is_untried()
+    }
+
+    /// Whether it responds, even if it refuses the user.
+    pub fn is_up(&self) -> bool {
+        let is_refusal = |problem: &Problem| problem.kind == ProblemKind::Refused;
+        match &self.status {
+            Ok(_) => true,
+            Err(problem) => is_refusal(problem) || self.read_seconds.is_ok(),
+        }
+    }
+}
+
+/// An alarm of a member that was removed, or that belongs to the cluster of a restored backup.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct StrayAlarm {
+    /// Member ID in hex.
+    pub member: String,
+    /// `NOSPACE` or `CORRUPT`.
+    pub name: String,
+}
+
+/// The status of a member.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Status {
+    pub version: String,
+    /// Member ID of the leader, in hex.
+    pub leader: Option<String>,
+    pub raft_term: u64,
+    pub raft_index: u64,
+    pub raft_applied_index: u64,
+    /// Size of the database file in bytes.
+    pub db_size: u64,
+    pub db_size_in_use: u64,
+    /// 0 before etcd 3.6.
+    pub db_size_quota: u64,
+    /// Target version of a downgrade in progress.
+    pub downgrade_target: Option<String>,
+}
+
+/// The backups of the cluster in a directory.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Backups {
+    pub directory: String,
+    /// Unix time of the newest good one.
+    pub newest: Option<i64>,
+}
+
+/// Whether all members have the same data.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Data {
+    Equal,
+    Differs,
+    /// Not comparable, with the reason.
+    Unknown(String),
+}
+
+/// Why a value is missing.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Problem {
+    pub kind: ProblemKind,
+    pub reason: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ProblemKind {
+    /// The user lacks a permission, or there is no user.
+    Refused,
+    /// The member has no leader, or a majority does not respond.
+    NoQuorum,
+    /// The settings forbid to contact the member.
+    Untried,
+    Failed,
+}
+
+impl Problem {
+    pub fn failed(reason: impl Into<String>) -> Self {
+        Self {
+            kind: ProblemKind::Failed,
+            reason: reason.into(),
+        }
+    }
+}
+
+impl From<&Error> for Problem {
+    fn from(error: &Error) -> Self {
+        let kind = match error.kind() {
+            Kind::Refused => ProblemKind::Refused,
+            _ if error.is_untried() => ProblemKind::Untried,
+            _ if error.lacks_quorum() => ProblemKind::NoQuorum,
+            _ => ProblemKind::Failed,
+        };
+        Self {
+            kind,
+            reason: error.reason(),
+        }
+    }
+}
+
+/// The JSON form of a [`Reading`]: `{"value": …}` or `{"problem": …}`.
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Result")]
+enum ReadingForm<T, E> {
+    #[serde(rename = "value")]
+    Ok(T),
+    #[serde(rename = "problem")]
+    Err(E),
+}

@@ -1,0 +1,108 @@
+//! Reads the metrics of all members, at the start and at the end of the sample.
+
+use std::time::Duration;
+
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Connector, Deadline, Endpoint};
+use futures_util::future::join_all;
+
+use super::metrics::Metrics;
+use super::observation::{Problem, Reading};
+use crate::metrics::Sample;
+use crate::{MemberStatus, client_urls};
+
+/// The time for the metrics of a member that has not returned its status.
+const SILENT_TIMEOUT: Duration = Duration::from_secs(2);
+
+pub(super) struct Scrape<'a> {
+    /// Those of `--metrics-url`; empty for the members' own endpoints.
+    pub(super) addresses: &'a [Endpoint],
+    /// Time between the samples; zero for one sample.
+    pub(super) pause: Duration,
+    /// Whether to try members that do not return their status. The metrics need neither the disk nor the database.
+    pub(super) includes_silent: bool,
+}
+
+impl Scrape<'_> {
+    /// The metrics of each member, in the same order.
+    pub(super) async fn of_each(
+        &self,
+        members: &[MemberStatus],
+        connector: &Connector,
+    ) -> Vec<Reading<Metrics>> {
+        let addresses: Vec<_> = if self.addresses.is_empty() {
+            members
+                .iter()
+                .filter_map(|it| self.own_address(it, connector))
+                .collect()
+        } else {
+            self.addresses.iter().map(|it| (it.clone(), None)).collect()
+        };
+        let read = addresses
+            .iter()
+            .map(|(at, timeout)| self.read(at, *timeout, connector));
+        let read = join_all(read).await;
+        let of_member = |member: &MemberStatus| {
+            let endpoint = member.endpoint().map_err(|error| Problem::from(&error));
+            let is_wanted = self.includes_silent || endpoint.is_ok();
+            for ((address, _), read) in addresses.iter().zip(&read).filter(|_| is_wanted) {
+                match read {
+                    Ok((id, metrics)) if *id == member.member.id => return Ok(metrics.clone()),
+                    Err(error) if endpoint == Ok(address) => return Err(Problem::from(error)),
+                    _ => {}
+                }
+            }
+            endpoint?;
+            let errors = read.iter().filter_map(|read| read.as_ref().err());
+            let errors: String = errors
+                .map(|error| format!("; {}", error.reason()))
+                .collect();
+            Err(Problem::failed(format!(
+                "no --metrics-url has them{errors}"
+            )))
+        };
+        members.iter().map(of_member).collect()
+    }
+
+    /// The address of a member, with a timeout if that of the command does not apply.
+    fn own_address(
+        &self,
+        member: &MemberStatus,
+        connector: &Connector,
+    ) -> Option<(Endpoint, Option<Duration>)> {
+        match member.endpoint() {
+            Ok(endpoint) => Some((endpoint.clone(), None)),
+            Err(error) if !self.includes_silent || error.is_unconnected() || error.is_untried() => {
+                None
+            }
+            Err(_) => Some((
+                client_urls(&member.member, connector).next()?,
+                Some(SILENT_TIMEOUT),
+            )),
+        }
+    }
+
+    /// The metrics at one address, and the ID of the member that they are from.
+    async fn read(
+        &self,
+        address: &Endpoint,
+        timeout: Option<Duration>,
+        connector: &Connector,
+    ) -> Result<(u64, Metrics)> {
+        let sample = async || {
+            let deadline = timeout.map_or_else(|| connector.fresh_deadline(), Deadline::after);
+            Sample::take(&connector.connection_to([address.clone()], deadline)).await
+        };
+        let mut first = None;
+        if !self.pause.is_zero() {
+            first = Some(sample().await?);
+            tokio::time::sleep(self.pause).await;
+        }
+        let last = sample().await?;
+        let id = last.member();
+        let id = id.ok_or_else(|| Error::failed("these are not the metrics of an etcd member"))?;
+        // Behind a balancer, the samples can be those of two members.
+        let first = first.filter(|first| first.member() == Some(id));
+        Ok((id, Metrics::new(first.as_ref(), &last)))
+    }
+}

@@ -1,0 +1,175 @@
+//! Members that slow requests down. Each finding names a cause that was measured by itself: the CPU, the disk or the network.
+//! The rules of `diagnose` use the same comparisons.
+//!
+//! Every write waits for the leader, so that a slow leader is a warning. A follower slows only its own clients.
+
+use etcdtool_client::base::Suggestion;
+
+use super::findings::{Finding, Level, readable};
+use super::observation::{Member, Observation};
+use super::replication;
+use crate::thresholds::{DELAY, PEER_ROUND_TRIP, Severity, WAL_FSYNC_MEAN};
+
+/// A member stands out if it needs this many times as long as any other. On a busy machine with all members they are all slow.
+const MIN_RATIO: f64 = 4.0;
+/// With more log entries to apply, reads wait for those.
+const MAX_BACKLOG: u64 = 100;
+
+type Measure = fn(&Member) -> Option<f64>;
+
+const CPU: Measure = |member| member.delay_seconds;
+const DISK: Measure = |member| member.metrics.as_ref().ok()?.activity.wal_fsync_mean;
+
+pub(super) fn check(seen: &Observation) -> Vec<Finding> {
+    let members = seen.members.as_deref().unwrap_or_default();
+    let leader = replication::leader(members).map(|(leader, _)| leader);
+    let voters = members.iter().filter(|it| !it.is_learner);
+    let checks = voters.map(|member| {
+        let it = Compared {
+            member,
+            members,
+            leader,
+        };
+        [it.cpu(), it.disk(), it.network()]
+    });
+    checks.flatten().flatten().collect()
+}
+
+/// A member among all.
+#[derive(Clone, Copy)]
+pub(crate) struct Compared<'a> {
+    pub(crate) member: &'a Member,
+    pub(crate) members: &'a [Member],
+    pub(crate) leader: Option<&'a Member>,
+}
+
+impl Compared<'_> {
+    /// The delay of its responses and that of most others, if it lacks CPU. Among five members, two can be slow at once.
+    pub(crate) fn cpu_shortage(&self) -> Option<[f64; 2]> {
+        let mut others: Vec<_> = self.others(CPU).map(|(_, it)| it).collect();
+        others.sort_by(f64::total_cmp);
+        self.delay_beyond(*others.get(others.len() / 2)?)
+    }
+
+    fn delay_beyond(&self, others: f64) -> Option<[f64; 2]> {
+        let delay = CPU(self.member)?;
+        let is_short = DELAY.severity(delay) != Severity::Normal && delay > others * MIN_RATIO;
+        is_short.then_some([delay, others])
+    }
+
+    /// The mean duration of its syncs if they are slow, and whether they stand out from those of the others.
+    pub(crate) fn slow_syncs(&self) -> Option<(f64, bool)> {
+        let sync = DISK(self.member).filter(|it| *it >= WAL_FSYNC_MEAN.warning)?;
+        let stands_out = self
+            .slowest_sync_of_others()
+            .is_some_and(|it| sync > it * MIN_RATIO);
+        Some((sync, stands_out))
+    }
+
+    pub(crate) fn slowest_sync_of_others(&self) -> Option<f64> {
+        self.slowest_other(DISK)
+    }
+
+    /// The duration of a round trip and its other end. The leader confirms a read with one round trip to a majority, and a
+    /// follower asks the leader. The members' own measurement is taken only every 30 seconds.
+    pub(crate) fn round_trip(&self) -> Option<(f64, &'static str)> {
+        let own = self.member.confirmation_seconds?;
+        Some(if self.leads() {
+            (own, "a majority of the members")
+        } else {
+            (own - self.leader?.confirmation_seconds?, "the leader")
+        })
+    }
+
+    pub(crate) fn leads(&self) -> bool {
+        self.leader.is_some_and(|it| it.id == self.member.id)
+    }
+
+    fn cpu(&self) -> Option<Finding> {
+        let shortage = self.delay_beyond(self.slowest_other(CPU)?);
+        let Some([own, others]) = shortage.map(|it| it.map(readable)) else {
+            let own = readable(CPU(self.member).filter(|_| self.leads())?);
+            let message = format!("leads, and typically delays its responses by {own}");
+            return Some(Finding::of(self.member, Level::Ok, "cpu", message));
+        };
+        let message = format!(
+            "typically delays its responses by {own}, the others by {others} at most: it lacks CPU"
+        );
+        Some(self.outlier("cpu", &message, CPU))
+    }
+
+    fn disk(&self) -> Option<Finding> {
+        let (sync, stands_out) = self.slow_syncs()?;
+        let message = format!(
+            "needs {} on average to sync its log to the disk",
+            readable(sync)
+        );
+        Some(match self.slowest_sync_of_others().filter(|_| stands_out) {
+            Some(slowest) => {
+                let message = format!("{message}, the others {} at most", readable(slowest));
+                self.outlier("disk", &message, DISK)
+            }
+            None => Finding::of(self.member, Level::Note, "disk", message)
+                .command(Suggestion::on_cluster("diagnose")),
+        })
+    }
+
+    fn network(&self) -> Option<Finding> {
+        if self.members.iter().any(is_slow_by_itself) {
+            return None;
+        }
+        let (own, (time, partner)) = (self.member.confirmation_seconds?, self.round_trip()?);
+        let level = if self.leads() {
+            Level::Warn
+        } else {
+            // A read can also wait for the round trip of an earlier one.
+            Level::from(PEER_ROUND_TRIP.severity(own / 2.0 - (own - time))).max(Level::Note)
+        };
+        let message = format!(
+            "needs about {} for a round trip to {partner}",
+            readable(time)
+        );
+        let finding = Finding::of(self.member, level, "network", message);
+        (time >= PEER_ROUND_TRIP.warning)
+            .then(|| finding.command(Suggestion::on_cluster("diagnose")))
+    }
+
+    fn others(&self, measure: Measure) -> impl Iterator<Item = (&Member, f64)> {
+        let others = self.members.iter();
+        let others = others.filter(|it| it.id != self.member.id && !it.is_learner);
+        others.filter_map(move |it| Some((it, measure(it)?)))
+    }
+
+    fn slowest_other(&self, measure: Measure) -> Option<f64> {
+        self.others(measure).map(|(_, it)| it).reduce(f64::max)
+    }
+
+    fn outlier(&self, check: &'static str, message: &str, measure: Measure) -> Finding {
+        let fastest = self
+            .others(measure)
+            .min_by(|one, other| one.1.total_cmp(&other.1));
+        match fastest.filter(|_| self.leads()) {
+            Some((fastest, _)) => {
+                let message = format!("leads, but {message}");
+                let finding = Finding::of(self.member, Level::Warn, check, message);
+                finding.command(Suggestion::on_cluster("move-leader").arg(fastest.shown_name()))
+            }
+            None => Finding::of(self.member, Level::Note, check, message)
+                .command(Suggestion::on_cluster("diagnose")),
+        }
+    }
+}
+
+/// Whether reads wait for log entries that the member has not applied.
+pub(crate) fn has_backlog(member: &Member) -> bool {
+    let status = member.status.as_ref();
+    status.is_ok_and(|it| it.raft_index.saturating_sub(it.raft_applied_index) > MAX_BACKLOG)
+}
+
+/// Whether reads can wait for something else than the network.
+fn is_slow_by_itself(member: &Member) -> bool {
+    has_backlog(member)
+        || member.status.is_ok() && member.metrics.is_err()
+        || CPU(member).is_some_and(|it| it >= DELAY.warning)
+        || DISK(member).is_some_and(|it| it >= WAL_FSYNC_MEAN.warning)
+}

@@ -1,0 +1,135 @@
+//! Alarms, and the size of the database.
+
+use etcdtool_client::base::Suggestion;
+use etcdtool_client::base::golang::humanize;
+
+use super::findings::{Finding, Level, notable, readable};
+use super::observation::{Member, Observation, Status, StrayAlarm};
+use crate::thresholds::QUOTA_USED_PERCENT;
+
+const ALARMS: &str = "alarms";
+const SPACE: &str = "space";
+const FRAGMENTATION: &str = "fragmentation";
+
+/// Maximum unused part of a database file with more than `SMALL` bytes in use.
+const MAX_UNUSED: f64 = 0.5;
+const SMALL: u64 = 100 << 20;
+
+/// The forecast covers at most this many seconds, and this many times the time between the samples: a short burst of
+/// writes is no trend.
+const HORIZON: f64 = 4.0 * 3600.0;
+const EXTRAPOLATION: f64 = 50.0;
+
+pub(super) fn check(seen: &Observation) -> Vec<Finding> {
+    let members = seen.members.as_deref().unwrap_or_default();
+    let statuses = members.iter();
+    let statuses = statuses.filter_map(|member| Some((member, member.status.as_ref().ok()?)));
+    if statuses.clone().next().is_none() {
+        return Vec::new();
+    }
+    let mut findings: Vec<_> = members.iter().flat_map(alarms).collect();
+    findings.extend(seen.stray_alarms.iter().map(|it| stray_alarm(it, seen)));
+    if findings.is_empty() {
+        findings.push(Finding::new(Level::Ok, ALARMS, "no alarm is raised"));
+    }
+    let sizes = statuses.clone();
+    let sizes = sizes.filter_map(|(member, status)| size(member, status, seen.sample_seconds));
+    findings.extend(notable(sizes));
+    findings.extend(notable(statuses.filter_map(fragmentation)));
+    findings
+}
+
+fn alarms(member: &Member) -> impl Iterator<Item = Finding> {
+    member.alarms.iter().map(|alarm| {
+        let (effect, command) = match alarm.as_str() {
+            "NOSPACE" => (
+                ": its quota is used up, and the cluster accepts no more writes",
+                "space reclaim",
+            ),
+            "CORRUPT" => (
+                ": its data differs from that of the other members",
+                "endpoint hashkv --compare --cluster",
+            ),
+            _ => ("", "alarm list"),
+        };
+        let message = format!("has raised the alarm {alarm}{effect}");
+        Finding::of(member, Level::Critical, ALARMS, message)
+            .command(Suggestion::on_cluster(command))
+    })
+}
+
+/// It has the effect of any other alarm, but its cause is gone: a member that is full raises one of its own.
+fn stray_alarm(StrayAlarm { member, name }: &StrayAlarm, seen: &Observation) -> Finding {
+    if seen.proxy.is_some() {
+        let message =
+            format!("{member} has raised the alarm {name}: the cluster accepts no more writes");
+        return Finding::new(Level::Critical, ALARMS, message)
+            .command(Suggestion::on_cluster("alarm list"));
+    }
+    let message = format!(
+        "the alarm {name} of {member}, which is not a member, is left: the cluster accepts no more writes"
+    );
+    let command = Suggestion::on_cluster("alarm disarm --member").arg(member);
+    let command = command.words("--type").arg(name.to_lowercase());
+    Finding::new(Level::Critical, ALARMS, message).command(command)
+}
+
+fn size(member: &Member, status: &Status, sample_seconds: f64) -> Option<(f64, Finding)> {
+    let metrics = member.metrics.as_ref().ok();
+    let quota = member.quota()?;
+    let used = status.db_size as f64 / quota * 100.0;
+    let free = (quota - status.db_size_in_use as f64).max(0.0);
+    let growth = metrics.and_then(|it| it.growth);
+    let full_in = growth.filter(|growth| *growth > 0.0).map(|it| free / it);
+    let horizon = HORIZON.min(sample_seconds * EXTRAPOLATION);
+    let full_in = full_in.filter(|seconds| *seconds <= horizon);
+    let level = match QUOTA_USED_PERCENT.severity(used).into() {
+        Level::Ok if full_in.is_some() => Level::Warn,
+        level => level,
+    };
+    let mut message = format!(
+        "has used {:.0}% of its quota: {} of {}",
+        used,
+        bytes(status.db_size),
+        bytes(quota as u64)
+    );
+    if let Some(seconds) = full_in {
+        let time = readable(seconds.round());
+        message += &format!(", and the rest lasts {time} at the current rate of writes");
+    }
+    let finding = Finding::of(member, level, SPACE, message);
+    let command = if unused(status) > MAX_UNUSED {
+        "defrag --cluster"
+    } else {
+        "space"
+    };
+    Some((used, finding.command(Suggestion::on_cluster(command))))
+}
+
+fn fragmentation((member, status): (&Member, &Status)) -> Option<(f64, Finding)> {
+    let unused = unused(status);
+    let is_bad = unused > MAX_UNUSED && status.db_size_in_use > SMALL;
+    let level = if is_bad { Level::Warn } else { Level::Ok };
+    let message = format!(
+        "could free {:.0}% of its database file of {}",
+        unused * 100.0,
+        bytes(status.db_size)
+    );
+    let finding = Finding::of(member, level, FRAGMENTATION, message);
+    (status.db_size > 0).then(|| {
+        (
+            unused,
+            finding.command(Suggestion::on_cluster("defrag --cluster")),
+        )
+    })
+}
+
+/// The part of the database file that a defragmentation would free.
+fn unused(status: &Status) -> f64 {
+    let size = status.db_size.max(1) as f64;
+    (1.0 - status.db_size_in_use as f64 / size).max(0.0)
+}
+
+fn bytes(size: u64) -> String {
+    humanize::bytes(i64::try_from(size).unwrap_or(i64::MAX))
+}

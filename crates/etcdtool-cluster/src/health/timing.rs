@@ -1,0 +1,120 @@
+//! Times small requests to a member during the sample.
+
+use std::time::{Duration, Instant};
+
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Kind, Result};
+use serde::{Deserialize, Serialize};
+
+/// A CPU limit has a period of 100 ms. Fixed pauses would lock on to it, so that all requests are equally slow.
+const MAX_PAUSE_MS: u64 = 100;
+/// Each write is an entry in the logs of all members.
+const MAX_WRITE_PAUSE_MS: u64 = 200;
+/// The number of responses from which on their median has a meaning.
+const MIN_RESPONSES: usize = 4;
+/// In seconds: TCP sends a lost packet again after this time at the earliest.
+const RETRANSMISSION: f64 = 0.2;
+
+/// The requests that are timed beside those that need only the member's CPU.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Probes {
+    pub(super) reads: bool,
+    /// `alarm list` passes through raft and all disks, and changes no key.
+    pub(super) writes: bool,
+}
+
+/// In seconds; `None` if the sample is too short, or if a request fails.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Timing {
+    /// How much longer than at best the member typically takes for a request that needs only its CPU.
+    pub(super) delay: Option<f64>,
+    /// How much longer than that request a linearizable read takes at best.
+    pub(super) confirmation: Option<f64>,
+    pub(super) latency: Latency,
+}
+
+/// The durations of the requests to a member, in seconds.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Latency {
+    /// The longest request that needs only its CPU.
+    pub slowest_check: Option<f64>,
+    /// The mean of the linearizable reads.
+    pub read: Option<f64>,
+    pub fastest_read: Option<f64>,
+    pub reads: usize,
+    /// Number of reads that took 200 ms more than the fastest one.
+    pub late_reads: usize,
+    /// The median of how much more they took.
+    pub late_by: Option<f64>,
+    /// Whether a read got no response.
+    pub has_stalled: bool,
+    /// The median of the writes. Only the leader has it.
+    pub write: Option<f64>,
+}
+
+impl Timing {
+    pub(super) async fn measure(connection: &Connection, sample: Duration, probes: Probes) -> Self {
+        let start = Instant::now();
+        let end = |is_wanted| if is_wanted { start + sample } else { start };
+        let bounded = || connection.with_fixed_timeout(connection.command_timeout());
+        if sample.is_zero() || bounded().connect().await.is_err() {
+            return Self::default();
+        }
+        let check = async || etcdtool_client::check_process(&bounded()).await;
+        let read = async || etcdtool_client::read_from_majority(&bounded()).await;
+        let write = async || etcdtool_client::list_alarms(&bounded()).await.map(drop);
+        let (checks, reads, writes) = tokio::join!(
+            times(end(true), MAX_PAUSE_MS, check),
+            times(end(probes.reads), MAX_PAUSE_MS, read),
+            times(end(probes.writes), MAX_WRITE_PAUSE_MS, write),
+        );
+        let has_stalled = reads.as_ref().is_err_and(|it| it.kind() != Kind::Refused);
+        let [checks, reads, writes] = [checks, reads, writes].map(Result::unwrap_or_default);
+        let fastest = reads.first().copied().unwrap_or_default();
+        let late = reads.iter().map(|it| it - fastest);
+        let late: Vec<_> = late.filter(|it| *it >= RETRANSMISSION).collect();
+        let latency = Latency {
+            slowest_check: checks.last().copied(),
+            read: (!reads.is_empty()).then(|| reads.iter().sum::<f64>() / reads.len() as f64),
+            fastest_read: reads.first().copied(),
+            reads: reads.len(),
+            late_reads: late.len(),
+            late_by: median(&late),
+            has_stalled,
+            write: median(&writes),
+        };
+        let shortest = checks.first().filter(|_| checks.len() >= MIN_RESPONSES);
+        // A single slow response changes neither the median nor the minimum of two.
+        let read = reads.first().filter(|_| reads.len() > 1);
+        Self {
+            delay: median(&checks)
+                .zip(shortest)
+                .map(|(median, it)| median - it),
+            confirmation: read.zip(shortest).map(|(read, it)| (read - it).max(0.0)),
+            latency,
+        }
+    }
+}
+
+fn median(sorted: &[f64]) -> Option<f64> {
+    sorted.get(sorted.len() / 2).copied()
+}
+
+/// The sorted durations of a request that is repeated until the end.
+async fn times(
+    end: Instant,
+    max_pause_ms: u64,
+    request: impl AsyncFn() -> Result<()>,
+) -> Result<Vec<f64>> {
+    let mut times = Vec::new();
+    while Instant::now() < end {
+        let start = Instant::now();
+        request().await?;
+        times.push(start.elapsed().as_secs_f64());
+        let pause = Duration::from_millis(fastrand::u64(..max_pause_ms));
+        tokio::time::sleep_until(end.min(Instant::now() + pause).into()).await;
+    }
+    times.sort_by(f64::total_cmp);
+    Ok(times)
+}

@@ -1,0 +1,125 @@
+//! Compares one write with its key in the cluster.
+
+use etcdtool_client::base::printable;
+
+use super::tail::{Change, Source, Write};
+
+/// The key of a write in the cluster at one revision; for a range, its first key.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Reading {
+    pub revision: i64,
+    pub found: Option<KeyState>,
+}
+
+/// What the cluster shows about one write.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Readings {
+    pub current: Reading,
+    /// At [`earlier_revision`], unless that is compacted.
+    pub earlier: Option<Reading>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct KeyState {
+    /// The hash of the value.
+    pub value: u64,
+    pub create_revision: i64,
+    pub mod_revision: i64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Outcome {
+    Present,
+    /// The cluster has not applied the write.
+    Missing,
+    /// The key has a later state, or cannot be read.
+    Hidden,
+}
+
+/// The revision to read if the current state does not decide: the earliest at which an equal state is not that of an earlier write.
+pub(super) fn earlier_revision(write: &Write, current: Reading) -> Option<i64> {
+    let is_open = outcome(write, current) == Outcome::Hidden;
+    let earlier = write.max_revision.filter(|max| *max < current.revision);
+    earlier.filter(|_| is_open)
+}
+
+pub(super) fn outcome(write: &Write, reading: Reading) -> Outcome {
+    // The revision since which the cluster is known to have had another state.
+    let differs_since = match (write.change, reading.found) {
+        (Change::Delete, None) => return Outcome::Present,
+        (Change::Delete, Some(key)) => key.create_revision,
+        (Change::Put { .. }, None) => reading.revision,
+        (Change::Put { value: None, .. }, Some(_)) => return Outcome::Hidden,
+        (Change::Put { value, .. }, Some(key)) => {
+            let is_other_write =
+                matches!(write.source, Source::Stored(own) if own != key.mod_revision);
+            if value == Some(key.value) && !is_other_write {
+                return Outcome::Present;
+            }
+            key.mod_revision
+        }
+    };
+    if differs_since <= write.min_revision {
+        Outcome::Missing
+    } else {
+        Outcome::Hidden
+    }
+}
+
+pub(super) struct Comparison<'a> {
+    pub write: &'a Write,
+    pub readings: Option<Readings>,
+    pub outcome: Outcome,
+}
+
+impl Readings {
+    /// The reading that is nearest to the write.
+    pub(super) fn nearest(self) -> Reading {
+        self.earlier.unwrap_or(self.current)
+    }
+}
+
+impl<'a> Comparison<'a> {
+    pub(super) fn new(write: &'a Write, readings: Option<Readings>) -> Self {
+        let nearest = readings.map(Readings::nearest);
+        Self {
+            write,
+            readings,
+            outcome: nearest.map_or(Outcome::Hidden, |reading| outcome(write, reading)),
+        }
+    }
+
+    pub(super) fn subject(&self) -> String {
+        let key = printable(self.write.keys.key());
+        match self.write.change {
+            Change::Put { .. } => format!("its last write of the key {key}"),
+            Change::Delete if self.write.keys.is_single() => {
+                format!("its deletion of the key {key}")
+            }
+            Change::Delete => format!("its deletion of the keys from {key} on"),
+        }
+    }
+
+    pub(crate) fn is_present_put(&self) -> bool {
+        self.outcome == Outcome::Present && self.write.is_put()
+    }
+
+    /// Whether the member has certainly applied the write, and the cluster has not.
+    pub(super) fn is_lost(&self) -> bool {
+        let is_applied = matches!(self.write.source, Source::Stored(_) | Source::Committed);
+        is_applied && self.outcome == Outcome::Missing
+    }
+
+    /// Whether the cluster has not applied the write, or lacks the key at a revision that can be that of the write.
+    pub(crate) fn seems_missing(&self) -> bool {
+        let is_absent = self.readings.map(Readings::nearest).is_some_and(|reading| {
+            reading.found.is_none() && Some(reading.revision) <= self.write.max_revision
+        });
+        self.outcome == Outcome::Missing || is_absent
+    }
+
+    pub(crate) fn is_last(&self, newer: &[Self]) -> bool {
+        let key = self.write.keys.key();
+        !newer.iter().any(|other| other.write.keys.contains(key))
+    }
+}

@@ -1,0 +1,114 @@
+//! Checks that a cluster has the writes in the files of a stopped member.
+//!
+//! The IDs do not show that: a restore with the same peer URLs and token has the same ones. `files.rs` reads the newest writes
+//! into a `Tail`, this file reads their keys from the cluster, and `verdict.rs` has the rule.
+
+mod comparison;
+mod files;
+#[cfg(test)]
+mod simulation;
+mod suspicion;
+mod tail;
+mod verdict;
+
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Result, ServerError};
+use etcdtool_client::request::GetRequest;
+use futures_util::future::try_join_all;
+
+use self::comparison::{KeyState, Reading, Readings, earlier_revision};
+use self::tail::{Tail, Write, hash};
+use self::verdict::Position;
+use crate::member_files::{History, MemberFiles, State};
+
+const CONCURRENT_READS: usize = 16;
+
+/// Compares the files with the cluster that has this ID, in hex. It only reads.
+pub async fn compare(files: &MemberFiles, cluster_id: &str, connection: &Connection) -> History {
+    if matches!(files.state, State::InUse | State::Unreadable(_)) {
+        return History::default();
+    }
+    let Some(tail) = files::read_tail(files) else {
+        return History::Unknown("its newest writes cannot be read from the files".to_owned());
+    };
+    let own = files.ids.map(|ids| format!("{:x}", ids.cluster));
+    if let Some(history) = verdict::of_files(&tail, own.is_some_and(|id| id != cluster_id)) {
+        return history;
+    }
+    let compared = compare_tail(&tail, cluster_id, connection).await;
+    compared.unwrap_or_else(|error| {
+        History::Unknown(format!("the cluster cannot be read: {}", error.reason()))
+    })
+}
+
+/// Whether the database and the write-ahead log could both be read, and neither has any write: no key of either API, and no
+/// user, role or lease.
+pub fn is_unwritten(files: &MemberFiles) -> bool {
+    let is_empty = |tail: Tail| {
+        tail.revision <= 1 && tail.writes.is_empty() && !tail.is_partial && !tail.has_unread_entries
+    };
+    files.state == State::Sound
+        && files::read_tail(files).is_some_and(is_empty)
+        && files::has_other_data(files) == Some(false)
+}
+
+async fn compare_tail(tail: &Tail, cluster_id: &str, connection: &Connection) -> Result<History> {
+    // After this read the member's status is current.
+    etcdtool_client::read_from_majority(&connection.with_command_timeout()).await?;
+    let status = etcdtool_client::status(&connection.with_command_timeout()).await?;
+    let header = status.header.unwrap_or_default();
+    if format!("{:x}", header.cluster_id) != cluster_id {
+        return Err(Error::failed("the endpoints belong to several clusters"));
+    }
+    let position = Position {
+        revision: header.revision,
+        index: status.raft_index,
+    };
+    if let Some(history) = verdict::of_position(tail, position) {
+        return Ok(history);
+    }
+    let mut readings = Vec::new();
+    for writes in tail.writes.chunks(CONCURRENT_READS) {
+        let reads = writes.iter().map(|write| read(write, connection));
+        readings.extend(try_join_all(Vec::from_iter(reads)).await?);
+    }
+    Ok(verdict::of_readings(tail, position, &readings))
+}
+
+/// Reads the key of a write. Returns `None` without the permission for it.
+async fn read(write: &Write, connection: &Connection) -> Result<Option<Readings>> {
+    let current = match read_at(write, 0, connection).await {
+        Err(error) if error.is(ServerError::PermissionDenied) => return Ok(None),
+        current => current?,
+    };
+    let earlier = match earlier_revision(write, current) {
+        Some(revision) => match read_at(write, revision, connection).await {
+            Err(error) if error.is(ServerError::Compacted) => None,
+            earlier => Some(earlier?),
+        },
+        None => None,
+    };
+    Ok(Some(Readings { current, earlier }))
+}
+
+/// Revision 0 is the current one.
+async fn read_at(write: &Write, revision: i64, connection: &Connection) -> Result<Reading> {
+    let request = GetRequest {
+        revision,
+        limit: 1,
+        ..GetRequest::of(write.keys.for_reading())
+    };
+    let mut kv = connection.with_command_timeout().kv().await?;
+    let response = kv.get(request.range.key(), Some(request.options())).await?;
+    let current = response
+        .header()
+        .map_or(i64::MAX, |header| header.revision());
+    Ok(Reading {
+        revision: if revision > 0 { revision } else { current },
+        found: response.kvs().first().map(|key| KeyState {
+            value: hash(key.value()),
+            create_revision: key.create_revision(),
+            mod_revision: key.mod_revision(),
+        }),
+    })
+}

@@ -1,0 +1,101 @@
+//! Decides whether a cluster has the writes of a [`Tail`].
+//!
+//! The rule: the cluster has a write if the key has the written state at the revision of the write, or at a later one. Each
+//! write needs its own evidence. A match shows nothing about earlier writes, because two histories can repeat the same value.
+//! If evidence is lacking but no write is shown to be lost, `suspicion.rs` decides between a refusal and a warning.
+
+use etcdtool_client::base::printable;
+
+use super::comparison::{Comparison, Outcome, Readings};
+use super::suspicion;
+use super::tail::Tail;
+use crate::member_files::History;
+
+/// The end of the cluster's history.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Position {
+    pub revision: i64,
+    pub index: u64,
+}
+
+/// The verdict if it needs no cluster. `is_foreign` is whether the files have the ID of another cluster.
+pub(super) fn of_files(tail: &Tail, is_foreign: bool) -> Option<History> {
+    if tail.may_have_keys() {
+        is_foreign.then(|| History::Differs("its files have keys of another cluster".to_owned()))
+    } else if is_foreign || tail.writes.is_empty() {
+        Some(shared(tail, "its files have no keys".to_owned()))
+    } else {
+        None
+    }
+}
+
+/// The verdict if the cluster's position cannot follow that of the files.
+pub(super) fn of_position(tail: &Tail, position: Position) -> Option<History> {
+    let (own, Position { revision, index }) = (tail.revision, position);
+    if revision < own {
+        return Some(History::Differs(format!(
+            "its files have revision {own}, and the cluster only {revision}"
+        )));
+    }
+    // Each revision needs a log entry. A restore keeps the revision, and counts the entries from 1 again.
+    let since = if own > 0 { revision.abs_diff(own) } else { 0 };
+    let own_index = tail.commit_index.max(tail.applied_index);
+    (index < own_index.max(tail.applied_index.saturating_add(since))).then(|| {
+        History::Differs(format!(
+            "the cluster's revision {revision} at log entry {index} does not continue its entry {own_index}, as after a restore"
+        ))
+    })
+}
+
+/// The verdict from the readings for each write of the tail; `None` for a key that may not be read.
+pub(super) fn of_readings(
+    tail: &Tail,
+    position: Position,
+    readings: &[Option<Readings>],
+) -> History {
+    let comparisons = tail.writes.iter().zip(readings);
+    let comparisons =
+        Vec::from_iter(comparisons.map(|(write, readings)| Comparison::new(write, *readings)));
+    if let Some(lost) = comparisons.iter().find(|own| own.is_lost()) {
+        return History::Differs(format!("the cluster lacks {}", lost.subject()));
+    }
+    // Each write without evidence, with the newer ones.
+    let open = comparisons.iter().enumerate();
+    let open = open.filter(|(_, comparison)| comparison.outcome != Outcome::Present);
+    let open = Vec::from_iter(open.map(|(place, own)| (own, comparisons.split_at(place).0)));
+
+    let has_evidence = !tail.may_have_keys() || comparisons.iter().any(Comparison::is_present_put);
+    let is_complete = open.is_empty() && has_evidence && !tail.has_unread_entries;
+    if !is_complete && let Some(reason) = suspicion::find(tail, &comparisons) {
+        return History::Unknown(reason);
+    }
+    let mut missing = open.iter().filter(|(own, _)| own.seems_missing());
+    if let Some((missing, _)) = missing.find(|(own, newer)| own.is_last(newer)) {
+        return History::Unconfirmed(format!(
+            "the cluster seems to lack {}, which may have been confirmed to a client",
+            missing.subject()
+        ));
+    }
+    if let Some((newest, _)) = open.first() {
+        return History::Incomplete(format!(
+            "{} of its {} newest writes cannot be compared with the cluster, such as that of the key {}",
+            open.len(),
+            comparisons.len(),
+            printable(newest.write.keys.key())
+        ));
+    }
+    let revision = position.revision;
+    let evidence =
+        format!("the cluster is at revision {revision}, and has the newest writes in its files");
+    shared(tail, evidence)
+}
+
+/// The verdict if the cluster has all writes that were read.
+fn shared(tail: &Tail, evidence: String) -> History {
+    if tail.has_unread_entries {
+        let reason = "the end of its write-ahead log cannot be read, and can have further writes";
+        History::Incomplete(reason.to_owned())
+    } else {
+        History::Shared(evidence)
+    }
+}

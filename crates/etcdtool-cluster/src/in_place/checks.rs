@@ -1,0 +1,139 @@
+//! Whether the directories are those of one stopped member.
+
+use std::fs::{self, File, TryLockError};
+use std::io;
+use std::path::{Path, PathBuf};
+
+use etcdtool_client::base::error::{Error, Result};
+
+use super::plan::{Layout, STAGING};
+use super::swap::{exists, log_files};
+
+fn subdirectories(directory: &Path) -> Vec<PathBuf> {
+    let entries = directory.read_dir().into_iter().flatten().flatten();
+    let mut paths = Vec::from_iter(entries.map(|entry| entry.path()));
+    paths.sort();
+    paths
+}
+
+/// The data directories within a directory, joined for a message: Debian's data is in `default`.
+fn members_below(directory: &Path) -> Option<String> {
+    let found = subdirectories(directory).into_iter();
+    let found = found.filter(|path| path.join("member/snap").is_dir());
+    let found = Vec::from_iter(found.map(|path| path.display().to_string()));
+    (!found.is_empty()).then(|| found.join(" and "))
+}
+
+/// The error for a directory without `member`, if one of its subdirectories has it.
+pub fn member_below(directory: &Path) -> Option<Error> {
+    let found = members_below(directory).filter(|_| !exists(&directory.join("member")))?;
+    Some(Error::usage(format!("{} is no data directory of etcd", directory.display())).hint(format!(
+        "the data of a member is in {found}: name the directory that etcd has as --data-dir or ETCD_DATA_DIR"
+    )))
+}
+
+/// Refuses directories with which etcd would start on other data, or on a mixture of old and new files. `inside` is the default
+/// place of the log. Returns a doubt that remains.
+pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<String>> {
+    let Layout { data_dir, wal_dir } = layout;
+    let (data, wal) = (data_dir.display(), wal_dir.display());
+    if let Some(error) = member_below(data_dir) {
+        return Err(error);
+    }
+    let member = data_dir.join("member");
+    let is_foreign = |entry: fs::DirEntry| {
+        let name = entry.file_name().to_string_lossy().into_owned();
+        let is_known = ["lost+found", STAGING].contains(&&*name) || name.starts_with("member.old");
+        !is_known && !wal_dir.starts_with(entry.path())
+    };
+    let mut entries = data_dir.read_dir().into_iter().flatten().flatten();
+    if !exists(&member) && entries.any(is_foreign) {
+        let error = Error::usage(format!("{data} has other files, and no data of etcd"));
+        return Err(error.hint(
+            "name the directory that etcd has as --data-dir or ETCD_DATA_DIR; if it is this one, create an empty directory `member` in it",
+        ));
+    }
+    if let Some(link) = [member, layout.snap_dir()]
+        .iter()
+        .find(|it| it.is_symlink())
+    {
+        let error = Error::usage(format!("{} is a symbolic link", link.display()));
+        return Err(error.hint("leave out --in-place, and give etcd a new --data-dir"));
+    }
+    let has_log = |directory| log_files(directory).is_ok_and(|files| !files.is_empty());
+    if wal_dir != inside && has_log(inside) {
+        let error = Error::usage(format!("{data} has a write-ahead log of its own"));
+        return Err(error.hint("give --wal-dir only if etcd runs with it"));
+    }
+    if exists(&layout.snap_dir()) && !exists(wal_dir) {
+        let message = format!("{data} has a database, but {wal} does not exist");
+        return Err(Error::usage(message).hint(
+            "if etcd runs with --wal-dir, give the same directory; if the write-ahead log is lost, create the empty directory",
+        ));
+    }
+    let other_data = members_below(data_dir).map(|found| format!("{found} has a member, too"));
+    let no_database = (has_log(wal_dir) && !exists(&layout.snap_dir()))
+        .then(|| format!("the write-ahead log in {wal} has no database"));
+    let doubt = other_data.or(no_database);
+    Ok(doubt.map(|doubt| format!("{doubt}: check that etcd has {data} as its --data-dir")))
+}
+
+/// Fails with `WouldBlock` if etcd uses the log, or any database in the data directory: it keeps files that were renamed.
+pub(super) fn check_unused(layout: &Layout) -> io::Result<()> {
+    check_stopped(&layout.snap_dir().join("db"))?;
+    let others = subdirectories(&layout.data_dir).into_iter();
+    let others = others.flat_map(|it| [it.join("snap/db"), it.join("member/snap/db")]);
+    let mut files = others.chain(log_files(&layout.wal_dir)?);
+    if files.any(|file| File::open(file).is_ok_and(|file| is_locked(&file))) {
+        return Err(io::ErrorKind::WouldBlock.into());
+    }
+    Ok(())
+}
+
+/// Fails with `WouldBlock` if etcd has locked the database.
+fn check_stopped(database: &Path) -> io::Result<()> {
+    match File::open(database) {
+        Ok(file) if is_locked(&file) => Err(io::ErrorKind::WouldBlock.into()),
+        Err(error) if error.kind() == io::ErrorKind::PermissionDenied => Err(error),
+        _ => Ok(()),
+    }
+}
+
+/// Like [`check_stopped`], and also if a process has opened the database for writing. An etcd that is stalled before it has the lock would
+/// later serve that file, wherever it was moved.
+pub(super) fn check_unopened(database: &Path) -> io::Result<()> {
+    #[cfg(target_os = "linux")]
+    if let Ok(wanted) = database.metadata() {
+        use std::os::unix::fs::MetadataExt;
+
+        let processes = subdirectories(Path::new("/proc")).into_iter();
+        let mut descriptors = processes.flat_map(|process| subdirectories(&process.join("fd")));
+        // The link has the permissions with which the file was opened. Its text is compared first, since a hanging mount
+        // would block the request for the file itself.
+        let is_writer = |link: PathBuf| {
+            link.read_link()
+                .is_ok_and(|it| it.file_name() == database.file_name())
+                && link
+                    .symlink_metadata()
+                    .is_ok_and(|it| it.mode() & 0o200 != 0)
+                && link
+                    .metadata()
+                    .is_ok_and(|it| (it.dev(), it.ino()) == (wanted.dev(), wanted.ino()))
+        };
+        if descriptors.any(is_writer) {
+            return Err(io::ErrorKind::WouldBlock.into());
+        }
+    }
+    check_stopped(database)
+}
+
+fn is_locked(file: &File) -> bool {
+    // On Linux, etcd locks its log with fcntl, which flock does not see.
+    #[cfg(target_os = "linux")]
+    if rustix::fs::fcntl_lock(file, rustix::fs::FlockOperation::NonBlockingLockShared)
+        == Err(rustix::io::Errno::AGAIN)
+    {
+        return true;
+    }
+    matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock))
+}

@@ -1,0 +1,286 @@
+//! Replaces the data of a stopped member, and keeps the old data aside.
+
+mod checks;
+mod plan;
+mod swap;
+#[cfg(test)]
+mod tests;
+
+use std::fs::{self, File, TryLockError};
+use std::io;
+use std::path::{Path, PathBuf, absolute};
+use std::time::Duration;
+
+use etcd_files::{Backend, LogContent, MappedFile, Member, NewCluster};
+
+pub use self::checks::member_below;
+use self::checks::{check_layout, check_unopened, check_unused};
+use self::plan::Layout;
+pub use self::plan::OldData;
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
+
+use self::swap::exists;
+use crate::member_files::{read_ids, read_members};
+
+/// An etcd that waits for the lock of a database tries again every 50 ms. It must get the lock while the blocker is there.
+const LOCK_RETRY: Duration = Duration::from_millis(120);
+
+/// The directories of a member whose data is going to be replaced. Dropping it removes the files that were only staged.
+#[derive(Debug)]
+pub struct InPlace {
+    layout: Layout,
+    /// The member as its old files describe it.
+    pub member: Option<Member>,
+    /// All members of the old cluster.
+    pub members: Vec<Member>,
+    /// Why etcd may have another data directory.
+    pub doubt: Option<String>,
+    /// The directories that did not exist, parents first.
+    created: Vec<PathBuf>,
+    /// Keeps a second run away.
+    lock: Option<File>,
+}
+
+impl InPlace {
+    /// Undoes an interrupted replacement, and checks that the directories are those of one stopped member, or unused.
+    pub fn open(data_dir: &Path, wal_dir: Option<&Path>, reporter: &Reporter) -> Result<Self> {
+        let fail = |error| refusal(data_dir, &error);
+        let real = |path: &Path| path.canonicalize().or_else(|_| absolute(path));
+        let data_dir = real(data_dir).map_err(fail)?;
+        let lock = lock(&data_dir)?;
+        if let Some(plan) = swap::interrupted(&data_dir).map_err(fail)? {
+            swap::roll_back(&plan, &mut swap::rename).map_err(|it| blocked(&data_dir, &it))?;
+            swap::clean_up(&plan.layout).map_err(fail)?;
+            reporter.status("an earlier run was interrupted: its changes are undone first");
+        }
+        let inside = real(&data_dir.join("member/wal")).map_err(fail)?;
+        let wal_dir = wal_dir.map_or(Ok(inside.clone()), real).map_err(fail)?;
+        let layout = Layout { data_dir, wal_dir };
+        let doubt = check_layout(&layout, &inside)?;
+        check_unused(&layout).map_err(|it| refusal(&layout.data_dir, &it))?;
+        swap::clean_up(&layout).map_err(fail)?;
+        let (member, members) = old_members(&layout)?;
+        Ok(Self {
+            member,
+            members,
+            doubt,
+            layout,
+            created: Vec::new(),
+            lock,
+        })
+    }
+
+    /// Whether a run has left the directory in a state in which etcd refuses to start.
+    pub(crate) fn is_interrupted(data_dir: &Path) -> bool {
+        let plan = data_dir
+            .canonicalize()
+            .and_then(|it| swap::interrupted(&it));
+        plan.is_ok_and(|plan| plan.is_some())
+    }
+
+    /// The revision of the old database, if that can be read.
+    pub fn old_revision(&self) -> Option<i64> {
+        let file = MappedFile::open(self.layout.snap_dir().join("db")).ok()?;
+        Backend::parse(&file).ok()?.revision().ok()
+    }
+
+    /// Refuses to write the member `name` of a cluster where that would break the cluster. Returns a note about the way back.
+    pub fn check_new(&self, cluster: &NewCluster, name: &str) -> Result<Option<&'static str>> {
+        let (data_dir, wal_dir) = (self.layout.data_dir.display(), &self.layout.wal_dir);
+        let old_name = self.member.as_ref().map(|it| it.name.as_str());
+        let is_listed = |old: &&str| cluster.members().iter().any(|it| it.name == *old);
+        if let Some(old) = old_name.filter(is_listed).filter(|old| *old != name) {
+            let message =
+                format!("{data_dir} has the member {old}, not {name}; nothing was changed");
+            let error = Error::new(Kind::ConditionNotMet, message);
+            return Err(error.hint(format!("run the command of {old} on this machine; if it is the machine of {name}, leave out --in-place, and give etcd a new --data-dir")));
+        }
+        let log = LogContent::read(wal_dir);
+        if log.is_ok_and(|it| it.restore_index() == Some(it.last_index)) {
+            return Ok(Some(
+                "the replaced data is that of an earlier restore, and has never run: to go back to the data before it, use the line that the earlier run has printed",
+            ));
+        }
+        // The member would join the others again, with another history.
+        let is_same = read_ids(wal_dir).is_some_and(|ids| ids.cluster == cluster.id());
+        if !is_same || cluster.members().len() == 1 {
+            return Ok(None);
+        }
+        let message = format!(
+            "{data_dir} has already run as a member of the cluster {:x}; nothing was changed",
+            cluster.id()
+        );
+        Err(Error::new(Kind::ConditionNotMet, message).hint(
+            "to restore again, restore all members with a new --initial-cluster-token; otherwise they would have different data under one ID",
+        ))
+    }
+
+    /// `write` gets a data directory and a directory for the log, and creates both. The member's files do not change.
+    pub fn stage(&mut self, write: impl FnOnce(&Path, &Path) -> Result<()>) -> Result<()> {
+        let (data_dir, new) = (self.layout.data_dir.clone(), self.layout.new_data());
+        let fail = |error| refusal(&data_dir, &error);
+        let places = [
+            self.layout.snap_dir().join("db"),
+            data_dir.join("member"),
+            data_dir.clone(),
+        ];
+        // A restore by hand can have left files of root in the directory of another user.
+        let owners = places.iter().filter_map(|path| path.metadata().ok());
+        let owner = owners.min_by_key(is_of_root);
+        for directory in [data_dir.join("member"), self.layout.wal_dir.clone()] {
+            let missing = Vec::from_iter(directory.ancestors().take_while(|it| !exists(it)));
+            self.created
+                .extend(missing.into_iter().rev().map(Path::to_owned));
+            create_private(&directory).map_err(fail)?;
+        }
+        if self.lock.is_none() {
+            self.lock = lock(&data_dir)?;
+        }
+        for staging in [self.layout.staging(), self.layout.log_staging()] {
+            create_private(&staging.join("new")).map_err(fail)?;
+        }
+        write(&new.data_dir, &new.wal_dir)?;
+        let Some(owner) = owner else {
+            return Ok(());
+        };
+        let mut paths = self.created.clone();
+        for directory in [new.snap_dir(), new.wal_dir] {
+            for entry in directory.read_dir().map_err(fail)? {
+                paths.push(entry.map_err(fail)?.path());
+            }
+            paths.push(directory);
+        }
+        let owned = paths.iter().try_for_each(|path| set_owner(path, &owner));
+        owned.map_err(|error| fail(error).hint("run the command as root, or as the user of etcd"))
+    }
+
+    /// Puts the staged data in the place of the old data. The caller must have closed the old database.
+    pub fn swap(self) -> Result<Option<OldData>> {
+        let data_dir = &self.layout.data_dir;
+        let plan = swap::prepare(&self.layout).map_err(|it| refusal(data_dir, &it))?;
+        let check = |database: &Path| {
+            std::thread::sleep(LOCK_RETRY);
+            check_unopened(database)
+        };
+        let Err(error) = swap::run(&plan, &mut swap::rename, check) else {
+            return Ok(plan.old);
+        };
+        // Without the blocker, only the last sync has failed, or the first rename.
+        if exists(&plan.layout.block().from) && !exists(&plan.layout.new_data().snap_dir()) {
+            let message = format!(
+                "{} has the new data, which may not be on the disk",
+                data_dir.display()
+            );
+            return Err(Error::failed(message).local_cause(system_reason(&error)));
+        }
+        swap::roll_back(&plan, &mut swap::rename).map_err(|it| blocked(data_dir, &it))?;
+        Err(refusal(data_dir, &error))
+    }
+}
+
+impl Drop for InPlace {
+    fn drop(&mut self) {
+        // After a failure, the next run removes the staged files.
+        let _ = swap::clean_up(&self.layout);
+        for directory in self.created.iter().rev() {
+            // This removes only empty ones.
+            let _ = fs::remove_dir(directory);
+        }
+    }
+}
+
+/// The member and its cluster. Fails if a separate log is that of a member which the database does not list.
+fn old_members(layout: &Layout) -> Result<(Option<Member>, Vec<Member>)> {
+    let Layout { data_dir, wal_dir } = layout;
+    let file = MappedFile::open(layout.snap_dir().join("db")).ok();
+    let backend = file.as_ref().and_then(|file| Backend::parse(file).ok());
+    let id = read_ids(wal_dir).map(|ids| ids.member);
+    let is_own = |member: &Member| Some(member.id) == id;
+    let listed = backend.as_ref().and_then(|it| it.members().ok());
+    let is_foreign = listed.is_some_and(|it| !it.is_empty() && !it.iter().any(is_own));
+    if is_foreign && id.is_some() && !wal_dir.starts_with(data_dir) {
+        let (data, wal) = (data_dir.display(), wal_dir.display());
+        let message = format!("the write-ahead log in {wal} does not belong to {data}");
+        return Err(Error::usage(message).hint("give --data-dir and --wal-dir as etcd has them"));
+    }
+    let members = read_members(backend.as_ref(), data_dir, wal_dir);
+    Ok((members.iter().find(|it| is_own(it)).cloned(), members))
+}
+
+/// None if the directory does not exist yet, or on Windows, which opens no directories.
+fn lock(data_dir: &Path) -> Result<Option<File>> {
+    let directory = File::open(data_dir).ok();
+    if let Some(Err(TryLockError::WouldBlock)) = directory.as_ref().map(File::try_lock) {
+        let message = format!("another command is replacing {}", data_dir.display());
+        return Err(Error::new(Kind::ConditionNotMet, message));
+    }
+    Ok(directory)
+}
+
+fn create_private(path: &Path) -> io::Result<()> {
+    let mut builder = fs::DirBuilder::new();
+    #[cfg(unix)]
+    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+    builder.recursive(true).create(path)
+}
+
+#[cfg(unix)]
+fn set_owner(path: &Path, owner: &fs::Metadata) -> io::Result<()> {
+    use std::os::unix::fs::{MetadataExt, PermissionsExt, lchown};
+    // A pod with fsGroup, or with a user that changes, has access only through the group.
+    if owner.mode() & 0o060 == 0o060 {
+        let mode = if path.is_dir() { 0o770 } else { 0o660 };
+        fs::set_permissions(path, fs::Permissions::from_mode(mode))?;
+        return lchown(path, Some(owner.uid()), Some(owner.gid()))
+            .or_else(|_| lchown(path, None, Some(owner.gid())));
+    }
+    // The group has no access, so another one does no harm.
+    lchown(path, Some(owner.uid()), Some(owner.gid()))
+        .or_else(|_| lchown(path, Some(owner.uid()), None))
+}
+
+#[cfg(unix)]
+fn is_of_root(metadata: &fs::Metadata) -> bool {
+    std::os::unix::fs::MetadataExt::uid(metadata) == 0
+}
+
+#[cfg(not(unix))]
+fn is_of_root(_: &fs::Metadata) -> bool {
+    false
+}
+
+#[cfg(not(unix))]
+fn set_owner(_: &Path, _: &fs::Metadata) -> io::Result<()> {
+    Ok(())
+}
+
+pub fn running(data_dir: &Path) -> Error {
+    let message = format!(
+        "etcd is running on {}; nothing was changed",
+        data_dir.display()
+    );
+    Error::new(Kind::ConditionNotMet, message).hint(
+        "stop it so that nothing restarts it: `systemctl stop etcd`, or with kubeadm move etcd.yaml out of /etc/kubernetes/manifests",
+    )
+}
+
+fn refusal(data_dir: &Path, error: &io::Error) -> Error {
+    if error.kind() == io::ErrorKind::WouldBlock {
+        return running(data_dir);
+    }
+    let message = format!(
+        "cannot replace the data in {}; nothing was changed",
+        data_dir.display()
+    );
+    Error::failed(message).local_cause(system_reason(error))
+}
+
+fn blocked(data_dir: &Path, error: &io::Error) -> Error {
+    let message = format!(
+        "the data in {} is partly replaced, so etcd refuses to start",
+        data_dir.display()
+    );
+    let error = Error::failed(message).local_cause(system_reason(error));
+    error.hint("nothing is lost: remove the cause, and run the same command again")
+}

@@ -1,0 +1,169 @@
+//! The renames that replace the data of a member, and the way back.
+//!
+//! The database and the write-ahead log can be on different disks, so no single rename replaces both. The first rename
+//! therefore puts a blocker among the files of the log, with which etcd refuses to start, and the last one removes it.
+
+use std::path::{Path, PathBuf};
+
+use etcdtool_client::base::shell_bytes;
+use serde::{Deserialize, Serialize};
+
+use crate::set_aside::free_name;
+
+/// A directory with the name of a file of the log. etcd cannot read or repair it, and does not found a new cluster beside it.
+const BLOCKER: &str = "ffffffffffffffff-ffffffffffffffff.wal";
+pub(super) const STAGING: &str = ".in-place";
+const LOG_STAGING: &str = ".in-place-wal";
+/// The only file of a restored log.
+const NEW_LOG: &str = "0000000000000000-0000000000000000.wal";
+
+/// The directories of a member. Neither is renamed, so both can be mount points.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Layout {
+    pub data_dir: PathBuf,
+    pub wal_dir: PathBuf,
+}
+
+/// The files that the member has.
+pub(super) struct Content {
+    pub has_snap_dir: bool,
+    pub log_files: Vec<PathBuf>,
+    /// Whether the files of the log can be renamed into the data directory.
+    pub is_on_one_mount: bool,
+}
+
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Move {
+    pub from: PathBuf,
+    pub to: PathBuf,
+}
+
+/// It is saved before the first rename, so that another run can undo the renames.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct Plan {
+    pub layout: Layout,
+    /// The renames between the two of the blocker.
+    pub moves: Vec<Move>,
+    pub old: Option<OldData>,
+}
+
+/// The data that was replaced.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct OldData {
+    /// The first one has `snap`; a second one has a log from another disk.
+    pub directories: Vec<PathBuf>,
+    /// A line for a Unix shell that brings the data back. It deletes nothing, and a second run changes nothing.
+    pub undo: String,
+}
+
+impl Layout {
+    pub(crate) fn snap_dir(&self) -> PathBuf {
+        self.data_dir.join("member/snap")
+    }
+
+    /// A private directory for work on the disk of the database.
+    pub(super) fn staging(&self) -> PathBuf {
+        self.data_dir.join(STAGING)
+    }
+
+    /// The same on the disk of the log.
+    pub(crate) fn log_staging(&self) -> PathBuf {
+        self.wal_dir.join(LOG_STAGING)
+    }
+
+    /// Where the new data is written first.
+    pub(crate) fn new_data(&self) -> Self {
+        Self {
+            data_dir: self.staging().join("new/data"),
+            wal_dir: self.log_staging().join("new/wal"),
+        }
+    }
+
+    pub(super) fn block(&self) -> Move {
+        Move {
+            from: self.log_staging().join("blocker"),
+            to: self.wal_dir.join(BLOCKER),
+        }
+    }
+
+    fn is_staged(&self, path: &Path) -> bool {
+        path.starts_with(self.staging()) || path.starts_with(self.log_staging())
+    }
+}
+
+impl Plan {
+    /// `exists` is whether a path is taken. Each staging directory has an empty `old`; on one mount, that of the log has
+    /// become `old/wal` of the other.
+    pub(super) fn new(layout: &Layout, content: &Content, exists: impl Fn(&Path) -> bool) -> Self {
+        let mut moves = Vec::new();
+        let mut add = |from: PathBuf, to: PathBuf| moves.push(Move { from, to });
+        let mut old = None;
+        if content.has_snap_dir || !content.log_files.is_empty() {
+            let aside = free_name(&layout.data_dir.join("member"), &exists);
+            add(layout.staging().join("old"), aside.clone());
+            let (mut directories, mut logs) = (vec![aside.clone()], aside.join("wal"));
+            if !content.is_on_one_mount {
+                logs = free_name(&layout.wal_dir.join("wal"), &exists);
+                add(layout.log_staging().join("old"), logs.clone());
+                directories.push(logs.clone());
+            }
+            if content.has_snap_dir {
+                add(layout.snap_dir(), aside.join("snap"));
+            }
+            for file in &content.log_files {
+                add(
+                    file.clone(),
+                    logs.join(file.file_name().unwrap_or_default()),
+                );
+            }
+            let undo = undo(layout, content, &aside, &logs);
+            old = Some(OldData { directories, undo });
+        }
+        let new = layout.new_data();
+        add(new.snap_dir(), layout.snap_dir());
+        add(new.wal_dir.join(NEW_LOG), layout.wal_dir.join(NEW_LOG));
+        let layout = layout.clone();
+        Self { layout, moves, old }
+    }
+
+    /// The renames that undo one of the moves, after all later ones were undone; none if it was not made.
+    pub(super) fn undo(
+        &self,
+        Move { from, to }: &Move,
+        exists: impl Fn(&Path) -> bool,
+    ) -> Vec<Move> {
+        let renamed = |from: &Path, to: &Path| Move {
+            from: from.to_owned(),
+            to: to.to_owned(),
+        };
+        match (exists(from), exists(to)) {
+            (_, false) => Vec::new(),
+            (false, true) => vec![renamed(to, from)],
+            (true, true) if self.layout.is_staged(from) => Vec::new(),
+            // etcd creates an empty database before it finds the blocker. A person may have put something there, too.
+            (true, true) => vec![renamed(from, &free_name(from, &exists)), renamed(to, from)],
+        }
+    }
+}
+
+fn undo(layout: &Layout, content: &Content, aside: &Path, logs: &Path) -> String {
+    let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
+    let (snap, wal) = (word(&layout.snap_dir()), word(&layout.wal_dir));
+    let mut old = Vec::new();
+    if content.has_snap_dir {
+        old.push((word(&aside.join("snap")), snap.clone()));
+    }
+    if !content.log_files.is_empty() {
+        old.push((format!("{}/*.wal", word(logs)), wal.clone()));
+    }
+    let sources = Vec::from_iter(old.iter().map(|(from, _)| from.as_str()));
+    let undone = word(&aside.join("undone"));
+    let mut commands = vec![
+        format!("ls {} >/dev/null", sources.join(" ")),
+        format!("{{ flock -n {snap}/db true || ! echo 'stop etcd first'; }}"),
+        format!("mkdir {undone}"),
+        format!("mv {snap} {wal}/*.wal {undone}"),
+    ];
+    commands.extend(old.iter().map(|(from, to)| format!("mv {from} {to}")));
+    commands.join(" && ")
+}

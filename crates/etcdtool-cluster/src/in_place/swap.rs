@@ -1,0 +1,153 @@
+//! Carries out a plan, and undoes one that was interrupted.
+
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf};
+
+use etcdtool_client::base::error::system_reason;
+use etcdtool_client::base::files::sync_folder_of;
+
+use super::plan::{Content, Layout, Move, Plan, STAGING};
+
+const JOURNAL: &str = "moves.json";
+
+/// [`rename`], or that of a simulation.
+pub(super) type Rename<'a> = &'a mut dyn FnMut(&Path, &Path) -> io::Result<()>;
+
+/// The renames must reach the disk in their order.
+pub(super) fn rename(from: &Path, to: &Path) -> io::Result<()> {
+    let renamed = fs::rename(from, to).and_then(|()| sync_folder_of(to));
+    renamed
+        .and_then(|()| sync_folder_of(from))
+        .map_err(|error| {
+            let (from, to, reason) = (from.display(), to.display(), system_reason(&error));
+            io::Error::other(format!("cannot rename {from} to {to}: {reason}"))
+        })
+}
+
+pub(super) fn exists(path: &Path) -> bool {
+    path.symlink_metadata().is_ok()
+}
+
+/// The files of the log in a directory.
+pub(super) fn log_files(directory: &Path) -> io::Result<Vec<PathBuf>> {
+    let entries = match directory.read_dir() {
+        Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
+        entries => entries?,
+    };
+    let paths = entries.map(|entry| Ok(entry?.path()));
+    let mut files = paths.collect::<io::Result<Vec<_>>>()?;
+    files.retain(|path| path.extension().is_some_and(|suffix| suffix == "wal"));
+    files.sort();
+    Ok(files)
+}
+
+/// Creates the directories that the moves need, and saves the plan. The new data is staged already.
+pub(super) fn prepare(layout: &Layout) -> io::Result<Plan> {
+    let [old, old_log] = [layout.staging(), layout.log_staging()].map(|path| path.join("old"));
+    for directory in [&old, &old_log, &layout.block().from] {
+        fs::create_dir(directory)?;
+    }
+    let content = Content {
+        has_snap_dir: exists(&layout.snap_dir()),
+        log_files: log_files(&layout.wal_dir)?,
+        // Only a rename shows that: two mounts of one file system have the same device.
+        is_on_one_mount: fs::rename(&old_log, old.join("wal")).is_ok(),
+    };
+    let plan = Plan::new(layout, &content, exists);
+    let draft = layout.staging().join("new").join(JOURNAL);
+    let mut file = File::create_new(&draft)?;
+    file.write_all(&serde_json::to_vec(&plan)?)?;
+    file.sync_all()?;
+    drop(file);
+    rename(&draft, &layout.staging().join(JOURNAL))?;
+    sync_folder_of(&layout.staging())?;
+    Ok(plan)
+}
+
+/// `check` can stop it before the first move and after the last one, while etcd cannot start. Its argument is the path of
+/// the old database.
+pub(super) fn run(
+    plan: &Plan,
+    rename: Rename<'_>,
+    check: impl Fn(&Path) -> io::Result<()>,
+) -> io::Result<()> {
+    let (block, mut snap_dir) = (plan.layout.block(), plan.layout.snap_dir());
+    rename(&block.from, &block.to)?;
+    check(&snap_dir.join("db"))?;
+    for Move { from, to } in &plan.moves {
+        rename(from, to)?;
+        if *from == plan.layout.snap_dir() {
+            snap_dir.clone_from(to);
+        }
+    }
+    check(&snap_dir.join("db"))?;
+    rename(&block.to, &block.from)
+}
+
+/// Brings the old data back, unless the plan is complete or has not begun. It can be interrupted and repeated.
+pub(super) fn roll_back(plan: &Plan, rename: Rename<'_>) -> io::Result<()> {
+    let block = plan.layout.block();
+    if !exists(&block.to) {
+        return Ok(());
+    }
+    for made in plan.moves.iter().rev() {
+        for Move { from, to } in plan.undo(made, exists) {
+            rename(&from, &to)?;
+        }
+    }
+    rename(&block.to, &block.from)
+}
+
+/// The plan of a run that has left its blocker.
+pub(super) fn interrupted(data_dir: &Path) -> io::Result<Option<Plan>> {
+    let journal = match File::open(data_dir.join(STAGING).join(JOURNAL)) {
+        Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
+        journal => journal?,
+    };
+    // The user of etcd must not be able to make root rename any file.
+    #[cfg(unix)]
+    if std::os::unix::fs::MetadataExt::uid(&journal.metadata()?)
+        != rustix::process::geteuid().as_raw()
+    {
+        let message = "another user has begun to replace the data, and must repeat the command";
+        return Err(io::Error::other(message));
+    }
+    let plan: Plan = serde_json::from_reader(io::BufReader::new(journal))?;
+    if plan.layout.data_dir != data_dir {
+        let path = plan.layout.data_dir.display();
+        return Err(io::Error::other(format!(
+            "a replacement was interrupted when the directory was {path}: repeat the command with it at that path"
+        )));
+    }
+    if !exists(&plan.layout.wal_dir) {
+        let path = plan.layout.wal_dir.display();
+        return Err(io::Error::other(format!(
+            "a replacement was interrupted, and its {path} is missing"
+        )));
+    }
+    Ok(exists(&plan.layout.block().to).then_some(plan))
+}
+
+/// Removes the staging directories. Only `new` is removed with its content, which never was the data of a member.
+pub(super) fn clean_up(layout: &Layout) -> io::Result<()> {
+    if exists(&layout.block().to) {
+        return Err(io::Error::other(format!(
+            "{} is left from an interrupted replacement of another data directory",
+            layout.block().to.display()
+        )));
+    }
+    let done = |removed: io::Result<()>| match removed {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+        removed => removed,
+    };
+    done(fs::remove_file(layout.staging().join(JOURNAL)))?;
+    for staging in [layout.log_staging(), layout.staging()] {
+        done(fs::remove_dir_all(staging.join("new")))?;
+        for name in ["old/wal", "old", "blocker"] {
+            done(fs::remove_dir(staging.join(name)))?;
+        }
+        done(fs::remove_dir(staging))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,111 @@
+//! Whether a new member certainly does not listen at its peer URL.
+//!
+//! Such a member still catches up, because it connects to the others itself. But two of them cannot reach each other, so the cluster
+//! would stop when one other member fails.
+
+use std::net::IpAddr;
+
+use etcdtool_client::base::printable;
+
+use super::Settings;
+use crate::new_members::{is_loopback, listen_urls, split};
+
+const FLAG: &str = "listen-peer-urls";
+
+/// The peer URLs of a running member, at which its own machine gets no connection.
+pub struct ClosedPeerPort<'a> {
+    pub urls: &'a [String],
+    pub settings: &'a Settings,
+    /// Whether a program listens at etcd's default peer URL. A setting that the file lacks can also be given elsewhere.
+    pub has_default_listener: bool,
+}
+
+impl ClosedPeerPort<'_> {
+    /// Why no other member can connect either. None if that is unclear, as behind NAT, where only this machine may be refused.
+    /// `is_own` is whether this machine has an IP address.
+    pub fn reason(&self, is_own: impl Fn(IpAddr) -> bool) -> Option<String> {
+        let configured = self.settings.value(FLAG);
+        let is_default = self.settings.leaves_unset(FLAG) && self.has_default_listener;
+        let is_only_local =
+            is_default || configured.is_some_and(|it| it.split(',').all(is_loopback));
+        let is_closed = |url: &String| {
+            let host = split(url).map_or("", |(_, host, _)| host.trim_matches(['[', ']']));
+            is_only_local && !is_loopback(url) || host.parse().is_ok_and(&is_own)
+        };
+        let setting = self.settings.name_of(FLAG);
+        self.urls.iter().all(is_closed).then(|| match configured {
+            Some(value) if value == listen_urls(self.urls) => {
+                format!("etcd does not use the {setting} of its settings")
+            }
+            Some(value) => format!("{setting} is {}", printable(value.as_bytes())),
+            None if is_default => {
+                format!("the settings have no {setting}, so etcd listens only on localhost")
+            }
+            None => format!("{setting} does not include that address"),
+        })
+    }
+
+    /// The setting that makes etcd listen at the URLs.
+    pub fn correction(&self) -> String {
+        let urls = listen_urls(self.urls);
+        format!(
+            "{}={}",
+            self.settings.name_of(FLAG),
+            printable(urls.as_bytes())
+        )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_settings_or_an_address_of_this_machine_make_a_closed_port_certain() {
+        let variables = "ETCD_INITIAL_ADVERTISE_PEER_URLS=http://m3:2380\n";
+        let listening = |url| format!("{variables}ETCD_LISTEN_PEER_URLS={url}");
+        for (text, host, expected) in [
+            (variables.to_owned(), "m3", Some("no ETCD_LISTEN_PEER_URLS")),
+            (
+                listening("http://127.0.0.1:2380"),
+                "m3",
+                Some("is http://127.0.0.1:2380"),
+            ),
+            (
+                listening("http://10.0.0.3:2390"),
+                "10.0.0.3",
+                Some("is http://10.0.0.3:2390"),
+            ),
+            (
+                listening("http://10.0.0.3:2380"),
+                "10.0.0.3",
+                Some("does not use"),
+            ),
+            (
+                String::new(),
+                "10.0.0.3",
+                Some("--listen-peer-urls does not include"),
+            ),
+            // Behind NAT, and with settings that are unknown.
+            (listening("http://10.0.0.3:2380"), "203.0.113.3", None),
+            (listening("$URLS"), "m3", None),
+            (String::new(), "m3", None),
+        ] {
+            let closed = ClosedPeerPort {
+                urls: &[format!("http://{host}:2380")],
+                settings: &Settings::new(&text),
+                has_default_listener: true,
+            };
+            let reason = closed.reason(|address| address == IpAddr::from([10, 0, 0, 3]));
+            assert_eq!(reason.is_some(), expected.is_some(), "{text} {host}");
+            let (reason, expected) = (reason.unwrap_or_default(), expected.unwrap_or_default());
+            assert!(reason.contains(expected), "{reason}");
+        }
+        let set_elsewhere = ClosedPeerPort {
+            urls: &["http://m3:2380".to_owned()],
+            settings: &Settings::new(variables),
+            has_default_listener: false,
+        };
+        assert_eq!(set_elsewhere.reason(|_| false), None);
+    }
+}

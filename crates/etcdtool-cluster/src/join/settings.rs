@@ -1,0 +1,484 @@
+//! The settings of a member in a file, and their changes for a start that joins a cluster.
+//!
+//! A file of variables is rewritten line by line, so that all else stays. In any other file, such as a manifest, a unit or etcd's
+//! own YAML, the settings are only found.
+
+use std::collections::BTreeSet;
+
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{printable, unix_word, yaml};
+use regex::Regex;
+
+use crate::new_members::split;
+
+const MEMBERS: &str = "initial-cluster";
+const STATE: &str = "initial-cluster-state";
+const NAME: &str = "name";
+const PEER_URLS: &str = "initial-advertise-peer-urls";
+const FORCE: &str = "force-new-cluster";
+/// The words before a variable in a script, a unit, and `docker run`.
+const INTRODUCTIONS: [&str; 5] = ["export ", "Environment=", "-e ", "--env ", "--env="];
+/// etcd refuses them beside --initial-cluster, or leaves the cluster.
+const OBSTACLES: [&str; 5] = [
+    "discovery",
+    "discovery-srv",
+    "discovery-endpoints",
+    "discovery-token",
+    FORCE,
+];
+
+#[derive(Clone, Debug, Default)]
+pub struct Settings {
+    /// With their ends.
+    lines: Vec<String>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct Change {
+    flag: &'static str,
+    /// None removes the setting.
+    value: Option<String>,
+}
+
+/// Where a setting has its value.
+struct Place<'a> {
+    line: usize,
+    value: &'a str,
+    syntax: Syntax,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Syntax {
+    Flag,
+    Variable,
+    /// As Compose has them.
+    VariableInYaml,
+    /// As the `env` of a pod has them, with the value in the next line or in braces.
+    NamedVariable,
+    Yaml,
+}
+
+fn variable(flag: &str) -> String {
+    format!("ETCD_{}", flag.to_uppercase().replace('-', "_"))
+}
+
+fn is_comment(line: &str) -> bool {
+    line.trim().is_empty() || line.trim_start().starts_with(['#', ';'])
+}
+
+/// The name of the variable that a line sets.
+fn assignment(line: &str) -> Option<&str> {
+    let (left, value) = line.split_once('=')?;
+    let name = left.trim().trim_start_matches("export ").trim_start();
+    let is_name = !name.is_empty()
+        && name
+            .bytes()
+            .all(|it| it.is_ascii_alphanumeric() || it == b'_');
+    // A value that continues in the next line has an open quote, or ends with a backslash.
+    let mut others = shlex::split(value.trim_end())?.into_iter().skip(1);
+    // An edit of the line would lose a second variable or a command.
+    let is_lost =
+        |word: String| name.starts_with("ETCD_") || word.contains('=') && !word.starts_with('-');
+    (is_name && !others.any(is_lost)).then_some(name)
+}
+
+fn without_comment(line: &str) -> &str {
+    let before = |line, mark| str::split(line, mark).next().unwrap_or_default();
+    before(before(line, " #"), "\t#")
+}
+
+/// The first word, without the quotes and the punctuation of a list around it.
+fn first_word(text: &str) -> &str {
+    let text = text.trim_start_matches(['"', '\'']);
+    let mut words = text.split(|c: char| c.is_whitespace() || c == '"' || c == '\'');
+    words
+        .next()
+        .unwrap_or_default()
+        .trim_end_matches([',', ']', '}', '\\'])
+}
+
+impl Place<'_> {
+    /// Whether the setting is certainly off. A flag needs no value, and that of a pod's variable can be anywhere.
+    fn is_off(&self) -> bool {
+        yaml::boolean(self.value.as_bytes()) == Some(false)
+            || self.value.is_empty()
+                && ![Syntax::Flag, Syntax::NamedVariable].contains(&self.syntax)
+    }
+
+    /// False for a value that a shell or systemd completes.
+    fn is_literal(&self) -> bool {
+        !self.value.contains(['$', '%', '`'])
+    }
+}
+
+impl Settings {
+    pub fn new(text: &str) -> Self {
+        let lines = text.split_inclusive('\n').map(str::to_owned).collect();
+        Self { lines }
+    }
+
+    fn used_lines(&self) -> impl Iterator<Item = (usize, &String)> {
+        self.lines
+            .iter()
+            .enumerate()
+            .filter(|(_, line)| !is_comment(line))
+    }
+
+    /// Whether the file has only variables, and nothing in it overrides them.
+    pub fn is_editable(&self) -> bool {
+        let mut changed = [MEMBERS, STATE].into_iter().chain(OBSTACLES);
+        self.used_lines()
+            .all(|(_, line)| assignment(line).is_some())
+            && !changed.any(|flag| self.places(flag).iter().any(|it| it.syntax == Syntax::Flag))
+            && self.lines_that_set("config-file").is_empty()
+    }
+
+    fn places(&self, flag: &str) -> Vec<Place<'_>> {
+        let variable = variable(flag);
+        // etcd takes a flag with one dash, too.
+        let forms = [
+            (
+                Syntax::Flag,
+                format!(r#"(?:^|[^\w-])--?{flag}(?:=|["',\s]+|$)"#),
+            ),
+            (Syntax::Variable, format!(r"\b{variable}[ \t]*=[ \t]*")),
+            (
+                Syntax::VariableInYaml,
+                format!(r#"^[ \t]*["']?{variable}["']?:[ \t]*"#),
+            ),
+            (
+                Syntax::NamedVariable,
+                format!(r#"\bname:[ \t]*["']?{variable}["']?(?:\s*$|,\s*value:\s*)"#),
+            ),
+            (Syntax::Yaml, format!(r"^{flag}:[ \t]*")),
+        ];
+        let mut places = Vec::new();
+        for (syntax, name) in forms {
+            let pattern = Regex::new(&name).ok();
+            places.extend(self.used_lines().filter_map(|(line, text)| {
+                let text = without_comment(text);
+                let name = pattern.as_ref()?.find_iter(text).last()?;
+                let value = first_word(text.get(name.end()..)?);
+                let is_switch = flag == FORCE && syntax == Syntax::Flag;
+                let may_continue = ["", ">", ">-", "|", "|-"].contains(&value)
+                    && !is_switch
+                    && !name.as_str().contains('=');
+                let later = may_continue
+                    .then(|| self.value_after(line, syntax))
+                    .flatten();
+                let value = later.unwrap_or(value);
+                Some(Place {
+                    line,
+                    value,
+                    syntax,
+                })
+            }));
+        }
+        places
+    }
+
+    /// The value of a setting whose own line has none.
+    fn value_after(&self, line: usize, syntax: Syntax) -> Option<&str> {
+        let indentation = |text: &str| text.len() - text.trim_start().len();
+        let (_, text) = self.used_lines().find(|(later, _)| *later > line)?;
+        let is_nested = indentation(text) > indentation(self.lines.get(line)?);
+        let text = without_comment(text).trim_start();
+        let text = match syntax {
+            Syntax::Flag => text.strip_prefix("- ").unwrap_or(text),
+            Syntax::NamedVariable => text.strip_prefix("value:")?,
+            _ => is_nested.then_some(text)?,
+        };
+        Some(first_word(text.trim_start())).filter(|value| !value.starts_with('-'))
+    }
+
+    /// The lines that name the setting in any form, and do not certainly turn it off.
+    fn lines_that_set(&self, flag: &str) -> Vec<usize> {
+        let pattern = Regex::new(&format!(
+            r"(?:^|[^\w-])(?:-{{0,2}}{flag}(?:[=:\s\x22',\]]|$)|{}\b)",
+            variable(flag)
+        ))
+        .ok();
+        let places = self.places(flag);
+        let lines = self.used_lines().filter(|(line, text)| {
+            let mut own = places.iter().filter(|place| place.line == *line).peekable();
+            match own.peek() {
+                Some(_) => !own.all(Place::is_off),
+                // The other settings have names that are ordinary words.
+                None => {
+                    flag == FORCE
+                        && pattern
+                            .as_ref()
+                            .is_some_and(|it| it.is_match(without_comment(text)))
+                }
+            }
+        });
+        lines.map(|(line, _)| line).collect()
+    }
+
+    /// The places that keep the setting from having this value. None if no place gives it a value at all.
+    fn wrong_places(&self, flag: &str, value: &str) -> Option<Vec<Place<'_>>> {
+        let parts = |text: &'_ str| BTreeSet::from_iter(text.split(',').map(str::to_owned));
+        let mut places = self.places(flag);
+        // In any other file than one of variables, it is unknown which place etcd gets.
+        if self.is_editable() {
+            places.drain(..places.len().saturating_sub(1));
+        }
+        let (literal, completed): (Vec<_>, Vec<_>) =
+            places.into_iter().partition(Place::is_literal);
+        if literal.is_empty() {
+            return (!completed.is_empty()).then_some(completed);
+        }
+        let is_wrong = |place: &Place<'_>| {
+            parts(place.value) != parts(value) || self.lacks_export(flag, place)
+        };
+        Some(literal.into_iter().filter(is_wrong).collect())
+    }
+
+    /// Whether a script exports other variables of etcd, and not this one.
+    fn lacks_export(&self, flag: &str, place: &Place<'_>) -> bool {
+        let name = variable(flag);
+        let exports = self
+            .used_lines()
+            .filter(|(_, line)| line.trim_start().starts_with("export ETCD_"));
+        let mut words = exports
+            .flat_map(|(_, line)| line.split([' ', '=', '\n', '\r']))
+            .peekable();
+        let is_bare = self
+            .lines
+            .get(place.line)
+            .is_some_and(|line| assignment(line) == Some(&name) && !line.contains("export "));
+        is_bare && words.peek().is_some() && !words.any(|word| word == name)
+    }
+
+    /// The last one counts. etcd refuses a flag beside its variable, so such a flag is that of another program, such as Docker.
+    /// A key of YAML beside either is that of Compose.
+    fn place(&self, flag: &str) -> Option<Place<'_>> {
+        self.places(flag).into_iter().max_by_key(|it| {
+            (
+                it.syntax != Syntax::Yaml,
+                it.syntax != Syntax::Flag,
+                it.line,
+            )
+        })
+    }
+
+    /// None also for an empty value, and for one that a shell or systemd completes.
+    pub fn value(&self, flag: &str) -> Option<&str> {
+        let place = self.place(flag).filter(Place::is_literal)?;
+        Some(place.value).filter(|value| !value.is_empty())
+    }
+
+    /// Whether the file lacks a setting, although the member's peer URLs are in this file.
+    pub(super) fn leaves_unset(&self, flag: &str) -> bool {
+        self.place(PEER_URLS).is_some() && self.places(flag).iter().all(Place::is_off)
+    }
+
+    /// The name of a setting, as a variable if the file uses variables.
+    pub(super) fn name_of(&self, flag: &str) -> String {
+        let model = [flag, PEER_URLS, NAME]
+            .into_iter()
+            .find_map(|it| self.place(it));
+        match model.map_or(Syntax::Flag, |place| place.syntax) {
+            Syntax::Flag => format!("--{flag}"),
+            Syntax::Yaml => flag.to_owned(),
+            _ => variable(flag),
+        }
+    }
+
+    /// Whether the file is a unit of systemd, or a drop-in for one.
+    pub fn is_unit(&self) -> bool {
+        self.used_lines()
+            .any(|(_, line)| line.trim() == "[Service]")
+    }
+
+    pub fn peer_urls(&self) -> Option<Vec<String>> {
+        Some(
+            self.value(PEER_URLS)?
+                .split(',')
+                .map(str::to_owned)
+                .collect(),
+        )
+    }
+
+    fn members(&self) -> impl Iterator<Item = (&str, &str)> {
+        let members = self.value(MEMBERS).unwrap_or_default().split(',');
+        members.filter_map(|member| member.split_once('='))
+    }
+
+    /// The peer URLs of all members in the settings.
+    pub fn member_urls(&self) -> Vec<String> {
+        self.members().map(|(_, url)| url.to_owned()).collect()
+    }
+
+    /// The hosts in the peer URLs of the other members in the settings.
+    pub fn other_hosts(&self) -> Vec<String> {
+        let own = self.peer_urls().unwrap_or_default();
+        let others = self
+            .members()
+            .filter(|(_, url)| !own.iter().any(|it| it == url));
+        others
+            .filter_map(|(_, url)| Some(split(url)?.1.to_owned()))
+            .collect()
+    }
+
+    /// Fails unless these are the settings of this member, as far as they show that.
+    pub fn check_member(&self, name: &str, urls: &[String]) -> Result<()> {
+        let refuse = |reason: String, hint: &str| {
+            let message = format!("{}; nothing was changed", printable(reason.as_bytes()));
+            Err(Error::new(Kind::ConditionNotMet, message).hint(hint))
+        };
+        let mut files = self.places("config-file").into_iter();
+        if let Some(Place { value: file, .. }) = files.find(|place| !place.is_off()) {
+            return refuse(
+                format!("etcd ignores all other settings beside {file}"),
+                "name that file in --settings",
+            );
+        }
+        let peers = self.places(PEER_URLS).into_iter().filter(Place::is_literal);
+        if !self.is_editable() && BTreeSet::from_iter(peers.map(|place| place.value)).len() > 1 {
+            return refuse(
+                "the file has the settings of several members".to_owned(),
+                "leave out --settings and the start: the command then prints the settings",
+            );
+        }
+        let listed = self
+            .members()
+            .find(|(_, url)| urls.iter().any(|it| it == url));
+        let (own_name, own_urls) = (
+            self.value(NAME).or(listed.map(|(name, _)| name)),
+            self.peer_urls(),
+        );
+        let (own, given) = match (own_name, own_urls) {
+            (Some(own), _) if own != name => (own.to_owned(), name.to_owned()),
+            (_, Some(own)) if BTreeSet::from_iter(&own) != BTreeSet::from_iter(urls) => {
+                (own.join(","), urls.join(","))
+            }
+            (None, None) => {
+                return refuse(
+                    format!("the settings have neither the name nor the peer URLs of {name}"),
+                    "name the file that etcd reads. If this is that file, leave out --settings and the start: the command then prints the settings",
+                );
+            }
+            _ => return Ok(()),
+        };
+        let hint = "run the command on the machine of that member, or correct its settings first";
+        refuse(format!("the settings are for {own}, not for {given}"), hint)
+    }
+
+    /// `members` is the value of --initial-cluster.
+    pub fn changes(&self, name: &str, urls: &[String], members: &str) -> Vec<Change> {
+        let mut wanted = vec![
+            (MEMBERS, members.to_owned()),
+            (STATE, "existing".to_owned()),
+        ];
+        // Settings that list the member have its name and URLs elsewhere, as Debian's unit has the name.
+        if !self
+            .members()
+            .any(|(own, url)| own == name && urls.iter().any(|it| it == url))
+        {
+            let own = [(NAME, name.to_owned()), (PEER_URLS, urls.join(","))].into_iter();
+            wanted.extend(own.filter(|(flag, _)| self.place(flag).is_none()));
+        }
+        wanted.retain(|(flag, value)| {
+            self.wrong_places(flag, value)
+                .is_none_or(|places| !places.is_empty())
+        });
+        let removed = OBSTACLES
+            .into_iter()
+            .filter(|flag| !self.lines_that_set(flag).is_empty())
+            .map(|flag| (flag, None));
+        let set = wanted.into_iter().map(|(flag, value)| (flag, Some(value)));
+        set.chain(removed)
+            .map(|(flag, value)| Change { flag, value })
+            .collect()
+    }
+
+    /// The text of an editable file after the changes.
+    pub fn edited(&self, changes: &[Change]) -> String {
+        let mut lines = self.lines.clone();
+        let end = if lines.first().is_some_and(|line| line.ends_with("\r\n")) {
+            "\r\n"
+        } else {
+            "\n"
+        };
+        if let Some(last) = lines.last_mut().filter(|line| !line.ends_with('\n')) {
+            last.push_str(end);
+        }
+        let exports = self
+            .used_lines()
+            .any(|(_, line)| line.trim_start().starts_with("export "));
+        for Change { flag, value } in changes {
+            let name = variable(flag);
+            let is_own = |line: &&mut String| !is_comment(line) && assignment(line) == Some(&name);
+            let Some(value) = value else {
+                lines
+                    .iter_mut()
+                    .filter(is_own)
+                    .for_each(|line| line.insert_str(0, "# "));
+                continue;
+            };
+            let new = format!(
+                "{}{name}={}{end}",
+                if exports { "export " } else { "" },
+                unix_word(value)
+            );
+            match lines.iter_mut().rfind(is_own) {
+                Some(line) => *line = new,
+                None => lines.push(new),
+            }
+        }
+        lines.concat()
+    }
+
+    /// What a person has to do for a change, in the syntax of that setting or else of the most similar one.
+    pub fn instruction(&self, Change { flag, value }: &Change) -> String {
+        let Some(value) = value else {
+            let lines = self
+                .lines_that_set(flag)
+                .into_iter()
+                .map(|line| format!("line {}", line + 1));
+            return format!(
+                "remove {flag} in {}",
+                Vec::from_iter(lines).join(" and in ")
+            );
+        };
+        let wrong = self
+            .wrong_places(flag, value)
+            .and_then(|mut places| places.pop());
+        let line = wrong.as_ref().map(|place| place.line + 1);
+        let mut others = [MEMBERS, STATE, PEER_URLS, NAME].into_iter();
+        let model = wrong.or_else(|| others.find_map(|flag| self.place(flag)));
+        let setting = match model.as_ref().map_or(Syntax::Flag, |it| it.syntax) {
+            Syntax::Flag => format!("--{flag}={value}"),
+            Syntax::Variable => format!("{}={value}", variable(flag)),
+            Syntax::VariableInYaml => format!("{}: {value}", variable(flag)),
+            Syntax::NamedVariable => format!("{{name: {}, value: \"{value}\"}}", variable(flag)),
+            Syntax::Yaml => format!("{flag}: {value}"),
+        };
+        if let Some(line) = line {
+            let export = if model.is_some_and(|place| self.lacks_export(flag, &place)) {
+                "export "
+            } else {
+                ""
+            };
+            return format!(
+                "replace the whole setting that begins in line {line} with {export}{setting}"
+            );
+        }
+        let model = model.filter(|place| place.syntax == Syntax::Variable);
+        let model = model.and_then(|place| self.lines.get(place.line));
+        let is_before_variable = |words: &&str| {
+            let forms = ["", "\"", "'"].map(|quote| format!("{words}{quote}ETCD_"));
+            model.is_some_and(|line| forms.iter().any(|form| line.contains(form)))
+        };
+        let introduction = INTRODUCTIONS.into_iter().find(is_before_variable);
+        format!("add {}{setting}", introduction.unwrap_or_default())
+    }
+}
+
+impl Change {
+    /// The name of its variable.
+    pub fn variable(&self) -> String {
+        variable(self.flag)
+    }
+}

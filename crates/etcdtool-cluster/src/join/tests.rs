@@ -1,0 +1,439 @@
+use etcd_files::Member;
+use etcdtool_client::base::simulation::for_each_seed;
+use fastrand::Rng;
+
+use super::*;
+use crate::member_files::{Disk, History, Ids};
+
+const MEMBERS: &str = "m1=http://a:2380,m3=http://c:2380";
+
+fn urls(host: &str) -> Vec<String> {
+    vec![format!("http://{host}:2380")]
+}
+
+fn changes(settings: &Settings) -> Vec<Change> {
+    settings.changes("m3", &urls("c"), MEMBERS)
+}
+
+#[test]
+fn only_the_variables_for_joining_change() {
+    let kept = "# ETCD_NAME=old\nETCD_LISTEN_CLIENT_URLS='http://c:2379,http://127.0.0.1:2379'\n";
+    let text = format!(
+        "{kept}ETCD_INITIAL_CLUSTER=\"m3=http://c:2380\"\nETCD_FORCE_NEW_CLUSTER=true\nETCD_DISCOVERY=\nOTHER=1"
+    );
+    for end in ["\n", "\r\n"] {
+        let settings = Settings::new(&text.replace('\n', end));
+        let edited = settings.edited(&changes(&settings));
+        let expected = format!(
+            "{kept}ETCD_INITIAL_CLUSTER={MEMBERS}\n# ETCD_FORCE_NEW_CLUSTER=true\nETCD_DISCOVERY=\nOTHER=1\nETCD_INITIAL_CLUSTER_STATE=existing\n"
+        );
+        assert!(settings.is_editable());
+        assert_eq!(edited, expected.replace('\n', end));
+        assert!(changes(&Settings::new(&edited)).is_empty());
+    }
+}
+
+#[test]
+fn settings_without_the_member_get_its_name_and_urls() {
+    let settings = Settings::new("export ETCD_DISCOVERY_SRV=example.org\n");
+    let edited = settings.edited(&changes(&settings));
+    assert!(
+        edited.starts_with("# export ETCD_DISCOVERY_SRV")
+            && edited.contains("\nexport ETCD_NAME=m3\n"),
+        "{edited}"
+    );
+    assert_eq!(Settings::new(&edited).peer_urls(), Some(urls("c")));
+}
+
+#[test]
+fn flags_are_found_and_not_edited() {
+    let manifest = "metadata:\n  name: etcd\n    - --initial-cluster=m3=http://c:2380\n    - --name=m3\n    - --force-new-cluster\n";
+    let settings = Settings::new(manifest);
+    assert_eq!(
+        Vec::from_iter(changes(&settings).iter().map(|it| settings.instruction(it))),
+        [
+            &format!(
+                "replace the whole setting that begins in line 3 with --initial-cluster={MEMBERS}"
+            ),
+            "add --initial-cluster-state=existing",
+            "remove force-new-cluster in line 5"
+        ]
+    );
+    assert!(
+        settings.check_member("m3", &urls("c")).is_ok()
+            && settings.check_member("m2", &urls("c")).is_err()
+    );
+    for text in [
+        manifest,
+        "DAEMON_ARGS='--initial-cluster-state new'",
+        "ETCD_CONFIG_FILE=/etc/etcd.yml",
+        "A=\"two\nlines\"",
+        "[Service]\nUser=etcd",
+        "ETCD_INITIAL_CLUSTER_STATE=new etcd",
+        "name: m3",
+    ] {
+        assert!(!Settings::new(text).is_editable(), "{text}");
+    }
+}
+
+#[test]
+fn force_new_cluster_is_found_in_each_form() {
+    for (text, is_set) in [
+        ("DAEMON_ARGS=\"--force-new-cluster\"", true),
+        ("DAEMON_ARGS='-force-new-cluster'\n", true),
+        ("DAEMON_ARGS=--force-new-cluster", true),
+        ("  - \"--force-new-cluster\"\r\n", true),
+        (
+            "command: [\"etcd\", \"--force-new-cluster\", \"--name\", \"m3\"]",
+            true,
+        ),
+        ("etcd --force-new-cluster --name m3", true),
+        (
+            "ETCD_FORCE_NEW_CLUSTER=false\nDAEMON_ARGS=--force-new-cluster",
+            true,
+        ),
+        ("  - name: ETCD_FORCE_NEW_CLUSTER\n    value: 'true'", true),
+        ("  - value: 'true'\n    name: ETCD_FORCE_NEW_CLUSTER", true),
+        ("  \"ETCD_FORCE_NEW_CLUSTER\": \"true\"", true),
+        ("{\"name\": \"m3\", \"force-new-cluster\": true}", true),
+        ("export ETCD_NAME=m3 ETCD_FORCE_NEW_CLUSTER=true", true),
+        (
+            "  - name: ETCD_FORCE_NEW_CLUSTER\n    value: 'false'",
+            false,
+        ),
+        ("force-new-cluster: false", false),
+        ("force-new-cluster: False", false),
+        ("force-new-cluster: FALSE", false),
+        ("  - --force-new-cluster=false", false),
+        ("  - --force-new-cluster-bump-amount=0", false),
+    ] {
+        let settings = Settings::new(text);
+        let is_removed = changes(&settings)
+            .iter()
+            .any(|it| settings.instruction(it).starts_with("remove"));
+        assert_eq!(
+            (is_removed, settings.is_editable()),
+            (is_set, false),
+            "{text}"
+        );
+    }
+    assert!(Settings::new("DAEMON_ARGS=--initial-cluster-token=a").is_editable());
+}
+
+#[test]
+fn files_show_a_survivor_that_joined_after_the_settings_were_written() {
+    let members = [member(2, "m2", "b", false)];
+    let before = [member(12, "m2", "b", false), member(13, "m3", "c", false)];
+    let mut rng = Rng::with_seed(1);
+    let mut all = std::iter::repeat_with(|| files(6, 13, &before, &mut rng));
+    let files = all.find(|it| it.state == State::Sound).unwrap();
+    for files in [Some(&files), None] {
+        let facts = Facts {
+            name: "m3",
+            urls: &urls("c"),
+            cluster_id: 7,
+            revision: 20,
+            members: &members,
+            files,
+            own_revision: 20,
+            is_unwritten: false,
+            configured_urls: [urls("a"), urls("c")].concat(),
+            is_forced: false,
+        };
+        assert_eq!(facts.plan().is_ok(), files.is_some());
+    }
+}
+
+#[test]
+fn instructions_have_the_syntax_of_the_file() {
+    for (text, expected) in [
+        (
+            "name: m3\ninitial-cluster:\n",
+            "add initial-cluster-state: existing",
+        ),
+        (
+            "ETCD_INITIAL_CLUSTER_STATE=new\nDAEMON_ARGS='--initial-cluster-token=a --name m3'",
+            "replace the whole setting that begins in line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
+        ),
+        (
+            "[Service]\nEnvironment=\"ETCD_NAME=m3\"",
+            "add Environment=ETCD_INITIAL_CLUSTER_STATE=existing",
+        ),
+        (
+            "  environment:\n    ETCD_NAME: m3",
+            "add ETCD_INITIAL_CLUSTER_STATE: existing",
+        ),
+        (
+            "ExecStart=etcd -name m3",
+            "add --initial-cluster-state=existing",
+        ),
+        (
+            "[member]\nETCD_NAME=m3\n",
+            "add ETCD_INITIAL_CLUSTER_STATE=existing",
+        ),
+        (
+            "ETCD_INITIAL_CLUSTER_STATE=new  # or ETCD_INITIAL_CLUSTER_STATE=existing",
+            "replace the whole setting that begins in line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
+        ),
+    ] {
+        let settings = Settings::new(text);
+        assert_eq!(settings.instruction(&changes(&settings)[1]), expected);
+    }
+}
+
+#[test]
+fn settings_that_may_not_be_those_of_the_member_are_refused() {
+    for (text, expected) in [
+        ("LANG=C", "neither the name"),
+        (
+            "ETCD_NAME=m3\nDAEMON_ARGS='--config-file /etc/etcd.yml'",
+            "beside /etc/etcd.yml",
+        ),
+        ("ETCD_INITIAL_CLUSTER=m2=http://c:2380", "are for m2"),
+        (
+            "ETCD_NAME=m3\nETCD_INITIAL_ADVERTISE_PEER_URLS=http://b:2380",
+            "are for http://b:2380",
+        ),
+    ] {
+        let error = Settings::new(text)
+            .check_member("m3", &urls("c"))
+            .unwrap_err();
+        assert!(error.message().contains(expected), "{error}");
+    }
+}
+
+#[test]
+fn name_is_found_in_the_settings_of_containers() {
+    for text in [
+        "Environment=ETCD_NAME=m3\nExecStart=docker run --name etcd",
+        "command: [etcd, --name=m3, --debug]",
+        "command: [etcd, --name, m3]",
+    ] {
+        assert_eq!(Settings::new(text).value("name"), Some("m3"), "{text}");
+    }
+}
+
+/// What the directory really is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Truth {
+    OfDeadMember,
+    OfNewLearner,
+    OfOtherMember,
+    BeforeRecovery,
+    OfStranger,
+}
+
+fn member(id: u64, name: &str, host: &str, is_learner: bool) -> PbMember {
+    PbMember {
+        id,
+        name: name.to_owned(),
+        peer_ur_ls: urls(host),
+        is_learner,
+        ..PbMember::default()
+    }
+}
+
+/// The files of the member with this ID in a cluster, which can have lost their log or their list of members.
+fn files(cluster: u64, id: u64, members: &[PbMember], rng: &mut Rng) -> MemberFiles {
+    let members = members.iter().map(|it| Member {
+        id: it.id,
+        name: it.name.clone(),
+        peer_urls: it.peer_ur_ls.clone(),
+        client_urls: Vec::new(),
+        is_learner: it.is_learner,
+    });
+    let mut files = MemberFiles {
+        data_dir: "/data".into(),
+        wal_dir: None,
+        ids: Some(Ids {
+            member: id,
+            cluster,
+        }),
+        members: members.collect(),
+        applied_index: 50,
+        state: State::Sound,
+        disk: Disk::default(),
+        alarms: Vec::new(),
+        history: History::default(),
+        stray_path: None,
+    };
+    match rng.u8(..4) {
+        0 => (files.ids, files.state) = (None, State::NoWalDir),
+        1 => (files.members, files.state) = (Vec::new(), State::DatabaseDamaged(String::new())),
+        _ => {}
+    }
+    files
+}
+
+#[test]
+fn files_move_without_a_comparison_only_after_a_recovery() {
+    let mut confirmed = 0;
+    for_each_seed(2000, |rng| {
+        let all = [
+            Truth::OfDeadMember,
+            Truth::OfNewLearner,
+            Truth::OfOtherMember,
+            Truth::BeforeRecovery,
+            Truth::OfStranger,
+        ];
+        let truth = rng.choice(all).unwrap();
+        let mut members = vec![member(1, "m1", "a", false), member(2, "m2", "b", false)];
+        match truth {
+            Truth::OfDeadMember => members.push(member(3, "m3", "c", false)),
+            Truth::OfNewLearner => members.push(member(3, "m3", "c", true)),
+            _ if rng.bool() => members.push(member(3, "", "c", true)),
+            _ => {}
+        }
+        let files = match truth {
+            Truth::OfDeadMember | Truth::OfNewLearner => files(7, 3, &members, rng),
+            Truth::OfOtherMember => files(7, 2, &members, rng),
+            Truth::BeforeRecovery => files(
+                6,
+                13,
+                &[member(11, "m1", "a", false), member(13, "m3", "c", false)],
+                rng,
+            ),
+            Truth::OfStranger => files(
+                5,
+                23,
+                &[member(21, "m1", "x", false), member(23, "m3", "c", false)],
+                rng,
+            ),
+        };
+        let facts = Facts {
+            name: "m3",
+            urls: &urls("c"),
+            cluster_id: 7,
+            revision: rng.i64(1..100),
+            members: &members,
+            files: Some(&files),
+            own_revision: 20,
+            is_unwritten: false,
+            configured_urls: Vec::new(),
+            is_forced: false,
+        };
+        let Ok(Join { old, data, .. }) = facts.plan() else {
+            return assert_eq!(truth, Truth::OfOtherMember);
+        };
+        assert!(
+            old.as_ref().is_none_or(|old| old.id == 3),
+            "{truth:?} removes {old:?}"
+        );
+        match data {
+            OldData::Stays => assert!(truth == Truth::OfNewLearner && old.is_none()),
+            OldData::OfEarlierCluster => {
+                assert!(truth == Truth::BeforeRecovery && facts.revision >= 20)
+            }
+            OldData::OfMember(_) => assert!(truth != Truth::OfOtherMember || files.ids.is_none()),
+            OldData::Blank => panic!("{truth:?} has writes"),
+        }
+        confirmed += usize::from(data == OldData::OfEarlierCluster);
+    });
+    assert!(confirmed > 100);
+}
+
+#[test]
+fn instructions_follow_the_form_of_the_settings() {
+    let old = "m3=http://c:2380";
+    for (text, replacement, addition) in [
+        (
+            format!("- --name\n- m3\n- --initial-cluster\n- \"{old}\"\n- --debug\n"),
+            format!("line 3 with --initial-cluster={MEMBERS}"),
+            "--initial-cluster-state=existing",
+        ),
+        (
+            format!("etcd --name \\\n  m3 \\\n  --initial-cluster \\\n  {old}\n"),
+            format!("line 3 with --initial-cluster={MEMBERS}"),
+            "--initial-cluster-state=existing",
+        ),
+        (
+            format!(
+                "- {{name: ETCD_NAME, value: m3}}\n- name: ETCD_INITIAL_CLUSTER\n  value: {old}\n"
+            ),
+            format!("line 2 with {{name: ETCD_INITIAL_CLUSTER, value: \"{MEMBERS}\"}}"),
+            "{name: ETCD_INITIAL_CLUSTER_STATE, value: \"existing\"}",
+        ),
+        (
+            format!(
+                "docker run --name etcd -e ETCD_NAME=m3 \\\n -e ETCD_INITIAL_CLUSTER={old} image\n"
+            ),
+            format!("line 2 with ETCD_INITIAL_CLUSTER={MEMBERS}"),
+            "-e ETCD_INITIAL_CLUSTER_STATE=existing",
+        ),
+        (
+            format!("export ETCD_NAME=m3\nexport ETCD_INITIAL_CLUSTER={old}\nexec etcd\n"),
+            format!("line 2 with ETCD_INITIAL_CLUSTER={MEMBERS}"),
+            "export ETCD_INITIAL_CLUSTER_STATE=existing",
+        ),
+        (
+            format!("name: m3\ninitial-cluster: >-\n  {old}\n"),
+            format!("line 2 with initial-cluster: {MEMBERS}"),
+            "initial-cluster-state: existing",
+        ),
+    ] {
+        let settings = Settings::new(&text);
+        assert_eq!(settings.value("name"), Some("m3"), "{text}");
+        assert_eq!(
+            Vec::from_iter(
+                changes(&settings)
+                    .iter()
+                    .map(|change| settings.instruction(change))
+            ),
+            [
+                format!("replace the whole setting that begins in {replacement}"),
+                format!("add {addition}")
+            ]
+        );
+    }
+}
+
+#[test]
+fn each_place_that_etcd_can_get_must_be_right() {
+    let right = format!("ETCD_INITIAL_CLUSTER={MEMBERS}\nETCD_INITIAL_CLUSTER_STATE=existing\n");
+    for (rest, count) in [
+        (
+            "exec etcd --initial-cluster-state $ETCD_INITIAL_CLUSTER_STATE",
+            0,
+        ),
+        ("exec etcd --initial-cluster-state new", 1),
+        (
+            "if true; then\nETCD_INITIAL_CLUSTER_STATE=new\nelse\nETCD_INITIAL_CLUSTER_STATE=existing\nfi",
+            1,
+        ),
+        ("discovery:\ndiscovery-srv:\n", 0),
+        ("export ETCD_NAME=m3\nexec etcd", 2),
+        (
+            "export ETCD_INITIAL_CLUSTER ETCD_INITIAL_CLUSTER_STATE\nexec etcd",
+            0,
+        ),
+    ] {
+        assert_eq!(
+            changes(&Settings::new(&format!("{right}{rest}"))).len(),
+            count,
+            "{rest}"
+        );
+    }
+    assert_eq!(
+        Settings::new("name: infra\n  - --name=m3").value("name"),
+        Some("m3")
+    );
+    let peer = |host| format!("  - --initial-advertise-peer-urls=http://{host}:2380\n");
+    for text in [
+        peer("b") + &peer("c"),
+        peer("c") + "  - --config-file=${FILE}",
+    ] {
+        assert!(
+            Settings::new(&text).check_member("m3", &urls("c")).is_err(),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn settings_name_the_hosts_of_the_other_members() {
+    let text = "    - --initial-advertise-peer-urls=https://10.0.0.2:2380\n    - --initial-cluster=a=https://10.0.0.1:2380,b=https://10.0.0.2:2380,c=https://[fd00::3]:2380\n";
+    assert_eq!(
+        super::Settings::new(text).other_hosts(),
+        ["10.0.0.1", "[fd00::3]"]
+    );
+}

@@ -1,0 +1,229 @@
+//! The environment variables that start a new member of a running cluster.
+
+use std::path::Path;
+
+use etcd_client::proto::PbMember;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::files::SavedFile;
+use etcdtool_client::base::unix_word;
+
+use crate::new_members::{is_loopback, listen_urls, split};
+
+const NAME: &str = "ETCD_NAME";
+/// etcd warns of an unknown variable with its prefix, and a comment would break `env $(cat FILE)`.
+const CLUSTER_ID: &str = "MEMBER_REPLACE_CLUSTER_ID";
+const MEMBERS: &str = "ETCD_INITIAL_CLUSTER";
+const PEER_URLS: &str = "ETCD_INITIAL_ADVERTISE_PEER_URLS";
+const CLIENT_URLS: &str = "ETCD_ADVERTISE_CLIENT_URLS";
+const LISTEN_PEER_URLS: &str = "ETCD_LISTEN_PEER_URLS";
+const LISTEN_CLIENT_URLS: &str = "ETCD_LISTEN_CLIENT_URLS";
+
+/// A member that joins a running cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct JoiningMember {
+    pub name: String,
+    pub peer_urls: Vec<String>,
+    /// Empty in the file of `member add`.
+    pub client_urls: Vec<String>,
+    /// The values in a file, which the user may have corrected. `None` derives them from the advertised URLs.
+    listen_peer_urls: Option<String>,
+    listen_client_urls: Option<String>,
+}
+
+/// A file with the text of [`JoiningMember::environment`] or of `member add`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EnvironmentFile {
+    pub member: JoiningMember,
+    /// In hex. `None` in the files of `member add` and of earlier versions.
+    cluster_id: Option<String>,
+    /// The peer URLs of the other members.
+    other_urls: Vec<String>,
+}
+
+impl EnvironmentFile {
+    /// None if the file has no variables of a member.
+    pub fn read(path: &Path) -> Result<Option<Self>> {
+        Ok(Self::parse(&SavedFile::open(path)?.lossy_text()))
+    }
+
+    fn parse(text: &str) -> Option<Self> {
+        let variables = shlex::split(&text.replace("\r\n", "\n"))?;
+        let value = |name| {
+            // The last assignment counts, as in a shell.
+            let mut variables = variables.iter().rev().filter_map(|it| it.split_once('='));
+            variables.find_map(|(known, value)| (known == name).then_some(value))
+        };
+        let urls = |name| Some(value(name)?.split(',').map(str::to_owned).collect());
+        let member = JoiningMember {
+            name: value(NAME)?.to_owned(),
+            peer_urls: urls(PEER_URLS)?,
+            client_urls: urls(CLIENT_URLS).unwrap_or_default(),
+            listen_peer_urls: value(LISTEN_PEER_URLS).map(str::to_owned),
+            listen_client_urls: value(LISTEN_CLIENT_URLS).map(str::to_owned),
+        };
+        let all = value(MEMBERS).unwrap_or_default().split(',');
+        let all = all.filter_map(|it| Some(it.split_once('=')?.1.to_owned()));
+        Some(Self {
+            cluster_id: value(CLUSTER_ID).map(str::to_owned),
+            other_urls: all.filter(|url| !member.peer_urls.contains(url)).collect(),
+            member,
+        })
+    }
+
+    /// Whether the file is for this cluster. Without an ID in the file, the cluster must have all its other members.
+    pub fn is_for<'a>(&self, cluster_id: u64, members: impl Iterator<Item = &'a PbMember>) -> bool {
+        if let Some(id) = &self.cluster_id {
+            return *id == format!("{cluster_id:x}");
+        }
+        let urls: Vec<_> = members.flat_map(|it| &it.peer_ur_ls).collect();
+        !self.other_urls.is_empty() && self.other_urls.iter().all(|url| urls.contains(&url))
+    }
+}
+
+/// The value of --initial-cluster for a new member with this name and these peer URLs.
+pub fn initial_cluster(others: &[PbMember], name: &str, urls: &[String]) -> String {
+    let others = others
+        .iter()
+        .map(|it| (it.name.as_str(), it.peer_ur_ls.as_slice()));
+    let members = others.chain([(name, urls)]);
+    let members =
+        members.flat_map(|(name, urls)| urls.iter().map(move |url| format!("{name}={url}")));
+    Vec::from_iter(members).join(",")
+}
+
+impl JoiningMember {
+    /// A member whose client URLs have the hosts of its peer URLs, and the scheme and port of `model`, the client URL of
+    /// another member.
+    pub fn like(model: &str, name: &str, peer_urls: &[String]) -> Self {
+        let (scheme, _, port) = split(model).unwrap_or(("http", "", "2379"));
+        let hosts = peer_urls.iter().filter_map(|url| split(url));
+        let client_urls = hosts.map(|(_, host, _)| format!("{scheme}://{host}:{port}"));
+        Self {
+            name: name.to_owned(),
+            peer_urls: peer_urls.to_vec(),
+            client_urls: client_urls.collect(),
+            listen_peer_urls: None,
+            listen_client_urls: None,
+        }
+    }
+
+    /// Keeps the addresses on which `earlier`, at the same peer URLs, listens, except those for other client URLs.
+    pub fn keep_listen_urls(&mut self, earlier: Self) {
+        self.listen_peer_urls = earlier.listen_peer_urls;
+        if earlier.client_urls.is_empty() || earlier.client_urls == self.client_urls {
+            self.listen_client_urls = earlier.listen_client_urls;
+        }
+    }
+
+    /// The client URLs to listen on. An address that other members advertise, too, is a balancer or `localhost`: then the
+    /// member needs the host of its peer URLs. Each machine has its own `localhost`, so the member listens there, too.
+    fn own_client_urls(&self, others: &[PbMember]) -> Vec<String> {
+        let is_shared = |url: &String| others.iter().any(|it| it.client_ur_ls.contains(url));
+        let (shared, mut urls): (Vec<_>, Vec<_>) =
+            self.client_urls.iter().cloned().partition(is_shared);
+        // Beside a loopback URL of its own, a shared one is a balancer on the machine of all members.
+        let has_loopback = urls.iter().any(|url| is_loopback(url));
+        if let Some(model) = shared.first().filter(|_| urls.is_empty()) {
+            urls = Self::like(model, "", &self.peer_urls).client_urls;
+        }
+        urls.extend(
+            shared
+                .into_iter()
+                .filter(|url| !has_loopback && is_loopback(url)),
+        );
+        urls
+    }
+
+    /// The variables as lines for a shell, and for `EnvironmentFile=` of systemd. `others` are the other members.
+    pub fn environment(&self, cluster_id: u64, others: &[PbMember]) -> String {
+        let (peer, client) = (
+            self.listen_peer_urls.clone(),
+            self.listen_client_urls.clone(),
+        );
+        let peer = peer.unwrap_or_else(|| listen_urls(&self.peer_urls));
+        let client = client.unwrap_or_else(|| listen_urls(&self.own_client_urls(others)));
+        let variables = [
+            (NAME, self.name.clone()),
+            (
+                MEMBERS,
+                initial_cluster(others, &self.name, &self.peer_urls),
+            ),
+            ("ETCD_INITIAL_CLUSTER_STATE", "existing".to_owned()),
+            (PEER_URLS, self.peer_urls.join(",")),
+            (LISTEN_PEER_URLS, peer),
+            (CLIENT_URLS, self.client_urls.join(",")),
+            (LISTEN_CLIENT_URLS, client),
+            (CLUSTER_ID, format!("{cluster_id:x}")),
+        ];
+        let lines = variables
+            .iter()
+            .map(|(name, value)| format!("{name}={}\n", unix_word(value)));
+        lines.collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn environment_can_be_read_again() {
+        let urls = ["https://m3.example:2380", "https://[::1]:2380"].map(str::to_owned);
+        let member = JoiningMember::like("https://10.0.0.1:4001", "m 3", &urls);
+        let other = PbMember {
+            name: "m1".to_owned(),
+            peer_ur_ls: vec!["https://10.0.0.1:2380".to_owned()],
+            ..PbMember::default()
+        };
+        let text = member.environment(0xc1, &[other]);
+        assert_eq!(
+            text,
+            "ETCD_NAME='m 3'\n\
+             ETCD_INITIAL_CLUSTER='m1=https://10.0.0.1:2380,m 3=https://m3.example:2380,m 3=https://[::1]:2380'\n\
+             ETCD_INITIAL_CLUSTER_STATE=existing\n\
+             ETCD_INITIAL_ADVERTISE_PEER_URLS='https://m3.example:2380,https://[::1]:2380'\n\
+             ETCD_LISTEN_PEER_URLS=https://0.0.0.0:2380\n\
+             ETCD_ADVERTISE_CLIENT_URLS='https://m3.example:4001,https://[::1]:4001'\n\
+             ETCD_LISTEN_CLIENT_URLS=https://0.0.0.0:4001\n\
+             MEMBER_REPLACE_CLUSTER_ID=c1\n"
+        );
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("m3.env");
+        assert_eq!(EnvironmentFile::parse("A=1"), None);
+        let of_notepad = format!("\u{feff}{}", text.replace('\n', "\r\n"));
+        std::fs::write(&path, of_notepad).unwrap();
+        let file = EnvironmentFile::read(&path).unwrap().unwrap();
+        assert_eq!(EnvironmentFile::parse(&text).as_ref(), Some(&file));
+        let expected = JoiningMember {
+            listen_peer_urls: Some("https://0.0.0.0:2380".to_owned()),
+            listen_client_urls: Some("https://0.0.0.0:4001".to_owned()),
+            ..member
+        };
+        assert_eq!(file.member, expected);
+        assert!(file.is_for(0xc1, [].iter()) && !file.is_for(0xc2, [].iter()));
+    }
+
+    #[test]
+    fn member_listens_on_a_shared_address_only_if_it_is_loopback() {
+        let (own, balancer) = ("http://10.1.0.3:2379", "http://10.9.9.9:2379");
+        let (local, peer_host) = ("http://127.0.0.1:2379", "http://10.0.0.3:2379");
+        let own_local = "http://127.0.0.1:2389";
+        let other = [PbMember {
+            client_ur_ls: vec![balancer.to_owned(), local.to_owned()],
+            ..PbMember::default()
+        }];
+        for (advertised, expected) in [
+            (vec![own, balancer], vec![own]),
+            (vec![balancer], vec![peer_host]),
+            (vec![local], vec![peer_host, local]),
+            (vec![local, own], vec![own, local]),
+            (vec![local, own_local], vec![own_local]),
+        ] {
+            let member = JoiningMember {
+                client_urls: advertised.into_iter().map(str::to_owned).collect(),
+                ..JoiningMember::like("", "m3", &["http://10.0.0.3:2380".to_owned()])
+            };
+            assert_eq!(member.own_client_urls(&other), expected);
+        }
+    }
+}

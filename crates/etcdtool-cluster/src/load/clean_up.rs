@@ -1,0 +1,105 @@
+//! Removes the keys and leases of a load.
+
+use etcd_client::CompactionOptions;
+use etcdtool_client::Connector;
+use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::{message, no_response_within};
+
+use super::Load;
+
+/// Timeout of one step of a clean-up, in command timeouts: deleting thousands of keys is slow.
+const TIMEOUTS: u32 = 6;
+
+/// The result of a clean-up.
+#[derive(Clone, Debug, Default)]
+pub struct Cleaned {
+    /// The reason why something is left.
+    pub problem: Option<Error>,
+    /// The revision at which the keys were gone.
+    pub revision: i64,
+    /// The revision before which the history was compacted.
+    pub compacted: Option<i64>,
+    /// The endpoints of the members that were defragmented.
+    pub defragmented: Vec<String>,
+}
+
+impl Load<'_> {
+    /// Waits for `work`, which returns the revision at which the keys were gone. Another signal cancels it. `left` turns a
+    /// failure into an error that names what is left.
+    pub async fn clean_up(
+        &mut self,
+        work: impl Future<Output = Result<i64>>,
+        left: impl Fn(&Error) -> Error,
+    ) -> Cleaned {
+        let removed = tokio::select! {
+            removed = work => removed,
+            _ = self.signals.next() => {
+                Err(given_up("another signal ended the clean-up".to_owned()))
+            }
+        };
+        match removed {
+            Ok(revision) => Cleaned {
+                revision,
+                ..Cleaned::default()
+            },
+            Err(error) => Cleaned {
+                problem: Some(left(&error)),
+                ..Cleaned::default()
+            },
+        }
+    }
+}
+
+impl Cleaned {
+    /// An error if something is left.
+    pub fn check(&self) -> Result<()> {
+        self.problem.clone().map_or(Ok(()), Err)
+    }
+
+    /// Prints the remaining keys and leases, for a command that ends with another error.
+    pub fn report(&self, connector: &Connector) {
+        if let Some(problem) = &self.problem {
+            let advice = problem.hint_message().cloned().unwrap_or_default();
+            let (message, reason) = (problem.message(), problem.reason());
+            let reporter = connector.reporter();
+            reporter.problem(&message!("{message}: {reason}; {}", advice));
+        }
+    }
+
+    /// Compacts the history if the keys are gone, and defragments the members, as requested.
+    pub async fn compact(
+        &mut self,
+        connector: &Connector,
+        compact: bool,
+        defrag: bool,
+    ) -> Result<()> {
+        if compact && self.problem.is_none() {
+            let mut kv = connector.endless_connection().kv().await?;
+            let physical = CompactionOptions::new().with_physical();
+            kv.compact(self.revision, Some(physical)).await?;
+            self.compacted = Some(self.revision);
+        }
+        if defrag {
+            for endpoint in &connector.settings().endpoints {
+                etcdtool_client::defragment(&connector.endless_connection_to(endpoint.clone()))
+                    .await?;
+                self.defragmented.push(endpoint.as_str().to_owned());
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Limits the time of one step of a clean-up, so that a cluster that is gone doesn't block the command.
+pub(super) async fn step<T>(
+    connector: &Connector,
+    work: impl Future<Output = Result<T>>,
+) -> Result<T> {
+    let timeout = connector.command_timeout() * TIMEOUTS;
+    let done = tokio::time::timeout(timeout, work).await;
+    done.unwrap_or_else(|_| Err(given_up(no_response_within(timeout))))
+}
+
+fn given_up(reason: String) -> Error {
+    Error::failed("the clean-up was not completed").cause(Stage::Timeout, None, reason)
+}

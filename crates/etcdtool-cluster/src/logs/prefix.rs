@@ -1,0 +1,70 @@
+//! The prefix that a collector puts before a line: the program and the time.
+
+use std::sync::LazyLock;
+
+use etcdtool_client::base::time;
+use jiff::Timestamp;
+use jiff::civil::DateTime;
+use jiff::tz::Offset;
+use regex::Regex;
+
+pub(super) type Pattern = LazyLock<Option<Regex>>;
+
+/// The journal, syslog, `kubectl logs --prefix` and `docker compose logs`.
+static PROGRAM: Pattern = LazyLock::new(|| {
+    let forms = [
+        r#"^(?:[^"{|]*? )??(NAME)\[[0-9]+\]: ?"#,
+        r"^[^ ]+ +[0-9]+ [0-9:]{8} [^ ]+ (NAME): ",
+        r"^\[pod/[^/]+/(NAME)\] ",
+        r"^ *(NAME[[:word:]]) +\| ",
+    ];
+    Regex::new(&forms.join("|").replace("NAME", "[[:word:].@/-]+")).ok()
+});
+static DATE: Pattern = LazyLock::new(|| Regex::new("[0-9]{4}-[0-9]{2}-[0-9]{2}[T ][0-9:]{8}").ok());
+static DAY: Pattern = LazyLock::new(|| Regex::new("[A-Z][a-z]{2} +[0-9]{1,2} [0-9:]{8}").ok());
+
+/// How much of a time the log has.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Precision {
+    /// The last year in which the day is not in the future is assumed.
+    #[default]
+    NoYear,
+    /// UTC is assumed.
+    NoZone,
+    Exact,
+}
+
+/// The name of the program, the prefix, and the line without the prefix.
+pub(super) fn split(line: &str) -> Option<(&str, &str, &str)> {
+    let head = line.split('{').next()?;
+    let found = PROGRAM.as_ref()?.captures(head)?;
+    let program = found.iter().skip(1).flatten().next()?.as_str();
+    let (prefix, rest) = line.split_at_checked(found.get(0)?.end())?;
+    Some((program, prefix, rest))
+}
+
+/// The last date with a time in the text, as Unix time.
+pub(super) fn local_time(text: &str) -> Option<i64> {
+    let found = DATE.as_ref()?.find_iter(text).last()?;
+    in_utc(found.as_str().parse().ok()?)
+}
+
+/// The time in the prefix of the journal.
+pub(super) fn time_of(prefix: &str) -> Option<(i64, Precision)> {
+    if let Some(time) = local_time(prefix) {
+        return Some((time, Precision::NoZone));
+    }
+    let day = DAY.as_ref()?.find(prefix)?.as_str();
+    // The zone of the log can be ahead.
+    let latest = time::now() + 86_400;
+    let year = Offset::UTC.to_datetime(Timestamp::from_second(latest).ok()?);
+    let mut times = (0..=4).filter_map(|back| {
+        let text = format!("{} {day}", year.year() - back);
+        in_utc(DateTime::strptime("%Y %b %d %T", text).ok()?)
+    });
+    Some((times.find(|time| *time <= latest)?, Precision::NoYear))
+}
+
+fn in_utc(time: DateTime) -> Option<i64> {
+    Some(Offset::UTC.to_timestamp(time).ok()?.as_second())
+}

@@ -1,0 +1,233 @@
+//! The metrics of a member, and what happened between two samples of them.
+
+use std::time::Instant;
+
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::Result;
+
+/// All metrics of a member at one moment, in Prometheus's text format.
+#[derive(Clone, Debug)]
+pub struct Sample {
+    text: String,
+    taken: Instant,
+    member: Option<u64>,
+    clock_difference: Option<[f64; 2]>,
+}
+
+impl Sample {
+    /// Reads `/metrics` at the first endpoint of the connection.
+    pub async fn take(connection: &Connection) -> Result<Self> {
+        let response = connection.metrics().await?;
+        Ok(Self {
+            member: response.member(),
+            clock_difference: response.clock_difference,
+            ..Self::new(response.text, Instant::now())
+        })
+    }
+
+    pub fn new(text: String, taken: Instant) -> Self {
+        Self {
+            text,
+            taken,
+            member: None,
+            clock_difference: None,
+        }
+    }
+
+    /// The ID of the member. `None` if these are the metrics of something else.
+    pub fn member(&self) -> Option<u64> {
+        self.member
+    }
+
+    /// Clock of the member minus that of this machine, in seconds: the lowest and the highest possible value.
+    pub fn clock_difference(&self) -> Option<[f64; 2]> {
+        self.clock_difference
+    }
+
+    pub(crate) fn seconds_since(&self, earlier: &Self) -> f64 {
+        self.taken.duration_since(earlier.taken).as_secs_f64()
+    }
+
+    /// The value of a metric, or the sum of all its series. `None` if the member doesn't have it.
+    pub fn value(&self, name: &str) -> Option<f64> {
+        self.value_where(name, |_| true)
+    }
+
+    /// The sum of the series with matching labels, such as `{grpc_code="OK",grpc_type="unary"}`. 0 if the member has the
+    /// metric, but none of these.
+    pub(crate) fn value_where(&self, name: &str, matches: impl Fn(&str) -> bool) -> Option<f64> {
+        let series = self.series(name);
+        series.fold(None, |sum, (labels, value)| {
+            let value = if matches(labels) { value } else { 0.0 };
+            Some(sum.unwrap_or(0.0) + value)
+        })
+    }
+
+    /// The labels and the value of each series of a metric.
+    pub fn series<'a>(&'a self, name: &str) -> impl Iterator<Item = (&'a str, f64)> {
+        self.text.lines().filter_map(move |line| {
+            let rest = line.strip_prefix(name)?;
+            let end = match rest.as_bytes().first()? {
+                b'{' => rest.rfind('}')? + 1,
+                b' ' => 0,
+                _ => return None,
+            };
+            let (labels, value) = rest.split_at_checked(end)?;
+            let value: f64 = value.split_ascii_whitespace().next()?.parse().ok()?;
+            value.is_finite().then_some((labels, value))
+        })
+    }
+
+    /// The increase of a counter per second. `None` if the member has restarted in between.
+    pub fn rate_since(&self, earlier: &Self, name: &str) -> Option<f64> {
+        self.rate_since_where(earlier, name, |_| true)
+    }
+
+    /// The same for the series with matching labels.
+    pub(crate) fn rate_since_where(
+        &self,
+        earlier: &Self,
+        name: &str,
+        matches: impl Fn(&str) -> bool,
+    ) -> Option<f64> {
+        let seconds = self.seconds_since(earlier);
+        let before = earlier.value_where(name, &matches)?;
+        let increase = self.value_where(name, &matches)? - before;
+        (seconds > 0.0 && increase >= 0.0).then_some(increase / seconds)
+    }
+
+    /// The mean of the events that a histogram has counted since an earlier sample. `None` if there were too few.
+    pub(crate) fn mean_since(&self, earlier: &Self, name: &str, min_count: f64) -> Option<f64> {
+        let increase = |part: &str| {
+            let name = format!("{name}_{part}");
+            Some(self.value(&name)? - earlier.value(&name)?)
+        };
+        let count = increase("count").filter(|count| *count >= min_count)?;
+        Some(increase("sum")? / count)
+    }
+
+    /// A quantile of the events that a histogram has counted since an earlier sample, interpolated as in Prometheus.
+    /// `None` if there were none.
+    pub fn quantile_since(&self, earlier: &Self, name: &str, quantile: f64) -> Option<f64> {
+        let name = format!("{name}_bucket");
+        let before = earlier.buckets(&name);
+        let mut buckets = self.buckets(&name);
+        for (bucket, earlier) in buckets.iter_mut().zip(&before) {
+            bucket.1 -= earlier.1;
+        }
+        let total = buckets.last()?.1;
+        if total <= 0.0 {
+            return None;
+        }
+        let rank = quantile * total;
+        let (mut from, mut counted) = (0.0, 0.0);
+        for (to, count) in buckets {
+            if count >= rank {
+                // The last bucket has no upper limit.
+                let part = (rank - counted) / (count - counted);
+                return Some(if to.is_finite() {
+                    from + (to - from) * part
+                } else {
+                    from
+                });
+            }
+            (from, counted) = (to, count);
+        }
+        None
+    }
+
+    /// The number of events in the buckets of a histogram that lie above `limit`.
+    pub(crate) fn count_above(&self, name: &str, limit: f64) -> f64 {
+        let buckets = self.buckets(&format!("{name}_bucket"));
+        let count = |bucket: Option<&(f64, f64)>| bucket.map_or(0.0, |it| it.1);
+        count(buckets.last()) - count(buckets.iter().rfind(|it| it.0 <= limit))
+    }
+
+    /// The upper limit of each bucket, and the number of events up to it, over all series.
+    fn buckets(&self, name: &str) -> Vec<(f64, f64)> {
+        let mut buckets: Vec<(f64, f64)> = Vec::new();
+        for (labels, count) in self.series(name) {
+            let limit = labels
+                .split_once("le=\"")
+                .and_then(|(_, rest)| rest.split_once('"'));
+            let Some(limit) = limit.and_then(|(limit, _)| limit.parse::<f64>().ok()) else {
+                continue;
+            };
+            match buckets.iter_mut().find(|bucket| bucket.0 == limit) {
+                Some(bucket) => bucket.1 += count,
+                None => buckets.push((limit, count)),
+            }
+        }
+        buckets.sort_by(|one, other| one.0.total_cmp(&other.0));
+        buckets
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+
+    const BEFORE: &str = "\
+# TYPE fsync histogram
+fsync_bucket{le=\"0.001\"} 10
+fsync_bucket{le=\"0.002\"} 10
+fsync_bucket{le=\"+Inf\"} 10
+calls{code=\"OK\",method=\"Get {x}\"} 5
+calls{code=\"Unavailable\"} 1
+memory 3.1719424e+07
+";
+    const AFTER: &str = "\
+fsync_bucket{le=\"0.001\"} 60
+fsync_bucket{le=\"0.002\"} 110
+fsync_bucket{le=\"+Inf\"} 110
+calls{code=\"OK\",method=\"Get {x}\"} 15 1700000000
+calls{code=\"Unavailable\"} 3
+memory NaN
+memory_max 1
+";
+
+    fn samples() -> (Sample, Sample) {
+        let start = Instant::now();
+        let later = start + Duration::from_secs(2);
+        (
+            Sample::new(BEFORE.to_owned(), start),
+            Sample::new(AFTER.to_owned(), later),
+        )
+    }
+
+    #[test]
+    fn values_are_sums_of_the_matching_series() {
+        let (before, after) = samples();
+        assert_eq!(before.value("memory"), Some(31_719_424.0));
+        assert_eq!(after.value("memory"), None);
+        assert_eq!(after.value("mem"), None);
+        assert_eq!(after.value("calls"), Some(18.0));
+        let failed = |labels: &str| labels.contains("code=\"Unavailable\"");
+        assert_eq!(after.value_where("calls", failed), Some(3.0));
+        assert_eq!(after.value_where("calls", |_| false), Some(0.0));
+    }
+
+    #[test]
+    fn rates_and_quantiles_cover_the_time_between_two_samples() {
+        let (before, after) = samples();
+        assert_eq!(after.rate_since(&before, "calls"), Some(6.0));
+        assert_eq!(before.rate_since(&after, "calls"), None);
+        assert_eq!(after.quantile_since(&before, "fsync", 0.5), Some(0.001));
+        assert_eq!(after.quantile_since(&before, "fsync", 0.75), Some(0.0015));
+        assert_eq!(after.quantile_since(&after, "fsync", 0.99), None);
+        assert_eq!(after.count_above("fsync", 0.0), 110.0);
+        assert_eq!(after.count_above("fsync", 0.001), 50.0);
+        assert_eq!(after.quantile_since(&before, "missing", 0.99), None);
+    }
+
+    #[test]
+    fn events_above_all_limits_have_the_highest_limit() {
+        let sample = |count| {
+            let text = format!("x_bucket{{le=\"8.192\"}} 0\nx_bucket{{le=\"+Inf\"}} {count}\n");
+            Sample::new(text, Instant::now())
+        };
+        assert_eq!(sample(5).quantile_since(&sample(0), "x", 0.99), Some(8.192));
+    }
+}

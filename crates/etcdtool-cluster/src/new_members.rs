@@ -1,0 +1,221 @@
+//! The members of a cluster that is made from a snapshot, and the commands that start them.
+
+use std::net::IpAddr;
+use std::path::Path;
+
+use etcd_files::Member;
+use etcdtool_client::base::error::{Error, Result};
+
+use crate::peer_urls;
+
+const CLIENT_PORT: usize = 2379;
+/// Between the client ports of members on the same host.
+const PORT_DISTANCE: usize = 10;
+
+/// Parses `NAME=URL,…`. A member with several URLs has its name before each.
+pub fn parse(flag: &str, list: &str) -> Result<Vec<(String, Vec<String>)>> {
+    let refuse = |mistake: String| {
+        Error::usage(format!("{flag}: {mistake}"))
+            .hint("for example m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380")
+    };
+    let mut members: Vec<(String, Vec<String>)> = Vec::new();
+    for part in list.split(',').map(str::trim) {
+        let Some((name, url)) = part.split_once('=').filter(|(name, _)| !name.is_empty()) else {
+            return Err(refuse(format!("'{part}' does not have the form NAME=URL")));
+        };
+        if let Some(mistake) = peer_urls::mistake(url) {
+            return Err(refuse(mistake));
+        }
+        match members.iter_mut().find(|(known, _)| known == name) {
+            Some((_, urls)) => urls.push(url.to_owned()),
+            None => members.push((name.to_owned(), vec![url.to_owned()])),
+        }
+    }
+    Ok(members)
+}
+
+/// The command that starts one of the members on its restored directory. `old` are the members in the snapshot.
+///
+/// In the state `existing`, etcd does not start a new cluster without data if the directory is a wrong one.
+pub fn start_command(
+    member: &Member,
+    members: &[Member],
+    old: &[Member],
+    data_dir: &Path,
+    wal_dir: Option<&Path>,
+) -> Vec<String> {
+    let mut command = vec!["etcd".to_owned()];
+    let mut flag = |name: &str, value: String| command.extend([format!("--{name}"), value]);
+    let client_urls = client_urls(member, members, old);
+    flag("name", member.name.clone());
+    flag("data-dir", data_dir.display().to_string());
+    if let Some(wal_dir) = wal_dir {
+        flag("wal-dir", wal_dir.display().to_string());
+    }
+    flag("initial-cluster-state", "existing".to_owned());
+    flag("listen-peer-urls", listen_urls(&member.peer_urls));
+    flag("initial-advertise-peer-urls", member.peer_urls.join(","));
+    flag("listen-client-urls", listen_urls(&client_urls));
+    flag("advertise-client-urls", client_urls.join(","));
+    command
+}
+
+/// Those of the old member with the same peer URLs, or the usual port on the same host.
+pub(super) fn client_urls(member: &Member, members: &[Member], old: &[Member]) -> Vec<String> {
+    let same = old.iter().find(|it| it.peer_urls == member.peer_urls);
+    if let Some(same) = same.filter(|same| !same.client_urls.is_empty()) {
+        return same.client_urls.clone();
+    }
+    let host_of = |member: &Member| {
+        let (_, host, _) = split(member.peer_urls.first()?)?;
+        Some(host.to_owned())
+    };
+    let earlier = members.iter().filter(|it| it.name < member.name);
+    let on_host = earlier.filter(|it| host_of(it) == host_of(member)).count();
+    let port = CLIENT_PORT + PORT_DISTANCE * on_host;
+    let urls = member.peer_urls.iter().map(|url| match split(url) {
+        Some((scheme, host, _)) => format!("{scheme}://{host}:{port}"),
+        None => format!("http://localhost:{CLIENT_PORT}"),
+    });
+    urls.collect()
+}
+
+/// etcd listens on addresses, not on names.
+pub(super) fn listen_urls(urls: &[String]) -> String {
+    let urls = urls.iter().map(|url| match split(url) {
+        Some((scheme, host, port)) if !is_address(host) => format!("{scheme}://0.0.0.0:{port}"),
+        _ => url.clone(),
+    });
+    let urls: Vec<_> = urls.collect();
+    // etcd does not start if it listens twice on a port.
+    let address = |url: &str| url.replace("://localhost:", "://127.0.0.1:");
+    let is_covered = |place: usize, url: &String| {
+        let all = split(url).map(|(scheme, _, port)| format!("{scheme}://0.0.0.0:{port}"));
+        urls.iter()
+            .take(place)
+            .any(|it| address(it) == address(url))
+            || all.is_some_and(|all| all != *url && urls.contains(&all))
+    };
+    let needed = urls
+        .iter()
+        .enumerate()
+        .filter(|(place, url)| !is_covered(*place, url));
+    needed
+        .map(|(_, url)| url.as_str())
+        .collect::<Vec<_>>()
+        .join(",")
+}
+
+fn is_address(host: &str) -> bool {
+    let address = host.trim_start_matches('[').trim_end_matches(']');
+    host == "localhost" || address.parse::<IpAddr>().is_ok()
+}
+
+pub fn is_loopback(url: &str) -> bool {
+    split(url).is_some_and(|(_, host, _)| {
+        let address = host.trim_matches(['[', ']']).parse::<IpAddr>();
+        host == "localhost" || address.is_ok_and(|it| it.is_loopback())
+    })
+}
+
+/// Scheme, host and port of a URL; none for a Unix socket.
+pub(super) fn split(url: &str) -> Option<(&str, &str, &str)> {
+    let (scheme, rest) = url.split_once("://")?;
+    let (host, port) = rest.rsplit_once(':')?;
+    scheme.starts_with("http").then_some((scheme, host, port))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn member(peer_url: &str, client_urls: &[&str]) -> Member {
+        Member {
+            id: 1,
+            name: "m1".to_owned(),
+            peer_urls: vec![peer_url.to_owned()],
+            client_urls: client_urls.iter().map(|&url| url.to_owned()).collect(),
+            is_learner: false,
+        }
+    }
+
+    #[test]
+    fn members_are_named_before_each_url() {
+        let members = parse("--members", "a=http://a:1,b=http://b:1,a=http://c:1").unwrap();
+        let urls = |urls: &[&str]| urls.iter().map(|&url| url.to_owned()).collect::<Vec<_>>();
+        let expected = [
+            ("a".to_owned(), urls(&["http://a:1", "http://c:1"])),
+            ("b".to_owned(), urls(&["http://b:1"])),
+        ];
+        assert_eq!(members, expected);
+        for wrong in [
+            "",
+            "a",
+            "=http://a:1",
+            "a=a:1",
+            "a=http://a",
+            "a=http://a:1,",
+        ] {
+            assert!(parse("--members", wrong).is_err(), "{wrong}");
+        }
+    }
+
+    #[test]
+    fn start_command_has_the_urls_of_the_member() {
+        let start = |member: Member, old: &[Member]| {
+            start_command(&member, &[], old, Path::new("/d"), None)
+                .split_off(7)
+                .join(" ")
+        };
+        let old = [member("https://10.0.0.1:2380", &["https://10.0.0.1:4001"])];
+        assert_eq!(
+            start(member("https://10.0.0.1:2380", &[]), &old),
+            "--listen-peer-urls https://10.0.0.1:2380 \
+             --initial-advertise-peer-urls https://10.0.0.1:2380 \
+             --listen-client-urls https://10.0.0.1:4001 \
+             --advertise-client-urls https://10.0.0.1:4001"
+        );
+        assert_eq!(
+            start(member("http://etcd-0.etcd:2380", &[]), &old),
+            "--listen-peer-urls http://0.0.0.0:2380 \
+             --initial-advertise-peer-urls http://etcd-0.etcd:2380 \
+             --listen-client-urls http://0.0.0.0:2379 \
+             --advertise-client-urls http://etcd-0.etcd:2379"
+        );
+    }
+
+    #[test]
+    fn localhost_and_its_address_are_one_listener() {
+        let urls = [
+            "http://localhost:1",
+            "http://127.0.0.1:1",
+            "http://127.0.0.1:2",
+        ];
+        assert_eq!(
+            listen_urls(&urls.map(str::to_owned)),
+            "http://localhost:1,http://127.0.0.1:2"
+        );
+    }
+
+    #[test]
+    fn members_on_one_host_have_different_client_ports() {
+        let mut members = [
+            "http://10.0.0.1:2380",
+            "http://10.0.0.1:2381",
+            "http://b:2380",
+        ]
+        .map(|url| member(url, &[]));
+        for (name, member) in ["m1", "m2", "m3"].into_iter().zip(&mut members) {
+            name.clone_into(&mut member.name);
+        }
+        // Restored members are sorted by their ID.
+        members.reverse();
+        let urls = members.each_ref().map(|it| client_urls(it, &members, &[]));
+        let expected = [
+            "http://b:2379",
+            "http://10.0.0.1:2389",
+            "http://10.0.0.1:2379",
+        ];
+        assert_eq!(urls, expected.map(|url| vec![url.to_owned()]));
+    }
+}

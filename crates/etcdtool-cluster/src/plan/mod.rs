@@ -1,0 +1,176 @@
+//! The planned change of a member: its effect on the quorum, and whether it is refused.
+
+mod wording;
+
+use etcd_client::proto::PbMember;
+pub use wording::name_conflict;
+
+use etcdtool_client::base::error::Error;
+
+use crate::quorum::{self, Assessment, PlannedChange, Refusal, Warning};
+use crate::{MemberStatus, Presence, Survey, peer_urls};
+
+#[derive(Debug)]
+pub struct Plan {
+    pub change: PlannedChange,
+    /// The current member, or the one to add.
+    pub member: PbMember,
+    /// The new peer URLs of an update or a replacement.
+    pub new_urls: Option<Vec<String>>,
+    pub survey: Survey,
+    pub assessment: Assessment,
+}
+
+impl Plan {
+    pub fn add(survey: Survey, name: &str, peer_urls: &[String], is_learner: bool) -> Self {
+        let change = if is_learner {
+            PlannedChange::AddLearner
+        } else {
+            PlannedChange::AddVoter
+        };
+        let member = PbMember {
+            name: name.to_owned(),
+            peer_ur_ls: peer_urls.to_vec(),
+            is_learner,
+            ..PbMember::default()
+        };
+        Self::new(survey, change, member, None)
+    }
+
+    /// The learner of a replacement whose old member is gone, or has another name. `waits` is whether the user has asked to wait
+    /// until etcd accepts it.
+    pub fn add_replacement(survey: Survey, name: &str, peer_urls: &[String], waits: bool) -> Self {
+        let mut plan = Self::add(survey, name, peer_urls, true);
+        // A member that only this machine cannot reach may well be up.
+        let is_blocked = !plan.is_acceptable() && !plan.has_unknown_members();
+        if is_blocked && !waits {
+            plan.assessment.refusal.get_or_insert(Refusal::TooFewVoters);
+        }
+        plan
+    }
+
+    /// Whether a new member has the name of another one. etcd accepts that.
+    pub(crate) fn has_name_in_use(&self) -> bool {
+        let name = &self.member.name;
+        let is_added = matches!(
+            self.change,
+            PlannedChange::AddVoter | PlannedChange::AddLearner
+        );
+        let has_name = |it: &MemberStatus| !name.is_empty() && it.member.name == *name;
+        // With the same URL, too, the command is only repeated, which etcd refuses.
+        is_added && self.survey.members.iter().any(has_name) && self.check_peer_urls().is_ok()
+    }
+
+    /// Fails if another member has one of the new peer URLs, which etcd refuses.
+    pub fn check_peer_urls(&self) -> Result<(), Error> {
+        // A replacement that is continued finds its own new member.
+        if matches!(self.change, PlannedChange::Replace(_)) {
+            return Ok(());
+        }
+        let urls = self.new_urls.as_ref().unwrap_or(&self.member.peer_ur_ls);
+        let members = self.survey.members.iter().map(|it| &it.member);
+        peer_urls::check_unused(urls, members.filter(|it| it.id != self.member.id))
+    }
+
+    pub fn remove(survey: Survey, member: PbMember) -> Self {
+        Self::new(survey, PlannedChange::Remove(member.id), member, None)
+    }
+
+    pub fn replace(survey: Survey, member: PbMember, peer_urls: &[String]) -> Self {
+        let mut members = survey.members.iter();
+        let responds = members.any(|it| {
+            it.member.id == member.id && (it.status().is_some() || it.presence != Presence::Down)
+        });
+        let urls = Some(peer_urls.to_vec());
+        let mut plan = Self::new(survey, PlannedChange::Replace(member.id), member, urls);
+        if responds && plan.assessment.refusal.is_none() {
+            plan.assessment.refusal = Some(Refusal::Responds);
+        }
+        plan
+    }
+
+    /// `unreachable` are the healthy voters that can't be reached at their peer URLs.
+    pub fn update(
+        survey: Survey,
+        member: PbMember,
+        peer_urls: &[String],
+        unreachable: &[u64],
+    ) -> Self {
+        let urls = Some(peer_urls.to_vec());
+        let is_forgotten = member.is_learner && survey.forgets_learners().is_some();
+        let mut plan = Self::new(survey, PlannedChange::Update(member.id), member, urls);
+        if is_forgotten {
+            plan.assessment.refusal = Some(Refusal::ListedAsVoter);
+        }
+        if plan.assessment.refusal.is_none() && plan.needs_unreachable(peer_urls, unreachable) {
+            plan.assessment.refusal = unreachable.first().copied().map(Refusal::PeerUnreachable);
+        }
+        plan
+    }
+
+    /// Whether the quorum after an update depends on one of the unreachable voters.
+    fn needs_unreachable(&self, new_urls: &[String], unreachable: &[u64]) -> bool {
+        let Assessment { before, after, .. } = self.assessment;
+        let keeps_urls = self
+            .member
+            .peer_ur_ls
+            .iter()
+            .all(|url| new_urls.contains(url));
+        // If the member itself is unreachable, the update corrects its URLs, or this machine has no access to the peers.
+        if keeps_urls || unreachable.contains(&self.member.id) {
+            return false;
+        }
+        after.healthy < before.healthy && after.healthy < after.needed() + unreachable.len()
+    }
+
+    /// `is_awaited`: the command would wait for a learner that has not started.
+    pub fn promote(survey: Survey, member: PbMember, is_awaited: bool) -> Self {
+        let mut plan = Self::new(survey, PlannedChange::Promote(member.id), member, None);
+        let is_down = plan.assessment.warnings.contains(&Warning::LearnerDown);
+        // A member gets its name at its first start.
+        if is_down && plan.member.name.is_empty() && !is_awaited {
+            plan.assessment.refusal = Some(Refusal::NotStarted);
+        }
+        plan
+    }
+
+    fn new(
+        survey: Survey,
+        change: PlannedChange,
+        member: PbMember,
+        new_urls: Option<Vec<String>>,
+    ) -> Self {
+        let peers = survey.peers(member.id);
+        let mut assessment = quorum::assess(&peers, change, survey.needs_all_to_add());
+        if survey.behind_proxy.is_some() {
+            assessment.refusal = Some(Refusal::Hidden);
+            assessment.warnings.clear();
+        }
+        Self {
+            change,
+            member,
+            new_urls,
+            survey,
+            assessment,
+        }
+    }
+
+    /// Whether etcd refuses the change itself, so that --force does not help.
+    pub fn is_impossible(&self) -> bool {
+        matches!(
+            self.assessment.refusal,
+            Some(Refusal::NotStarted | Refusal::LastVoter)
+        )
+    }
+
+    /// Whether etcd makes the change as soon as its members have been connected for 5 seconds.
+    pub fn is_acceptable(&self) -> bool {
+        match self.change {
+            PlannedChange::AddVoter | PlannedChange::AddLearner => {
+                let needs_all = self.survey.needs_all_to_add();
+                self.assessment.before.admits_member(needs_all)
+            }
+            _ => self.assessment.refusal.is_none(),
+        }
+    }
+}

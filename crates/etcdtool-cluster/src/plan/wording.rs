@@ -1,0 +1,286 @@
+//! The sentences for a planned change of a member: its refusal, its warnings, and the text before a prompt.
+
+use etcd_client::proto::PbMember;
+use etcdtool_client::base::error::Error;
+use etcdtool_client::base::{Message, Suggestion, counted, message, printable};
+use etcdtool_client::majority_hint;
+
+use super::Plan;
+use crate::quorum::{PlannedChange, Quorum, Refusal, Warning};
+use crate::{Presence, naming, peer_urls};
+
+/// The warning for a new member with the name of another one.
+pub fn name_conflict(name: &str) -> String {
+    let name = printable(name.as_bytes());
+    format!(
+        "another member has the name {name}, so etcd will not start with the printed variables; choose another name, or use 'member replace' for a dead member"
+    )
+}
+
+impl Plan {
+    pub fn name_conflict(&self) -> Option<String> {
+        self.has_name_in_use()
+            .then(|| name_conflict(&self.member.name))
+    }
+
+    /// The warning for a new peer URL at which another member serves clients.
+    pub fn client_url_conflict(&self) -> Option<String> {
+        let urls = match self.change {
+            PlannedChange::AddVoter | PlannedChange::AddLearner => &self.member.peer_ur_ls,
+            _ => self.new_urls.as_ref()?,
+        };
+        let members = self.survey.members.iter().map(|it| &it.member);
+        let others = Vec::from_iter(members.filter(|it| it.id != self.member.id));
+        let (url, owner) = peer_urls::find_client_url(urls, &others)?;
+        let (url, owner) = (printable(url.as_bytes()), naming::name(owner));
+        Some(format!(
+            "{url} is a client URL of member {owner}: --peer-urls needs the address of the new member, usually with port 2380"
+        ))
+    }
+
+    /// Why the change needs `--force`.
+    pub fn refusal(&self) -> Option<String> {
+        let (before, after) = (self.assessment.before, self.assessment.after);
+        Some(match self.assessment.refusal? {
+            Refusal::NoQuorum => format!(
+                "only {} are known to be healthy, and {} are needed",
+                of_voters(before),
+                before.needed()
+            ),
+            Refusal::LastVoter => "it is the last voter".to_owned(),
+            Refusal::Responds if self.has_unknown_members() => {
+                "it may still run, and its data would be lost".to_owned()
+            }
+            Refusal::Responds => "it still responds, and its data would be lost".to_owned(),
+            Refusal::OtherVoterDown => {
+                "another voter is down, and etcd could then refuse to add the new member".to_owned()
+            }
+            Refusal::TooFewVoters => {
+                let names = Vec::from_iter(self.voters_down().map(naming::short_name));
+                let verb = if names.len() == 1 { "is" } else { "are" };
+                let names = printable(names.join(" and ").as_bytes()).into_owned();
+                format!("etcd accepts no new member while {names} {verb} down")
+            }
+            Refusal::OtherLearner => {
+                "there is another learner, and etcd could then refuse to add the new member"
+                    .to_owned()
+            }
+            Refusal::ListedAsVoter => format!(
+                "etcd {} would list the learner as a voter from then on, though it would never vote and could not be promoted",
+                self.survey.forgets_learners().unwrap_or_default()
+            ),
+            Refusal::PeerUnreachable(id) => {
+                let mut members = self.survey.members.iter().map(|it| &it.member);
+                let name = members.find(|it| it.id == id).map(naming::name);
+                format!(
+                    "the quorum would need {}, which cannot be reached at its peer URLs",
+                    name.unwrap_or_default()
+                )
+            }
+            Refusal::NotStarted => "it has not started yet".to_owned(),
+            Refusal::Hidden => {
+                "etcd's gRPC proxy hides the members, so that the effect on the quorum is unknown"
+                    .to_owned()
+            }
+            Refusal::QuorumLost if self.has_unknown_members() => format!(
+                "the cluster could lose its quorum: only {} are known to stay healthy, and {} are needed",
+                of_voters(after),
+                after.needed()
+            ),
+            Refusal::QuorumLost => format!(
+                "the cluster would lose its quorum: {} would be healthy, and {} are needed",
+                of_voters(after),
+                after.needed()
+            ),
+        })
+    }
+
+    /// The hint for a refusal.
+    pub fn advice(&self) -> Message {
+        let problems = self.survey.members.iter().filter(|it| !it.is_healthy());
+        let mut problems = problems.filter_map(|it| it.answer.as_ref().err());
+        // A member that the settings keep from being asked may be healthy.
+        if let Some(hint) = problems
+            .find(|it| it.is_untried())
+            .and_then(Error::hint_message)
+        {
+            return hint.clone();
+        }
+        let advice = match (self.change, self.assessment.refusal) {
+            (_, Some(Refusal::NoQuorum)) => return majority_hint(),
+            (_, Some(Refusal::Hidden)) => {
+                "set --endpoints to the addresses of the members; --force does it anyway"
+            }
+            (_, Some(Refusal::QuorumLost | Refusal::Responds)) if self.has_unknown_members() => {
+                "use an endpoint of the leader, which shows the state of all members, or reach them with --endpoint-map; --force does it anyway"
+            }
+            (PlannedChange::AddVoter, Some(Refusal::QuorumLost)) => {
+                "add it with --learner, start it, then promote it; or start the members that are down first; --force adds it anyway"
+            }
+            (PlannedChange::Update(_), Some(Refusal::QuorumLost)) => {
+                "start the members that are down first; --force updates it anyway, which is safe if the new URLs are right"
+            }
+            (_, Some(Refusal::ListedAsVoter)) => {
+                "remove the learner and add it again with the new URLs; etcd 3.5.31, 3.6.12 and later do not have this fault; --force updates it anyway"
+            }
+            (PlannedChange::Replace(_), Some(Refusal::LastVoter)) => {
+                return message!(
+                    "the other members have no data: restore a backup with `{}`",
+                    Suggestion::local("snapshot restore --in-place")
+                );
+            }
+            (_, Some(Refusal::PeerUnreachable(_))) => {
+                "first restart the unreachable member with the address and scheme of its peer URLs in --listen-peer-urls, or correct its URLs with 'member update'; --force skips this check"
+            }
+            (_, Some(Refusal::NotStarted)) => {
+                "start the learner, then run this command with --wait"
+            }
+            (_, Some(Refusal::Responds)) => {
+                "stop it first; 'member update' changes only its peer URLs; --force replaces it anyway"
+            }
+            (_, Some(Refusal::OtherVoterDown)) => {
+                "first start the other voter, or remove it with 'member remove'; --force does it anyway"
+            }
+            (_, Some(Refusal::TooFewVoters)) => return self.how_to_make_room(),
+            (_, Some(Refusal::OtherLearner)) => {
+                "first promote the other learner, or remove it; --force does it anyway, for a cluster with a higher --max-learners"
+            }
+            (_, Some(Refusal::LastVoter)) => "to end the cluster, stop its members",
+            _ => "start the members that are down first; --force does it anyway",
+        };
+        advice.into()
+    }
+
+    /// What the user can do while etcd refuses to add a member.
+    fn how_to_make_room(&self) -> Message {
+        let first = self.voters_down().next().map(naming::short_name);
+        let name = first.unwrap_or_default();
+        message!(
+            "start {}, or, if it is lost for good, remove it first with `{}`; then run the same command again. --wait waits for that; --force is for a cluster with --strict-reconfig-check=false",
+            printable(name.as_bytes()),
+            Suggestion::on_cluster("member remove").operand(&name)
+        )
+    }
+
+    fn voters_down(&self) -> impl Iterator<Item = &PbMember> {
+        let down = self.survey.members.iter().filter(|it| !it.is_healthy());
+        down.map(|it| &it.member).filter(|it| !it.is_learner)
+    }
+
+    pub(super) fn has_unknown_members(&self) -> bool {
+        let mut members = self.survey.members.iter();
+        members.any(|it| it.presence == Presence::Unknown)
+    }
+
+    /// The question of the prompt.
+    pub fn question(&self) -> String {
+        let headline = self.headline();
+        let mut letters = headline.chars();
+        let first = letters.next().map(|first| first.to_ascii_uppercase());
+        first.into_iter().chain(letters).chain(['?']).collect()
+    }
+
+    /// The change in a few words.
+    pub fn headline(&self) -> String {
+        let name = naming::name(&self.member);
+        let new = printable(self.member.name.as_bytes());
+        let urls = |urls: &[String]| printable(urls.join(",").as_bytes()).into_owned();
+        let old = urls(&self.member.peer_ur_ls);
+        match self.change {
+            PlannedChange::AddVoter => format!("add member {new} at {old}"),
+            PlannedChange::AddLearner => format!("add member {new} at {old} as a learner"),
+            PlannedChange::Remove(_) => format!("remove member {name}"),
+            PlannedChange::Promote(_) => format!("promote learner {name}"),
+            PlannedChange::Replace(_) => {
+                let new = self.new_urls.as_deref().unwrap_or_default();
+                format!("replace member {name} with a new one at {}", urls(new))
+            }
+            PlannedChange::Update(_) => {
+                let new = self.new_urls.as_deref().unwrap_or_default();
+                format!("update member {name} from {old} to {}", urls(new))
+            }
+        }
+    }
+
+    /// The change, the members, the quorum before and after, and warnings.
+    pub fn summary(&self) -> Vec<String> {
+        let mut lines = vec![self.headline()];
+        if self.survey.behind_proxy.is_some() {
+            return lines;
+        }
+        for member in &self.survey.members {
+            let (name, role) = (naming::name(&member.member), self.role(member.member.id));
+            let unreachable = Some(Refusal::PeerUnreachable(member.member.id));
+            lines.push(match member.problem() {
+                None if self.assessment.refusal == unreachable => {
+                    format!("  {name}: {role}, unreachable at its peer URLs")
+                }
+                None if member.status().is_none() => {
+                    format!("  {name}: {role}, up, but not reached from here")
+                }
+                None => format!("  {name}: {role}"),
+                Some(problem) if member.presence == Presence::Unknown => {
+                    format!("  {name}: {role}, unknown: {problem}")
+                }
+                Some(problem) => format!("  {name}: {role}, down: {problem}"),
+            });
+        }
+        lines.push(format!("before: {}", counts(self.assessment.before)));
+        lines.push(format!("after:  {}", counts(self.assessment.after)));
+        lines.extend(self.warnings().map(|warning| format!("note: {warning}")));
+        lines
+    }
+
+    pub fn role(&self, id: u64) -> &'static str {
+        let mut peers = self.survey.peers(self.member.id).into_iter();
+        match peers.find(|peer| peer.id == id) {
+            Some(peer) if peer.leads => "leader",
+            Some(peer) if !peer.votes => "learner",
+            _ => "voter",
+        }
+    }
+
+    pub fn warnings(&self) -> impl Iterator<Item = String> {
+        let is_replaced = matches!(self.change, PlannedChange::Replace(_));
+        let stopped = is_replaced.then(|| {
+            "check on its machine that etcd has stopped: a running member that cannot be reached from here is removed as well"
+                .to_owned()
+        });
+        let warnings = self.assessment.warnings.iter();
+        let warnings = warnings.map(|warning| match warning {
+            Warning::LessTolerance => match self.assessment.after.fault_tolerance() {
+                0 => "one more failure would stop the cluster".to_owned(),
+                left => format!(
+                    "only {} may fail",
+                    counted(left, "more voter", "more voters")
+                ),
+            },
+            Warning::DownUntilStarted => "it counts as down until it has started".to_owned(),
+            Warning::DownUntilReached => {
+                "it counts as down until its peers reach it at the new URLs".to_owned()
+            }
+            Warning::LeaderGoes => {
+                "it is the leader: the other members will elect a new one".to_owned()
+            }
+            Warning::LearnerDown => "it does not respond".to_owned(),
+            Warning::VotesLater => "the new member gets a vote once it has caught up".to_owned(),
+        });
+        stopped.into_iter().chain(warnings)
+    }
+}
+
+fn of_voters(quorum: Quorum) -> String {
+    format!("{} of {} voters", quorum.healthy, quorum.voters)
+}
+
+fn counts(quorum: Quorum) -> String {
+    let members = counted(quorum.members, "member", "members");
+    let voters = counted(quorum.voters, "voter", "voters");
+    let healthy = quorum.healthy;
+    let state = if quorum.holds() {
+        format!("{} more may fail", quorum.fault_tolerance())
+    } else {
+        format!("no quorum, which needs {}", quorum.needed())
+    };
+    format!("{members}, {voters} ({healthy} healthy), {state}")
+}

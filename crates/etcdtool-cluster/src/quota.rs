@@ -1,0 +1,70 @@
+//! The maximum size of a member's database. A member that reaches it raises the NOSPACE alarm.
+
+use std::collections::HashMap;
+
+use etcd_client::proto::PbStatusResponse;
+use etcdtool_client::{Connector, Endpoint};
+use futures_util::future::join_all;
+
+use crate::metrics::Sample;
+
+const METRIC: &str = "etcd_server_quota_backend_bytes";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Quota {
+    /// The member does not report its quota, which can be any value, not only etcd's default.
+    Unknown,
+    Unlimited,
+    Bytes(u64),
+}
+
+impl Quota {
+    /// The part of the quota that a database of this size uses, if there is a known one.
+    pub fn used(self, size: u64) -> Option<f64> {
+        match self {
+            Self::Bytes(bytes) => Some(size as f64 / bytes as f64),
+            Self::Unknown | Self::Unlimited => None,
+        }
+    }
+}
+
+/// The quotas that only the members' metrics have, as before etcd 3.6: by member ID.
+#[derive(Debug)]
+pub struct Quotas(HashMap<u64, f64>);
+
+impl Quotas {
+    /// Reads the metrics of these members if they are needed: at `addresses` or, without any, at the members' endpoints.
+    pub async fn read(
+        members: impl IntoIterator<Item = (&Endpoint, &PbStatusResponse)>,
+        addresses: &[Endpoint],
+        connector: &Connector,
+    ) -> Self {
+        let members = members.into_iter();
+        let silent = members.filter(|(_, status)| status.db_size_quota == 0);
+        let endpoints: Vec<_> = silent.map(|(endpoint, _)| endpoint).collect();
+        let addresses = match addresses {
+            _ if endpoints.is_empty() => Vec::new(),
+            [] => endpoints,
+            addresses => addresses.iter().collect(),
+        };
+        let samples = join_all(addresses.into_iter().map(async |address| {
+            let connection = connector.connection_to([address.clone()], connector.fresh_deadline());
+            Sample::take(&connection).await
+        }));
+        let samples = samples.await.into_iter().filter_map(Result::ok);
+        let quotas = samples.filter_map(|sample| Some((sample.member()?, sample.value(METRIC)?)));
+        Self(quotas.collect())
+    }
+
+    pub fn of(&self, status: &PbStatusResponse) -> Quota {
+        let member = status.header.unwrap_or_default().member_id;
+        let bytes = match status.db_size_quota {
+            0 => self.0.get(&member).map(|bytes| *bytes as i64),
+            bytes => Some(bytes),
+        };
+        match bytes {
+            None | Some(0) => Quota::Unknown,
+            Some(bytes) => u64::try_from(bytes).map_or(Quota::Unlimited, Quota::Bytes),
+        }
+    }
+}

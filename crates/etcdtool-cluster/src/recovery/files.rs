@@ -1,0 +1,329 @@
+//! Reads the database and the write-ahead log of a survivor.
+
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use etcd_files::{
+    Action, Alarm, Backend, FileError, LogContent, LogEntry, MappedFile, Member, Operation, Request,
+};
+use etcdtool_backups::snapshot::{Snapshot, Verify, summarize};
+use etcdtool_client::Minor;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Reporter, Suggestion, message, printable, to_hex};
+use sha2::{Digest, Sha256};
+
+use super::survivor::{CHECKSUM_DIGITS, KnownAlarm, LoggedRequest, Survivor, TermStart};
+use crate::in_place::{InPlace, member_below, running};
+use crate::member_files::{read_ids, read_members};
+
+const MAX_LISTED: usize = 1000;
+const MAX_CHECKSUMS: u64 = 1000;
+const MAX_KEYS_OF_TXN: usize = 5;
+
+/// While it exists, etcd cannot start on the database.
+pub struct SurvivorFiles {
+    pub survivor: Survivor,
+    pub database: Arc<MappedFile>,
+    pub log: LogContent,
+    pub members: Vec<Member>,
+    /// Version of the cluster; a new one has none.
+    pub version: Option<Minor>,
+    /// The first entry with a write that the database lacks.
+    pub first_logged_write: Option<u64>,
+    /// Whether the log changes members after the database, so that `members` can lack one.
+    pub has_logged_members: bool,
+}
+
+/// What the database shows.
+struct Applied {
+    index: u64,
+    term: Option<u64>,
+    revision: i64,
+    keys: u64,
+    version: Option<Minor>,
+    members: Vec<Member>,
+    /// The IDs in the database, which can have earlier members, too.
+    ids: Vec<u64>,
+    alarms: Vec<Alarm>,
+}
+
+impl SurvivorFiles {
+    /// Checks all pages of the database, and the log from the database's last entry on.
+    pub fn read(data_dir: &Path, wal_dir: Option<&Path>, reporter: &Reporter) -> Result<Self> {
+        let wal = wal_dir.map_or_else(|| data_dir.join("member/wal"), Path::to_owned);
+        let (database, applied) = read_database(data_dir, &wal, reporter)?;
+        let log = LogContent::read_intact(&wal, Some(applied.index)).map_err(|it| no_log(&it))?;
+        let own = applied.members.iter().find(|it| it.id == log.member);
+        if wal_dir.is_some() && !applied.ids.is_empty() && !applied.ids.contains(&log.member) {
+            let (wal, data) = (wal.display(), data_dir.display());
+            let message = format!("the write-ahead log in {wal} does not belong to {data}");
+            return Err(Error::usage(message).hint("give --wal-dir as etcd has it"));
+        }
+        let (last_index, damage) = usable_end(&log, &applied);
+        if damage.is_some() && has_received_database(data_dir, applied.index) {
+            let message = "the member was stopped while it received the database of the leader";
+            return Err(Error::new(Kind::ConditionNotMet, message)
+                .hint("start etcd on it for a minute, stop it, and repeat this command"));
+        }
+        if log.last_index < applied.index && damage.is_none() {
+            reporter.warn_always(&format!(
+                "the write-ahead log ends at entry {}, before the database: it may have lost later writes, too",
+                log.last_index
+            ));
+        }
+        // etcd records a commit only with the next entry, so the database can be the only evidence.
+        let commit_index = log.commit_index.min(last_index).max(applied.index);
+        let term_at = |index: u64| {
+            let stored = applied.term.filter(|_| index == applied.index);
+            stored
+                .or(log.term_of(index.min(log.last_index)))
+                .unwrap_or(0)
+        };
+        let terms = (commit_index..=last_index).map(|index| TermStart {
+            index,
+            term: term_at(index),
+        });
+        let mut survivor = Survivor {
+            id: format!("{:x}", log.member),
+            name: own.map(|it| it.name.clone()).unwrap_or_default(),
+            cluster_id: format!("{:x}", read_ids(&wal).map_or(0, |ids| ids.cluster)),
+            data_dir: data_dir.display().to_string(),
+            is_learner: own.is_some_and(|it| it.is_learner),
+            voters: applied.members.iter().filter(|it| !it.is_learner).count(),
+            term: term_at(last_index),
+            last_index,
+            commit_index,
+            applied_index: applied.index,
+            revision: applied.revision,
+            keys: applied.keys,
+            checksums: checksums(&log, commit_index).map_err(|it| no_log(&it))?,
+            terms: terms.collect(),
+            damage,
+            ..Survivor::default()
+        };
+        survivor.terms.dedup_by_key(|start| start.term);
+        let first_logged_write = add_writes(&mut survivor, &log).map_err(|it| no_log(&it))?;
+        let (mut alarms, mut has_logged_members) = (applied.alarms, false);
+        let read = log.entries_after(applied.index, |entry| {
+            has_logged_members |= entry.changed_member.is_some_and(|id| id != log.member);
+            match Request::decode(entry.request).map(|it| it.action) {
+                Some(Action::RaiseAlarm(alarm)) if !alarms.contains(&alarm) => alarms.push(alarm),
+                Some(Action::DisarmAlarm(alarm)) => alarms.retain(|it| *it != alarm),
+                _ => {}
+            }
+        });
+        read.map_err(|it| no_log(&it))?;
+        survivor.alarms = alarms.iter().map(known_alarm).collect();
+        Ok(Self {
+            has_logged_members,
+            survivor,
+            database,
+            log,
+            members: applied.members,
+            version: applied.version,
+            first_logged_write,
+        })
+    }
+
+    /// The survivor's entry in the list of members.
+    pub fn own(&self) -> Option<&Member> {
+        self.members.iter().find(|it| it.id == self.log.member)
+    }
+
+    pub fn others(&self) -> impl Iterator<Item = &Member> {
+        self.members.iter().filter(|it| it.id != self.log.member)
+    }
+}
+
+fn known_alarm(alarm: &Alarm) -> KnownAlarm {
+    let name = if alarm.kind == 2 {
+        "CORRUPT"
+    } else {
+        "NOSPACE"
+    };
+    KnownAlarm {
+        member_id: format!("{:x}", alarm.member),
+        alarm: name.to_owned(),
+    }
+}
+
+fn read_database(
+    data_dir: &Path,
+    wal: &Path,
+    reporter: &Reporter,
+) -> Result<(Arc<MappedFile>, Applied)> {
+    let (path, shown) = (data_dir.join("member/snap/db"), data_dir.display());
+    if InPlace::is_interrupted(data_dir) {
+        let message = format!("a replacement of the data in {shown} was interrupted");
+        return Err(Error::new(Kind::ConditionNotMet, message)
+            .hint("repeat the command that had --in-place"));
+    }
+    if path
+        .metadata()
+        .is_err_and(|it| it.kind() == ErrorKind::NotFound)
+    {
+        let error = Error::usage(format!("{shown} has no database of etcd"));
+        let error = error.hint(
+            "name the directory that etcd has as --data-dir, on a machine whose disk has survived",
+        );
+        return Err(member_below(data_dir).unwrap_or(error));
+    }
+    let snapshot = Snapshot::of_member(&path, reporter);
+    if snapshot.file()?.is_in_use() {
+        return Err(running(data_dir));
+    }
+    let read = |backend: &Backend<'_>| {
+        let keys = summarize(backend, reporter)?.latest.len();
+        let version = backend.cluster_version()?.and_then(|it| it.parse().ok());
+        let has_term = version >= Some(Minor::new(3, 5));
+        Ok(Applied {
+            index: backend.applied_index()?,
+            term: backend.applied_term()?.filter(|_| has_term),
+            revision: backend.revision()?,
+            keys,
+            version,
+            alarms: backend.alarms()?,
+            members: read_members(Some(backend), data_dir, wal),
+            ids: backend.members()?.iter().map(|it| it.id).collect(),
+        })
+    };
+    snapshot.inspect(Verify::PagesRead, read)?.sound()
+}
+
+/// The last entry that continues the database, and the reason if the log may have later ones.
+fn usable_end(log: &LogContent, applied: &Applied) -> (u64, Option<String>) {
+    let index = applied.index;
+    let terms = log.term_of(index).zip(applied.term);
+    if log.start_index > index {
+        let start = log.start_index;
+        (
+            index,
+            Some(format!("its entries up to {start} are missing")),
+        )
+    } else if terms.is_some_and(|(logged, stored)| logged != stored) {
+        (
+            index,
+            Some("that entry has another term in the database".to_owned()),
+        )
+    } else {
+        let damage = log.damage.as_ref().or(log.early_end.as_ref());
+        (log.last_index.max(index), damage.map(ToString::to_string))
+    }
+}
+
+/// Whether etcd will replace the database by a later one at its next start.
+fn has_received_database(data_dir: &Path, applied: u64) -> bool {
+    let index_of = |path: PathBuf| {
+        let index = path.file_name()?.to_str()?.strip_suffix(".snap.db")?;
+        u64::from_str_radix(index, 16).ok()
+    };
+    let mut entries = data_dir
+        .join("member/snap")
+        .read_dir()
+        .into_iter()
+        .flatten()
+        .flatten();
+    entries.any(|entry| index_of(entry.path()) > Some(applied))
+}
+
+/// [`Survivor::checksums`]
+fn checksums(log: &LogContent, commit_index: u64) -> std::result::Result<String, FileError> {
+    let mut checksums = String::new();
+    if commit_index <= log.last_index {
+        log.entries_after(commit_index.saturating_sub(MAX_CHECKSUMS), |entry| {
+            if entry.index <= commit_index {
+                let hash = Sha256::new().chain_update(entry.term.to_be_bytes());
+                let hash = hash.chain_update(entry.request).finalize();
+                checksums.extend(to_hex(&hash).chars().take(CHECKSUM_DIGITS));
+            }
+        })?;
+    }
+    Ok(checksums)
+}
+
+/// Counts and lists the writes that the database lacks, and returns the index of the first.
+fn add_writes(
+    survivor: &mut Survivor,
+    log: &LogContent,
+) -> std::result::Result<Option<u64>, FileError> {
+    let mut first = None;
+    log.entries_after(
+        survivor.applied_index,
+        |LogEntry { index, request, .. }| {
+            let Some(request) = describe(request).filter(|_| index <= survivor.last_index) else {
+                return;
+            };
+            first.get_or_insert(index);
+            survivor.logged_writes += 1;
+            if index > survivor.commit_index {
+                survivor.uncommitted_writes += 1;
+                if survivor.uncommitted.len() < MAX_LISTED {
+                    survivor.uncommitted.push(LoggedRequest { index, request });
+                }
+            }
+        },
+    )?;
+    Ok(first)
+}
+
+/// None for a request that changes no keys, leases, alarms, users or roles.
+fn describe(request: &[u8]) -> Option<String> {
+    let Some(request) = Request::decode(request) else {
+        return Some("an unknown request".to_owned());
+    };
+    Some(match request.action {
+        Action::Write(operation @ Operation::Txn { .. }) => {
+            let mut writes = Vec::new();
+            add_operation(&operation, &mut writes);
+            let more = if writes.len() > MAX_KEYS_OF_TXN {
+                ", …"
+            } else {
+                ""
+            };
+            writes.truncate(MAX_KEYS_OF_TXN);
+            format!("txn: {}{more}", writes.join(", "))
+        }
+        Action::Write(operation) => {
+            let mut writes = Vec::new();
+            add_operation(&operation, &mut writes);
+            writes.concat()
+        }
+        Action::GrantLease { id, .. } => format!("grant lease {id:x}"),
+        Action::RevokeLease(id) => format!("revoke lease {id:x}"),
+        Action::RaiseAlarm(_) | Action::DisarmAlarm(_) => "a change of an alarm".to_owned(),
+        Action::SetAuth(_) | Action::ChangeAuth => "a change of users or roles".to_owned(),
+        Action::Other | Action::None => return None,
+    })
+}
+
+fn add_operation(operation: &Operation<'_>, writes: &mut Vec<String>) {
+    match operation {
+        Operation::Put { key, .. } => writes.push(format!("put {}", printable(key))),
+        Operation::Delete { key, end: [] } => writes.push(format!("delete {}", printable(key))),
+        Operation::Delete { key, end } => {
+            writes.push(format!(
+                "delete from {} to {}",
+                printable(key),
+                printable(end)
+            ));
+        }
+        Operation::ReadRevision => {}
+        Operation::Txn {
+            success, failure, ..
+        } => {
+            success
+                .iter()
+                .chain(failure)
+                .for_each(|it| add_operation(it, writes));
+        }
+    }
+}
+
+fn no_log(error: &FileError) -> Error {
+    let failed = Error::usage("cannot read the write-ahead log").local_cause(error.to_string());
+    failed.hint(message!(
+        "if etcd runs with --wal-dir, give the same directory; if the log is lost, `{}` restores the database alone",
+        Suggestion::local("snapshot restore --skip-hash-check")
+    ))
+}

@@ -1,0 +1,117 @@
+//! Looks for members that still run. Silence proves nothing: a member can be hidden from this machine.
+
+use etcd_client::proto::PbMember;
+use etcd_files::Member;
+use etcdtool_client::base::error::{Error, Kind, ServerError, Stage};
+use etcdtool_client::{Connection, Connector, Deadline, Endpoint, PeerPort, read_from_majority};
+use futures_util::future::join_all;
+
+use crate::client_urls;
+
+/// An address at which something responds, or may run.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Sighting {
+    /// A majority has confirmed a read.
+    Quorum(String),
+    /// The address of an old member, and why it has shown no quorum.
+    Member(String, String),
+    /// The same for another address, which can be that of a balancer.
+    Server(String, String),
+    /// The name of an old member that neither responds nor refuses connections, and the reason.
+    Silent(String, String),
+}
+
+/// Reads at the `given` endpoints and at the client URLs of the `others`, and probes their peer URLs: a member can advertise only
+/// `localhost` to clients.
+pub async fn look_for_members<'a>(
+    given: &[Endpoint],
+    others: impl Iterator<Item = &'a Member>,
+    connector: &Connector,
+) -> Vec<Sighting> {
+    let others = Vec::from_iter(others);
+    let peers = join_all(others.iter().map(|member| ask_peer_port(member, connector)));
+    let (mut sightings, peers) = tokio::join!(ask_clients(given, &others, connector), peers);
+    for (member, peer) in others.iter().zip(peers) {
+        // One sighting for each member, so that one URL in --ignore-endpoints exempts it.
+        let is_seen = endpoints_of(member, connector).iter().any(|own| {
+            let is_own = |it: &Sighting| matches!(it, Sighting::Quorum(at) | Sighting::Member(at, _) if at == own.as_str());
+            sightings.iter().any(is_own)
+        });
+        sightings.extend(peer.filter(|_| !is_seen));
+    }
+    sightings
+}
+
+fn endpoints_of(member: &Member, connector: &Connector) -> Vec<Endpoint> {
+    let member = PbMember {
+        client_ur_ls: member.client_urls.clone(),
+        ..PbMember::default()
+    };
+    client_urls(&member, connector).collect()
+}
+
+async fn ask_peer_port(member: &Member, connector: &Connector) -> Option<Sighting> {
+    let urls = member.peer_urls.iter();
+    let urls = Vec::from_iter(urls.flat_map(|url| Endpoint::parse(url, false)));
+    let deadline = Deadline::after(connector.command_timeout());
+    let probe = async |connection: Connection| connection.peer_port().await;
+    let mut silent = None;
+    for (url, port) in connector.ask_each_within(deadline, &urls, probe).await {
+        match port {
+            PeerPort::Responds => {
+                return Some(Sighting::Member(url, "its peer port responds".to_owned()));
+            }
+            PeerPort::Silent(reason) => {
+                let name = if member.name.is_empty() {
+                    &url
+                } else {
+                    &member.name
+                };
+                silent = Some(Sighting::Silent(name.clone(), reason));
+            }
+            PeerPort::Closed => {}
+        }
+    }
+    silent
+}
+
+async fn ask_clients(
+    given: &[Endpoint],
+    others: &[&Member],
+    connector: &Connector,
+) -> Vec<Sighting> {
+    let (mut endpoints, mut of_members) = (given.to_vec(), Vec::new());
+    for endpoint in others
+        .iter()
+        .flat_map(|member| endpoints_of(member, connector))
+    {
+        of_members.push(endpoint.as_str().to_owned());
+        if !endpoints.contains(&endpoint) {
+            endpoints.push(endpoint);
+        }
+    }
+    let read = async |connection: Connection| read_from_majority(&connection).await;
+    let deadline = Deadline::after(connector.command_timeout());
+    let answers = connector.ask_each_within(deadline, &endpoints, read).await;
+    let sightings = answers
+        .into_iter()
+        .filter_map(|(endpoint, answer)| match answer {
+            // etcd looks at the user only after a majority has confirmed the read.
+            Err(error) if !error.is(ServerError::NoUser) => {
+                let is_member = of_members.contains(&endpoint);
+                let sighting = if is_member {
+                    Sighting::Member
+                } else {
+                    Sighting::Server
+                };
+                is_response(&error).then(|| sighting(endpoint, error.reason()))
+            }
+            _ => Some(Sighting::Quorum(endpoint)),
+        });
+    sightings.collect()
+}
+
+fn is_response(error: &Error) -> bool {
+    let is_of_tls = error.causes().iter().any(|cause| cause.stage == Stage::Tls);
+    is_of_tls || error.kind() == Kind::Refused || !error.is_unconnected()
+}

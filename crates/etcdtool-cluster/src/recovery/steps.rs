@@ -1,0 +1,285 @@
+//! The commands that start the recovered member, and add the others again.
+
+use std::path::{Path, PathBuf};
+
+use etcd_files::Member;
+use etcdtool_client::base::{ConnectionFlags, Suggestion, shell_bytes};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::machine::Owner;
+use crate::new_members::{client_urls, is_loopback, split, start_command};
+
+/// One command.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct Step {
+    /// Name of the member on whose machine it runs.
+    pub member: String,
+    /// What it does.
+    pub purpose: &'static str,
+    /// Whether it starts etcd, which keeps running.
+    pub starts_etcd: bool,
+    /// A line for a Unix shell.
+    pub command: String,
+}
+
+/// The places of a member's files.
+#[derive(Clone, Copy)]
+pub struct Directories<'a> {
+    pub data_dir: &'a Path,
+    pub wal_dir: Option<&'a Path>,
+}
+
+/// The members of a recovery.
+pub struct Site<'a> {
+    pub new: (&'a Member, Directories<'a>),
+    /// The survivor as the old cluster lists it.
+    pub old: (Option<&'a Member>, Directories<'a>),
+    /// Old members that have a name. Their directories are assumed to be like the survivor's.
+    pub others: &'a [Member],
+    pub flags: &'a ConnectionFlags,
+}
+
+const START_SERVICE: &str = "systemctl start etcd";
+
+impl Step {
+    fn new(member: &Member, purpose: &'static str, command: String) -> Self {
+        Self {
+            member: member.name.clone(),
+            purpose,
+            starts_etcd: false,
+            command,
+        }
+    }
+
+    fn starting(
+        member: &Member,
+        purpose: &'static str,
+        words: &[String],
+        owner: Option<&Owner>,
+    ) -> Self {
+        let prefix = owner.map(Owner::words).unwrap_or_default();
+        Self {
+            starts_etcd: true,
+            ..Self::new(member, purpose, line(&[&prefix, words].concat()))
+        }
+    }
+}
+
+impl Site<'_> {
+    /// A command for the new cluster, which runs on any machine.
+    fn on_new(&self, words: &'static str) -> Suggestion {
+        let (new, known) = (self.new.0, Vec::from_iter(self.old.0.cloned()));
+        let urls = client_urls(new, &[], &known).into_iter();
+        let mut urls = Vec::from_iter(urls.map(|url| with_known_host(&url, &new.peer_urls)));
+        if !urls.iter().all(|url| is_loopback(url)) {
+            urls.retain(|url| !is_loopback(url));
+        }
+        let command = Suggestion::on_cluster(words).without_endpoints();
+        command.words("--endpoints").arg(urls.join(","))
+    }
+
+    fn is_in_place(&self) -> bool {
+        self.new.1.data_dir == self.old.1.data_dir
+    }
+
+    fn start_by_hand(&self, owner: Option<&Owner>) -> [Step; 2] {
+        let ((new, directories), known) = (self.new, Vec::from_iter(self.old.0.cloned()));
+        let start = start_command(new, &[], &known, directories.data_dir, directories.wal_dir);
+        let purpose = if self.is_in_place() {
+            "start it, with this command or as before"
+        } else {
+            "start it on the new directory"
+        };
+        let wait = self.on_new("member list").words("--wait-for-server 10m");
+        [
+            Step::starting(new, purpose, &start, owner.filter(|_| self.is_in_place())),
+            Step::new(new, "wait until it responds", wait.render(self.flags)),
+        ]
+    }
+
+    /// Each with its directories. Learners come last, since etcd accepts only one at a time.
+    fn others(&self) -> impl Iterator<Item = (&Member, PathBuf, Option<PathBuf>)> {
+        let mut others = Vec::from_iter(self.others);
+        others.sort_by_key(|member| (member.is_learner, &member.name));
+        let (survivor, old) = self.old;
+        others.into_iter().map(move |member| {
+            let like = |path| for_member(path, survivor, member);
+            (member, like(old.data_dir), old.wal_dir.map(like))
+        })
+    }
+
+    /// One command for each machine. `settings` is the file of variables on this one, if its etcd is a service.
+    pub fn service_steps(&self, settings: Option<&Path>, owner: Option<&Owner>) -> Vec<Step> {
+        let mut steps = if settings.is_some() && self.is_in_place() {
+            vec![Step::new(self.new.0, "start it", START_SERVICE.to_owned())]
+        } else {
+            self.start_by_hand(owner).into()
+        };
+        for (member, data_dir, wal_dir) in self.others() {
+            let replace = self.on_new("member replace").arg(&member.name);
+            let replace = replace.words("--peer-urls").arg(member.peer_urls.join(","));
+            let mut replace = with_directories(replace, &data_dir, wal_dir.as_deref());
+            if let Some(settings) = settings {
+                replace = replace
+                    .words("--settings")
+                    .arg(settings.display())
+                    .words("--")
+                    .words(START_SERVICE);
+            }
+            let purpose = if member.is_learner {
+                "let it join again; this makes the old learner a voter"
+            } else {
+                "let it join again, before or after the others"
+            };
+            steps.push(Step::new(member, purpose, replace.render(self.flags)));
+        }
+        steps
+    }
+
+    /// The commands that need no settings. etcd runs as `owner`, if there is one.
+    pub fn steps(&self, owner: Option<&Owner>) -> Vec<Step> {
+        let (mut steps, flags) = (Vec::from(self.start_by_hand(owner)), self.flags);
+        let mut urls = peer_urls(self.new.0);
+        for (member, data_dir, wal_dir) in self.others() {
+            let set_aside = self.set_aside(member, &data_dir, wal_dir.as_deref());
+            steps.push(Step::new(
+                member,
+                "move its old data aside, if it has any",
+                set_aside,
+            ));
+            let learner = self
+                .on_new("member add")
+                .operand(&member.name)
+                .words("--peer-urls");
+            let learner = learner
+                .arg(member.peer_urls.join(","))
+                .words("--learner --if-absent");
+            steps.push(Step::new(
+                member,
+                "add it as a learner",
+                learner.render(flags),
+            ));
+            urls.extend(peer_urls(member));
+            let mut start = start_command(
+                member,
+                &[],
+                std::slice::from_ref(member),
+                &data_dir,
+                wal_dir.as_deref(),
+            );
+            start.extend(["--initial-cluster".to_owned(), urls.join(",")]);
+            steps.push(Step::starting(
+                member,
+                "start it, with exactly these --initial-cluster flags",
+                &start,
+                owner,
+            ));
+            if !member.is_learner {
+                let promote = self
+                    .on_new("member promote")
+                    .operand(&member.name)
+                    .words("--wait=10m");
+                steps.push(Step::new(member, "make it a voter", promote.render(flags)));
+            }
+        }
+        steps
+    }
+
+    fn set_aside(&self, member: &Member, data_dir: &Path, wal_dir: Option<&Path>) -> String {
+        let set_aside = self
+            .on_new("member set-aside")
+            .arg(format!("{:x}", member.id));
+        // The comparison of writes fails for data of another cluster ID.
+        let set_aside = with_directories(set_aside, data_dir, wal_dir)
+            .words("--force")
+            .render(self.flags);
+        let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
+        let old_data = word(&data_dir.join("member"));
+        match wal_dir.map(word) {
+            None => format!("[ ! -d {old_data} ] || {set_aside}"),
+            // etcd would continue the old cluster from its log alone.
+            Some(wal) => format!(
+                "[ ! -d {old_data} ] && [ ! -e \"$(ls {wal}/*.wal 2>/dev/null | head -n 1)\" ] || {{ mkdir -p {old_data} && {set_aside}; }}"
+            ),
+        }
+    }
+}
+
+fn with_directories(command: Suggestion, data_dir: &Path, wal_dir: Option<&Path>) -> Suggestion {
+    let flags = [("--data-dir", Some(data_dir)), ("--wal-dir", wal_dir)].into_iter();
+    let given = flags.filter_map(|(flag, path)| Some((flag, path?)));
+    given.fold(command, |command, (flag, path)| {
+        command
+            .words(flag)
+            .bytes(path.as_os_str().as_encoded_bytes())
+    })
+}
+
+/// A member can advertise `0.0.0.0`, which leads to the machine of the client. The host of a peer URL leads to the member.
+fn with_known_host(url: &str, peer_urls: &[String]) -> String {
+    match (split(url), peer_urls.iter().find_map(|url| split(url))) {
+        (Some((scheme, "0.0.0.0" | "[::]", port)), Some((_, host, _))) => {
+            format!("{scheme}://{host}:{port}")
+        }
+        _ => url.to_owned(),
+    }
+}
+
+fn line(words: &[String]) -> String {
+    Vec::from_iter(words.iter().map(|word| shell_bytes(word.as_bytes()))).join(" ")
+}
+
+fn peer_urls(member: &Member) -> Vec<String> {
+    let urls = member.peer_urls.iter();
+    urls.map(|url| format!("{}={url}", member.name)).collect()
+}
+
+/// The survivor's path, with the name of another member where a part of it is `NAME` or `NAME.SUFFIX`.
+fn for_member(path: &Path, survivor: Option<&Member>, member: &Member) -> PathBuf {
+    // These names are parts of the usual paths on each machine.
+    let survivor = survivor.filter(|it| !["etcd", "default"].contains(&it.name.as_str()));
+    let renamed = path.iter().map(|part| {
+        let rest = survivor.and_then(|it| part.to_str()?.strip_prefix(&it.name));
+        match rest.filter(|rest| rest.is_empty() || rest.starts_with('.')) {
+            Some(rest) => format!("{}{rest}", member.name).into(),
+            None => part.to_owned(),
+        }
+    });
+    renamed.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn address_of_all_interfaces_is_no_endpoint() {
+        let peers = ["https://10.0.0.1:2380".to_owned()];
+        assert_eq!(
+            with_known_host("http://0.0.0.0:2379", &peers),
+            "http://10.0.0.1:2379"
+        );
+        assert_eq!(with_known_host("http://a:2379", &peers), "http://a:2379");
+    }
+
+    #[test]
+    fn only_a_whole_name_in_a_path_is_replaced() {
+        let member = |name: &str| Member {
+            id: 1,
+            name: name.to_owned(),
+            peer_urls: Vec::new(),
+            client_urls: Vec::new(),
+            is_learner: false,
+        };
+        for (path, expected) in [
+            ("/var/lib/etcd", "/var/lib/etcd"),
+            ("/data/m1/wal", "/data/m2/wal"),
+            ("/var/lib/etcd/m1.etcd", "/var/lib/etcd/m2.etcd"),
+            ("/mnt/m10", "/mnt/m10"),
+        ] {
+            let renamed = for_member(Path::new(path), Some(&member("m1")), &member("m2"));
+            assert_eq!(renamed, Path::new(expected));
+        }
+    }
+}

@@ -1,0 +1,191 @@
+//! What the files of a stopped member show, which survivor is the best, and how much of its log is applied.
+
+use std::collections::BTreeSet;
+
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Suggestion, counted, message, printable};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// Enough to tell histories apart, and too few to check a guess of a secret.
+pub(super) const CHECKSUM_DIGITS: usize = 2;
+
+/// A stopped member. Its JSON is read on other machines.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
+pub struct Survivor {
+    /// Member ID in hex.
+    pub id: String,
+    /// Name; empty if the files do not list the member.
+    pub name: String,
+    /// ID of the old cluster, in hex.
+    pub cluster_id: String,
+    /// Data directory on the member's machine.
+    pub data_dir: String,
+    /// Whether the member is a learner.
+    pub is_learner: bool,
+    /// Number of voters in the old cluster.
+    pub voters: usize,
+    /// Raft term of the last entry.
+    pub term: u64,
+    /// Index of the last entry.
+    pub last_index: u64,
+    /// Index of the last entry that is known to be committed.
+    pub commit_index: u64,
+    /// Index of the last entry that the database has.
+    pub applied_index: u64,
+    /// Revision of the database, without the writes that are only in the write-ahead log.
+    pub revision: i64,
+    /// Number of keys in the database.
+    pub keys: u64,
+    /// Two hex digits of a hash for each of up to 1,000 entries, the last of which is `commit_index`.
+    pub checksums: String,
+    /// The term of the entry `commit_index`, and the first entry of each later term.
+    pub terms: Vec<TermStart>,
+    /// Why the end of the write-ahead log cannot be read; null if it is intact.
+    pub damage: Option<String>,
+    /// The alarms of all members, as far as the files show them.
+    #[serde(default)]
+    pub alarms: Vec<KnownAlarm>,
+    /// Number of writes that are only in the write-ahead log.
+    pub logged_writes: u64,
+    /// Number of those that are not known to be committed.
+    pub uncommitted_writes: u64,
+    /// The first 1,000 of the writes that are not known to be committed.
+    pub uncommitted: Vec<LoggedRequest>,
+}
+
+/// An alarm in the files of a survivor.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct KnownAlarm {
+    /// ID of the member that it is for, in hex.
+    pub member_id: String,
+    /// `NOSPACE` or `CORRUPT`.
+    pub alarm: String,
+}
+
+/// An entry of the write-ahead log with its term.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize, JsonSchema)]
+pub struct TermStart {
+    /// Raft index.
+    pub index: u64,
+    /// Raft term.
+    pub term: u64,
+}
+
+/// A request in the write-ahead log. etcd can still refuse it, for example if a condition fails.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+pub struct LoggedRequest {
+    /// Raft index.
+    pub index: u64,
+    /// The request in words, with its keys and without values.
+    pub request: String,
+}
+
+impl Survivor {
+    pub fn label(&self) -> String {
+        let label = format!("{} ({})", self.name, self.id);
+        printable(label.trim_start().as_bytes()).into_owned()
+    }
+
+    /// Whether the files of any survivor show that etcd has found wrong data in this member.
+    pub fn is_corrupt(&self, all: &[Self]) -> bool {
+        let mut alarms = all.iter().flat_map(|survivor| &survivor.alarms);
+        alarms.any(|it| it.member_id == self.id && it.alarm == "CORRUPT")
+    }
+
+    /// Whether the log has each entry that `other` has recorded as committed.
+    fn has_commits_of(&self, other: &Self) -> bool {
+        let index = other.commit_index;
+        let term_at = |survivor: &Self| {
+            let mut terms = survivor.terms.iter().rev();
+            terms.find(|start| start.index <= index).map(|it| it.term)
+        };
+        index <= self.commit_index || index <= self.last_index && term_at(self) == term_at(other)
+    }
+
+    /// Whether the members cannot have one history. That happens under one ID after `--force-new-cluster`, and after members
+    /// without data have founded the cluster again.
+    fn contradicts(&self, other: &Self) -> bool {
+        let Some(ahead) = self.commit_index.checked_sub(other.commit_index) else {
+            return other.contradicts(self);
+        };
+        let [own, others] =
+            [self, other].map(|it| it.checksums.as_bytes().rchunks(CHECKSUM_DIGITS));
+        let mut pairs = own
+            .skip(usize::try_from(ahead).unwrap_or(usize::MAX))
+            .zip(others);
+        let orders = [
+            self.applied_index.cmp(&other.applied_index),
+            other.revision.cmp(&self.revision),
+        ];
+        pairs.any(|(own, other)| own != other) || orders[0] == orders[1] && orders[0].is_ne()
+    }
+
+    /// The index of the last entry to apply. `until` is the user's choice.
+    pub fn end(&self, until: Option<u64>) -> Result<u64> {
+        let (applied, last) = (self.applied_index, self.last_index);
+        match (until, &self.damage) {
+            (None, None) => Ok(last),
+            (None, Some(damage)) => {
+                let message =
+                    format!("the write-ahead log cannot be read beyond entry {last}: {damage}");
+                Err(Error::new(Kind::Unhealthy, message).hint(format!(
+                    "use another survivor; --until-index {last} continues without the later writes"
+                )))
+            }
+            (Some(until), _) if (applied..=last).contains(&until) => Ok(until),
+            (Some(_), _) => Err(Error::usage(format!(
+                "--until-index must be from {applied}, which the database has, to {last}, the last entry"
+            ))),
+        }
+    }
+}
+
+/// Whether several survivors need no recovery, because they can elect a leader.
+pub fn are_quorum(survivors: &[Survivor]) -> bool {
+    let can_vote = survivors
+        .iter()
+        .filter(|it| !it.is_learner && it.damage.is_none());
+    let count = BTreeSet::from_iter(can_vote.map(|it| &it.id)).len();
+    count > 1 && survivors.iter().all(|it| count > it.voters / 2)
+}
+
+/// The survivor with the most of the cluster's history; of equal ones, the first.
+///
+/// That is raft's rule for a candidate: the highest term, and then the longest log. A later term can also belong to a leader
+/// whose entries were dropped, so a survivor must first have all entries that any of them has recorded as committed. A member
+/// with the alarm CORRUPT comes last.
+pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
+    let mut pairs = survivors.iter().zip(survivors.iter().skip(1));
+    if let Some((one, other)) = pairs.find(|(one, other)| one.cluster_id != other.cluster_id) {
+        let (one, other) = (one.label(), other.label());
+        let error = Error::usage(format!("{one} and {other} belong to different clusters"));
+        return Err(error.hint("one of them may have been recovered or restored already"));
+    }
+    let mut pairs = survivors
+        .iter()
+        .flat_map(|one| survivors.iter().map(move |other| [one, other]));
+    if let Some(pair) = pairs.find(|[one, other]| one.contradicts(other)) {
+        let [one, other] = pair.map(|it| {
+            let keys = counted(it.keys, "key", "keys");
+            format!("{} with {keys} at revision {}", it.label(), it.revision)
+        });
+        let message = format!("{one} and {other} have different histories");
+        return Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
+            "one of them was started with --force-new-cluster or without its data. `{}` shows the keys of each: recover the right one, without the other as an argument",
+            Suggestion::local("ls --from")
+        )));
+    }
+    let rank = |survivor: &&Survivor| {
+        let has_commits = survivors.iter().all(|other| survivor.has_commits_of(other));
+        (
+            !survivor.is_corrupt(survivors),
+            has_commits,
+            survivor.term,
+            survivor.last_index,
+            survivor.damage.is_none(),
+        )
+    };
+    let best = survivors.iter().rev().max_by_key(rank);
+    best.ok_or_else(|| Error::usage("the reports name no member"))
+}

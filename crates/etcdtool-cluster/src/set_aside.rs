@@ -1,0 +1,195 @@
+//! The plan of `member set-aside`: which directories get which names, and the warnings.
+
+use std::path::{Path, PathBuf};
+
+use etcdtool_client::base::{message, shell_bytes};
+
+use crate::causes::safety::{self, Obstacle};
+use crate::member_files::{History, MemberFiles, State};
+
+/// The files do not show the flags of the next start. The first member of kubeadm lists only itself.
+pub const EMPTY_CLUSTER: &str = "without its data, the member can bootstrap an empty cluster: before it starts, give it --initial-cluster-state existing and all members in --initial-cluster";
+const NO_WAL: &str = "the data directory has no write-ahead log: if the member has --wal-dir, that directory must be moved, too, or the member starts on its old log";
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct Plan {
+    pub moves: Vec<Move>,
+    /// Why the files can have writes that the cluster lacks.
+    pub doubt: Option<String>,
+    pub warnings: Vec<&'static str>,
+}
+
+/// The renaming of a directory.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Move {
+    pub from: PathBuf,
+    pub to: PathBuf,
+}
+
+/// Plans the moves for files that have passed [`safety::check_member`], and were compared with the cluster.
+///
+/// `force` turns an objection of the comparison into a warning. `exists` is whether a path is taken.
+pub fn plan(
+    files: &MemberFiles,
+    force: bool,
+    exists: impl Fn(&Path) -> bool,
+) -> Result<Plan, Obstacle> {
+    let doubt = match (&files.history, safety::check_history(files)) {
+        // Both are common for a member that is only behind, so they must not stop a script.
+        (History::Incomplete(reason) | History::Unconfirmed(reason), _) => Some(reason.clone()),
+        (_, Ok(_)) => None,
+        (_, Err(obstacle)) if force => Some(obstacle.reason),
+        (_, Err(Obstacle { reason, next })) => {
+            let next = message!("{}; --force moves the data anyway", next);
+            return Err(Obstacle { reason, next });
+        }
+    };
+    let mut warnings = Vec::new();
+    if files.state == State::NoWalDir && files.applied_index > 0 {
+        warnings.push(NO_WAL);
+    }
+    warnings.push(EMPTY_CLUSTER);
+    let member = files.data_dir.join("member");
+    let wal = files
+        .wal_dir
+        .clone()
+        .filter(|wal| !wal.starts_with(&member));
+    let moves = [member].into_iter().chain(wal).map(|from| Move {
+        to: free_name(&from, &exists),
+        from,
+    });
+    let moves = moves.collect();
+    Ok(Plan {
+        moves,
+        doubt,
+        warnings,
+    })
+}
+
+impl Plan {
+    /// A line for a Unix shell that brings all directories back. It deletes nothing, and a second run changes nothing.
+    pub fn undo(&self, database: &Path) -> String {
+        let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
+        let (aside, database) = (
+            Vec::from_iter(self.moves.iter().map(|it| word(&it.to))),
+            word(database),
+        );
+        let mut commands = vec![
+            format!("ls -d {} >/dev/null", aside.join(" ")),
+            format!(
+                "{{ [ ! -e {database} ] || flock -n {database} true || ! echo 'stop etcd first'; }}"
+            ),
+        ];
+        for Move { from, to } in &self.moves {
+            let (from, to) = (word(from), word(to));
+            commands.push(format!(
+                "{{ [ ! -e {from} ] || mv {from} {to}.undone; }} && mv {to} {from}"
+            ));
+        }
+        commands.join(" && ")
+    }
+
+    /// The moves that undo the first `done` ones, after the next one has failed: etcd must not start on a part of its files.
+    pub fn rollback(&self, done: usize) -> impl Iterator<Item = Move> {
+        let done = self.moves.iter().take(done).rev();
+        done.map(|Move { from, to }| Move {
+            from: to.clone(),
+            to: from.clone(),
+        })
+    }
+}
+
+/// `PATH.old`, `PATH.old2` and so on.
+pub fn free_name(path: &Path, exists: impl Fn(&Path) -> bool) -> PathBuf {
+    let numbered = |number: u32| {
+        let mut name = path.as_os_str().to_owned();
+        name.push(".old");
+        if number > 1 {
+            name.push(number.to_string());
+        }
+        PathBuf::from(name)
+    };
+    let mut names = (1..u32::MAX).map(numbered);
+    names.find(|name| !exists(name)).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::causes::safety::tests::files;
+
+    fn moved(from: &str, to: &str) -> Move {
+        let (from, to) = (from.into(), to.into());
+        Move { from, to }
+    }
+
+    fn plan_with_wal(wal: &str, taken: &[&str]) -> Plan {
+        let mut files = files();
+        files.wal_dir = Some(wal.into());
+        let exists = |path: &Path| taken.iter().any(|taken| path == Path::new(taken));
+        plan(&files, false, exists).unwrap()
+    }
+
+    #[test]
+    fn log_is_moved_by_itself_only_if_it_is_outside() {
+        let member = || moved("/data/member", "/data/member.old");
+        assert_eq!(plan(&files(), false, |_| false).unwrap().moves, [member()]);
+        assert_eq!(plan_with_wal("/data/member/wal", &[]).moves, [member()]);
+        assert_eq!(
+            plan_with_wal("/data/member-wal", &[]).moves,
+            [member(), moved("/data/member-wal", "/data/member-wal.old")]
+        );
+    }
+
+    #[test]
+    fn earlier_copies_are_not_overwritten() {
+        let taken = ["/data/member.old", "/data/member.old2", "/wal.old"];
+        assert_eq!(
+            plan_with_wal("/wal", &taken).moves,
+            [
+                moved("/data/member", "/data/member.old3"),
+                moved("/wal", "/wal.old2")
+            ]
+        );
+    }
+
+    #[test]
+    fn rollback_undoes_only_the_finished_moves() {
+        let plan = plan_with_wal("/wal", &[]);
+        assert_eq!(plan.rollback(0).count(), 0);
+        assert_eq!(
+            Vec::from_iter(plan.rollback(1)),
+            [moved("/data/member.old", "/data/member")]
+        );
+    }
+
+    #[test]
+    fn each_result_but_a_shared_history_is_a_warning_or_a_refusal() {
+        let reason = || "REASON".to_owned();
+        for (history, needs_force) in [
+            (History::Incomplete(reason()), false),
+            (History::Unconfirmed(reason()), false),
+            (History::Unknown(reason()), true),
+            (History::Differs(reason()), true),
+        ] {
+            let files = MemberFiles { history, ..files() };
+            let forced = plan(&files, true, |_| false).unwrap();
+            assert!(forced.doubt.as_ref().unwrap().contains("REASON"));
+            match plan(&files, false, |_| false) {
+                Ok(plan) => assert!(!needs_force && plan == forced, "{files:?}"),
+                Err(obstacle) => {
+                    assert!(needs_force && obstacle.next.without_flags().contains("--force"))
+                }
+            }
+        }
+        let shared = plan(&files(), false, |_| false).unwrap();
+        assert_eq!((shared.doubt, shared.warnings), (None, vec![EMPTY_CLUSTER]));
+    }
+
+    #[test]
+    fn database_without_a_log_gets_a_warning() {
+        let state = State::NoWalDir;
+        let plan = plan(&MemberFiles { state, ..files() }, false, |_| false);
+        assert_eq!(plan.unwrap().warnings, [NO_WAL, EMPTY_CLUSTER]);
+    }
+}

@@ -1,0 +1,382 @@
+//! The members of the cluster, each with its own status.
+
+mod member;
+mod places;
+mod presence;
+mod twins;
+
+use std::time::Duration;
+
+use etcd_client::proto::{PbMember, PbMemberListResponse, PbResponseHeader, PbStatusResponse};
+use futures_util::future::join_all;
+
+pub use self::member::{MemberStatus, Presence};
+pub use self::places::{client_urls, endpoints, endpoints_of_members};
+pub(crate) use self::twins::Twins;
+pub use self::twins::describe_copy;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::golang::integer::hex_digits;
+use etcdtool_client::{Connection, Connector, Deadline, Endpoint, MemberId};
+
+use crate::alarms::{Alarm, alarms};
+use crate::naming;
+use crate::quorum::{Peer, Quorum};
+
+/// Older versions list a learner as a voter after an update of its peer URLs, though raft still has a learner.
+const KEEPS_LEARNERS_SINCE: [[u32; 3]; 2] = [[3, 5, 31], [3, 6, 12]];
+/// Older versions add a member only while all voters are connected.
+const ADDS_WITH_QUORUM_SINCE: [[u32; 3]; 2] = [[3, 5, 30], [3, 6, 11]];
+const MAX_PEER_DIAL: Duration = Duration::from_secs(2);
+
+#[derive(Clone, Debug)]
+pub struct Survey {
+    pub header: Option<PbResponseHeader>,
+    /// In etcd's order. etcd's gRPC proxy lists only itself, as a member that is not reached.
+    pub members: Vec<MemberStatus>,
+    /// The given endpoints that belong to other clusters.
+    pub other_clusters: Vec<Endpoint>,
+    /// The given endpoints that respond with the IDs of a member, but may be another server.
+    pub twins: Vec<Twins>,
+    /// The given endpoints without a status, unless the error is that of a member. One that has listed the members has its IDs.
+    pub unanswered: Vec<(Endpoint, Error)>,
+    /// The member that has answered through the gRPC proxy, if that has listed the members.
+    pub behind_proxy: Option<MemberStatus>,
+    /// Whether a linearizable read has shown a quorum, although too few voters respond here.
+    has_unseen_quorum: bool,
+    /// The endpoints that may lead to any member.
+    shared: Vec<Endpoint>,
+}
+
+impl Survey {
+    /// Lists the members as the leader knows them, and queries each at its client URLs and at --endpoints: advertised URLs
+    /// may be unreachable from here.
+    pub async fn of(connector: &Connector, deadline: Deadline) -> Result<Self> {
+        let survey = Self::query(connector, deadline, true).await?;
+        Ok(survey.warn_of_copies(connector))
+    }
+
+    /// The same before a change. Fails if --endpoints belong to several clusters: any of them could be changed.
+    pub async fn before_change(connector: &Connector, deadline: Deadline) -> Result<Self> {
+        let survey = Self::of(connector, deadline).await?;
+        if survey.other_clusters.is_empty() {
+            return Ok(survey);
+        }
+        Err(Error::usage("the endpoints belong to different clusters")
+            .hint("use --endpoints of one cluster only"))
+    }
+
+    /// The same without a leader: with the members that the connected one knows.
+    pub async fn without_leader(connector: &Connector, deadline: Deadline) -> Result<Self> {
+        let survey = Self::for_findings(connector, deadline).await?;
+        Ok(survey.warn_of_copies(connector))
+    }
+
+    /// The same for a caller that reports the copies itself.
+    pub(crate) async fn for_findings(connector: &Connector, deadline: Deadline) -> Result<Self> {
+        Self::query(connector, deadline, false).await
+    }
+
+    /// Queries the members that `lister` has listed. Each of the three steps gives up after `patience`, so that
+    /// [`Presence::Down`] can also mean that the time was too short.
+    pub async fn brief(
+        listed: PbMemberListResponse,
+        lister: Option<&str>,
+        connector: &Connector,
+        patience: Duration,
+    ) -> Self {
+        let endpoints = endpoints(&listed.members, connector);
+        let ask = async |connection: Connection| etcdtool_client::status(&connection).await;
+        let answers = connector.ask_each_within(Deadline::after(patience), &endpoints, ask);
+        let answers = answers.await.into_iter().map(|(_, answer)| answer);
+        let answers: Vec<_> = endpoints.into_iter().zip(answers).collect();
+        let mut survey = Self::new(listed, &answers, lister, connector);
+        let deadline = Deadline::after(patience.saturating_mul(2));
+        Box::pin(survey.complete(connector, deadline)).await;
+        survey
+    }
+
+    fn warn_of_copies(self, connector: &Connector) -> Self {
+        for Twins { first, other, .. } in self.copies() {
+            let warning = describe_copy(first.as_str(), other.as_str());
+            connector.reporter().warn(&warning);
+        }
+        self
+    }
+
+    async fn query(connector: &Connector, deadline: Deadline, linearizable: bool) -> Result<Self> {
+        let connection = connector.connection_within(deadline);
+        let listed = etcdtool_client::list_members(&connection, linearizable).await?;
+        if etcdtool_client::is_of_kine(&listed) {
+            return Err(etcdtool_client::missing_in_kine(
+                "checking the members",
+                connection.endpoint(),
+            ));
+        }
+        let endpoints = endpoints(&listed.members, connector);
+        let timeout = time_for_step(deadline);
+        let ask = async |connection: Connection| {
+            etcdtool_client::status(&connection.with_fixed_timeout(timeout)).await
+        };
+        let answers = connector.ask_each_within(deadline, &endpoints, ask).await;
+        let answers = answers.into_iter().map(|(_, answer)| answer);
+        let answers: Vec<_> = endpoints.into_iter().zip(answers).collect();
+        let lister = connection.endpoint();
+        let mut survey = Self::new(listed, &answers, lister.as_deref(), connector);
+        Box::pin(survey.complete(connector, deadline)).await;
+        Box::pin(survey.find_twins(&answers, connector, deadline)).await;
+        let header = survey.header.as_ref();
+        for given in &connector.settings().endpoints {
+            let answer = answers.iter().find(|(endpoint, _)| endpoint == given);
+            if let Some((_, Ok(status))) = answer
+                && places::is_of_other_cluster(status, header)
+            {
+                let warning = format!("{given} is not used: it belongs to another cluster");
+                connector.reporter().warn(&warning);
+                survey.other_clusters.push(given.clone());
+            }
+            if let Some((_, Err(error))) = answer
+                && error.kind() != Kind::Refused
+                && !survey.covers(given, connector)
+            {
+                let lister = header.filter(|_| lister.as_deref() == Some(given.as_str()));
+                let id = lister.and_then(|it| MemberId::new(it.cluster_id, it.member_id));
+                let endpoint = given.for_member(id);
+                survey.unanswered.push((endpoint, error.clone()));
+            }
+        }
+        Ok(survey)
+    }
+
+    /// Whether the result of a member is that of this endpoint.
+    fn covers(&self, endpoint: &Endpoint, connector: &Connector) -> bool {
+        self.visible().iter().any(|it| match it.endpoint() {
+            Ok(at) => at.is_same_place(endpoint),
+            Err(_) => client_urls(&it.member, connector).any(|url| url.is_same_place(endpoint)),
+        })
+    }
+
+    /// A warning for each of [`Self::unanswered`].
+    pub fn describe_unanswered(&self) -> impl Iterator<Item = String> {
+        self.unanswered.iter().map(|(endpoint, error)| {
+            format!("{endpoint} has not returned its status: {}", error.reason())
+        })
+    }
+
+    /// Finds the status of each listed member among the responses of the endpoints. `lister` has returned the list.
+    pub fn new(
+        listed: PbMemberListResponse,
+        answers: &[(Endpoint, Result<PbStatusResponse>)],
+        lister: Option<&str>,
+        connector: &Connector,
+    ) -> Self {
+        let places = places::Places::new(&listed, answers, connector);
+        let behind_proxy =
+            etcdtool_client::is_of_proxy(&listed).then(|| places.behind_proxy(lister));
+        let members = listed.members.iter().map(|it| places.status_of(it));
+        let (members, shared) = (members.collect(), places.shared(lister));
+        let status = behind_proxy.as_ref().and_then(MemberStatus::status);
+        Self {
+            header: listed.header.or(status.and_then(|it| it.header)),
+            members,
+            other_clusters: Vec::new(),
+            twins: Vec::new(),
+            unanswered: Vec::new(),
+            behind_proxy,
+            has_unseen_quorum: false,
+            shared,
+        }
+    }
+
+    /// Searches the members that have not responded at the shared endpoints. Then asks another member about those that are
+    /// left.
+    pub async fn complete(&mut self, connector: &Connector, deadline: Deadline) {
+        if self.behind_proxy.is_some() {
+            return;
+        }
+        let cluster = self.header.unwrap_or_default().cluster_id;
+        let limit = Deadline::after(time_for_step(deadline));
+        let missing = self.members.iter_mut().filter(|it| it.is_missing());
+        join_all(missing.map(|it| it.search(cluster, &self.shared, connector, limit))).await;
+        let limit = Deadline::after(time_for_step(deadline));
+        self.has_unseen_quorum = presence::find(&mut self.members, connector, limit).await;
+    }
+
+    /// Compares the endpoints of each member. `answers` are those of [`Self::new`]. Only the given endpoints count: a member that
+    /// advertises `localhost` can have a twin on this machine, which no client uses.
+    pub async fn find_twins(
+        &mut self,
+        answers: &[(Endpoint, Result<PbStatusResponse>)],
+        connector: &Connector,
+        deadline: Deadline,
+    ) {
+        let given = &connector.settings().endpoints;
+        let pairs = answers.iter().filter_map(|(other, answer)| {
+            let id = MemberId::of(answer.as_ref().ok()?)?;
+            let (first, _) = self.answers().find(|(at, _)| at.member() == Some(id))?;
+            let is_given = given.iter().any(|it| it.is_same_place(other));
+            (is_given && !first.is_same_place(other)).then(|| (first, other.for_member(Some(id))))
+        });
+        let found =
+            pairs.map(async |(first, other)| Twins::find(first, &other, connector, deadline).await);
+        let found = join_all(found).await;
+        self.twins = found.into_iter().flatten().collect();
+    }
+
+    /// The twins that were shown to be separate servers.
+    pub fn copies(&self) -> impl Iterator<Item = &Twins> {
+        self.twins.iter().filter(|it| it.are_separate)
+    }
+
+    /// The healthy voters that can't be reached from here at any of their peer URLs. One such member continues to work, since
+    /// it connects to the others itself.
+    pub async fn unreachable_peers(&self, connector: &Connector) -> Vec<u64> {
+        // Leaves time for the change itself if a firewall drops the packets.
+        let time = connector
+            .deadline()
+            .left()
+            .unwrap_or(connector.command_timeout())
+            / 4;
+        let deadline = Deadline::after(time.min(MAX_PEER_DIAL));
+        let voters = self.members.iter();
+        let voters =
+            voters.filter(|it| it.status().is_some() && it.is_healthy() && !it.member.is_learner);
+        let unreachable = join_all(voters.map(async |voter| {
+            let urls = voter.member.peer_ur_ls.iter();
+            let urls: Vec<_> = urls.flat_map(|url| Endpoint::parse(url, false)).collect();
+            let dial = async |connection: Connection| connection.is_listening().await;
+            let answers = connector.ask_each_within(deadline, &urls, dial).await;
+            let is_open = answers.iter().any(|(_, is_open)| *is_open);
+            (!is_open).then_some(voter.member.id)
+        }));
+        unreachable.await.into_iter().flatten().collect()
+    }
+
+    /// Finds a member by ID or name.
+    pub fn find(&self, text: &str) -> Result<&MemberStatus> {
+        if self.behind_proxy.is_some() {
+            let error = Error::new(Kind::NotFound, places::HIDDEN);
+            return Err(error.hint(places::HIDDEN_HINT));
+        }
+        let members: Vec<_> = self.members.iter().map(|it| it.member.clone()).collect();
+        let id = naming::find(&members, text)?.id;
+        let found = self.members.iter().find(|it| it.member.id == id);
+        found.ok_or_else(|| Error::failed("the member is gone"))
+    }
+
+    /// The member to change. Through the gRPC proxy only its ID is known, and the server decides whether it is a learner.
+    pub fn member_to_change(&self, text: &str) -> Result<PbMember> {
+        match u64::from_str_radix(hex_digits(text), 16) {
+            Ok(id) if self.behind_proxy.is_some() => Ok(PbMember {
+                id,
+                is_learner: true,
+                ..PbMember::default()
+            }),
+            _ => Ok(self.find(text)?.member.clone()),
+        }
+    }
+
+    /// The members that can be measured.
+    pub fn visible(&self) -> &[MemberStatus] {
+        let behind_proxy = self.behind_proxy.as_ref();
+        behind_proxy.map_or(&self.members, std::slice::from_ref)
+    }
+
+    pub fn has_unstarted_learner(&self) -> bool {
+        let mut members = self.members.iter();
+        members.any(|it| it.member.is_learner && it.member.name.is_empty())
+    }
+
+    /// The version of a member that lists learners as voters after an update, if there is one.
+    pub fn forgets_learners(&self) -> Option<&str> {
+        let mut versions = self.versions();
+        versions.find(|version| !etcdtool_client::has_fix(version, &KEEPS_LEARNERS_SINCE))
+    }
+
+    /// Whether a member adds others only while all voters are connected.
+    pub(crate) fn needs_all_to_add(&self) -> bool {
+        let mut versions = self.versions();
+        versions.any(|version| !etcdtool_client::has_fix(version, &ADDS_WITH_QUORUM_SINCE))
+    }
+
+    fn versions(&self) -> impl Iterator<Item = &str> {
+        let statuses = self.members.iter().filter_map(MemberStatus::status);
+        statuses.map(|status| status.version.as_str())
+    }
+
+    pub fn into_list(self) -> PbMemberListResponse {
+        let members = self.members.into_iter().map(|it| it.member);
+        PbMemberListResponse {
+            header: self.header,
+            members: members.collect(),
+        }
+    }
+
+    /// The members that respond: their endpoints and statuses.
+    pub fn answers(&self) -> impl Iterator<Item = (&Endpoint, &PbStatusResponse)> {
+        let answers = self.members.iter().filter_map(|it| it.answer.as_ref().ok());
+        answers.map(|(endpoint, status)| (endpoint, status))
+    }
+
+    /// All alarms that the cluster stores. A member that is down can have some, too.
+    pub fn alarms(&self) -> Vec<Alarm> {
+        let statuses = self.visible().iter().filter_map(MemberStatus::status);
+        alarms(statuses.flat_map(|status| &status.errors))
+    }
+
+    /// Whether the cluster has a member with this ID.
+    pub fn has_member(&self, id: u64) -> bool {
+        self.visible().iter().any(|it| it.member.id == id)
+    }
+
+    /// The endpoints of the healthy voters other than `id`; learners refuse most calls.
+    pub fn others(&self, id: u64) -> Vec<Endpoint> {
+        let members = self.members.iter();
+        let others = members
+            .filter(|it| it.member.id != id && !it.member.is_learner && it.is_healthy())
+            .filter_map(|it| it.answer.as_ref().ok());
+        others.map(|(endpoint, _)| endpoint.clone()).collect()
+    }
+
+    /// The leader, as reported in the latest term.
+    pub fn leader(&self) -> Option<&MemberStatus> {
+        let statuses = self.members.iter().filter_map(MemberStatus::status);
+        let latest = statuses
+            .filter(|status| status.leader != 0)
+            .max_by_key(|status| status.raft_term)?;
+        let mut members = self.members.iter();
+        members.find(|it| it.member.id == latest.leader)
+    }
+
+    /// The members for a change of the one with this ID. If a quorum needs members whose state is unknown, the worst case
+    /// is assumed: the changed member is one of them.
+    pub fn peers(&self, changed: u64) -> Vec<Peer> {
+        let leader = self.leader().map(|it| it.member.id);
+        let peer = |it: &MemberStatus| Peer {
+            id: it.member.id,
+            votes: !it.member.is_learner,
+            healthy: it.is_healthy(),
+            leads: Some(it.member.id) == leader,
+        };
+        let mut peers: Vec<_> = self.members.iter().map(peer).collect();
+        let quorum = Quorum::of(&peers);
+        if self.has_unseen_quorum {
+            let unknown = peers.iter_mut().zip(&self.members);
+            let unknown =
+                unknown.filter(|(peer, it)| peer.votes && it.presence == Presence::Unknown);
+            let mut unknown: Vec<_> = unknown.map(|(peer, _)| peer).collect();
+            unknown.sort_by_key(|peer| peer.id != changed);
+            let unseen = quorum.needed().saturating_sub(quorum.healthy);
+            unknown
+                .into_iter()
+                .take(unseen)
+                .for_each(|peer| peer.healthy = true);
+        }
+        peers
+    }
+}
+
+/// Leaves time for the next step and for the change itself if a member doesn't respond.
+fn time_for_step(deadline: Deadline) -> Duration {
+    let left = deadline.left().filter(|_| !deadline.is_soft());
+    left.unwrap_or(deadline.allowed()) / 2
+}

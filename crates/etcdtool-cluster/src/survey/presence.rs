@@ -1,0 +1,141 @@
+//! Distinguishes a member that is down from one that is not reached from here, by the messages that another member receives.
+
+use std::time::Duration;
+
+use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::{Connection, Connector, Deadline};
+use tokio::time::sleep;
+
+use super::{MemberStatus, Presence, client_urls};
+use crate::metrics::Sample;
+use crate::quorum::majority;
+
+/// The leader and each other member exchange heartbeats, by default ten per second.
+const RECEIVED: &str = "etcd_network_peer_received_bytes_total";
+/// Shows only that a connection is closed: the value stays 1 for a member that is frozen.
+const CONNECTED: &str = "etcd_network_active_peers";
+/// etcd's default election timeout.
+const MAX_SILENCE: Duration = Duration::from_secs(1);
+const PAUSE: Duration = Duration::from_millis(120);
+
+/// Sets the presence of the members that are not reached. Returns whether the cluster has a quorum although too few voters respond.
+pub(super) async fn find(
+    members: &mut [MemberStatus],
+    connector: &Connector,
+    limit: Deadline,
+) -> bool {
+    let answers = members.iter().filter_map(|it| {
+        let (endpoint, status) = it.answer.as_ref().ok()?;
+        (status.leader != 0).then_some((it, endpoint, status.leader))
+    });
+    let best =
+        answers.min_by_key(|(it, _, leader)| (it.member.id != *leader, it.member.is_learner));
+    let Some((witness, endpoint, leader)) =
+        best.filter(|_| members.iter().any(MemberStatus::is_unreached))
+    else {
+        return false;
+    };
+    let witness = Witness {
+        connection: connector.connection_to([endpoint.clone()], limit),
+        leader,
+        leads: witness.member.id == leader,
+    };
+    let voters = members.iter().filter(|it| !it.member.is_learner);
+    let responding = voters.clone().filter(|it| it.is_healthy()).count();
+    let unseen = majority(voters.count()).saturating_sub(responding);
+    let missing = members.iter().filter(|it| it.is_unreached());
+    let ids: Vec<_> = missing.map(|it| it.member.id).collect();
+    let (has_quorum, found) = tokio::join!(
+        async {
+            unseen > 0
+                && etcdtool_client::read_from_majority(&witness.connection)
+                    .await
+                    .is_ok()
+        },
+        witness.presence_of(&ids, limit),
+    );
+    let without_metrics = if has_quorum {
+        Presence::Unknown
+    } else {
+        Presence::Down
+    };
+    let explains_quorum =
+        |found: &Vec<_>| found.iter().filter(|it| **it != Presence::Down).count() >= unseen;
+    let found = found
+        .ok()
+        .filter(|found| !has_quorum || explains_quorum(found));
+    let found = found.unwrap_or_else(|| vec![without_metrics; ids.len()]);
+    // One flag for all members: of repeated ones, only the last counts.
+    let missing = members.iter().filter(|it| it.is_unreached()).zip(&found);
+    let pairs = missing
+        .filter(|(_, presence)| **presence != Presence::Down)
+        .filter_map(|(it, _)| Some(format!("{}=HOST:PORT", it.member.client_ur_ls.first()?)));
+    let map = pairs.collect::<Vec<_>>().join(",");
+    let remedy = format!("add an address of it to --endpoints, or use --endpoint-map {map}");
+    let missing = members.iter_mut().filter(|it| it.is_unreached());
+    for (member, presence) in missing.zip(found) {
+        member.presence = presence;
+        let url = client_urls(&member.member, connector).next();
+        if let (Err(error), Some(url)) = (&mut member.answer, url)
+            && presence != Presence::Down
+            && !error.is_untried()
+        {
+            let cause = error
+                .causes()
+                .first()
+                .map_or(error.message(), |it| &it.message);
+            let reason = format!("not reached from here ({cause}): {remedy}");
+            *error = Error::new(Kind::Unreachable, "the member is not reached from here").cause(
+                Stage::Connect,
+                Some(url.to_string()),
+                reason,
+            );
+        }
+    }
+    has_quorum
+}
+
+/// A member that responds and has a leader.
+struct Witness {
+    connection: Connection,
+    leader: u64,
+    leads: bool,
+}
+
+impl Witness {
+    async fn presence_of(&self, ids: &[u64], limit: Deadline) -> Result<Vec<Presence>> {
+        let first = Sample::take(&self.connection).await?;
+        if first.member().is_none() {
+            return Err(Error::failed("these are not the metrics of an etcd member"));
+        }
+        let of = |sample: &Sample, name, label: &str, id: u64| {
+            let label = format!("{label}=\"{id:x}\"");
+            sample
+                .value_where(name, |it| it.contains(&label))
+                .unwrap_or(0.0)
+        };
+        let is_connected = |id| of(&first, CONNECTED, "Remote", id) > 0.0;
+        let sends = |id| self.leads || id == self.leader;
+        let mut silent = ids.to_vec();
+        silent.retain(|id| is_connected(*id) && sends(*id));
+        let wait = async {
+            while !silent.is_empty() {
+                sleep(PAUSE).await;
+                let next = Sample::take(&self.connection).await?;
+                silent.retain(|id| {
+                    of(&next, RECEIVED, "From", *id) <= of(&first, RECEIVED, "From", *id)
+                });
+            }
+            Ok::<_, Error>(())
+        };
+        limit.capped(MAX_SILENCE).limit(wait).await;
+        let is_down = |id| !is_connected(id) || silent.contains(&id);
+        let has_leader = !ids.contains(&self.leader) || !is_down(self.leader);
+        let presence = |id: &u64| match () {
+            () if is_down(*id) || !has_leader => Presence::Down,
+            () if sends(*id) => Presence::Up,
+            () => Presence::Unknown,
+        };
+        Ok(ids.iter().map(presence).collect())
+    }
+}

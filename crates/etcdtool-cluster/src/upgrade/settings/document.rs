@@ -1,0 +1,149 @@
+//! Settings in YAML or JSON: etcd's config file, manifests, Compose files, and the config files of kubeadm, k3s and others.
+
+use etcdtool_client::base::yaml;
+use serde_json::{Map, Value};
+
+use super::{EtcdSettings, Form};
+
+/// A ConfigMap can have a config file as text. Deeper texts are read as words.
+const MAX_DEPTH: usize = 3;
+/// The keys whose names and values become flags: those of kubeadm, Talos and k0s, and that of RKE.
+const EXTRA_FLAGS: [&str; 2] = ["extraArgs", "extra_args"];
+/// The keys of k3s and RKE2.
+const PASSED: [&str; 2] = ["etcd-arg", "etcd-arg+"];
+
+/// Whether a text with this first line is YAML or JSON. The keys of all these formats begin in lower case.
+pub(super) fn begins_with(line: &str) -> bool {
+    let word = line.split_whitespace().next().unwrap_or_default();
+    let key = word
+        .strip_suffix(':')
+        .map(|it| it.trim_matches(['"', '\'']));
+    let is_list = |rest: &str| rest.trim().is_empty() || rest.trim().starts_with(['{', '"']);
+    matches!(word, "---" | "%YAML" | "-")
+        || word.starts_with('{')
+        || line.strip_prefix('[').is_some_and(is_list)
+        || key.is_some_and(|key| key.starts_with(char::is_lowercase) && !key.contains('='))
+}
+
+/// Where a value stands.
+#[derive(Clone, Copy)]
+struct Place {
+    /// The number of documents around this one.
+    depth: usize,
+    /// Whether it is the whole document, in which etcd reads its keys.
+    is_top: bool,
+    /// Whether it is below the key `etcd`. The other components have `extraArgs`, too.
+    is_of_etcd: bool,
+}
+
+impl EtcdSettings {
+    pub(super) fn add_documents(&mut self, text: &str, depth: usize) -> Result<(), String> {
+        if depth > MAX_DEPTH {
+            return Err("it is nested too deeply".to_owned());
+        }
+        let place = Place {
+            depth,
+            is_top: true,
+            is_of_etcd: false,
+        };
+        for document in yaml::documents(text, usize::MAX)? {
+            self.add_value(&document, place);
+        }
+        Ok(())
+    }
+
+    fn add_value(&mut self, value: &Value, place: Place) {
+        let below = Place {
+            is_top: false,
+            ..place
+        };
+        match value {
+            Value::Object(map) => self.add_map(map, place),
+            Value::Array(list) => {
+                // The value of a flag can be the next item.
+                let (lines, others): (Vec<_>, Vec<_>) = list.iter().partition(|it| is_line(it));
+                self.add_script(&Vec::from_iter(lines.into_iter().map(text_of)).join("\n"));
+                others.into_iter().for_each(|it| self.add_value(it, below));
+            }
+            // Any text can stand here, so that one without a known format is no problem.
+            Value::String(text) if !is_line(value) => drop(self.add_text(text, place.depth + 1)),
+            _ => self.add_script(&text_of(value)),
+        }
+    }
+
+    fn add_map(&mut self, map: &Map<String, Value>, place: Place) {
+        if let Some((name, value)) = named_value(map) {
+            self.add_variable(name, &value);
+            if map.contains_key("value") {
+                self.add_if_distinct(name, &value);
+            }
+        }
+        for (key, value) in map {
+            if PASSED.contains(&key.as_str()) {
+                for item in items(value).iter().map(text_of) {
+                    item.split([',', ' ']).for_each(|it| self.add_passed(it));
+                }
+            } else if EXTRA_FLAGS.contains(&key.as_str()) && (place.is_top || place.is_of_etcd) {
+                self.add_extra_flags(value);
+            } else {
+                if let Some(name) = value.get("name").filter(|_| key == "configMapRef") {
+                    self.include(&format!("the ConfigMap {}", text_of(name)));
+                }
+                if key == "env_file" {
+                    items(value)
+                        .iter()
+                        .for_each(|it| self.include(&text_of(it)));
+                }
+                self.add_key(key, &text_of(value), place.is_top);
+                let below = Place {
+                    is_top: false,
+                    is_of_etcd: place.is_of_etcd || key == "etcd",
+                    ..place
+                };
+                self.add_value(value, below);
+            }
+        }
+    }
+
+    /// Adds a map of flags, or a list of names with values, or of whole flags.
+    fn add_extra_flags(&mut self, flags: &Value) {
+        let list = items(flags);
+        let words = list.iter().filter_map(Value::as_str);
+        self.add_script(&Vec::from_iter(words).join("\n"));
+        for map in list.iter().filter_map(Value::as_object) {
+            let pairs = match named_value(map).filter(|_| flags.is_array()) {
+                Some(pair) => vec![pair],
+                None => Vec::from_iter(map.iter().map(|(key, it)| (key.as_str(), text_of(it)))),
+            };
+            for (written, value) in pairs {
+                self.add(written, written.trim_start_matches('-'), &value, Form::Flag);
+            }
+        }
+    }
+}
+
+/// The pair in a map with `name` and `value`, as in the `env` of a container.
+fn named_value(map: &Map<String, Value>) -> Option<(&str, String)> {
+    let value = map.get("value").map(text_of).unwrap_or_default();
+    Some((map.get("name")?.as_str()?, value))
+}
+
+/// The items of a list, or else the value itself.
+fn items(value: &Value) -> &[Value] {
+    value
+        .as_array()
+        .map_or(std::slice::from_ref(value), Vec::as_slice)
+}
+
+fn is_line(value: &Value) -> bool {
+    !value.is_object() && !value.is_array() && !value.as_str().is_some_and(|it| it.contains('\n'))
+}
+
+/// The text of a scalar; empty for a map or a list.
+fn text_of(value: &Value) -> String {
+    match value {
+        Value::String(text) => text.clone(),
+        Value::Bool(_) | Value::Number(_) => value.to_string(),
+        _ => String::new(),
+    }
+}

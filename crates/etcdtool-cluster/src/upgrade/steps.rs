@@ -1,0 +1,65 @@
+//! The steps of a rolling upgrade.
+
+use etcdtool_client::base::time::date;
+use etcdtool_client::base::{Message, Suggestion};
+
+use super::gates::{Upgrade, members};
+use crate::health::Observation;
+
+/// A step of an upgrade.
+#[derive(Clone, Debug)]
+pub struct Step {
+    pub action: String,
+    /// The member on whose machine the command runs; `None` for a command of this program.
+    pub member: Option<String>,
+    pub command: Message,
+}
+
+impl Step {
+    fn new(action: impl Into<String>, command: impl Into<Message>) -> Self {
+        Self {
+            action: action.into(),
+            member: None,
+            command: command.into(),
+        }
+    }
+}
+
+/// The steps that are left: followers first, so that the leader changes only once.
+pub fn steps(seen: &Observation, upgrade: Upgrade) -> Vec<Step> {
+    let (to, target) = (upgrade.to, upgrade.target());
+    let release = match upgrade.patch {
+        Some(_) => format!("etcd {target} or later"),
+        None => format!("the newest etcd {to}"),
+    };
+    let left = members(seen).filter(|(_, status)| upgrade.is_pending(status));
+    let mut left: Vec<_> = left.collect();
+    left.sort_by_key(|(member, status)| status.leader.as_ref() == Some(&member.id));
+    let mut steps = Vec::new();
+    if left.len() == members(seen).count() {
+        // A second run must not replace the file.
+        let file = format!("before-{to}-{}.db", date(seen.taken));
+        let command = Suggestion::on_cluster("snapshot save").arg(file);
+        steps.push(Step::new("save a backup", command));
+    }
+    for (member, _) in &left {
+        let name = member.shown_name();
+        let action = format!("on the machine of {name}, install {release} and restart the member");
+        steps.push(Step {
+            member: Some(name.to_owned()),
+            ..Step::new(action, "systemctl restart etcd")
+        });
+        let action = format!("repeat this until it exits with code 0 and no longer lists {name}");
+        steps.push(Step::new(
+            action,
+            Suggestion::on_cluster("upgrade check --to").arg(&target),
+        ));
+    }
+    if !left.is_empty() {
+        steps.push(Step::new(
+            "check the cluster",
+            Suggestion::on_cluster("health"),
+        ));
+    }
+    steps
+}

@@ -1,0 +1,68 @@
+//! Data of the v2 API, with which newer versions of etcd do not start.
+
+use etcd_files::V2Data;
+use etcdtool_client::Minor;
+
+use super::LocalMember;
+use super::gates::{Upgrade, members};
+use crate::health::{Finding, Level, Member, Observation};
+
+const V2_DATA: &str = "v2_data";
+/// From this patch on, etcd 3.7 skips the v2 requests that etcd 3.5 has made itself.
+const SKIPS_OWN_REQUESTS_SINCE: u32 = 4;
+
+/// The members that have such data, and those whose files are not on this machine or can't be read.
+pub fn v2_data(seen: &Observation, local: &[LocalMember], upgrade: Upgrade) -> Vec<Finding> {
+    let to = upgrade.to;
+    let is_3_7 = to == Minor::new(3, 7);
+    if !is_3_7 && to != Minor::new(3, 6) {
+        return Vec::new();
+    }
+    let (name, preparation) = if is_3_7 {
+        ("log entries of etcd 3.5", "")
+    } else {
+        ("data of the v2 API", "delete its v2 keys, ")
+    };
+    let skips_own = upgrade.patch >= Some(SKIPS_OWN_REQUESTS_SINCE);
+    let prevents_start = |data: &V2Data| match () {
+        () if !is_3_7 => data.in_snapshot || data.in_log,
+        () if skips_own => data.in_log,
+        () => data.has_requests,
+    };
+    // etcd 3.6 writes no such entries, and each snapshot of its log replaces the earlier ones.
+    let has_new_log = |member: &Member| {
+        let metrics = member.metrics.as_ref().ok();
+        is_3_7 && metrics.and_then(|it| it.raft_snapshots) > Some(0.0)
+    };
+    let (mut findings, mut unknown) = (Vec::new(), Vec::new());
+    for (member, _) in members(seen).filter(|(_, status)| upgrade.concerns(status)) {
+        let shown = member.shown_name();
+        let local = local.iter().find(|it| it.name == shown);
+        let found = local.map(|it| V2Data::find(&it.data_dir(), it.wal_dir().as_deref()));
+        match found {
+            Some(Ok(data)) if prevents_start(&data) => {
+                let mut message = format!(
+                    "has {name}, with which etcd {to} would not start: {preparation}restart it with --snapshot-count=1, write two keys, then restart it without that flag"
+                );
+                if is_3_7 && !data.in_log {
+                    let first = format!("{to}.{SKIPS_OWN_REQUESTS_SINCE}");
+                    message += &format!(
+                        "; or install {first} or later, which skips them, and use --to {first}"
+                    );
+                }
+                findings.push(Finding::of(member, Level::Critical, V2_DATA, message));
+            }
+            Some(Ok(_)) => {}
+            Some(Err(_)) | None if has_new_log(member) => {}
+            Some(Err(_)) | None => unknown.push(shown),
+        }
+    }
+    if !unknown.is_empty() {
+        let message = format!(
+            "the files of {} were not searched for {name}, with which etcd {to} would not start: run this on their machines as root",
+            unknown.join(", ")
+        );
+        findings.push(Finding::new(Level::Unknown, V2_DATA, message));
+    }
+    findings
+}

@@ -1,0 +1,90 @@
+//! A summary of what a snapshot or a member's database contains.
+
+use etcd_files::{Alarm, Backend, Member, Summary};
+use etcdtool_backups::snapshot::summarize;
+use etcdtool_client::base::{Reporter, Unit};
+
+use crate::prefixes::{KeySizes, Prefix, Prefixes};
+
+/// How values of the Kubernetes API server begin: objects in protobuf, and encrypted ones.
+pub(super) const KUBERNETES: [&[u8]; 2] = [b"k8s\0", b"k8s:enc:"];
+
+#[derive(Debug)]
+pub struct Contents {
+    pub summary: Summary,
+    /// Size of the database in bytes, without the checksum.
+    pub size: u64,
+    pub compact_revision: i64,
+    /// Version of the storage format; none before etcd 3.6.
+    pub storage_version: Option<String>,
+    pub cluster_version: Option<String>,
+    pub members: Vec<Member>,
+    pub alarms: Vec<Alarm>,
+    pub leases: u64,
+    pub users: u64,
+    pub is_auth_enabled: bool,
+    /// Whether there are values in the formats of Kubernetes.
+    pub is_kubernetes: bool,
+    /// The directories with the most bytes, the largest first.
+    pub prefixes: Vec<Prefix>,
+    /// The sum of all keys, if `prefixes` were read.
+    pub total: KeySizes,
+}
+
+/// Whether the value is an object of Kubernetes. Their keys can have any prefix.
+pub fn is_kubernetes(value: &[u8]) -> bool {
+    // The first condition is faster, for backups with millions of other values.
+    matches!(value, [b'k', ..]) && KUBERNETES.iter().any(|start| value.starts_with(start))
+}
+
+impl Contents {
+    /// Reads the database twice: the first time finds the present keys, the second time sums them up.
+    pub fn read(backend: &Backend<'_>, reporter: &Reporter) -> Result<Self, etcd_files::Error> {
+        let contents = Self::without_prefixes(backend, reporter)?;
+        let size = backend.database().size();
+        let progress = reporter.progress("adding up", Some(size), Unit::Bytes);
+        let mut prefixes = Prefixes::default();
+        let mut is_kubernetes = false;
+        for (index, record) in (0..).zip(backend.records()) {
+            let record = record?;
+            progress.advance((record.key.len() + record.value.len()) as u64);
+            if contents.summary.latest.contains(index) {
+                let sizes = KeySizes {
+                    keys: 1,
+                    bytes: (record.key.len() + record.value.len()) as u64,
+                    written: 0,
+                };
+                prefixes.add(record.key, sizes);
+                is_kubernetes |= self::is_kubernetes(record.value);
+            }
+        }
+        Ok(Self {
+            is_kubernetes,
+            total: prefixes.total(),
+            prefixes: prefixes.largest(),
+            ..contents
+        })
+    }
+
+    /// Reads the database once. Nothing is known about prefixes and Kubernetes then.
+    pub fn without_prefixes(
+        backend: &Backend<'_>,
+        reporter: &Reporter,
+    ) -> Result<Self, etcd_files::Error> {
+        Ok(Self {
+            summary: summarize(backend, reporter)?,
+            size: backend.database().size(),
+            compact_revision: backend.compact_revision()?,
+            storage_version: backend.storage_version()?,
+            cluster_version: backend.cluster_version()?,
+            members: backend.members()?,
+            alarms: backend.alarms()?,
+            leases: backend.leases().count() as u64,
+            users: backend.users().count() as u64,
+            is_auth_enabled: backend.is_auth_enabled()?,
+            is_kubernetes: false,
+            prefixes: Vec::new(),
+            total: KeySizes::default(),
+        })
+    }
+}

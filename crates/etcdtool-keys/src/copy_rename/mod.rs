@@ -1,0 +1,315 @@
+//! `copy` and `rename`: writes keys with another prefix.
+
+mod rename;
+
+use std::time::Duration;
+
+use etcd_client::proto::PbKeyValue;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+pub use self::rename::{RenamePreview, check_rename, preview_rename, rename_atomically};
+use etcdtool_client::base::Progress;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::request::{Compare, GetRequest, KeyRange};
+use etcdtool_client::{Connection, Pair, Write};
+
+use crate::bulk::{BulkOptions, BulkWriter, Entry, Stop, WriteResult};
+use crate::kubernetes::BrokenObjects;
+use crate::{PrefixRewrite, SortedKeys, at_revision, count_keys};
+
+#[derive(Clone)]
+pub struct CopyRequest {
+    pub source: Connection,
+    pub destination: Connection,
+    /// Whether source and destination are the same cluster. Other clusters do not have the keys' leases.
+    pub is_one_cluster: bool,
+    pub rewrite: PrefixRewrite,
+    /// Whether `rewrite` has the names of single keys instead of prefixes.
+    pub is_exact: bool,
+    /// The time for each part of a response.
+    pub patience: Duration,
+}
+
+impl CopyRequest {
+    /// The keys that are read.
+    pub fn source_keys(&self) -> KeyRange {
+        self.range(self.rewrite.from())
+    }
+
+    /// The keys that can be written.
+    pub fn destination_keys(&self) -> KeyRange {
+        self.range(self.rewrite.to())
+    }
+
+    fn range(&self, name: &[u8]) -> KeyRange {
+        if self.is_exact {
+            KeyRange::single(name)
+        } else {
+            KeyRange::prefix(name)
+        }
+    }
+
+    /// The number of keys in a range at the source.
+    pub async fn count(&self, keys: KeyRange) -> Result<u64> {
+        let request = GetRequest::of(keys);
+        let counted = count_keys(self.source.clone(), request, self.patience).await?;
+        Ok(counted.keys)
+    }
+}
+
+/// How keys are written.
+#[derive(Clone, Copy)]
+pub struct CopyOptions<'a> {
+    /// Whether keys are kept that exist at the destination.
+    pub if_absent: bool,
+    /// The revision of the destination for which the user has agreed. Keys that were written later are kept.
+    pub confirmed_at: Option<i64>,
+    pub is_dry_run: bool,
+    pub stop: &'a Stop,
+    /// Receives the number of keys.
+    pub progress: &'a Progress,
+}
+
+/// The number of keys by result.
+#[derive(Clone, Debug, Default, Serialize, JsonSchema)]
+pub struct CopyStats {
+    /// Number of keys that did not exist at the destination.
+    pub new: u64,
+    /// Number of keys that had another value or lease at the destination.
+    pub changed: u64,
+    /// Number of keys with the same value and lease at the destination: `copy` does not write them, `rename` does.
+    pub equal: u64,
+    /// Number of keys left alone because their condition was not met.
+    pub unmet: u64,
+    /// Number of keys that the servers refused.
+    pub refused: u64,
+    /// Number of keys that lost their lease.
+    pub leases_dropped: u64,
+    /// The first error of a refused key.
+    #[serde(skip)]
+    pub refusal: Option<Box<Error>>,
+    #[serde(skip)]
+    pub broken_objects: BrokenObjects,
+}
+
+impl CopyStats {
+    fn add_written(&mut self, (state, is_lease_dropped): (TargetState, bool)) {
+        match state {
+            TargetState::Absent => self.new += 1,
+            TargetState::Different => self.changed += 1,
+            TargetState::Equal => self.equal += 1,
+        }
+        self.leases_dropped += u64::from(is_lease_dropped);
+    }
+
+    /// Counts the results since the last call.
+    fn add_results(&mut self, bulk: &mut BulkWriter<(TargetState, bool)>) {
+        for (written, result) in bulk.results() {
+            match result {
+                WriteResult::Written(_) => self.add_written(written),
+                WriteResult::Unmet { .. } => self.unmet += 1,
+                WriteResult::Refused(error) => {
+                    self.refused += 1;
+                    self.refusal.get_or_insert(error);
+                }
+            }
+        }
+    }
+
+    /// The keys that are at the destination now.
+    pub fn done(&self) -> u64 {
+        self.new + self.changed + self.equal
+    }
+
+    pub fn all(&self) -> u64 {
+        self.done() + self.unmet + self.refused
+    }
+}
+
+/// The current state of a new key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum TargetState {
+    Absent,
+    Different,
+    /// It has the value and the lease that it would get.
+    Equal,
+}
+
+#[derive(Clone, Debug)]
+pub struct KeyCopy {
+    kv: PbKeyValue,
+    new_key: Vec<u8>,
+    new_lease: i64,
+    state: TargetState,
+    /// The last change of the key at the destination; 0 if it is absent.
+    target_revision: i64,
+}
+
+impl KeyCopy {
+    /// Whether the original key has not changed since it was read.
+    fn is_unchanged(&self) -> Compare {
+        at_revision(&self.kv.key, self.kv.mod_revision)
+    }
+
+    fn is_absent(&self) -> Compare {
+        at_revision(&self.new_key, 0)
+    }
+
+    fn put(&self) -> Write<'_> {
+        Write::Put {
+            key: &self.new_key,
+            value: &self.kv.value,
+            lease: self.new_lease,
+        }
+    }
+
+    fn delete(&self) -> Write<'_> {
+        Write::Delete { key: &self.kv.key }
+    }
+
+    fn result(&self) -> (TargetState, bool) {
+        (self.state, self.kv.lease != self.new_lease)
+    }
+}
+
+/// Reads the keys and their new names side by side: another prefix does not change the order.
+struct KeyCopies {
+    source: SortedKeys,
+    destination: SortedKeys,
+    request: CopyRequest,
+    /// Objects at the destination with another value than other data at the source.
+    broken_objects: BrokenObjects,
+}
+
+impl KeyCopies {
+    async fn start(request: &CopyRequest) -> Result<Self> {
+        let timeout = request.patience;
+        let read = async |connection: &Connection, keys| {
+            let request = GetRequest::of(keys);
+            let convert = Box::new(|pair: Pair<'_>| Some(pair.into()));
+            SortedKeys::start(connection.clone(), request, timeout, convert).await
+        };
+        Ok(Self {
+            source: read(&request.source, request.source_keys()).await?,
+            destination: read(&request.destination, request.destination_keys()).await?,
+            request: request.clone(),
+            broken_objects: BrokenObjects::default(),
+        })
+    }
+
+    async fn next(&mut self) -> Result<Option<KeyCopy>> {
+        self.source.peek().await?;
+        let Some(kv) = self.source.take() else {
+            return Ok(None);
+        };
+        let new_key = self.request.rewrite.apply(&kv.key);
+        let new_lease = if self.request.is_one_cluster {
+            kv.lease
+        } else {
+            0
+        };
+        let current = self.destination.find(&new_key).await?;
+        let target_revision = current.as_ref().map_or(0, |current| current.mod_revision);
+        let state = match current {
+            None => TargetState::Absent,
+            Some(current) if current.value == kv.value && current.lease == new_lease => {
+                TargetState::Equal
+            }
+            Some(current) => {
+                let broken = &mut self.broken_objects;
+                broken.check(&new_key, &current.value, &kv.value);
+                TargetState::Different
+            }
+        };
+        Ok(Some(KeyCopy {
+            kv,
+            new_key,
+            new_lease,
+            state,
+            target_revision,
+        }))
+    }
+}
+
+/// Copies the keys that differ, or only counts them. Returns the source's revision. With `if_absent`, existing keys are kept.
+pub async fn copy(request: &CopyRequest, options: CopyOptions<'_>) -> Result<(i64, CopyStats)> {
+    write_all(request, false, options).await
+}
+
+/// Renames one key after the other. Each key always exists under one of its names.
+pub async fn rename_one_by_one(
+    request: &CopyRequest,
+    options: CopyOptions<'_>,
+) -> Result<(i64, CopyStats)> {
+    write_all(request, true, options).await
+}
+
+/// If it is stopped, it waits for the writes that were sent.
+async fn write_all(
+    request: &CopyRequest,
+    is_rename: bool,
+    options: CopyOptions<'_>,
+) -> Result<(i64, CopyStats)> {
+    let (if_absent, is_dry_run) = (options.if_absent, options.is_dry_run);
+    let confirmed_at = options.confirmed_at.unwrap_or(i64::MAX);
+    let mut copies = KeyCopies::start(request).await?;
+    let bulk_options = BulkOptions {
+        stop: Some(options.stop.clone()),
+        ..BulkOptions::default()
+    };
+    let mut bulk = BulkWriter::new(request.destination.clone(), bulk_options);
+    let (mut stats, mut stop) = (CopyStats::default(), options.stop.clone());
+    let written = async {
+        loop {
+            let copy = tokio::select! {
+                biased;
+                // An error means that nothing can stop it any more.
+                Ok(_) = stop.wait_for(|stop| *stop) => break,
+                copy = copies.next() => copy?,
+            };
+            let Some(copy) = copy else {
+                break;
+            };
+            options.progress.advance(1);
+            match copy.state {
+                TargetState::Equal if !is_rename => stats.equal += 1,
+                TargetState::Different if !is_rename && if_absent => stats.unmet += 1,
+                _ if copy.target_revision > confirmed_at => stats.unmet += 1,
+                _ if is_dry_run => stats.add_written(copy.result()),
+                _ => {
+                    let unchanged = is_rename.then(|| copy.is_unchanged());
+                    let absent = if_absent.then(|| copy.is_absent());
+                    let conditions: Vec<_> = unchanged.into_iter().chain(absent).collect();
+                    let delete = is_rename.then(|| copy.delete());
+                    let writes: Vec<_> = [copy.put()].into_iter().chain(delete).collect();
+                    let entry = Entry {
+                        conditions: &conditions,
+                        writes: &writes,
+                    };
+                    bulk.write(entry, copy.result()).await?;
+                    stats.add_results(&mut bulk);
+                }
+            }
+        }
+        Ok(())
+    };
+    let written: Result<()> = written.await;
+    // Even after an error, the writes in flight are counted.
+    let finished = bulk.finish().await;
+    stats.add_results(&mut bulk);
+    match finished.and(written) {
+        Ok(()) => {}
+        // After a signal nothing waits for the cluster.
+        Err(error) if *options.stop.borrow() && error.kind() == Kind::Unreachable => {}
+        Err(error) if is_dry_run => return Err(error),
+        Err(error) => {
+            let renamed = if is_rename { stats.equal } else { 0 };
+            return Err(error.after_writing(stats.new + stats.changed + renamed));
+        }
+    }
+    if !if_absent {
+        stats.broken_objects = copies.broken_objects;
+    }
+    Ok((copies.source.revision(), stats))
+}

@@ -1,0 +1,268 @@
+//! Finds the keys that differ between two sources, in constant memory. Each source is read as of one revision.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use etcd_client::proto::{PbKeyValue, PbResponseHeader};
+use etcdtool_client::Pair;
+use etcdtool_client::base::Progress;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::request::{GetRequest, KeyRange};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::mirror::is_checkpoint;
+use crate::{FileKeys, KeySource, PrefixRewrite, ReadMode, Scan, ScanOptions, SortedKeys};
+
+/// The keys of one source.
+#[derive(Clone)]
+pub struct DiffSource {
+    pub keys: KeySource,
+    pub prefix: Vec<u8>,
+    /// 0 for the current one.
+    pub revision: i64,
+}
+
+/// One of the two sets of keys that are compared.
+pub enum DiffSide {
+    Stored(DiffSource),
+    /// A file in a format of `import`. All these keys have the prefix.
+    File {
+        keys: FileKeys,
+        prefix: Vec<u8>,
+    },
+}
+
+impl DiffSide {
+    fn prefix(&self) -> &[u8] {
+        match self {
+            Self::Stored(DiffSource { prefix, .. }) | Self::File { prefix, .. } => prefix,
+        }
+    }
+
+    /// None for a file, which has no revisions to choose from.
+    pub fn stored(&mut self) -> Option<&mut DiffSource> {
+        match self {
+            Self::Stored(source) => Some(source),
+            Self::File { .. } => None,
+        }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct DiffOptions {
+    /// Whether the sources are members of one cluster: each is asked for its own data, and metadata must be equal, too.
+    pub are_members: bool,
+    /// Prefixes of ignored keys, with the names of the new source.
+    pub excluded: Arc<[Vec<u8>]>,
+    /// The time for each part of a response.
+    pub timeout: Duration,
+}
+
+/// A key that only one source has, or that has another value. It has the name of the new source.
+#[derive(Clone, Debug, PartialEq)]
+pub struct KeyDifference {
+    pub old: Option<PbKeyValue>,
+    pub new: Option<PbKeyValue>,
+}
+
+impl KeyDifference {
+    pub fn key(&self) -> &[u8] {
+        let kv = self.new.as_ref().or(self.old.as_ref());
+        kv.map_or(&[], |kv| &kv.key)
+    }
+}
+
+/// The numbers of keys by difference.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
+pub struct DiffStats {
+    /// Number of keys that only the new source has.
+    pub added: u64,
+    /// Number of keys that only the old source has.
+    pub removed: u64,
+    /// Number of keys with different values.
+    pub changed: u64,
+    /// Number of equal keys.
+    pub equal: u64,
+}
+
+impl DiffStats {
+    pub fn different(&self) -> u64 {
+        self.added + self.removed + self.changed
+    }
+}
+
+pub struct KeyDiff {
+    old: SortedKeys,
+    new: SortedKeys,
+    /// Gives a key of the old source its own prefix back.
+    old_names: PrefixRewrite,
+    are_members: bool,
+    skips_leased: bool,
+    stats: DiffStats,
+    progress: Option<Progress>,
+}
+
+impl DiffSource {
+    pub fn request(&self, serializable: bool) -> GetRequest {
+        GetRequest {
+            revision: self.revision,
+            serializable,
+            ..GetRequest::of(KeyRange::prefix(self.prefix.clone()))
+        }
+    }
+
+    /// The header of a member's response, without waiting for a majority.
+    async fn header(&self, timeout: Duration) -> Result<PbResponseHeader> {
+        let request = GetRequest {
+            limit: 1,
+            keys_only: true,
+            ..self.request(true)
+        };
+        let options = ScanOptions::new(timeout).with_mode(ReadMode::SingleCall);
+        let scan = Scan::start(self.keys.clone(), request, options).await?;
+        Ok(*scan.header())
+    }
+}
+
+/// Selects a common revision if both sources are members of one cluster, and returns whether they are. Each must have a
+/// single endpoint, and both the same revision.
+pub async fn align_members(
+    old: &mut DiffSource,
+    new: &mut DiffSource,
+    timeout: Duration,
+) -> Result<bool> {
+    let (one, other) = tokio::try_join!(old.header(timeout), new.header(timeout))?;
+    // Clusters that were started with the same flags have the same IDs.
+    if one.cluster_id != other.cluster_id || one.member_id == other.member_id {
+        return Ok(false);
+    }
+    if old.revision == 0 {
+        let common = one.revision.min(other.revision);
+        (old.revision, new.revision) = (common, common);
+    }
+    Ok(true)
+}
+
+/// Whether both sources are the same keys of one cluster behind one tunnel.
+pub async fn is_same_behind_tunnel(
+    old: &DiffSource,
+    new: &DiffSource,
+    timeout: Duration,
+) -> Result<bool> {
+    let (KeySource::Cluster(one), KeySource::Cluster(other)) = (&old.keys, &new.keys) else {
+        return Ok(false);
+    };
+    if one.via().is_none() || one.via() != other.via() || old.prefix != new.prefix {
+        return Ok(false);
+    }
+    let (one, other) = tokio::try_join!(old.header(timeout), new.header(timeout))?;
+    Ok(one.cluster_id == other.cluster_id)
+}
+
+impl KeyDiff {
+    pub async fn start(old: &DiffSource, new: &DiffSource, options: &DiffOptions) -> Result<Self> {
+        let [old, new] = [old, new].map(|source| DiffSide::Stored(source.clone()));
+        Self::between(old, new, options).await
+    }
+
+    pub async fn between(old: DiffSide, new: DiffSide, options: &DiffOptions) -> Result<Self> {
+        let new_prefix = new.prefix().to_vec();
+        // A mirror's checkpoint is no part of the mirrored data.
+        let shows_checkpoints = options.are_members || new_prefix.starts_with(b"__etcdtool");
+        let read = async |side: DiffSide| {
+            let rewrite = PrefixRewrite::new(side.prefix(), new_prefix.clone());
+            let excluded = Arc::clone(&options.excluded);
+            let convert = move |pair: Pair<'_>| {
+                let key = rewrite.apply(pair.key);
+                let is_excluded = excluded.iter().any(|prefix| key.starts_with(prefix))
+                    || !shows_checkpoints && is_checkpoint(pair.value);
+                (!is_excluded).then(|| PbKeyValue { key, ..pair.into() })
+            };
+            let convert = Box::new(convert);
+            match side {
+                DiffSide::Stored(source) => {
+                    let request = source.request(options.are_members);
+                    SortedKeys::start(source.keys, request, options.timeout, convert).await
+                }
+                DiffSide::File { keys, .. } => Ok(SortedKeys::of_file(keys, convert)),
+            }
+        };
+        let old_names = PrefixRewrite::new(new_prefix.clone(), old.prefix());
+        let (old, new) = tokio::try_join!(read(old), read(new))?;
+        Ok(Self {
+            old,
+            new,
+            old_names,
+            are_members: options.are_members,
+            skips_leased: false,
+            stats: DiffStats::default(),
+            progress: None,
+        })
+    }
+
+    /// Counts the keys of both sources there.
+    #[must_use]
+    pub fn with_progress(self, progress: Progress) -> Self {
+        Self {
+            progress: Some(progress),
+            ..self
+        }
+    }
+
+    /// With true, it ignores keys that have a lease in either source.
+    #[must_use]
+    pub fn skipping_leased(self, skips_leased: bool) -> Self {
+        Self {
+            skips_leased,
+            ..self
+        }
+    }
+
+    /// Returns none after the last difference.
+    pub async fn next(&mut self) -> Result<Option<KeyDifference>> {
+        loop {
+            self.old.peek().await?;
+            self.new.peek().await?;
+            let (mut old, new) = self.old.take_first(&mut self.new);
+            if let Some(progress) = &self.progress {
+                progress.advance(old.iter().chain(&new).count() as u64);
+            }
+            if self.skips_leased && old.iter().chain(&new).any(|kv| kv.lease != 0) {
+                continue;
+            }
+            match (&mut old, &new) {
+                (None, None) => return Ok(None),
+                (None, Some(_)) => self.stats.added += 1,
+                (Some(old), None) => {
+                    old.key = self.old_names.apply(&old.key);
+                    self.stats.removed += 1;
+                }
+                (Some(one), Some(other)) if self.are_equal(one, other) => {
+                    self.stats.equal += 1;
+                    continue;
+                }
+                (Some(_), Some(_)) => self.stats.changed += 1,
+            }
+            return Ok(Some(KeyDifference { old, new }));
+        }
+    }
+
+    fn are_equal(&self, old: &PbKeyValue, new: &PbKeyValue) -> bool {
+        if self.are_members {
+            old == new
+        } else {
+            old.value == new.value
+        }
+    }
+
+    /// The numbers of keys so far.
+    pub fn stats(&self) -> DiffStats {
+        self.stats
+    }
+
+    /// The revisions of both sources.
+    pub fn revisions(&self) -> (i64, i64) {
+        (self.old.revision(), self.new.revision())
+    }
+}

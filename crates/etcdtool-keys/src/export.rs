@@ -1,0 +1,173 @@
+//! Writes the keys of a range to a file.
+
+use std::io::{self, Write};
+use std::path::Path;
+
+use etcdtool_client::Piece;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::files::compressor;
+use etcdtool_client::base::{Progress, Reporter, counted, to_hex};
+use ring::digest::{SHA256, digest};
+use tokio::sync::mpsc;
+
+use crate::records::{Header, RecordWriter, TreeSyntax, TreeWriter, Written};
+use crate::scan::{HeldKeys, Scan};
+
+/// The number of bytes that are written at once.
+const WRITE_SIZE: usize = 64 << 10;
+
+#[derive(Clone, Debug)]
+pub struct Exported {
+    pub written: Written,
+    /// The size of the file in bytes, after compression.
+    pub size: u64,
+}
+
+/// Whether the name asks for compression.
+pub fn is_compressed(file: &Path) -> bool {
+    file.extension()
+        .is_some_and(|extension| extension.eq_ignore_ascii_case("zst"))
+}
+
+/// Writes the rest of the scan. After an error the file is incomplete, which import detects.
+pub async fn export(
+    scan: &mut Scan,
+    header: &Header,
+    is_compressed: bool,
+    progress: &Progress,
+    write: impl FnMut(&[u8]) -> Result<()>,
+) -> Result<Exported> {
+    let mut encoder = Encoder::begin(header, is_compressed, write)?;
+    while let Some(held) = scan.next_held().await? {
+        encoder.add(&held.piece)?;
+        progress.advance(held.read);
+    }
+    encoder.end()
+}
+
+/// Like [`export`], but encodes in a thread, so that concurrent exports use several processors.
+pub async fn export_in_thread(
+    scan: &mut Scan,
+    header: &Header,
+    is_compressed: bool,
+    progress: &Progress,
+    write: impl FnMut(&[u8]) -> Result<()> + Send + 'static,
+) -> Result<Exported> {
+    let (sender, mut receiver) = mpsc::channel::<HeldKeys>(1);
+    let mut encoder = Encoder::begin(header, is_compressed, write)?;
+    let encoding = tokio::task::spawn_blocking(move || {
+        // If the scan fails, the file gets a last line, too. The caller discards it.
+        while let Some(held) = receiver.blocking_recv() {
+            encoder.add(&held.piece)?;
+        }
+        encoder.end()
+    });
+    while let Some(held) = scan.next_held().await? {
+        let keys = held.read;
+        // The thread ends early only with an error, which it returns.
+        if sender.send(held).await.is_err() {
+            break;
+        }
+        progress.advance(keys);
+    }
+    drop(sender);
+    let exported = encoding.await;
+    exported.map_err(|error| Error::failed(error.to_string()))?
+}
+
+/// Writes the rest of the scan as a tree, or nothing. `name` is that of the file.
+pub async fn export_tree(
+    scan: &mut Scan,
+    syntax: TreeSyntax,
+    name: &Path,
+    progress: &Progress,
+    reporter: &Reporter,
+    mut write: impl FnMut(&[u8]) -> Result<()>,
+) -> Result<Exported> {
+    let (mut tree, mut leased) = (TreeWriter::new(syntax), 0_u64);
+    while let Some(held) = scan.next_held().await? {
+        for pair in held.piece.pairs() {
+            let pair = pair?;
+            leased += u64::from(pair.lease != 0);
+            tree.add(pair)?;
+        }
+        progress.advance(held.read);
+    }
+    let mut bytes = tree.finish(name)?.into_bytes();
+    if leased > 0 {
+        let keys = counted(leased, "key has", "keys have");
+        reporter.warn(&format!(
+            "{keys} a lease, which a tree does not store: importing it removes the lease; --skip-leased leaves such keys out"
+        ));
+    }
+    let written = Written {
+        keys: scan.keys() as u64,
+        bytes: bytes.len() as u64,
+        sha256: to_hex(digest(&SHA256, &bytes).as_ref()),
+    };
+    if is_compressed(name) {
+        let mut zstd = compressor().map_err(failed)?;
+        let finished = zstd.write_all(&bytes).and_then(|()| zstd.finish());
+        bytes = finished.map_err(failed)?;
+    }
+    write(&bytes)?;
+    let size = bytes.len() as u64;
+    Ok(Exported { written, size })
+}
+
+struct Encoder<W> {
+    /// Collects lines until they are written.
+    records: RecordWriter<Vec<u8>>,
+    zstd: Option<zstd::Encoder<'static, Vec<u8>>>,
+    write: W,
+    size: u64,
+}
+
+impl<W: FnMut(&[u8]) -> Result<()>> Encoder<W> {
+    fn begin(header: &Header, is_compressed: bool, write: W) -> Result<Self> {
+        let zstd = is_compressed.then(compressor);
+        Ok(Self {
+            records: RecordWriter::begin(Vec::new(), header).map_err(failed)?,
+            zstd: zstd.transpose().map_err(failed)?,
+            write,
+            size: 0,
+        })
+    }
+
+    fn add(&mut self, piece: &Piece) -> Result<()> {
+        for pair in piece.pairs() {
+            self.records.pair(pair?).map_err(failed)?;
+            let lines = self.records.get_mut();
+            if lines.len() < WRITE_SIZE {
+                continue;
+            }
+            let ready = match &mut self.zstd {
+                Some(zstd) => {
+                    zstd.write_all(lines).map_err(failed)?;
+                    lines.clear();
+                    zstd.get_mut()
+                }
+                None => lines,
+            };
+            self.size += ready.len() as u64;
+            (self.write)(ready)?;
+            ready.clear();
+        }
+        Ok(())
+    }
+
+    fn end(mut self) -> Result<Exported> {
+        let (mut last, written) = self.records.end().map_err(failed)?;
+        if let Some(mut zstd) = self.zstd {
+            let finished = zstd.write_all(&last).and_then(|()| zstd.finish());
+            last = finished.map_err(failed)?;
+        }
+        (self.write)(&last)?;
+        let size = self.size + last.len() as u64;
+        Ok(Exported { written, size })
+    }
+}
+
+fn failed(error: io::Error) -> Error {
+    Error::failed("writing keys failed").local_cause(error.to_string())
+}

@@ -1,0 +1,182 @@
+//! Reads a file of keys in a thread, a limited number of records ahead.
+
+use std::fs::File;
+use std::io::{self, BufReader, Read};
+use std::path::PathBuf;
+use std::thread;
+use std::time::Duration;
+
+use etcdtool_client::Pair;
+use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::request::{GetRequest, KeyRange};
+use tokio::sync::{mpsc, oneshot};
+
+use crate::bulk::Stop;
+use crate::records::{
+    Header, Problem, ReadOptions, Record, RecordError, RecordFormat, Records, open_text,
+};
+use crate::scan::{KeySource, Scan, ScanOptions};
+
+/// The maximum number of records in a chunk.
+const MAX_RECORDS: usize = 2048;
+/// A chunk ends after this number of bytes.
+const CHUNK_SIZE: usize = 1 << 20;
+/// The number of chunks that are read ahead.
+const CHUNKS_AHEAD: usize = 2;
+/// The number of bytes that are read at once.
+const BUFFER: usize = 1 << 18;
+
+pub enum Input {
+    File(PathBuf),
+    /// An input that can be read only once.
+    Stream(Box<dyn Read + Send>),
+}
+
+pub(super) type Chunk = Vec<std::result::Result<Record, RecordError>>;
+
+pub struct Feed {
+    format: RecordFormat,
+    header: Option<Header>,
+    chunks: mpsc::Receiver<Chunk>,
+}
+
+impl Feed {
+    /// Reads the part before the first record. Returns none if it is stopped before that. `name` is for messages.
+    pub async fn open(
+        input: Input,
+        options: ReadOptions,
+        name: &str,
+        stop: &mut Stop,
+    ) -> Result<Option<Self>> {
+        let (opened_sender, opened) = oneshot::channel();
+        let (chunk_sender, chunks) = mpsc::channel(CHUNKS_AHEAD);
+        let file = name.to_owned();
+        // A read cannot be cancelled: the thread ends with the input or with the process.
+        thread::spawn(move || match open(input, options, &file) {
+            Ok(records) => {
+                let start = (records.format(), records.header().cloned());
+                let _ = opened_sender.send(Ok(start));
+                send_chunks(records, &chunk_sender);
+            }
+            Err(error) => drop(opened_sender.send(Err(error))),
+        });
+        let opened = tokio::select! {
+            biased;
+            Ok(_) = stop.wait_for(|stop| *stop) => return Ok(None),
+            opened = opened => opened,
+        };
+        let failed = |_| Err(Error::failed(format!("reading {name} failed")));
+        let (format, header) = opened.unwrap_or_else(failed)?;
+        Ok(Some(Self {
+            format,
+            header,
+            chunks,
+        }))
+    }
+
+    /// Reads keys of a snapshot. Returns none if it is stopped before the first one.
+    pub async fn of_snapshot(
+        snapshot: KeySource,
+        range: KeyRange,
+        stop: &mut Stop,
+    ) -> Result<Option<Self>> {
+        // The time is that for a response of a cluster.
+        let options = ScanOptions::new(Duration::MAX);
+        let mut scan = tokio::select! {
+            biased;
+            Ok(_) = stop.wait_for(|stop| *stop) => return Ok(None),
+            scan = Scan::start(snapshot, GetRequest::of(range), options) => scan?,
+        };
+        let (sender, chunks) = mpsc::channel(CHUNKS_AHEAD);
+        tokio::spawn(async move {
+            loop {
+                let chunk: Result<Chunk> = match scan.next().await {
+                    Ok(Some(piece)) => piece.pairs().map(|pair| record(pair?)).collect(),
+                    Ok(None) => return,
+                    Err(error) => Err(error),
+                };
+                let is_over = chunk.is_err();
+                let unreadable = |error: Error| {
+                    vec![Err(RecordError::unreadable(
+                        0,
+                        io::Error::other(error.reason()),
+                    ))]
+                };
+                let sent = sender.send(chunk.unwrap_or_else(unreadable)).await;
+                if is_over || sent.is_err() {
+                    return;
+                }
+            }
+        });
+        Ok(Some(Self {
+            format: RecordFormat::Snapshot,
+            header: None,
+            chunks,
+        }))
+    }
+
+    pub fn format(&self) -> RecordFormat {
+        self.format
+    }
+
+    pub fn header(&self) -> Option<&Header> {
+        self.header.as_ref()
+    }
+
+    /// Returns none after the last record, or if it is stopped.
+    pub(super) async fn next(&mut self, stop: &mut Stop) -> Option<Chunk> {
+        tokio::select! {
+            biased;
+            // An error means that nothing can stop it any more.
+            Ok(_) = stop.wait_for(|stop| *stop) => None,
+            chunk = self.chunks.recv() => chunk,
+        }
+    }
+}
+
+fn record(pair: Pair<'_>) -> Result<std::result::Result<Record, RecordError>> {
+    Ok(Ok(Record {
+        key: pair.key.to_vec(),
+        value: pair.value.to_vec(),
+        lease: pair.lease,
+        create_revision: pair.create_revision,
+        mod_revision: pair.mod_revision,
+        version: pair.version,
+        line: 0,
+    }))
+}
+
+fn open(input: Input, options: ReadOptions, name: &str) -> Result<Records<'static>> {
+    let unreadable = |error: &io::Error| {
+        Error::usage(format!("cannot read {name}")).cause(Stage::Settings, None, error.to_string())
+    };
+    let input: Box<dyn Read + Send> = match input {
+        Input::File(path) => Box::new(File::open(path).map_err(|error| unreadable(&error))?),
+        Input::Stream(stream) => stream,
+    };
+    let input = BufReader::with_capacity(BUFFER, input);
+    let text = open_text(input, options.encoding).map_err(|error| match &error.problem {
+        Problem::Unreadable(error) => unreadable(error),
+        _ => error.explained(name),
+    })?;
+    Records::open(text, &options).map_err(|error| error.explained(name))
+}
+
+fn send_chunks(records: Records<'_>, chunks: &mpsc::Sender<Chunk>) {
+    let (mut chunk, mut size) = (Vec::new(), 0);
+    for item in records {
+        size += item
+            .as_ref()
+            .map_or(0, |record| record.key.len() + record.value.len());
+        chunk.push(item);
+        if chunk.len() >= MAX_RECORDS || size >= CHUNK_SIZE {
+            size = 0;
+            if chunks.blocking_send(std::mem::take(&mut chunk)).is_err() {
+                return;
+            }
+        }
+    }
+    if !chunk.is_empty() {
+        let _ = chunks.blocking_send(chunk);
+    }
+}

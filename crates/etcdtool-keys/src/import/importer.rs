@@ -1,0 +1,327 @@
+//! Imports files: compares them with the cluster, or writes their records.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use etcdtool_client::base::Progress;
+use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::{Connection, Pair, Write};
+
+use super::feed::Chunk;
+use super::inspect::valid_records;
+use super::leases::{LeaseMode, Leases};
+use super::line_writer::{Decision, LineChange, LineWriter};
+use super::options::{ImportOptions, WriteIf};
+use super::revert::Revert;
+use super::stats::{CountedKeys, ImportStats, LineProblem};
+use super::{Feed, UndoLog};
+use crate::WriteChecksum;
+use crate::bulk::Stop;
+use crate::diff::KeyDifference;
+use crate::kubernetes::BrokenObjects;
+use crate::lookup::{read_keys, without_duplicates};
+use crate::records::{Record, RecordError, RecordFormat};
+use crate::scan::ScanOptions;
+
+impl LineChange for Record {
+    fn line(&self) -> u64 {
+        self.line
+    }
+
+    fn key(&self) -> &[u8] {
+        &self.key
+    }
+
+    fn write(&self) -> Write<'_> {
+        Write::Put {
+            key: &self.key,
+            value: &self.value,
+            lease: self.lease,
+        }
+    }
+
+    fn is_applied(&self, current: Option<Pair<'_>>) -> bool {
+        current.is_some_and(|current| current.value == self.value && current.lease == self.lease)
+    }
+}
+
+/// The result of a dry run.
+#[derive(Clone, Debug, Default)]
+pub struct ImportPreview {
+    /// Keys that don't exist.
+    pub new: u64,
+    /// Keys that have another value or lease.
+    pub changed: u64,
+    pub equal: u64,
+    /// Keys that exist, if only absent ones are written, or that have a lease, if those are skipped.
+    pub skipped: u64,
+    /// Records that could not be compared, and keys that are not written because they have changed.
+    pub failed: ImportStats,
+    pub broken_objects: BrokenObjects,
+    /// Keys that would lose their lease.
+    pub removed_leases: CountedKeys,
+    pub first_keys: Vec<Vec<u8>>,
+    /// The first keys that would be overwritten, with both values.
+    pub first_changes: Vec<KeyDifference>,
+    /// Keys that would be deleted.
+    pub pruned: u64,
+    pub first_pruned: Vec<Vec<u8>>,
+    /// The format of each file.
+    pub formats: Vec<RecordFormat>,
+}
+
+/// The maximum number of [`ImportPreview::first_keys`] and [`ImportPreview::first_changes`].
+const FIRST_KEYS: usize = 5;
+
+pub struct Importer {
+    options: ImportOptions,
+    leases: Leases,
+    writer: LineWriter<Record>,
+    undo: Option<UndoLog>,
+    file_error: Option<RecordError>,
+}
+
+impl Importer {
+    /// The connection must have no deadline; `timeout` is the time for each response. `undo` receives the state of each key
+    /// before it is overwritten.
+    pub fn new(
+        connection: Connection,
+        timeout: Duration,
+        options: ImportOptions,
+        undo: Option<UndoLog>,
+    ) -> Self {
+        let lease_patience = options.bulk.give_up_after.unwrap_or(Duration::MAX);
+        let skips_existing = options.write_if == WriteIf::Absent;
+        let mut writer = LineWriter::new(connection, timeout, options.bulk.clone(), skips_existing);
+        writer.stats.checksum = options.prune.is_some().then(WriteChecksum::default);
+        Self {
+            leases: Leases::new(options.leases, lease_patience),
+            writer,
+            options,
+            undo,
+            file_error: None,
+        }
+    }
+
+    pub fn stats(&self) -> &ImportStats {
+        &self.writer.stats
+    }
+
+    /// Begins a file. `label` is its name in the problems, if there are several files.
+    pub fn begin_file(&mut self, label: Option<Arc<str>>) {
+        self.writer.stats.begin_file(label);
+        self.file_error = None;
+    }
+
+    /// The error that ended the current file.
+    pub fn file_error(&self) -> Option<&RecordError> {
+        self.file_error.as_ref()
+    }
+
+    /// Compares the file with the cluster, without writing anything.
+    pub async fn preview(
+        &mut self,
+        feed: &mut Feed,
+        stop: &mut Stop,
+        progress: &Progress,
+        preview: &mut ImportPreview,
+    ) -> Result<()> {
+        preview.formats.push(feed.format());
+        while let Some(chunk) = feed.next(stop).await {
+            let records = self.valid_records(chunk);
+            let missing = FIRST_KEYS.saturating_sub(preview.first_keys.len());
+            let first_keys = records
+                .iter()
+                .take(missing)
+                .map(|record| record.key.clone());
+            preview.first_keys.extend(first_keys);
+            let LineWriter {
+                connection,
+                timeout,
+                stats,
+                ..
+            } = &mut self.writer;
+            let is_conditional = self.options.write_if == WriteIf::Unchanged;
+            let each = |record: &Record, current: Result<Option<Pair<'_>>>| {
+                progress.advance(1);
+                match current {
+                    Ok(current) if self.options.skips(record, current) => preview.skipped += 1,
+                    Ok(Some(pair)) if self.options.is_imported(record, pair) => preview.equal += 1,
+                    Ok(current)
+                        if is_conditional
+                            && current.map_or(0, |pair| pair.mod_revision)
+                                != record.mod_revision =>
+                    {
+                        let (line, key) = (record.line, &record.key);
+                        stats.add_problem(LineProblem::changed(line, key, current));
+                    }
+                    Ok(None) => preview.new += 1,
+                    Ok(Some(_)) if self.options.write_if == WriteIf::Absent => {
+                        preview.skipped += 1;
+                    }
+                    Ok(Some(pair)) => {
+                        preview.changed += 1;
+                        let has_none = record.lease == 0 || self.options.leases == LeaseMode::Drop;
+                        if has_none && pair.lease != 0 {
+                            preview.removed_leases.add(&record.key);
+                        }
+                        if preview.first_changes.len() < FIRST_KEYS {
+                            preview.first_changes.push(KeyDifference {
+                                old: Some(pair.into()),
+                                new: Some(Pair::from(record).into()),
+                            });
+                        }
+                        let broken = &mut preview.broken_objects;
+                        broken.check(&record.key, pair.value, &record.value);
+                    }
+                    Err(error) => {
+                        let reason = error.reason();
+                        stats.add_problem(LineProblem::failed(record.line, &record.key, reason));
+                    }
+                }
+                Ok(())
+            };
+            let options = ScanOptions::new(*timeout);
+            read_keys(connection, options, &records, Record::key, each).await?;
+        }
+        Ok(())
+    }
+
+    /// Writes the records. After a stop, waits for the writes that were sent.
+    pub async fn run(
+        &mut self,
+        feed: &mut Feed,
+        stop: &mut Stop,
+        progress: &Progress,
+    ) -> Result<()> {
+        let written = self.write_all(feed, stop, progress).await;
+        let finished = self.writer.finish().await;
+        written.and(finished)
+    }
+
+    /// Deletes those of these keys that still have the same value. Nothing can be imported after that.
+    pub async fn prune(
+        &mut self,
+        stale: Vec<KeyDifference>,
+        stop: &mut Stop,
+        progress: &Progress,
+    ) -> Result<()> {
+        self.begin_file(None);
+        let (connection, bulk) = (self.writer.connection.clone(), self.options.bulk.clone());
+        let revert = Revert::new(
+            connection,
+            self.writer.timeout,
+            bulk,
+            self.undo.take(),
+            false,
+        );
+        let mut revert = revert.continuing(self.writer.stats.clone());
+        let deleted = revert.restore(stale, stop, progress).await;
+        self.writer.stats.clone_from(revert.stats());
+        deleted
+    }
+
+    async fn write_all(
+        &mut self,
+        feed: &mut Feed,
+        stop: &mut Stop,
+        progress: &Progress,
+    ) -> Result<()> {
+        let reads_keys = self.undo.is_some()
+            || self.options.confirmed_at.is_some()
+            || self.options.skips_leased
+            || self.options.write_if != WriteIf::Always;
+        let mut checks_leases = !reads_keys && self.writer.may_have_leases().await;
+        while let Some(chunk) = feed.next(stop).await {
+            let records = self.valid_records(chunk);
+            let records = self.with_leases(records).await?;
+            if reads_keys {
+                for part in without_duplicates(&records, |record| record.key()) {
+                    if *stop.borrow() {
+                        return Ok(());
+                    }
+                    self.write_selected(part, progress).await?;
+                }
+            } else {
+                checks_leases = checks_leases && self.writer.check_leases(&records).await?;
+                for record in &records {
+                    if *stop.borrow() {
+                        return Ok(());
+                    }
+                    self.writer.write(record, None).await?;
+                    progress.advance(1);
+                }
+            }
+            self.writer.count_results().await?;
+        }
+        Ok(())
+    }
+
+    fn valid_records(&mut self, chunk: Chunk) -> Vec<Record> {
+        let (stats, file_error) = (&mut self.writer.stats, &mut self.file_error);
+        valid_records(chunk, &self.options, stats, file_error)
+    }
+
+    async fn with_leases(&mut self, records: Vec<Record>) -> Result<Vec<Arc<Record>>> {
+        let mut replaced = Vec::with_capacity(records.len());
+        for mut record in records {
+            let lease = self.leases.replace(&self.writer.connection, record.lease);
+            match lease.await {
+                Ok(lease) => {
+                    record.lease = lease;
+                    replaced.push(Arc::new(record));
+                }
+                Err(error) => match error.kind() {
+                    Kind::Unreachable
+                    | Kind::OutcomeUnknown
+                    | Kind::ClosedPipe
+                    | Kind::Interrupted => return Err(error),
+                    _ => {
+                        let reason = error.reason();
+                        let problem = LineProblem::failed(record.line, &record.key, reason);
+                        self.writer.stats.add_problem(problem);
+                    }
+                },
+            }
+        }
+        Ok(replaced)
+    }
+
+    /// Reads the keys, and writes those records that the options select.
+    async fn write_selected(&mut self, records: &[Arc<Record>], progress: &Progress) -> Result<()> {
+        let (options, undo) = (&self.options, &mut self.undo);
+        let write_if = options.write_if;
+        let last_revision = self.options.confirmed_at.unwrap_or(i64::MAX);
+        let decide = |record: &Record, current: Option<Pair<'_>>| {
+            let revision = current.map_or(0, |current| current.mod_revision);
+            if write_if == WriteIf::Absent && current.is_some() || options.skips(record, current) {
+                return Ok(Decision::Skip);
+            }
+            if record.is_applied(current) {
+                return Ok(Decision::Unchanged);
+            }
+            let is_changed = write_if == WriteIf::Unchanged && revision != record.mod_revision;
+            if is_changed || revision > last_revision {
+                return Ok(Decision::Conflict);
+            }
+            if let Some(undo) = undo {
+                undo.add(&record.key, current, Some(record.into()))?;
+            }
+            Ok(Decision::Write)
+        };
+        let selected = self.writer.select(records, decide).await?;
+        if let Some(undo) = &mut self.undo {
+            undo.sync()?;
+        }
+        // --skip-equal overwrites any other value, even one that was written after the read.
+        let is_conditional =
+            write_if != WriteIf::Different || self.undo.is_some() || self.options.skips_leased;
+        progress.advance((records.len() - selected.len()) as u64);
+        for (record, revision) in selected {
+            progress.advance(1);
+            let revision = is_conditional.then_some(revision);
+            self.writer.write(&record, revision).await?;
+        }
+        Ok(())
+    }
+}

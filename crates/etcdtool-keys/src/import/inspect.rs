@@ -1,0 +1,117 @@
+//! Reads a file before anything is written.
+
+use std::collections::{BTreeSet, HashSet};
+use std::sync::Arc;
+
+use etcdtool_client::base::Progress;
+
+use super::feed::{Chunk, Feed};
+use super::options::ImportOptions;
+use super::repeated::RepeatedKeys;
+use super::stats::{ImportStats, LineProblem};
+use crate::bulk::Stop;
+use crate::kubernetes::is_suspicious;
+use crate::records::{Header, Record, RecordError};
+
+/// The maximum number of [`Inspected::suspicious_folders`].
+const MAX_FOLDERS: usize = 16;
+
+/// The result of reading a file without writing anything.
+#[derive(Debug, Default)]
+pub struct Inspected {
+    pub header: Option<Header>,
+    /// The number of valid records.
+    pub keys: u64,
+    /// The keys as they are written; only if other keys are pruned.
+    pub names: HashSet<Vec<u8>>,
+    /// The number of keys with a lease.
+    pub leased: u64,
+    /// The first folders of keys that could replace Kubernetes objects by other data.
+    pub suspicious_folders: BTreeSet<Vec<u8>>,
+    pub repeated: RepeatedKeys,
+    /// Invalid records, and those that are left out.
+    pub invalid: ImportStats,
+    /// The error that ended the file.
+    pub file_error: Option<RecordError>,
+}
+
+impl Inspected {
+    pub fn is_truncated(&self) -> bool {
+        let error = self.file_error.as_ref();
+        error.is_some_and(RecordError::is_truncated)
+    }
+}
+
+/// Reads a whole file. `label` is its name in the problems, if there are several files.
+pub async fn inspect(
+    mut feed: Feed,
+    label: Option<Arc<str>>,
+    options: &ImportOptions,
+    stop: &mut Stop,
+    progress: &Progress,
+) -> Inspected {
+    let mut inspected = Inspected {
+        header: feed.header().cloned(),
+        ..Inspected::default()
+    };
+    inspected.invalid.begin_file(label);
+    while let Some(chunk) = feed.next(stop).await {
+        progress.advance(chunk.len() as u64);
+        let (stats, error) = (&mut inspected.invalid, &mut inspected.file_error);
+        let records = valid_records(chunk, options, stats, error);
+        inspected.keys += records.len() as u64;
+        for record in records {
+            inspected.leased += u64::from(record.lease != 0);
+            inspected.repeated.add(&record);
+            if inspected.suspicious_folders.len() < MAX_FOLDERS
+                && is_suspicious(&record.key, &record.value)
+                && let Some(folder) = first_folder(&record.key)
+                && !inspected.suspicious_folders.contains(folder)
+            {
+                inspected.suspicious_folders.insert(folder.to_vec());
+            }
+            if options.prune.is_some() {
+                inspected.names.insert(record.key);
+            }
+        }
+    }
+    inspected
+}
+
+/// The part of a key up to its second slash.
+fn first_folder(key: &[u8]) -> Option<&[u8]> {
+    let end = memchr::memchr(b'/', key.get(1..)?)?;
+    key.get(..end + 2)
+}
+
+/// Returns the records to import, and notes the problems of the others.
+pub(super) fn valid_records(
+    chunk: Chunk,
+    options: &ImportOptions,
+    stats: &mut ImportStats,
+    file_error: &mut Option<RecordError>,
+) -> Vec<Record> {
+    let mut records = Vec::with_capacity(chunk.len());
+    for item in chunk {
+        let record = match item {
+            Ok(record) if !record.key.starts_with(&options.prefix) => {
+                stats.left_out.add(&record.key);
+                continue;
+            }
+            Ok(record) => {
+                stats.selected += 1;
+                options.apply(record)
+            }
+            Err(error) if error.affects_one_record() => Err(LineProblem::from(&error)),
+            Err(error) => {
+                *file_error = Some(error);
+                continue;
+            }
+        };
+        match record {
+            Ok(record) => records.push(record),
+            Err(problem) => stats.add_problem(problem),
+        }
+    }
+    records
+}

@@ -1,0 +1,77 @@
+//! Leases of imported keys.
+
+use std::collections::HashMap;
+use std::time::Duration;
+
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Result, ServerError};
+use etcdtool_client::lease::new_id;
+use tokio::time::{Instant, sleep};
+
+use crate::retry::{RETRY_DELAY, can_retry};
+
+/// What happens to the leases in a file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LeaseMode {
+    Drop,
+    /// Keys keep their lease. With a TTL in seconds, missing leases are granted.
+    Keep(Option<i64>),
+    /// Each lease is replaced by a new one with this TTL in seconds.
+    New(i64),
+}
+
+pub(super) struct Leases {
+    mode: LeaseMode,
+    /// How long a grant is retried.
+    timeout: Duration,
+    /// The leases granted so far, by the lease in the file.
+    granted: HashMap<i64, i64>,
+}
+
+impl Leases {
+    pub(super) fn new(mode: LeaseMode, timeout: Duration) -> Self {
+        Self {
+            mode,
+            timeout,
+            granted: HashMap::new(),
+        }
+    }
+
+    /// Returns the lease that replaces the one in the file, and grants it if necessary.
+    pub(super) async fn replace(&mut self, connection: &Connection, lease: i64) -> Result<i64> {
+        if lease == 0 {
+            return Ok(0);
+        }
+        if let Some(id) = self.granted.get(&lease) {
+            return Ok(*id);
+        }
+        let (id, ttl) = match self.mode {
+            LeaseMode::Drop => return Ok(0),
+            LeaseMode::Keep(None) => return Ok(lease),
+            LeaseMode::Keep(Some(ttl)) => (lease, ttl),
+            LeaseMode::New(ttl) => (new_id()?, ttl),
+        };
+        self.grant(connection, id, ttl).await?;
+        self.granted.insert(lease, id);
+        Ok(id)
+    }
+
+    /// Grants the lease unless it exists, so that a grant with a lost response can be repeated.
+    async fn grant(&self, connection: &Connection, id: i64, ttl: i64) -> Result<()> {
+        let start = Instant::now();
+        loop {
+            let Err(error) =
+                etcdtool_client::grant_lease(&connection.with_command_timeout(), ttl, id).await
+            else {
+                return Ok(());
+            };
+            if error.is(ServerError::LeaseExists) {
+                return Ok(());
+            }
+            if !can_retry(&error, true) || start.elapsed() >= self.timeout {
+                return Err(error);
+            }
+            sleep(RETRY_DELAY).await;
+        }
+    }
+}

@@ -1,0 +1,246 @@
+//! Writes the changes of a file, and counts the result of each line.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::watcher::RetryPolicy;
+use etcdtool_client::{Connection, Pair, Write};
+use foldhash::HashSet;
+
+use super::stats::{ImportStats, LineProblem};
+use crate::at_revision;
+use crate::bulk::{BulkOptions, BulkWriter, Entry, Stop, WriteResult};
+use crate::lookup::read_keys;
+use crate::scan::ScanOptions;
+
+/// A change of one key.
+pub(super) trait LineChange: Send + Sync + 'static {
+    fn line(&self) -> u64;
+    fn key(&self) -> &[u8];
+    fn write(&self) -> Write<'_>;
+    /// Whether the key has the state that the change gives it.
+    fn is_applied(&self, current: Option<Pair<'_>>) -> bool;
+
+    fn removes_lease(&self, current: Option<Pair<'_>>) -> bool {
+        let is_permanent = matches!(self.write(), Write::Put { lease: 0, .. });
+        is_permanent && current.is_some_and(|current| current.lease != 0)
+    }
+}
+
+/// What to do with a change, given the current state of its key.
+pub(super) enum Decision {
+    Write,
+    Unchanged,
+    Skip,
+    /// Another client has changed the key.
+    Conflict,
+}
+
+pub(super) struct LineWriter<C> {
+    pub(super) connection: Connection,
+    /// How long each response may take.
+    pub(super) timeout: Duration,
+    pub(super) stats: ImportStats,
+    bulk: BulkWriter<Arc<C>>,
+    /// Waits for members as long as writes do.
+    reading: ScanOptions,
+    stop: Option<Stop>,
+    /// Whether keys that were created meanwhile are skipped. Otherwise they are conflicts.
+    skips_existing: bool,
+    /// The keys whose pending write removes their lease.
+    losing_lease: HashSet<Vec<u8>>,
+}
+
+impl<C: LineChange> LineWriter<C> {
+    /// The connection must have no deadline.
+    pub(super) fn new(
+        connection: Connection,
+        timeout: Duration,
+        options: BulkOptions,
+        skips_existing: bool,
+    ) -> Self {
+        let retry_policy = RetryPolicy::Native {
+            give_up_after: options.give_up_after,
+        };
+        Self {
+            reading: ScanOptions {
+                retry_policy: Some(retry_policy),
+                ..ScanOptions::new(timeout)
+            },
+            stop: options.stop.clone(),
+            bulk: BulkWriter::new(connection.clone(), options),
+            connection,
+            timeout,
+            stats: ImportStats::default(),
+            skips_existing,
+            losing_lease: HashSet::default(),
+        }
+    }
+
+    /// Reads the keys, which must be different ones, and returns the changes to write with the revisions of their keys.
+    pub(super) async fn select(
+        &mut self,
+        changes: &[Arc<C>],
+        mut decide: impl FnMut(&C, Option<Pair<'_>>) -> Result<Decision>,
+    ) -> Result<Vec<(Arc<C>, i64)>> {
+        // Earlier writes of these keys must be visible.
+        if changes
+            .iter()
+            .any(|change| self.bulk.is_writing(change.key()))
+        {
+            self.finish().await?;
+        }
+        let (stats, mut selected) = (&mut self.stats, Vec::new());
+        let each = |change: &Arc<C>, current: Result<Option<Pair<'_>>>| {
+            let (line, key) = (change.line(), change.key());
+            let current = match current {
+                Ok(current) => current,
+                Err(error) => {
+                    let reason = format!("its key can't be read: {}", error.reason());
+                    stats.add_problem(LineProblem::failed(line, key, reason));
+                    return Ok(());
+                }
+            };
+            match decide(change, current)? {
+                Decision::Write => {
+                    if change.removes_lease(current) {
+                        self.losing_lease.insert(key.to_vec());
+                    }
+                    let revision = current.map_or(0, |current| current.mod_revision);
+                    selected.push((Arc::clone(change), revision));
+                }
+                Decision::Unchanged => stats.unchanged += 1,
+                Decision::Skip => stats.skipped += 1,
+                Decision::Conflict => stats.add_problem(LineProblem::changed(line, key, current)),
+            }
+            Ok(())
+        };
+        let read = read_keys(
+            &self.connection,
+            self.reading,
+            changes,
+            |change| change.key(),
+            each,
+        );
+        let Some(read) = unless_stopped(&mut self.stop, read).await else {
+            return Ok(Vec::new());
+        };
+        // The reads end in any order, and `undelete` takes a descending one for the mark of `del` with a filter.
+        selected.sort_by(|(one, _), (other, _)| one.key().cmp(other.key()));
+        read.map(|()| selected)
+    }
+
+    /// False only if the cluster is known to have no lease.
+    pub(super) async fn may_have_leases(&mut self) -> bool {
+        let connection = self.connection.with_command_timeout();
+        let list = async {
+            etcdtool_client::read_from_majority(&connection).await?;
+            etcdtool_client::list_leases(&connection).await
+        };
+        let listed = unless_stopped(&mut self.stop, list).await;
+        !matches!(listed, Some(Ok(listed)) if listed.leases.is_empty())
+    }
+
+    /// Notes the keys whose lease these changes remove. Returns false if the server refuses the reads: writes need no
+    /// permission to read.
+    pub(super) async fn check_leases(&mut self, changes: &[Arc<C>]) -> Result<bool> {
+        let each = |change: &Arc<C>, current: Result<Option<Pair<'_>>>| {
+            if change.removes_lease(current?) {
+                self.losing_lease.insert(change.key().to_vec());
+            }
+            Ok(())
+        };
+        let read = read_keys(&self.connection, self.reading, changes, |it| it.key(), each);
+        match unless_stopped(&mut self.stop, read).await {
+            Some(Err(error)) if error.kind() == Kind::Unreachable => Err(error),
+            Some(Err(_)) => {
+                self.stats.has_unchecked_leases = true;
+                Ok(false)
+            }
+            read => Ok(read.is_some()),
+        }
+    }
+
+    /// Writes the change; with a revision, only if that is still the last one of the key.
+    pub(super) async fn write(&mut self, change: &Arc<C>, revision: Option<i64>) -> Result<()> {
+        let unchanged = revision.map(|revision| at_revision(change.key(), revision));
+        let entry = Entry {
+            conditions: unchanged.as_slice(),
+            writes: &[change.write()],
+        };
+        self.bulk.write(entry, Arc::clone(change)).await
+    }
+
+    /// Waits for all writes.
+    pub(super) async fn finish(&mut self) -> Result<()> {
+        let finished = self.bulk.finish().await;
+        self.stats.has_unknown_revisions |= self.bulk.has_unknown_revisions();
+        let counted = self.count_results().await;
+        finished.and(counted)
+    }
+
+    /// Counts the writes that were answered.
+    pub(super) async fn count_results(&mut self) -> Result<()> {
+        let mut unmet = Vec::new();
+        for (change, result) in self.bulk.results() {
+            let may_be_applied = matches!(
+                result,
+                WriteResult::Written(_)
+                    | WriteResult::Unmet {
+                        may_be_written: true
+                    }
+            );
+            if self.losing_lease.remove(change.key()) && may_be_applied {
+                self.stats.removed_leases.add(change.key());
+            }
+            match result {
+                WriteResult::Written(revision) => self.stats.add_written(revision, &change.write()),
+                WriteResult::Unmet { may_be_written } => unmet.push((change, may_be_written)),
+                WriteResult::Refused(error) => {
+                    self.stats.denied += u64::from(error.kind() == Kind::Refused);
+                    let reason = error.reason();
+                    let problem = LineProblem::failed(change.line(), change.key(), reason);
+                    self.stats.add_problem(problem);
+                }
+            }
+        }
+        // A key that has changed may have the right state already, perhaps by a transaction whose response was lost.
+        let (stats, skips_existing) = (&mut self.stats, self.skips_existing);
+        let each = |(change, may_be_written): &(Arc<C>, bool),
+                    current: Result<Option<Pair<'_>>>| {
+            match current {
+                Ok(current) if change.is_applied(current) => {
+                    stats.unchanged += 1;
+                    stats.perhaps_written += u64::from(*may_be_written);
+                }
+                _ if skips_existing => stats.skipped += 1,
+                current => {
+                    let current = current.ok().flatten();
+                    stats.add_problem(LineProblem::changed(change.line(), change.key(), current));
+                }
+            }
+            Ok(())
+        };
+        read_keys(
+            &self.connection,
+            self.reading,
+            &unmet,
+            |(change, _)| change.key(),
+            each,
+        )
+        .await
+    }
+}
+
+/// Returns none if the work was stopped.
+async fn unless_stopped<T>(stop: &mut Option<Stop>, work: impl Future<Output = T>) -> Option<T> {
+    let Some(stop) = stop else {
+        return Some(work.await);
+    };
+    tokio::select! {
+        done = work => Some(done),
+        // An error means that nothing can stop the work any more.
+        Ok(_) = stop.wait_for(|it| *it) => None,
+    }
+}

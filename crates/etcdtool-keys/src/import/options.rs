@@ -1,0 +1,76 @@
+//! Which records are written, and how.
+
+use etcdtool_client::Pair;
+
+use super::leases::LeaseMode;
+use super::stats::LineProblem;
+use crate::PrefixRewrite;
+use crate::bulk::BulkOptions;
+use crate::records::Record;
+
+#[derive(Clone, Debug)]
+pub struct ImportOptions {
+    pub write_if: WriteIf,
+    /// Other keys are skipped.
+    pub prefix: Vec<u8>,
+    /// Every key must have the first prefix.
+    pub rewrite: PrefixRewrite,
+    pub leases: LeaseMode,
+    /// Whether keys with a lease, in the file or in the cluster, are left alone. The mode must keep the leases of the records.
+    pub skips_leased: bool,
+    /// The prefix in the cluster below which keys that the files lack are deleted.
+    pub prune: Option<Vec<u8>>,
+    /// The revision at which the user has agreed to overwrite keys. Those that were written later are conflicts.
+    pub confirmed_at: Option<i64>,
+    pub bulk: BulkOptions,
+}
+
+/// Which keys are written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WriteIf {
+    Always,
+    /// Keys that don't exist.
+    Absent,
+    /// Keys that have not changed since the export.
+    Unchanged,
+    /// Keys that have another value or lease.
+    Different,
+}
+
+impl ImportOptions {
+    /// Whether the key is left alone because of a lease.
+    pub(super) fn skips(&self, record: &Record, current: Option<Pair<'_>>) -> bool {
+        self.skips_leased && (record.lease != 0 || current.is_some_and(|it| it.lease != 0))
+    }
+
+    /// Whether the key has the record's value and lease already.
+    pub(super) fn is_imported(&self, record: &Record, current: Pair<'_>) -> bool {
+        let has_lease = match self.leases {
+            LeaseMode::Drop => current.lease == 0,
+            LeaseMode::Keep(_) => current.lease == record.lease,
+            // No key can have a new lease yet.
+            LeaseMode::New(_) => current.lease == 0 && record.lease == 0,
+        };
+        current.value == record.value && has_lease
+    }
+
+    /// Returns the record with its new key. Its lease is still the one in the file.
+    pub(super) fn apply(&self, mut record: Record) -> Result<Record, LineProblem> {
+        let failed = |reason| Err(LineProblem::failed(record.line, &record.key, reason));
+        if self.write_if == WriteIf::Unchanged && record.mod_revision == 0 {
+            return failed("it has no mod_revision, which --if-unchanged needs");
+        }
+        if self.rewrite.is_empty() {
+            return Ok(record);
+        }
+        if !record.key.starts_with(self.rewrite.from()) {
+            return failed("its key does not begin with --strip-prefix");
+        }
+        let key = self.rewrite.apply(&record.key);
+        if key.is_empty() {
+            return failed("its key would be empty without --strip-prefix");
+        }
+        record.key = key;
+        Ok(record)
+    }
+}

@@ -1,0 +1,127 @@
+//! Detects that `--prune` deletes keys that the files were probably not meant to describe.
+
+use etcdtool_client::base::{counted, printable};
+use etcdtool_client::request::KeyRange;
+
+use super::StaleKeys;
+use crate::PrefixRewrite;
+use crate::diff::KeyDifference;
+use crate::import::{CountedKeys, Inspected};
+use crate::records::Range;
+
+/// The most specific description of a likely mistake. `prefix` is the pruned one.
+pub(super) fn find(
+    prefix: &[u8],
+    rewrite: &PrefixRewrite,
+    files: &[Inspected],
+    stale: &StaleKeys,
+) -> Option<String> {
+    if stale.keys.is_empty() {
+        return None;
+    }
+    let directory = common_directory(files);
+    wrong_added_prefix(rewrite, directory, stale)
+        .or_else(|| missing_slash(prefix, directory, stale))
+        .or_else(|| outside_of_export(rewrite, files, stale))
+        .or_else(|| outside_of_directory(directory, stale))
+        .or_else(|| no_key_left(prefix, stale))
+}
+
+/// The longest common prefix of the imported keys that ends with a slash.
+fn common_directory(files: &[Inspected]) -> &[u8] {
+    let names = files.iter().flat_map(|file| &file.names);
+    let common = names.map(Vec::as_slice).reduce(|common, name| {
+        let length = common.iter().zip(name).take_while(|(a, b)| a == b).count();
+        common.get(..length).unwrap_or_default()
+    });
+    let common = common.unwrap_or_default();
+    let end = memchr::memrchr(b'/', common).map_or(0, |slash| slash + 1);
+    common.get(..end).unwrap_or_default()
+}
+
+/// The deleted keys that are not expected; none if there is no such key.
+fn unexpected(stale: &StaleKeys, is_expected: impl Fn(&[u8]) -> bool) -> Option<CountedKeys> {
+    let mut found = CountedKeys::default();
+    for key in stale.keys.iter().map(KeyDifference::key) {
+        if !is_expected(key) {
+            found.add(key);
+        }
+    }
+    (found.count > 0).then_some(found)
+}
+
+fn wrong_added_prefix(
+    rewrite: &PrefixRewrite,
+    directory: &[u8],
+    stale: &StaleKeys,
+) -> Option<String> {
+    let added = rewrite.to();
+    if added.is_empty() || stale.imported > 0 {
+        return None;
+    }
+    let with_slash = [added, b"/"].concat();
+    let mistake = if directory.starts_with(&added.repeat(2)) {
+        "the keys of the file have this prefix already"
+    } else if !added.ends_with(b"/")
+        && !directory.starts_with(&with_slash)
+        && stale
+            .keys
+            .iter()
+            .any(|key| key.key().starts_with(&with_slash))
+    {
+        "the slash at its end is probably missing"
+    } else {
+        return None;
+    };
+    let (added, keys) = (printable(added), counted(stale.keys.len(), "key", "keys"));
+    Some(format!(
+        "with --add-prefix '{added}', no existing key is imported, and --prune deletes {keys}: {mistake}"
+    ))
+}
+
+fn missing_slash(prefix: &[u8], directory: &[u8], stale: &StaleKeys) -> Option<String> {
+    let meant = Some([prefix, b"/"].concat()).filter(|meant| directory.starts_with(meant))?;
+    let keys = unexpected(stale, |key| key.starts_with(&meant))?;
+    let (prefix, meant) = (printable(prefix), printable(&meant));
+    (!prefix.ends_with('/')).then(|| {
+        format!("--prune deletes {keys} outside of '{meant}': the slash at the end of '{prefix}' is probably missing")
+    })
+}
+
+fn outside_of_export(
+    rewrite: &PrefixRewrite,
+    files: &[Inspected],
+    stale: &StaleKeys,
+) -> Option<String> {
+    let ranges = files.iter().map(|file| {
+        let Range { key, end } = file.header.as_ref()?.range.clone();
+        Some(match end {
+            Some(end) => KeyRange::between(key, end),
+            None => KeyRange::single(key),
+        })
+    });
+    let (ranges, original) = (ranges.collect::<Option<Vec<_>>>()?, rewrite.reversed());
+    let keys = unexpected(stale, |key| {
+        let key = original.apply(key);
+        ranges.iter().any(|range| range.contains(&key))
+    })?;
+    let start = printable(ranges.iter().map(KeyRange::key).min()?);
+    Some(format!(
+        "--prune deletes {keys} outside of the exported range, which begins at '{start}': the prefix is probably too short"
+    ))
+}
+
+fn outside_of_directory(directory: &[u8], stale: &StaleKeys) -> Option<String> {
+    let keys = unexpected(stale, |key| key.starts_with(directory))?;
+    let directory = printable(directory);
+    Some(format!(
+        "--prune deletes {keys} outside of '{directory}', which has all imported keys: the prefix may be too short"
+    ))
+}
+
+fn no_key_left(prefix: &[u8], stale: &StaleKeys) -> Option<String> {
+    let (prefix, keys) = (printable(prefix), counted(stale.keys.len(), "key", "keys"));
+    (stale.imported == 0).then(|| {
+        format!("no existing key below '{prefix}' is imported, and --prune deletes {keys}: check the file and the prefix")
+    })
+}

@@ -1,0 +1,62 @@
+//! Finds the keys below a prefix that the files of an import do not have.
+
+mod mistakes;
+pub mod plan;
+#[cfg(test)]
+mod tests;
+
+use std::time::Duration;
+
+use etcdtool_client::base::error::Result;
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::{Connection, Pair};
+
+use super::inspect::Inspected;
+use crate::diff::KeyDifference;
+use crate::mirror::is_checkpoint;
+use crate::scan::{Scan, ScanOptions};
+
+#[derive(Debug, Default)]
+pub struct StaleKeys {
+    /// The keys to delete, each with its current state as the new one.
+    keys: Vec<KeyDifference>,
+    /// The number of keys that stay because of their lease: they belong to a running process, such as the holder of a lock.
+    leased: u64,
+    /// The number of existing keys that the files have, too.
+    imported: u64,
+}
+
+impl StaleKeys {
+    /// Takes an existing key below the prefix. Only keys to delete are kept in memory.
+    fn add(&mut self, pair: Pair<'_>, files: &[Inspected]) {
+        let is_imported = files.iter().any(|file| file.names.contains(pair.key));
+        self.imported += u64::from(is_imported);
+        if is_imported || is_checkpoint(pair.value) {
+            return;
+        }
+        if pair.lease == 0 {
+            let new = Some(pair.into());
+            self.keys.push(KeyDifference { old: None, new });
+        } else {
+            self.leased += 1;
+        }
+    }
+}
+
+/// The connection must have no deadline; `timeout` is the time for each response.
+pub async fn find_stale(
+    connection: Connection,
+    timeout: Duration,
+    prefix: &[u8],
+    files: &[Inspected],
+) -> Result<StaleKeys> {
+    let request = GetRequest::of(KeyRange::prefix(prefix));
+    let mut scan = Scan::start(connection, request, ScanOptions::new(timeout)).await?;
+    let mut stale = StaleKeys::default();
+    while let Some(piece) = scan.next().await? {
+        for pair in piece.pairs() {
+            stale.add(pair?, files);
+        }
+    }
+    Ok(stale)
+}

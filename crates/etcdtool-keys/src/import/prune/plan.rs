@@ -1,0 +1,82 @@
+//! The rules of `import --prune`: its prefix, its refusals and its warnings.
+
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{counted, printable};
+
+use super::{StaleKeys, mistakes};
+use crate::diff::KeyDifference;
+use crate::import::Inspected;
+use crate::{Notice, PrefixRewrite};
+
+#[derive(Debug)]
+pub struct PrunePlan {
+    /// Each has the key's current state as the new one.
+    pub deletions: Vec<KeyDifference>,
+    pub notices: Vec<Notice>,
+}
+
+/// The prefix that the imported keys have in the cluster.
+pub fn pruned_prefix(prefix: &[u8], rewrite: &PrefixRewrite) -> Result<Vec<u8>> {
+    // If the stripped prefix is the longer one, the keys have only the added one in common.
+    let rest = prefix.strip_prefix(rewrite.from()).unwrap_or_default();
+    let pruned = [rewrite.to(), rest].concat();
+    if pruned.is_empty() {
+        let error =
+            Error::usage("--prune needs a prefix: it would delete all other keys in the store");
+        return Err(error
+            .hint("name it with --prefix, or with --add-prefix if the keys of the file lack it"));
+    }
+    Ok(pruned)
+}
+
+/// Fails if the files have no key below the pruned prefix.
+pub fn check_has_keys(prefix: &[u8], files: &[Inspected]) -> Result<()> {
+    if files.iter().all(|file| file.keys == 0) {
+        let prefix = printable(prefix);
+        let message = format!("there is no key to import: --prune would delete all of '{prefix}'");
+        return Err(Error::failed(message).hint("check the file and the prefix"));
+    }
+    Ok(())
+}
+
+/// `prefix` is the pruned one. `skips_leased` is whether the user expects that keys with a lease stay.
+pub fn plan(
+    prefix: &[u8],
+    rewrite: &PrefixRewrite,
+    skips_leased: bool,
+    files: &[Inspected],
+    stale: StaleKeys,
+) -> PrunePlan {
+    let mut notices = Vec::new();
+    if stale.leased > 0 && !skips_leased {
+        let keys = counted(stale.leased, "key", "keys");
+        let message = format!("--prune keeps {keys} with a lease");
+        notices.push(Notice::Warning(message));
+    }
+    let left_out = files.iter().map(|file| &file.invalid.left_out);
+    for keys in left_out.filter(|keys| keys.count > 0) {
+        let message = keys.left_out_warning("the file");
+        notices.push(if stale.keys.is_empty() {
+            Notice::Warning(message)
+        } else {
+            Notice::Risk(message)
+        });
+    }
+    notices.extend(mistakes::find(prefix, rewrite, files, &stale).map(Notice::Risk));
+    PrunePlan {
+        deletions: stale.keys,
+        notices,
+    }
+}
+
+/// Fails for more deletions than `--max-deletes` allows. It is a separate step, since `--dry-run` lists them first.
+pub fn check_limit(deletions: &[KeyDifference], limit: Option<usize>) -> Result<()> {
+    let Some(limit) = limit.filter(|limit| deletions.len() > *limit) else {
+        return Ok(());
+    };
+    let keys = counted(deletions.len(), "key", "keys");
+    let message =
+        format!("nothing was written: --prune would delete {keys}, and --max-deletes is {limit}");
+    Err(Error::new(Kind::ConditionNotMet, message)
+        .hint("--dry-run lists the first keys: check the file and the prefix, or raise the limit"))
+}

@@ -1,0 +1,47 @@
+//! Finds keys that a file has several times: all but one of their values are lost.
+
+use std::collections::HashMap;
+use std::collections::hash_map::Entry;
+use std::hash::BuildHasher;
+
+use foldhash::fast::RandomState;
+
+use crate::records::Record;
+
+/// The number of keys that are compared, to limit the memory. Exports, which are longer, have each key once.
+const MAX_KEYS: usize = 100_000;
+
+#[derive(Debug, Default)]
+pub struct RepeatedKeys {
+    pub count: u64,
+    pub first: Option<RepeatedKey>,
+    hasher: RandomState,
+    /// The line of each key, by the key's hash.
+    lines: HashMap<u64, u64>,
+}
+
+#[derive(Debug)]
+pub struct RepeatedKey {
+    pub key: Vec<u8>,
+    /// The lines of its first two records.
+    pub lines: [u64; 2],
+}
+
+impl RepeatedKeys {
+    pub(super) fn add(&mut self, record: &Record) {
+        let is_full = self.lines.len() >= MAX_KEYS;
+        match self.lines.entry(self.hasher.hash_one(&record.key)) {
+            Entry::Occupied(line) => {
+                self.count += 1;
+                self.first.get_or_insert_with(|| RepeatedKey {
+                    key: record.key.clone(),
+                    lines: [*line.get(), record.line],
+                });
+            }
+            Entry::Vacant(entry) if !is_full => {
+                entry.insert(record.line);
+            }
+            Entry::Vacant(_) => {}
+        }
+    }
+}

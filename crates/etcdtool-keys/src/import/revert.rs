@@ -1,0 +1,244 @@
+//! Restores earlier states of keys, except for keys that were changed since.
+
+use std::collections::HashMap;
+use std::hash::BuildHasher;
+use std::sync::Arc;
+use std::time::Duration;
+
+use etcd_client::proto::PbKeyValue;
+use etcdtool_client::base::Progress;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::{Connection, Pair, Write};
+use foldhash::fast::RandomState;
+
+use super::line_writer::{Decision, LineChange, LineWriter};
+use super::stats::{ImportStats, LineProblem};
+use super::undo_file::{KeyState, UndoFile, UndoLog, Undoable};
+use crate::bulk::{BulkOptions, Stop};
+use crate::diff::KeyDifference;
+use crate::lookup::without_duplicates;
+
+/// The number of keys that are read together.
+const MAX_PART: usize = 2048;
+
+impl LineChange for Undoable {
+    fn line(&self) -> u64 {
+        self.line
+    }
+
+    fn key(&self) -> &[u8] {
+        &self.key
+    }
+
+    fn write(&self) -> Write<'_> {
+        match &self.old {
+            Some(old) => Write::Put {
+                key: &self.key,
+                value: &old.value,
+                lease: old.lease,
+            },
+            None => Write::Delete { key: &self.key },
+        }
+    }
+
+    fn is_applied(&self, current: Option<Pair<'_>>) -> bool {
+        is_same(self.old.as_ref(), current)
+    }
+}
+
+fn is_same(state: Option<&KeyState>, current: Option<Pair<'_>>) -> bool {
+    match (state, current) {
+        (None, None) => true,
+        (Some(state), Some(current)) => state.equals(current),
+        _ => false,
+    }
+}
+
+/// The old source of the difference has the state to restore, and the new one the current state.
+impl From<KeyDifference> for Undoable {
+    fn from(difference: KeyDifference) -> Self {
+        let state = |kv: &Option<PbKeyValue>| kv.as_ref().map(|kv| KeyState::from(Pair::from(kv)));
+        Self {
+            line: 0,
+            key: difference.key().to_vec(),
+            old: state(&difference.old),
+            new: state(&difference.new),
+        }
+    }
+}
+
+/// The states that a dry run would have restored, as hashes. A file can have several writes of a key.
+#[derive(Default)]
+struct Simulation {
+    hasher: RandomState,
+    states: HashMap<u64, u64>,
+}
+
+impl Simulation {
+    fn restore(&mut self, undoable: &Undoable) {
+        let key = self.hasher.hash_one(&undoable.key);
+        let state = self.hasher.hash_one(&undoable.old);
+        self.states.insert(key, state);
+    }
+
+    /// Whether the key would have this state; none if the dry run has not restored it.
+    fn has(&self, key: &[u8], state: &Option<KeyState>) -> Option<bool> {
+        let restored = self.states.get(&self.hasher.hash_one(key))?;
+        Some(*restored == self.hasher.hash_one(state))
+    }
+}
+
+pub struct Revert {
+    writer: LineWriter<Undoable>,
+    undo: Option<UndoLog>,
+    /// Set in a dry run.
+    simulation: Option<Simulation>,
+    /// Whether these leases have expired.
+    leases: HashMap<i64, bool>,
+}
+
+impl Revert {
+    /// The connection must have no deadline; `timeout` is the time for each response.
+    pub fn new(
+        connection: Connection,
+        timeout: Duration,
+        options: BulkOptions,
+        undo: Option<UndoLog>,
+        is_dry_run: bool,
+    ) -> Self {
+        Self {
+            writer: LineWriter::new(connection, timeout, options, false),
+            undo,
+            simulation: is_dry_run.then(Simulation::default),
+            leases: HashMap::new(),
+        }
+    }
+
+    /// Adds to the results of earlier writes.
+    pub(super) fn continuing(mut self, stats: ImportStats) -> Self {
+        self.writer.stats = stats;
+        self
+    }
+
+    pub fn stats(&self) -> &ImportStats {
+        &self.writer.stats
+    }
+
+    /// Counts keys that stay in their new state, because they were changed.
+    pub fn add_conflicts(&mut self, conflicts: &[KeyDifference]) {
+        for conflict in conflicts {
+            let current = conflict.new.as_ref().map(Pair::from);
+            let problem = LineProblem::changed(0, conflict.key(), current);
+            self.writer.stats.add_problem(problem);
+        }
+    }
+
+    /// Restores every key that still has the state that the import gave it, the last one first.
+    pub async fn run(
+        &mut self,
+        file: &mut UndoFile,
+        stop: &mut Stop,
+        progress: &Progress,
+    ) -> Result<()> {
+        let written = async {
+            while let Some(undoables) = file.next()? {
+                let undoables = self.without_expired(undoables).await;
+                self.write(undoables, stop, progress).await?;
+            }
+            Ok(())
+        }
+        .await;
+        let finished = self.writer.finish().await;
+        written.and(finished)
+    }
+
+    /// Restores the keys of the old source that still have the state of the new one.
+    pub async fn restore(
+        &mut self,
+        differences: Vec<KeyDifference>,
+        stop: &mut Stop,
+        progress: &Progress,
+    ) -> Result<()> {
+        let undoables = differences.into_iter().map(Undoable::from).collect();
+        let written = self.write(undoables, stop, progress).await;
+        let finished = self.writer.finish().await;
+        written.and(finished)
+    }
+
+    /// A key whose lease has expired since then would not exist any more.
+    async fn without_expired(&mut self, mut undoables: Vec<Undoable>) -> Vec<Undoable> {
+        for undoable in &mut undoables {
+            let lease = undoable.old.as_ref().map_or(0, |old| old.lease);
+            if lease != 0 && self.is_expired(lease).await {
+                undoable.old = None;
+            }
+        }
+        undoables
+    }
+
+    async fn is_expired(&mut self, lease: i64) -> bool {
+        if let Some(&is_expired) = self.leases.get(&lease) {
+            return is_expired;
+        }
+        // After an error, the write shows whether the lease exists.
+        let found = etcdtool_client::time_to_live(
+            &self.writer.connection.with_command_timeout(),
+            lease,
+            false,
+        )
+        .await;
+        let is_expired = found.is_ok_and(|found| found.ttl < 0);
+        self.leases.insert(lease, is_expired);
+        is_expired
+    }
+
+    async fn write(
+        &mut self,
+        undoables: Vec<Undoable>,
+        stop: &Stop,
+        progress: &Progress,
+    ) -> Result<()> {
+        let undoables: Vec<_> = undoables.into_iter().map(Arc::new).collect();
+        let parts = without_duplicates(&undoables, |undoable| undoable.key());
+        for part in parts.into_iter().flat_map(|part| part.chunks(MAX_PART)) {
+            if *stop.borrow() {
+                return Ok(());
+            }
+            let (undo, simulation) = (&mut self.undo, &self.simulation);
+            let decide = |undoable: &Undoable, current: Option<Pair<'_>>| {
+                let has = |state: &Option<KeyState>| {
+                    let simulated = simulation.as_ref();
+                    let simulated = simulated.and_then(|it| it.has(&undoable.key, state));
+                    simulated.unwrap_or_else(|| is_same(state.as_ref(), current))
+                };
+                if has(&undoable.old) {
+                    return Ok(Decision::Unchanged);
+                }
+                if !has(&undoable.new) {
+                    return Ok(Decision::Conflict);
+                }
+                if let Some(undo) = undo {
+                    let restored = undoable.old.as_ref().map(KeyState::pair);
+                    undo.add(&undoable.key, current, restored)?;
+                }
+                Ok(Decision::Write)
+            };
+            let selected = self.writer.select(part, decide).await?;
+            if let Some(undo) = &mut self.undo {
+                undo.sync()?;
+            }
+            progress.advance((part.len() - selected.len()) as u64);
+            for (undoable, revision) in selected {
+                progress.advance(1);
+                if let Some(simulation) = &mut self.simulation {
+                    self.writer.stats.written += 1;
+                    self.writer.stats.deleted += u64::from(undoable.old.is_none());
+                    simulation.restore(&undoable);
+                } else {
+                    self.writer.write(&undoable, Some(revision)).await?;
+                }
+            }
+        }
+        self.writer.count_results().await
+    }
+}

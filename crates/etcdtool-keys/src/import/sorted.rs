@@ -1,0 +1,102 @@
+//! The keys that an import of a file would write, in their order.
+
+use std::collections::BTreeMap;
+use std::fs::File;
+use std::io::{BufReader, Read};
+use std::path::Path;
+
+use etcd_client::proto::PbKeyValue;
+use etcdtool_backups::snapshot::kind::can_be_database;
+use etcdtool_client::Pair;
+use etcdtool_client::base::error::{Error, Result};
+use tokio::sync::{mpsc, watch};
+
+use super::feed::{Feed, Input};
+use super::stats::CountedKeys;
+use crate::FileKeys;
+use crate::bulk::Stop;
+use crate::records::{ReadOptions, RecordFormat, is_snapshot_name, is_text_name, open_text};
+
+/// The number of bytes by which text is detected.
+const SAMPLE: u64 = 512;
+
+/// Whether the file has text, perhaps compressed. With the name of a snapshot, text is rather the result of a failed download.
+/// Of an empty file, only the name shows the format.
+pub fn is_text_file(path: &Path) -> bool {
+    let start = || {
+        let text = open_text(BufReader::new(File::open(path).ok()?), None).ok()?;
+        let mut start = Vec::new();
+        text.take(SAMPLE).read_to_end(&mut start).ok()?;
+        Some(start)
+    };
+    // Reading a pipe would lose its start.
+    path.is_file()
+        && !is_snapshot_name(path)
+        && start().is_some_and(|start| match *start {
+            [] => is_text_name(path),
+            _ => !can_be_database(&start),
+        })
+}
+
+/// Reads the keys with the prefix: those of an export in constant memory, others all at once. `name` is for messages.
+/// Also returns the other keys, if the prefix selects a part of a tree.
+pub async fn read_sorted(
+    input: Input,
+    options: ReadOptions,
+    name: String,
+    prefix: Vec<u8>,
+) -> Result<(FileKeys, Option<CountedKeys>)> {
+    // Nothing is written, so a signal can end the process.
+    let (_, mut stop) = watch::channel(false);
+    let feed = Feed::open(input, options, &name, &mut stop).await?;
+    let feed = feed.ok_or_else(|| Error::failed(format!("reading {name} failed")))?;
+    let revision = feed.header().map_or(0, |header| header.revision);
+    let (sender, parts) = mpsc::channel(1);
+    let (keys, mut left_out) = (FileKeys { revision, parts }, CountedKeys::default());
+    // A tree has only one part, so nothing waits for the receiver.
+    if feed.format() == RecordFormat::Tree {
+        let all = send_parts(feed, stop, &name, &prefix, &sender, &mut left_out).await?;
+        let is_partial = !all.is_empty() && left_out.count > 0;
+        let _ = sender.send(Ok(all)).await;
+        return Ok((keys, is_partial.then_some(left_out)));
+    }
+    tokio::spawn(async move {
+        let last = send_parts(feed, stop, &name, &prefix, &sender, &mut left_out).await;
+        // Fails only if the keys are no longer needed.
+        let _ = sender.send(last).await;
+    });
+    Ok((keys, None))
+}
+
+/// Returns the last part.
+async fn send_parts(
+    mut feed: Feed,
+    mut stop: Stop,
+    name: &str,
+    prefix: &[u8],
+    parts: &mpsc::Sender<Result<Vec<PbKeyValue>>>,
+    left_out: &mut CountedKeys,
+) -> Result<Vec<PbKeyValue>> {
+    // An export is sorted, unless it was modified, which its checksum shows.
+    let is_sorted = feed.header().is_some();
+    let mut keys = BTreeMap::new();
+    while let Some(chunk) = feed.next(&mut stop).await {
+        for record in chunk {
+            let record = record.map_err(|error| error.explained(name))?;
+            if record.key.starts_with(prefix) {
+                let kv: PbKeyValue = Pair::from(&record).into();
+                // As in an import, the last value of a key counts.
+                keys.insert(record.key, kv);
+            } else {
+                left_out.add(&record.key);
+            }
+        }
+        if is_sorted {
+            let part = std::mem::take(&mut keys).into_values().collect();
+            if parts.send(Ok(part)).await.is_err() {
+                break;
+            }
+        }
+    }
+    Ok(keys.into_values().collect())
+}

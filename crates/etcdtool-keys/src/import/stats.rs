@@ -1,0 +1,205 @@
+//! Counts the results of an import, and keeps its first problems.
+
+use std::fmt;
+use std::sync::Arc;
+
+use etcdtool_client::base::{printable, shortened};
+use etcdtool_client::{Pair, Write};
+
+use crate::records::RecordError;
+use crate::{Revisions, WriteChecksum};
+
+/// The maximum number of problems that are kept.
+const MAX_PROBLEMS: usize = 20;
+
+/// The number of lines by result.
+#[derive(Clone, Debug, Default)]
+pub struct ImportStats {
+    pub written: u64,
+    /// The written keys that were deleted, because they did not exist in the restored state.
+    pub deleted: u64,
+    /// Keys that had the right value and lease already.
+    pub unchanged: u64,
+    /// The unchanged keys that this import may have written, in a transaction whose response was lost.
+    pub perhaps_written: u64,
+    /// Keys that exist, if only absent ones are written, or that have a lease, if those are skipped.
+    pub skipped: u64,
+    /// Keys that another client has changed.
+    pub conflicts: u64,
+    pub failed: u64,
+    /// The failed lines for which the user has no permission.
+    pub denied: u64,
+    /// The keys that have lost their lease.
+    pub removed_leases: CountedKeys,
+    /// Whether more keys may have lost their lease, because a read failed.
+    pub has_unchecked_leases: bool,
+    /// The keys of the files that lack the selected prefix.
+    pub left_out: CountedKeys,
+    /// The number of keys of the files that have it.
+    pub selected: u64,
+    /// The revisions of the writes.
+    pub revisions: Revisions,
+    /// The checksum of the writes in these revisions; only if other keys are pruned.
+    pub checksum: Option<WriteChecksum>,
+    /// Whether a response was lost, and with it the revision of a write.
+    pub has_unknown_revisions: bool,
+    /// The revision of the first write; 0 if there was none.
+    pub first_revision: i64,
+    pub last_revision: i64,
+    problems: Vec<LineProblem>,
+    /// The current file, if there are several.
+    file: Option<Arc<str>>,
+}
+
+/// A number of keys and the first of them, for a message.
+#[derive(Clone, Debug, Default)]
+pub struct CountedKeys {
+    pub count: u64,
+    first: Vec<u8>,
+}
+
+impl CountedKeys {
+    pub fn add(&mut self, key: &[u8]) {
+        if self.count == 0 {
+            self.first = key.to_vec();
+        }
+        self.count += 1;
+    }
+
+    /// The warning that these keys of a file lack the selected prefix.
+    pub fn left_out_warning(&self, file: &str) -> String {
+        format!(
+            "--prefix leaves out {self} of {file}: check the prefix, and the indentation of a tree"
+        )
+    }
+}
+
+impl fmt::Display for CountedKeys {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let first = printable(&self.first);
+        match self.count {
+            1 => write!(f, "1 key ('{first}')"),
+            count => write!(f, "{count} keys (first '{first}')"),
+        }
+    }
+}
+
+/// Why a line was not written.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LineProblem {
+    /// Set if there are several files.
+    pub file: Option<Arc<str>>,
+    /// From 1; 0 if there is no file.
+    pub line: u64,
+    /// Empty if it could not be read.
+    pub key: Vec<u8>,
+    pub kind: ProblemKind,
+    pub reason: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ProblemKind {
+    Failed,
+    /// Another client has changed the key.
+    Conflict,
+}
+
+impl LineProblem {
+    pub(super) fn failed(line: u64, key: &[u8], reason: impl Into<String>) -> Self {
+        Self {
+            file: None,
+            line,
+            key: key.to_vec(),
+            kind: ProblemKind::Failed,
+            reason: shortened(reason.into()),
+        }
+    }
+
+    /// Another client has changed the key.
+    pub(super) fn changed(line: u64, key: &[u8], current: Option<Pair<'_>>) -> Self {
+        let reason = match current {
+            Some(current) => format!("it was changed at revision {}", current.mod_revision),
+            None => "it was deleted, or its lease has expired".to_owned(),
+        };
+        Self {
+            kind: ProblemKind::Conflict,
+            ..Self::failed(line, key, reason)
+        }
+    }
+}
+
+impl From<&RecordError> for LineProblem {
+    fn from(error: &RecordError) -> Self {
+        let message = error.to_string();
+        let place = format!("line {}: ", error.line);
+        let reason = message.strip_prefix(&place).unwrap_or(&message);
+        Self::failed(error.line, b"", reason)
+    }
+}
+
+impl ImportStats {
+    pub(super) fn begin_file(&mut self, file: Option<Arc<str>>) {
+        self.file = file;
+    }
+
+    pub(super) fn add_written(&mut self, revision: i64, write: &Write<'_>) {
+        let value = match *write {
+            Write::Put { value, .. } => Some(value),
+            Write::Delete { .. } => None,
+        };
+        self.written += 1;
+        self.deleted += u64::from(value.is_none());
+        if let Some(checksum) = &mut self.checksum {
+            checksum.add(revision, write.key(), value);
+        }
+        self.revisions.add(revision);
+        if self.first_revision == 0 || revision < self.first_revision {
+            self.first_revision = revision;
+        }
+        self.last_revision = self.last_revision.max(revision);
+    }
+
+    pub(super) fn add_problem(&mut self, mut problem: LineProblem) {
+        match problem.kind {
+            ProblemKind::Failed => self.failed += 1,
+            ProblemKind::Conflict => self.conflicts += 1,
+        }
+        if self.problems.len() < MAX_PROBLEMS {
+            problem.file.clone_from(&self.file);
+            self.problems.push(problem);
+        }
+    }
+
+    /// The first problems, in the order of the files and their lines.
+    pub fn problems(&self) -> Vec<&LineProblem> {
+        let mut problems: Vec<_> = self.problems.iter().collect();
+        // Problems of a file are adjacent, but not sorted.
+        for of_file in problems.chunk_by_mut(|a, b| a.file == b.file) {
+            of_file.sort_by_key(|problem| problem.line);
+        }
+        problems
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn first_problems_are_kept_in_the_order_of_files_and_lines() {
+        let mut stats = ImportStats::default();
+        for file in ["b", "a"] {
+            stats.begin_file(Some(file.into()));
+            for line in [3, 1] {
+                stats.add_problem(LineProblem::failed(line, b"a", "why"));
+            }
+        }
+        let problems = stats.problems().into_iter();
+        let places: Vec<_> = problems.map(|it| (it.file.as_deref(), it.line)).collect();
+        let expected = [("b", 1), ("b", 3), ("a", 1), ("a", 3)];
+        assert_eq!(places, expected.map(|(file, line)| (Some(file), line)));
+        (0..100).for_each(|_| stats.add_problem(LineProblem::changed(1, b"a", None)));
+        assert_eq!((stats.failed, stats.conflicts), (4, 100));
+        assert_eq!(stats.problems().len(), MAX_PROBLEMS);
+    }
+}

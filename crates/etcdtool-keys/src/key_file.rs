@@ -1,0 +1,323 @@
+//! Finds keys in a snapshot or in a member's database, as a server finds them in the original.
+
+use std::borrow::Cow;
+use std::cmp::Reverse;
+use std::io;
+use std::ops::Range;
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use etcd_client::proto::{PbKeyValue, PbResponseHeader};
+use etcd_client::{SortOrder, SortTarget};
+use etcd_files::{Backend, Index, Loss, MappedFile, Record, Salvage};
+use etcdtool_backups::snapshot::error::{cannot_read, damaged, in_use};
+use etcdtool_backups::snapshot::open::open_damaged;
+use etcdtool_backups::snapshot::{Snapshot, Verify, check_complete};
+use etcdtool_backups::{Address, Storage};
+use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::{Piece, RangeSummary};
+use prost::Message;
+
+/// The size of a [`Piece`] in bytes.
+const PIECE: usize = 256 << 10;
+
+/// Why keys are read from a file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Purpose {
+    Show,
+    /// The keys are compared with those of other files, so that a changed byte would look like a write.
+    History,
+    /// The keys will be written to a cluster.
+    Restore,
+}
+
+impl Purpose {
+    /// A single key is read much faster than the checksum is verified, and a changed value that is only shown does no harm.
+    pub fn verify(self, range: &KeyRange) -> Verify {
+        match self {
+            Self::Show if range.is_single() => Verify::PagesRead,
+            Self::Show | Self::History | Self::Restore => Verify::Checksum,
+        }
+    }
+}
+
+/// A file that is read instead of a cluster.
+pub struct KeyFile {
+    snapshot: Snapshot,
+    purpose: Purpose,
+    /// Commands ask several times for parts of the same range.
+    opened: Mutex<Option<Arc<Opened>>>,
+}
+
+/// The file with an index of the keys that were asked for.
+#[derive(Debug)]
+struct Opened {
+    path: PathBuf,
+    file: Arc<MappedFile>,
+    transaction: u64,
+    range: KeyRange,
+    index: Index,
+    /// The revision of the index, and the latest one.
+    revision: i64,
+    latest: i64,
+}
+
+/// The keys that a request asks for.
+#[derive(Debug)]
+pub struct Found {
+    opened: Arc<Opened>,
+    /// Their numbers in the index, unless some are left out or they have another order.
+    numbers: Range<usize>,
+    selected: Option<Vec<usize>>,
+    keys_only: bool,
+    more: bool,
+    count: i64,
+}
+
+impl KeyFile {
+    /// Nothing is read yet.
+    pub fn new(snapshot: Snapshot, purpose: Purpose) -> Self {
+        Self {
+            snapshot,
+            purpose,
+            opened: Mutex::default(),
+        }
+    }
+
+    pub fn snapshot(&self) -> &Snapshot {
+        &self.snapshot
+    }
+
+    /// Finds all keys that a damaged file still has.
+    pub fn salvage(address: &Address, storage: &Storage) -> Result<(Self, Loss)> {
+        let snapshot = Snapshot::new(address, storage);
+        let path = snapshot.path().to_owned();
+        let file = open_damaged(snapshot.address(), storage)?;
+        if file.is_in_use() {
+            return Err(in_use(&path));
+        }
+        let Salvage {
+            index,
+            revision,
+            loss,
+        } = Salvage::read(&file).map_err(|error| cannot_read(&path, &error))?;
+        check_complete(&path, &file)?;
+        if index.is_empty() && loss.damaged > 0 {
+            return Err(damaged(&path, "no key can be read").hint("use another snapshot"));
+        }
+        Ok((Self::indexed(snapshot, file, index, revision), loss))
+    }
+
+    /// A file with an index of all its keys. `snapshot` only gives it a name.
+    fn indexed(snapshot: Snapshot, file: MappedFile, index: Index, revision: i64) -> Self {
+        let opened = Opened {
+            path: snapshot.path().to_owned(),
+            file: file.into(),
+            transaction: 0,
+            range: KeyRange::prefix(""),
+            revision,
+            latest: revision,
+            index,
+        };
+        Self {
+            snapshot,
+            purpose: Purpose::Show,
+            opened: Mutex::new(Some(Arc::new(opened))),
+        }
+    }
+
+    /// Reads the file, unless an earlier request has done so.
+    pub fn find(&self, request: &GetRequest) -> Result<Found> {
+        if request.range.key().is_empty() {
+            let error = Error::usage("the key is empty");
+            return Err(error.hint("--prefix selects all keys"));
+        }
+        let mut opened = self.opened.lock().unwrap_or_else(PoisonError::into_inner);
+        let known = match &*opened {
+            Some(opened) if opened.has(request) && !opened.is_outdated()? => Some(opened),
+            _ => None,
+        };
+        let found = match known {
+            Some(opened) => Arc::clone(opened),
+            None => Arc::new(self.open(&request.range, request.revision)?),
+        };
+        *opened = Some(Arc::clone(&found));
+        Ok(Found::new(found, request))
+    }
+
+    fn open(&self, range: &KeyRange, revision: i64) -> Result<Opened> {
+        let read = |backend: &Backend<'_>| {
+            let compacted = backend.compact_revision()?;
+            let until = if revision == 0 { i64::MAX } else { revision };
+            let index = Index::read(backend, until, |key| range.contains(key))?;
+            let latest = backend.revision()?;
+            Ok((backend.database().transaction(), compacted, latest, index))
+        };
+        let inspected = self.snapshot.inspect(self.purpose.verify(range), read)?;
+        let (file, (transaction, compacted, latest, index)) = inspected.sound()?;
+        if revision > latest || (revision > 0 && revision < compacted) {
+            let message = format!(
+                "{} has no revision {revision}",
+                self.snapshot.path().display()
+            );
+            let hint = format!("it has the revisions {} to {latest}", compacted.max(1));
+            return Err(Error::failed(message).hint(hint));
+        }
+        Ok(Opened {
+            path: self.snapshot.path().to_owned(),
+            file,
+            transaction,
+            range: range.clone(),
+            index,
+            revision: if revision == 0 { latest } else { revision },
+            latest,
+        })
+    }
+}
+
+impl Opened {
+    /// Whether the keys of the request are in the index.
+    fn has(&self, request: &GetRequest) -> bool {
+        let revision = match request.revision {
+            0 => self.latest,
+            revision => revision,
+        };
+        revision == self.revision && self.range.includes(&request.range)
+    }
+
+    /// Whether a running etcd may have overwritten what was read. Fails if the file is not complete any more.
+    fn is_outdated(&self) -> Result<bool> {
+        check_complete(&self.path, &self.file)?;
+        let is_outdated = || {
+            self.index.check_complete()?;
+            Ok(self.file.is_in_use() && self.file.has_changed(self.transaction)?)
+        };
+        is_outdated().map_err(|error: io::Error| {
+            Error::failed("reading keys failed").local_cause(system_reason(&error))
+        })
+    }
+
+    fn numbers(&self, range: &KeyRange) -> Range<usize> {
+        let position = |key: &[u8]| self.index.position(&self.file, key);
+        let start = position(range.key());
+        match range.end() {
+            _ if range.is_single() => start..position(&[range.key(), b"\0"].concat()),
+            Some(b"\0") | None => start..self.index.len(),
+            Some(end) => start..position(end).max(start),
+        }
+    }
+
+    fn record(&self, number: usize) -> Option<Record<'_>> {
+        self.index.record(&self.file, number)
+    }
+
+    fn is_wanted(&self, number: usize, request: &GetRequest) -> bool {
+        let is_within = |revision: i64, (min, max): (i64, i64)| {
+            revision >= min && (max == 0 || revision <= max)
+        };
+        self.record(number).is_some_and(|record| {
+            is_within(record.revision.main, request.mod_revision)
+                && is_within(record.create_revision, request.create_revision)
+        })
+    }
+}
+
+impl Found {
+    /// Selects and sorts keys in the same steps as etcd.
+    fn new(opened: Arc<Opened>, request: &GetRequest) -> Self {
+        let mut numbers = opened.numbers(&request.range);
+        let count = i64::try_from(numbers.len()).unwrap_or(i64::MAX);
+        if request.count_only {
+            numbers.end = numbers.start;
+        }
+        let target = request.sort.target;
+        let sort_key = |number: &usize| {
+            let record = opened.record(*number);
+            record.map(|record| match target {
+                SortTarget::Key => (0, record.key),
+                SortTarget::Version => (record.version, &[][..]),
+                SortTarget::Create => (record.create_revision, &[][..]),
+                SortTarget::Mod => (record.revision.main, &[][..]),
+                SortTarget::Value => (0, record.value),
+            })
+        };
+        let is_filtered = request.mod_revision != (0, 0) || request.create_revision != (0, 0);
+        let is_descending = request.sort.order == SortOrder::Descend;
+        let mut selected = (is_filtered || is_descending || target != SortTarget::Key).then(|| {
+            let wanted = numbers.clone();
+            Vec::from_iter(wanted.filter(|number| opened.is_wanted(*number, request)))
+        });
+        match &mut selected {
+            Some(selected) if is_descending => {
+                selected.sort_by_cached_key(|number| Reverse(sort_key(number)));
+            }
+            Some(selected) if target != SortTarget::Key => selected.sort_by_cached_key(sort_key),
+            _ => {}
+        }
+        let limit = usize::try_from(request.limit).unwrap_or(0);
+        let found = selected.as_ref().map_or(numbers.len(), Vec::len);
+        let more = limit > 0 && found > limit;
+        if more {
+            numbers.end = numbers.start + limit;
+            selected.iter_mut().for_each(|it| it.truncate(limit));
+        }
+        Self {
+            opened,
+            numbers,
+            selected,
+            keys_only: request.keys_only,
+            more,
+            count,
+        }
+    }
+
+    /// The revision of the keys.
+    pub fn revision(&self) -> i64 {
+        self.opened.revision
+    }
+
+    /// A header without the IDs of a cluster and a member.
+    pub fn header(&self) -> PbResponseHeader {
+        PbResponseHeader {
+            revision: self.opened.latest,
+            ..PbResponseHeader::default()
+        }
+    }
+
+    pub fn summary(&self) -> RangeSummary {
+        RangeSummary {
+            header: Some(self.header()),
+            more: self.more,
+            count: self.count,
+        }
+    }
+
+    /// The keys after the first `known` ones, as far as they fit into a piece. Returns none if a running etcd has changed the
+    /// file: the keys of this revision must then be found again.
+    pub fn piece(&self, known: usize) -> Result<Option<Piece>> {
+        let numbers: &mut dyn Iterator<Item = usize> = match &self.selected {
+            Some(selected) => &mut selected.iter().copied().skip(known),
+            None => &mut self.numbers.clone().skip(known),
+        };
+        let piece = Piece::join(numbers.map(|number| self.encoded(number)), PIECE);
+        Ok((!self.opened.is_outdated()?).then_some(piece))
+    }
+
+    fn encoded(&self, number: usize) -> Cow<'_, [u8]> {
+        let opened = &self.opened;
+        if !self.keys_only {
+            return opened.index.encoded(&opened.file, number).into();
+        }
+        let record = opened.record(number);
+        let key = record.map(|record| PbKeyValue {
+            key: record.key.to_vec(),
+            create_revision: record.create_revision,
+            mod_revision: record.revision.main,
+            version: record.version,
+            lease: record.lease,
+            value: Vec::new(),
+        });
+        key.unwrap_or_default().encode_to_vec().into()
+    }
+}

@@ -1,0 +1,208 @@
+//! Reads the current state of given keys.
+
+use std::collections::HashSet;
+use std::iter;
+use std::sync::atomic::AtomicUsize;
+use std::sync::atomic::Ordering::Relaxed;
+
+use etcd_client::proto::PbKeyValue;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::{Connection, OPERATIONS, Pair};
+use futures_util::{StreamExt, TryStreamExt, stream};
+use tokio::time::Instant;
+
+use crate::retry::{can_retry, report_and_wait};
+use crate::scan::{Scan, ScanOptions, count_keys_with};
+
+/// The number of concurrent transactions.
+const CONCURRENT_READS: usize = 4;
+/// The size that the keys and values of a transaction should have, in bytes.
+const RESPONSE_SIZE: usize = 1 << 20;
+/// Fewer keys are never read as a range.
+const MIN_RANGE: usize = 8;
+/// The whole range is read if it has at most this many times the requested keys.
+const MAX_DENSITY: usize = 4;
+
+/// Calls `each` with the state of each item's key, or with the error if the server refuses to return it. The order is
+/// undefined, and the values are not collected, because they can be large.
+pub async fn read_keys<T>(
+    connection: &Connection,
+    options: ScanOptions,
+    items: &[T],
+    key: impl Fn(&T) -> &[u8],
+    mut each: impl FnMut(&T, Result<Option<Pair<'_>>>) -> Result<()>,
+) -> Result<()> {
+    let mut wanted: Vec<_> = items.iter().map(key).zip(0..).collect();
+    let mut each = |index: usize, current: Result<Option<Pair<'_>>>| {
+        items.get(index).map_or(Ok(()), |item| each(item, current))
+    };
+    // The ranges of unsorted parts of a file overlap, and the server would count the same keys for each of them.
+    let is_sorted = wanted.is_sorted_by_key(|(key, _)| *key)
+        || wanted.is_sorted_by(|(previous, _), (next, _)| previous >= next);
+    wanted.sort_unstable_by_key(|(key, _)| *key);
+    if is_sorted && let Some(range) = dense_range(connection, options, &wanted).await? {
+        let mut scan = Scan::start(connection.clone(), GetRequest::of(range), options).await?;
+        let mut wanted = wanted.into_iter().peekable();
+        while let Some(piece) = scan.next().await? {
+            for pair in piece.pairs() {
+                let pair = pair?;
+                while let Some((key, item)) = wanted.next_if(|(key, _)| *key <= pair.key) {
+                    each(item, Ok((key == pair.key).then_some(pair)))?;
+                }
+            }
+        }
+        return wanted.try_for_each(|(_, item)| each(item, Ok(None)));
+    }
+    let size = GroupSize::default();
+    let mut rest = wanted.as_slice();
+    let groups = iter::from_fn(|| {
+        let (group, others) = rest.split_at(size.get().min(rest.len()));
+        rest = others;
+        (!group.is_empty()).then_some(group)
+    });
+    let reads = stream::iter(groups).map(|group| read_group(connection, options, group, &size));
+    let mut reads = std::pin::pin!(reads.buffer_unordered(CONCURRENT_READS));
+    while let Some(results) = reads.try_next().await? {
+        for (item, current) in results {
+            let current = match &current {
+                Ok(kv) => Ok(kv.as_ref().map(Pair::from)),
+                Err(error) => Err(error.clone()),
+            };
+            each(item, current)?;
+        }
+    }
+    Ok(())
+}
+
+/// The range from the first to the last key, if most of its keys are wanted and the user may read it.
+async fn dense_range(
+    connection: &Connection,
+    options: ScanOptions,
+    wanted: &[(&[u8], usize)],
+) -> Result<Option<KeyRange>> {
+    let [(first, _), .., (last, _)] = wanted else {
+        return Ok(None);
+    };
+    if wanted.len() < MIN_RANGE {
+        return Ok(None);
+    }
+    let range = KeyRange::between(*first, [*last, b"\0"].concat());
+    let request = GetRequest::of(range.clone());
+    match count_keys_with(connection.clone(), request, options).await {
+        Err(error) if error.kind() == Kind::Refused => Ok(None),
+        counted => {
+            let most = wanted.len().saturating_mul(MAX_DENSITY) as u64;
+            Ok((counted?.keys <= most).then_some(range))
+        }
+    }
+}
+
+/// The number of keys in the next transaction.
+struct GroupSize {
+    /// So that the response has about [`RESPONSE_SIZE`].
+    wanted: AtomicUsize,
+    /// What the servers allow.
+    most: AtomicUsize,
+}
+
+impl Default for GroupSize {
+    fn default() -> Self {
+        Self {
+            wanted: AtomicUsize::new(1),
+            most: AtomicUsize::new(OPERATIONS),
+        }
+    }
+}
+
+impl GroupSize {
+    fn get(&self) -> usize {
+        self.wanted.load(Relaxed).min(self.most.load(Relaxed))
+    }
+
+    fn adapt(&self, kvs: &[Option<PbKeyValue>]) {
+        let sizes = kvs.iter().flatten().map(|kv| kv.key.len() + kv.value.len());
+        let bytes = sizes.sum::<usize>().max(1);
+        let wanted = RESPONSE_SIZE.saturating_mul(kvs.len()) / bytes;
+        self.wanted.store(wanted.clamp(1, OPERATIONS), Relaxed);
+    }
+}
+
+type Found = (usize, Result<Option<PbKeyValue>>);
+
+/// Reads the keys with one transaction, or with several if the servers refuse it.
+async fn read_group(
+    connection: &Connection,
+    options: ScanOptions,
+    group: &[(&[u8], usize)],
+    size: &GroupSize,
+) -> Result<Vec<Found>> {
+    let mut failing_since = None;
+    let mut found = Vec::with_capacity(group.len());
+    let mut rest = vec![group];
+    while let Some(group) = rest.pop() {
+        let keys = group.iter().map(|(key, _)| *key);
+        let items = group.iter().map(|(_, item)| *item);
+        let error = match connection.with_command_timeout().get_each(keys).await {
+            Ok(kvs) => {
+                failing_since = None;
+                size.adapt(&kvs);
+                found.extend(items.zip(kvs.into_iter().map(Ok)));
+                continue;
+            }
+            Err(error) => error,
+        };
+        let is_too_large = error.is_request_too_large();
+        if is_too_large {
+            size.most.fetch_min((group.len() / 2).max(1), Relaxed);
+        }
+        let error = Error::from(error);
+        let failing_for = failing_since.get_or_insert_with(Instant::now).elapsed();
+        if can_retry(&error, false)
+            && options
+                .retry_policy
+                .is_some_and(|it| it.allows(failing_for))
+        {
+            connection.log_waiting(&format!("{}: trying again", error.message()));
+            report_and_wait(connection, &error).await;
+            rest.push(group);
+            continue;
+        }
+        if !is_too_large && error.kind() != Kind::Refused {
+            return Err(error);
+        }
+        if group.len() > 1 {
+            let (first, second) = group.split_at(group.len() / 2);
+            rest.extend([second, first]);
+        } else {
+            found.extend(items.map(|item| (item, Err(error.clone()))));
+        }
+    }
+    Ok(found)
+}
+
+/// Splits the items into parts in which no key occurs twice.
+pub(super) fn without_duplicates<T>(items: &[T], key: impl Fn(&T) -> &[u8]) -> Vec<&[T]> {
+    let mut seen = HashSet::new();
+    let parts = items.chunk_by(|previous, next| {
+        seen.insert(key(previous).to_vec());
+        let is_new = !seen.contains(key(next));
+        if !is_new {
+            seen.clear();
+        }
+        is_new
+    });
+    parts.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::without_duplicates;
+
+    #[test]
+    fn no_part_has_a_key_twice() {
+        let keys = ["a", "b", "a", "c", "c", "a"];
+        let parts = without_duplicates(&keys, |key| key.as_bytes());
+        assert_eq!(parts, [&["a", "b"][..], &["a", "c"], &["c", "a"]]);
+    }
+}

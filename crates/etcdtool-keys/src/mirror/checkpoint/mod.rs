@@ -1,0 +1,504 @@
+//! The position of a mirror, saved so that no change is lost or repeated after a restart.
+
+mod data;
+mod file;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use etcd_client::proto::PbRangeResponse;
+use ring::digest::{SHA256, digest};
+use tokio::time::Instant;
+
+pub(crate) use self::data::is_checkpoint;
+use self::data::{CheckpointData, DestinationState};
+pub use self::file::CheckpointFile;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{printable, to_hex};
+use etcdtool_client::request::{Compare, GetRequest, KeyRange};
+use etcdtool_client::watcher::RetryPolicy;
+use etcdtool_client::{Batch, Connection, NESTED_OPERATIONS, OPERATIONS, Position, Witness, Write};
+
+use super::{CHECKPOINT_PREFIX, SharedStats, write_error};
+use crate::retry::{can_retry, report_and_wait, retry_unreachable};
+use crate::{PrefixRewrite, at_revision};
+
+/// Where the checkpoint is saved.
+#[derive(Clone, Debug)]
+pub enum CheckpointPlace {
+    /// At the destination, below [`CHECKPOINT_PREFIX`].
+    DefaultKey,
+    /// At the destination.
+    Key(Vec<u8>),
+    File(Arc<CheckpointFile>),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Committed {
+    Done,
+    /// The destination refuses the size of the transaction.
+    TooLarge,
+    /// Another mirror has written the checkpoint, so nothing was written.
+    TakenOver,
+}
+
+/// The checkpoint of another mirror.
+pub(super) struct OtherMirror {
+    pub(super) key: Vec<u8>,
+    pub(super) description: String,
+}
+
+/// A cluster that can have checkpoints.
+pub(super) struct Cluster {
+    pub(super) connection: Connection,
+    pub(super) retry_policy: RetryPolicy,
+    pub(super) stats: Arc<SharedStats>,
+}
+
+impl Cluster {
+    async fn read(&self, keys: KeyRange) -> Result<PbRangeResponse> {
+        let request = GetRequest::of(keys);
+        let read = retry_unreachable(&self.connection, self.retry_policy, async || {
+            let mut kv = self.connection.with_command_timeout().kv().await?;
+            let options = Some(request.options());
+            Ok(kv.get(request.range.key(), options).await?.0)
+        });
+        read.await
+            .map_err(|error| error.about("reading the checkpoint"))
+    }
+
+    /// `keys` are some that the user may read.
+    pub(super) async fn position(&self, keys: &KeyRange) -> Result<Position> {
+        let ask = async || Position::ask_for(&self.connection, keys).await;
+        retry_unreachable(&self.connection, self.retry_policy, ask).await
+    }
+
+    pub(super) async fn lacks(&self, write: Option<&Witness>) -> Result<bool> {
+        let Some(write) = write else {
+            return Ok(false);
+        };
+        let ask = async || write.is_missing_in(&self.connection).await;
+        retry_unreachable(&self.connection, self.retry_policy, ask).await
+    }
+
+    /// Whether a mirror with this checkpoint has completed its first comparison.
+    pub(super) async fn is_started(
+        &self,
+        place: &CheckpointPlace,
+        source_cluster: u64,
+        rewrite: &PrefixRewrite,
+    ) -> Result<bool> {
+        let key = match place {
+            CheckpointPlace::DefaultKey => default_key(source_cluster, rewrite),
+            CheckpointPlace::Key(key) => key.clone(),
+            CheckpointPlace::File(file) => {
+                return Ok(file.read()?.is_some_and(|data| data.revision > 0));
+            }
+        };
+        let found = self.read(KeyRange::single(key)).await?;
+        let data = found.kvs.first().map(|kv| CheckpointData::parse(&kv.value));
+        // `resume` reports a checkpoint that cannot be read.
+        Ok(data.is_some_and(|data| data.is_ok_and(|data| data.revision > 0)))
+    }
+
+    /// Finds a mirror that writes keys of another source to the same prefix of this cluster.
+    pub(super) async fn other_source(
+        &self,
+        source_cluster: u64,
+        rewrite: &PrefixRewrite,
+    ) -> Result<Option<OtherMirror>> {
+        let ours = CheckpointData::new(source_cluster, rewrite);
+        self.find(|data| data.has_other_source(&ours)).await
+    }
+
+    /// Finds a mirror to this cluster that returns the keys of `destination_cluster`.
+    pub(super) async fn reverse_mirror(
+        &self,
+        destination_cluster: u64,
+        rewrite: &PrefixRewrite,
+    ) -> Result<Option<OtherMirror>> {
+        let reverse = CheckpointData::new(destination_cluster, &rewrite.reversed());
+        self.find(|data| data.overlaps(&reverse)).await
+    }
+
+    async fn find(&self, matches: impl Fn(&CheckpointData) -> bool) -> Result<Option<OtherMirror>> {
+        let checkpoints = match self.read(KeyRange::prefix(CHECKPOINT_PREFIX)).await {
+            // A user without access to the checkpoints cannot run a mirror with them.
+            Err(error) if error.kind() == Kind::Refused => return Ok(None),
+            checkpoints => checkpoints?,
+        };
+        Ok(checkpoints.kvs.into_iter().find_map(|kv| {
+            let data = CheckpointData::parse(&kv.value).ok().filter(&matches)?;
+            Some(OtherMirror {
+                key: kv.key,
+                description: data.mirror(),
+            })
+        }))
+    }
+}
+
+/// The checkpoint of a running mirror.
+pub(super) struct Checkpoint {
+    destination: Cluster,
+    data: CheckpointData,
+    storage: Storage,
+    /// Whether the destination was restored from a snapshot after the saved checkpoint.
+    is_destination_restored: bool,
+}
+
+enum Storage {
+    /// Written in the same transactions as the changes.
+    Key {
+        key: Vec<u8>,
+        /// The revision of the last checkpoint; 0 if there is none.
+        mod_revision: i64,
+    },
+    /// Written after each transaction. If a response is lost, only the keys show whether the transaction was applied, so it
+    /// is repeated. Each key must be unchanged since the last response; then a delayed transaction has no effect.
+    File {
+        file: Arc<CheckpointFile>,
+        /// Its revision is the last known one.
+        destination: Position,
+        keys: KeyRange,
+        /// The last search for a restore.
+        checked: Instant,
+    },
+}
+
+/// The longest time for which a mirror with a file writes to a restored destination.
+const CHECK_INTERVAL: Duration = Duration::from_secs(5);
+
+/// The maximum number of attempts to take over from a running mirror, which writes its checkpoint all the time.
+const MAX_CLAIMS: usize = 100;
+
+fn default_key(source_cluster: u64, rewrite: &PrefixRewrite) -> Vec<u8> {
+    let prefixes = [rewrite.from(), b"\0", rewrite.to()].concat();
+    let digest = digest(&SHA256, &prefixes);
+    let key = format!("{source_cluster:x}/{:.16}", to_hex(digest.as_ref()));
+    [CHECKPOINT_PREFIX, key.as_bytes()].concat()
+}
+
+impl Checkpoint {
+    /// Resumes from the saved checkpoint. Another process with the same mirror fails with its next transaction.
+    pub(super) async fn claim(
+        destination: Cluster,
+        place: &CheckpointPlace,
+        source_cluster: u64,
+        rewrite: &PrefixRewrite,
+    ) -> Result<Self> {
+        let data = CheckpointData::new(source_cluster, rewrite);
+        let key = match place {
+            CheckpointPlace::DefaultKey => default_key(source_cluster, rewrite),
+            CheckpointPlace::Key(key) => key.clone(),
+            CheckpointPlace::File(file) => {
+                return Self::claim_file(destination, file, data, rewrite).await;
+            }
+        };
+        let mut checkpoint = Self {
+            destination,
+            data,
+            storage: Storage::Key {
+                key: key.clone(),
+                mod_revision: 0,
+            },
+            is_destination_restored: false,
+        };
+        for _ in 0..MAX_CLAIMS {
+            if let Some((saved, revision)) = checkpoint.read_key(&key).await? {
+                if !saved.has_same_mirror(&checkpoint.data) {
+                    let key = printable(&key);
+                    let message = format!("'{key}' is the checkpoint of another mirror");
+                    return Err(Error::new(Kind::ConditionNotMet, message)
+                        .hint(format!("it belongs to {}", saved.mirror())));
+                }
+                checkpoint.data.resume_from(&saved);
+                checkpoint.set_mod_revision(revision);
+            }
+            if checkpoint.advance(checkpoint.data.clone(), &[]).await? == Committed::Done {
+                return Ok(checkpoint);
+            }
+        }
+        Err(checkpoint.taken_over())
+    }
+
+    async fn claim_file(
+        destination: Cluster,
+        file: &Arc<CheckpointFile>,
+        mut data: CheckpointData,
+        rewrite: &PrefixRewrite,
+    ) -> Result<Self> {
+        let keys = KeyRange::prefix(rewrite.to());
+        let position = destination.position(&keys).await;
+        let position = position.map_err(|error| error.about("reading the checkpoint"))?;
+        let cluster = format!("{:x}", position.cluster);
+        let mut is_destination_restored = false;
+        if let Some(saved) = file.read()? {
+            if !saved.has_same_mirror(&data) {
+                return Err(file.unusable(format!("it belongs to {}", saved.mirror())));
+            }
+            let state = saved.destination.as_ref();
+            let Some(state) = state.filter(|state| state.cluster == cluster) else {
+                return Err(file.unusable("it belongs to a mirror to another destination"));
+            };
+            // A restored destination lacks changes, so all keys must be compared.
+            is_destination_restored = position.has_left(&state.position());
+            if !is_destination_restored {
+                data.resume_from(&saved);
+            }
+        }
+        let mut checkpoint = Self {
+            destination,
+            data: data.clone(),
+            storage: Storage::File {
+                file: Arc::clone(file),
+                destination: position,
+                keys,
+                checked: Instant::now(),
+            },
+            is_destination_restored,
+        };
+        checkpoint.advance(data, &[]).await?;
+        Ok(checkpoint)
+    }
+
+    pub(super) fn data(&self) -> &CheckpointData {
+        &self.data
+    }
+
+    /// The maximum number of changes in a transaction with default server settings.
+    pub(super) async fn max_changes(&self) -> usize {
+        match &self.storage {
+            Storage::Key { .. } => {
+                if self.destination.connection.may_nest().await {
+                    NESTED_OPERATIONS - 1
+                } else {
+                    OPERATIONS - 1
+                }
+            }
+            // Every change has a condition, and conditions cannot be nested.
+            Storage::File { .. } => OPERATIONS,
+        }
+    }
+
+    pub(super) fn is_in_file(&self) -> bool {
+        matches!(self.storage, Storage::File { .. })
+    }
+
+    pub(super) fn is_destination_restored(&self) -> bool {
+        self.is_destination_restored
+    }
+
+    /// Saves the state of the source with the next checkpoint.
+    pub(super) fn set_source(&mut self, source: &Position) {
+        self.data.set_source(source);
+    }
+
+    /// Saves a later lower bound of the source's surplus with the next checkpoint.
+    pub(super) fn note_source_surplus(&mut self, surplus: Option<i64>) {
+        self.data.source_surplus = self.data.source_surplus.max(surplus);
+    }
+
+    /// Saves a newer write of the source with the next checkpoint.
+    pub(super) fn note_write(&mut self, write: Option<&Witness>) {
+        Witness::note(&mut self.data.last_writes, write);
+    }
+
+    pub(super) fn forget_write(&mut self) {
+        self.data.last_writes = None;
+    }
+
+    /// Makes every run with --prune fail until a run without --prune has compared all keys. The source's revision alone would not
+    /// show for long that the source was restored.
+    pub(super) async fn save_restored_source(&mut self) -> Result<()> {
+        self.data.mark_source_restored();
+        self.save(self.data.revision).await
+    }
+
+    /// The conditions that fail after another mirror has taken over.
+    pub(super) fn guard(&self) -> Vec<Compare> {
+        match &self.storage {
+            Storage::Key { key, mod_revision } => vec![at_revision(key, *mod_revision)],
+            Storage::File { .. } => Vec::new(),
+        }
+    }
+
+    /// The content of a checkpoint at this position.
+    pub(super) fn at(&self, revision: i64, within: usize) -> CheckpointData {
+        let mut data = self.data.clone();
+        (data.revision, data.within) = (revision, within);
+        data
+    }
+
+    pub(super) async fn save(&mut self, revision: i64) -> Result<()> {
+        match self.advance(self.at(revision, 0), &[]).await? {
+            Committed::TakenOver => Err(self.taken_over()),
+            Committed::Done | Committed::TooLarge => Ok(()),
+        }
+    }
+
+    /// Writes changes and the checkpoint after them. With a checkpoint key both are applied exactly once, even if answers are
+    /// lost; with a file, changes can be applied again after a crash.
+    pub(super) async fn advance(
+        &mut self,
+        mut data: CheckpointData,
+        writes: &[Write<'_>],
+    ) -> Result<Committed> {
+        data.number = self.data.number + 1;
+        let value = serde_json::to_vec(&data).map_err(|error| Error::failed(error.to_string()))?;
+        let (start, mut has_reconnected) = (Instant::now(), false);
+        while !(self.is_in_file() && writes.is_empty()) {
+            let mut batch = Batch::guarded(&self.conditions(writes));
+            if let Storage::Key { key, .. } = &self.storage {
+                let (value, lease) = (&value, 0);
+                batch.add(&[], &[Write::Put { key, value, lease }]);
+            }
+            batch.add(&[], writes);
+            let connection = self.destination.connection.with_command_timeout();
+            let written = if self.is_in_file() {
+                connection.write(&batch).await
+            } else {
+                connection.write_atomically(&batch).await
+            };
+            match written {
+                Ok(answer) => {
+                    let is_applied = match &mut self.storage {
+                        // From now on, the keys must be unchanged since this response.
+                        Storage::File { .. } => {
+                            self.note_destination(Some(answer.revision), has_reconnected)
+                                .await?;
+                            answer.succeeded
+                        }
+                        Storage::Key { mod_revision, .. } if answer.succeeded => {
+                            *mod_revision = answer.revision;
+                            true
+                        }
+                        // An earlier attempt may have been applied, although its response was lost.
+                        Storage::Key { key, .. } => {
+                            let key = key.clone();
+                            match self.read_key(&key).await? {
+                                Some((saved, revision)) if saved == data => {
+                                    self.set_mod_revision(revision);
+                                    true
+                                }
+                                _ => return Ok(Committed::TakenOver),
+                            }
+                        }
+                    };
+                    if is_applied {
+                        break;
+                    }
+                }
+                Err(error) if error.is_request_too_large() => return Ok(Committed::TooLarge),
+                // The conditions make sure that a repeated transaction is applied once.
+                Err(error) => {
+                    self.wait_for_retry(error.into(), start).await?;
+                    has_reconnected = true;
+                }
+            }
+        }
+        if writes.is_empty() {
+            // A comparison can have written keys.
+            self.note_destination(None, true).await?;
+        }
+        if let Storage::File {
+            file, destination, ..
+        } = &self.storage
+        {
+            data.destination = Some(DestinationState::new(destination));
+            file.save(&data)?;
+        }
+        self.destination.stats.update(|stats| {
+            stats.destination_reconnects += u64::from(has_reconnected);
+            stats.revision = data.revision;
+        });
+        self.data = data;
+        Ok(Committed::Done)
+    }
+
+    /// Takes the destination's revision after a write, or asks for it. Fails if the destination was restored, which only a
+    /// checkpoint in a key would show by itself.
+    async fn note_destination(&mut self, written: Option<i64>, must_ask: bool) -> Result<()> {
+        let Storage::File {
+            destination,
+            keys,
+            checked,
+            ..
+        } = &mut self.storage
+        else {
+            return Ok(());
+        };
+        let mut now = Position {
+            revision: written.unwrap_or_default(),
+            ..Position::default()
+        };
+        if must_ask || checked.elapsed() >= CHECK_INTERVAL {
+            (now, *checked) = (self.destination.position(keys).await?, Instant::now());
+        }
+        now.revision = written.unwrap_or(now.revision);
+        if now.has_left(destination) {
+            let message = "the destination lacks mirrored changes, probably because it was restored from a snapshot";
+            return Err(Error::new(Kind::ConditionNotMet, message)
+                .hint("start the mirror again, which compares all keys"));
+        }
+        destination.advance(&now);
+        Ok(())
+    }
+
+    fn conditions(&self, writes: &[Write<'_>]) -> Vec<Compare> {
+        match &self.storage {
+            Storage::Key { .. } => self.guard(),
+            Storage::File { destination, .. } => writes
+                .iter()
+                .map(|write| Compare::unchanged_since(write.key(), destination.revision))
+                .collect(),
+        }
+    }
+
+    fn set_mod_revision(&mut self, revision: i64) {
+        if let Storage::Key { mod_revision, .. } = &mut self.storage {
+            *mod_revision = revision;
+        }
+    }
+
+    async fn wait_for_retry(&self, error: Error, start: Instant) -> Result<()> {
+        if !can_retry(&error, true) {
+            return Err(write_error(error));
+        }
+        if !self.destination.retry_policy.allows(start.elapsed()) {
+            // After a restart the checkpoint shows whether the transaction was applied.
+            return Err(if error.kind() == Kind::OutcomeUnknown {
+                Error::new(Kind::Unreachable, "writing to the destination failed").because(&error)
+            } else {
+                write_error(error)
+            });
+        }
+        report_and_wait(&self.destination.connection, &error).await;
+        Ok(())
+    }
+
+    /// Returns the checkpoint at the destination, and its revision.
+    async fn read_key(&self, key: &[u8]) -> Result<Option<(CheckpointData, i64)>> {
+        let response = self.destination.read(KeyRange::single(key)).await?;
+        let Some(kv) = response.kvs.first() else {
+            return Ok(None);
+        };
+        let data = CheckpointData::parse(&kv.value).map_err(|_| {
+            let key = printable(key);
+            let message = format!("'{key}' is not a checkpoint that this version supports");
+            Error::new(Kind::ConditionNotMet, message).hint("use another key with --checkpoint-key")
+        })?;
+        Ok(Some((data, kv.mod_revision)))
+    }
+
+    pub(super) fn taken_over(&self) -> Error {
+        let message = "another mirror has taken over";
+        let (message, hint) = match &self.storage {
+            Storage::Key { key, .. } => (
+                format!("{message}: '{}' has changed", printable(key)),
+                "only one process can run a mirror; --checkpoint-key separates two mirrors",
+            ),
+            Storage::File { .. } => (message.to_owned(), "run only one process for each mirror"),
+        };
+        Error::new(Kind::ConditionNotMet, message).hint(hint)
+    }
+}

@@ -1,0 +1,300 @@
+//! Compares the keys of both clusters side by side, and writes the differences.
+
+use std::sync::{Arc, Mutex};
+
+use etcd_client::proto::PbKeyValue;
+use etcdtool_client::base::Progress;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::request::{Compare, GetRequest, KeyRange};
+use etcdtool_client::{Connection, Pair, Position, Witness, Write};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::checkpoint::is_checkpoint;
+use super::{CHECKPOINT_PREFIX, SharedStats, source_error, write_error};
+use crate::bulk::{BulkWriter, Entry, WriteResult};
+use crate::{PrefixRewrite, ScanOptions, SortedKeys};
+
+/// The number of keys by difference.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
+pub struct Differences {
+    /// Revision of the source: its keys are as of this revision.
+    pub revision: i64,
+    /// Number of keys that the destination lacks.
+    pub new: u64,
+    /// Number of keys with another value at the destination.
+    pub changed: u64,
+    /// Number of equal keys.
+    pub equal: u64,
+    /// Number of keys that only the destination has.
+    pub extra: u64,
+    /// The extra keys that are deleted.
+    #[serde(skip)]
+    pub removed: u64,
+    /// Differences that were not written, because the key has changed since it was read.
+    #[serde(skip)]
+    pub unmet: u64,
+    /// Keys that have a lease at the source, and get or have none at the destination.
+    #[serde(skip)]
+    pub leases_dropped: u64,
+}
+
+/// Which of the extra keys are deleted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Delete {
+    None,
+    /// Keys that the source had at one of these revisions: the mirror has written them.
+    Mirrored {
+        first: i64,
+        last: i64,
+    },
+    All,
+}
+
+pub(super) struct Comparison<'a> {
+    pub(super) source: &'a Connection,
+    pub(super) destination: &'a Connection,
+    pub(super) rewrite: &'a PrefixRewrite,
+    pub(super) delete: Delete,
+    /// Whether a key is written only if it has not changed since it was read, because other mirrors may write it.
+    pub(super) is_conditional: bool,
+    /// The newest write among the keys of the source.
+    pub(super) newest: Arc<Mutex<Option<Witness>>>,
+    pub(super) stats: &'a SharedStats,
+    pub(super) progress: Progress,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct WriteSize {
+    is_put: bool,
+    bytes: usize,
+}
+
+impl Comparison<'_> {
+    /// Compares all keys. With `bulk`, the differences are written.
+    pub(super) async fn run(
+        &self,
+        bulk: Option<&mut BulkWriter<WriteSize>>,
+    ) -> Result<Differences> {
+        self.compare(self.open().await?, bulk).await
+    }
+
+    /// The same, unless the source has left the history of `known`. The first read outlasts a restart, so only a check after it
+    /// shows whose keys it has.
+    pub(super) async fn run_in(
+        &self,
+        known: &Position,
+        bulk: &mut BulkWriter<WriteSize>,
+    ) -> Result<Option<Differences>> {
+        let keys = self.open().await?;
+        let now = Position::ask_for(self.source, &KeyRange::single(self.rewrite.from())).await;
+        if now.map_err(source_error)?.has_left(known) {
+            return Ok(None);
+        }
+        self.compare(keys, Some(bulk)).await.map(Some)
+    }
+
+    pub(super) fn newest_write(&self) -> Option<Witness> {
+        self.newest.lock().ok()?.clone()
+    }
+
+    async fn compare(
+        &self,
+        mut keys: BothKeys,
+        mut bulk: Option<&mut BulkWriter<WriteSize>>,
+    ) -> Result<Differences> {
+        let revision = keys.source.revision();
+        self.stats.see_source(revision);
+        let mut differences = Differences {
+            revision,
+            ..Differences::default()
+        };
+        loop {
+            let next = keys.next().await?;
+            if let (Some(new), old) = &next {
+                let keeps_lease = old
+                    .as_ref()
+                    .is_some_and(|old| old.lease != 0 && old.value == new.value);
+                differences.leases_dropped += u64::from(new.lease != 0 && !keeps_lease);
+            }
+            let write = match &next {
+                (None, None) => break,
+                (Some(new), Some(old)) if new.value == old.value => {
+                    differences.equal += 1;
+                    continue;
+                }
+                (Some(PbKeyValue { key, value, .. }), old) => {
+                    match old {
+                        Some(_) => differences.changed += 1,
+                        None => differences.new += 1,
+                    }
+                    Write::Put {
+                        key,
+                        value,
+                        lease: 0,
+                    }
+                }
+                (None, Some(PbKeyValue { key, value, .. })) => {
+                    let is_mirrored = keys.was_mirrored(key).await?;
+                    // The checkpoint of another mirror can have any key.
+                    if is_checkpoint(value) && !is_mirrored {
+                        continue;
+                    }
+                    differences.extra += 1;
+                    if !is_mirrored && self.delete != Delete::All {
+                        continue;
+                    }
+                    differences.removed += 1;
+                    Write::Delete { key }
+                }
+            };
+            if let Some(bulk) = &mut bulk {
+                let revision = keys.destination.revision();
+                self.write(bulk, write, revision).await?;
+                differences.unmet += self.count_results(bulk)?;
+            }
+        }
+        if let Some(bulk) = bulk {
+            bulk.finish().await.map_err(write_error)?;
+            differences.unmet += self.count_results(bulk)?;
+        }
+        Ok(differences)
+    }
+
+    async fn open(&self) -> Result<BothKeys> {
+        let source = async |revision| {
+            let newest = (revision == 0).then(|| Arc::clone(&self.newest));
+            let keys = read(self.source, self.rewrite.clone(), revision, newest).await;
+            keys.map_err(source_error)
+        };
+        let current = source(0).await?;
+        let mut mirrored = Vec::new();
+        if let Delete::Mirrored { first, last } = self.delete {
+            for revision in first..=last {
+                mirrored.push(source(revision).await?);
+            }
+        }
+        let to = self.rewrite.to();
+        let destination = read(self.destination, PrefixRewrite::new(to, to), 0, None).await;
+        Ok(BothKeys {
+            source: current,
+            mirrored,
+            destination: destination.map_err(destination_error)?,
+        })
+    }
+
+    async fn write(
+        &self,
+        bulk: &mut BulkWriter<WriteSize>,
+        write: Write<'_>,
+        revision: i64,
+    ) -> Result<()> {
+        let unchanged = [Compare::unchanged_since(write.key(), revision)];
+        let entry = Entry {
+            conditions: if self.is_conditional { &unchanged } else { &[] },
+            writes: &[write],
+        };
+        let size = WriteSize {
+            is_put: matches!(write, Write::Put { .. }),
+            bytes: write.size(),
+        };
+        bulk.write(entry, size).await.map_err(write_error)
+    }
+
+    /// Counts the writes of a comparison that has failed.
+    pub(super) fn count_after_error(&self, bulk: &mut BulkWriter<WriteSize>) {
+        // The first error is reported already.
+        let _ = self.count_results(bulk);
+        if bulk.has_unknown_results() {
+            self.stats.update(|stats| stats.is_lower_bound = true);
+        }
+    }
+
+    /// Returns the number of writes whose condition did not hold.
+    fn count_results(&self, bulk: &mut BulkWriter<WriteSize>) -> Result<u64> {
+        // The writes of a transaction are adjacent, and have the same revision.
+        let (mut last, mut unmet) = (None, 0);
+        for (size, result) in bulk.results() {
+            match result {
+                WriteResult::Refused(error) => return Err(write_error(*error)),
+                WriteResult::Unmet { may_be_written } => {
+                    unmet += 1;
+                    self.stats
+                        .update(|stats| stats.is_lower_bound |= may_be_written);
+                }
+                WriteResult::Written(revision) => {
+                    let is_next = last.replace(revision) != Some(revision);
+                    self.stats.update(|stats| {
+                        stats.transactions += u64::from(is_next);
+                        stats.bytes += size.bytes as u64;
+                        stats.puts += u64::from(size.is_put);
+                        stats.deletes += u64::from(!size.is_put);
+                    });
+                    self.progress.advance(1);
+                }
+            }
+        }
+        Ok(unmet)
+    }
+}
+
+/// The keys of both clusters, with their names at the destination.
+struct BothKeys {
+    source: SortedKeys,
+    /// The source's keys at the revisions of [`Delete::Mirrored`].
+    mirrored: Vec<SortedKeys>,
+    destination: SortedKeys,
+}
+
+impl BothKeys {
+    /// Returns the next key at the source, at the destination, or at both; none after the last one.
+    async fn next(&mut self) -> Result<(Option<PbKeyValue>, Option<PbKeyValue>)> {
+        self.source.peek().await.map_err(source_error)?;
+        let destination = self.destination.peek().await;
+        destination.map_err(destination_error)?;
+        Ok(self.source.take_first(&mut self.destination))
+    }
+
+    /// Must be called in the order of the keys.
+    async fn was_mirrored(&mut self, key: &[u8]) -> Result<bool> {
+        let mut was_mirrored = false;
+        for keys in &mut self.mirrored {
+            was_mirrored |= keys.find(key).await.map_err(source_error)?.is_some();
+        }
+        Ok(was_mirrored)
+    }
+}
+
+/// Reads the keys with the first prefix, and returns them with the second one. Checkpoints and the key without a name at the
+/// destination are left out.
+async fn read(
+    connection: &Connection,
+    rewrite: PrefixRewrite,
+    revision: i64,
+    newest: Option<Arc<Mutex<Option<Witness>>>>,
+) -> Result<SortedKeys> {
+    let request = GetRequest {
+        revision,
+        ..GetRequest::of(KeyRange::prefix(rewrite.from()))
+    };
+    let timeout = ScanOptions::relaxed(connection).timeout;
+    let convert = move |pair: Pair<'_>| {
+        if let Some(Ok(mut newest)) = newest.as_deref().map(Mutex::lock) {
+            Witness::note_pair(&mut newest, &pair);
+        }
+        let key = rewrite.apply(pair.key);
+        let keys = [pair.key, &key];
+        let is_checkpoint = keys.iter().any(|key| key.starts_with(CHECKPOINT_PREFIX));
+        (!is_checkpoint && !key.is_empty()).then(|| PbKeyValue {
+            value: pair.value.to_vec(),
+            lease: pair.lease,
+            key,
+            ..PbKeyValue::default()
+        })
+    };
+    SortedKeys::start(connection.clone(), request, timeout, Box::new(convert)).await
+}
+
+fn destination_error(error: Error) -> Error {
+    error.about("reading the destination")
+}

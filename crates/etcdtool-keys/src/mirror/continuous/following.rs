@@ -1,0 +1,235 @@
+//! Applies each change of the source at the destination, in order.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use etcdtool_client::DELETE;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::request::{KeyRange, WatchRequest};
+use etcdtool_client::watcher::{Message, ProxyCare, Watcher};
+use tokio::time::Instant;
+
+use super::ContinuousMirror;
+use crate::mirror::checkpoint::{Checkpoint, Committed};
+use crate::mirror::make_mirror::watch_ended;
+use crate::mirror::queue::{Queue, QueuedChange, Transaction};
+use crate::mirror::{CHECKPOINT_PREFIX, Phase, SharedStats};
+
+/// The maximum size of the first transactions, in bytes. Servers allow 1.5 MiB by default.
+const FIRST_MAX_BYTES: usize = 1 << 20;
+/// The maximum size of waiting changes, in bytes.
+const MAX_WAITING: usize = 8 << 20;
+/// The time between two checkpoints while no key changes.
+const IDLE_INTERVAL: Duration = Duration::from_secs(60);
+
+/// Why changes are missing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Gap {
+    Compacted,
+    /// The source was restored from a snapshot.
+    SourceRestored,
+}
+
+pub(super) struct Following<'a> {
+    mirror: &'a ContinuousMirror,
+    checkpoint: &'a mut Checkpoint,
+    watcher: Watcher,
+    queue: Queue,
+    /// The number of changes of the first revision that are written already, and will arrive again.
+    skipped: usize,
+    /// The source's last revision whose changes have arrived.
+    last_revision: i64,
+    last_idle_save: Option<Instant>,
+    /// The known limits of a transaction at the destination.
+    max_changes: usize,
+    max_bytes: usize,
+    has_reported_left_out: bool,
+}
+
+impl<'a> Following<'a> {
+    pub(super) async fn new(mirror: &'a ContinuousMirror, checkpoint: &'a mut Checkpoint) -> Self {
+        let max_changes = match mirror.options.max_changes {
+            Some(most) => most,
+            None => checkpoint.max_changes().await,
+        };
+        let (reporter, retry_policy) = (mirror.reporter.clone(), mirror.options.retry_policy);
+        let mut watcher = Watcher::new(mirror.source.clone(), reporter, retry_policy);
+        watcher.count_reconnects(Arc::clone(&mirror.stats.source_reconnects));
+        let position = checkpoint.data();
+        watcher.expect_cluster(&position.source());
+        watcher.expect_write(position.last_writes.as_ref());
+        watcher.require_all_events();
+        watcher.expect_proxy(ProxyCare::Warn);
+        watcher.add(WatchRequest {
+            range: KeyRange::prefix(mirror.options.rewrite.from()),
+            revision: position.revision.saturating_add(1),
+            prev_kv: false,
+            progress_notify: true,
+            only: None,
+        });
+        Self {
+            watcher,
+            queue: Queue::default(),
+            skipped: position.within,
+            last_revision: position.revision,
+            last_idle_save: None,
+            max_changes,
+            max_bytes: FIRST_MAX_BYTES,
+            has_reported_left_out: false,
+            mirror,
+            checkpoint,
+        }
+    }
+
+    /// Applies changes until some are missing.
+    pub(super) async fn run(mut self) -> Result<Gap> {
+        match self.follow().await {
+            Err(_) if self.watcher.is_rolled_back() => Ok(Gap::SourceRestored),
+            ended => ended.map(|()| Gap::Compacted),
+        }
+    }
+
+    async fn follow(&mut self) -> Result<()> {
+        self.stats().update(|stats| {
+            stats.phase = Phase::Following;
+            stats.behind_since = None;
+        });
+        loop {
+            self.checkpoint
+                .note_source_surplus(self.watcher.min_surplus());
+            self.checkpoint.note_write(self.watcher.witness());
+            let within = self.checkpoint.data().within;
+            let next = self.queue.next(self.max_changes, self.max_bytes, within);
+            let messages = match next {
+                Some(transaction) => self.apply(&transaction).await?,
+                None => {
+                    self.save_idle().await?;
+                    let message = self.watcher.next().await?;
+                    see_source(&message, self.stats());
+                    vec![message]
+                }
+            };
+            for message in messages {
+                if self.enqueue(message)? {
+                    return Ok(());
+                }
+            }
+            let since = self.queue.since();
+            self.stats().update(|stats| stats.behind_since = since);
+        }
+    }
+
+    fn stats(&self) -> &'a SharedStats {
+        &self.mirror.stats
+    }
+
+    /// Without changes, the checkpoint must still advance, so that its revision is not compacted.
+    async fn save_idle(&mut self) -> Result<()> {
+        let is_due = |saved: Instant| saved.elapsed() >= IDLE_INTERVAL;
+        let has_advanced = self.last_revision > self.checkpoint.data().revision;
+        if self.skipped == 0 && has_advanced && self.last_idle_save.is_none_or(is_due) {
+            self.checkpoint.save(self.last_revision).await?;
+            self.last_idle_save = Some(Instant::now());
+        }
+        Ok(())
+    }
+
+    /// Writes the first changes, and returns the messages that have arrived meanwhile.
+    async fn apply(&mut self, transaction: &Transaction) -> Result<Vec<Message>> {
+        let (committed, messages) = self.commit(transaction).await?;
+        match committed {
+            Committed::Done => {
+                let (mut deletes, mut bytes) = (0, 0);
+                for change in self.queue.first(transaction.changes) {
+                    deletes += u64::from(change.value.is_none());
+                    bytes += change.size() as u64;
+                }
+                self.stats().update(|stats| {
+                    stats.puts += transaction.changes as u64 - deletes;
+                    stats.deletes += deletes;
+                    stats.bytes += bytes;
+                    stats.transactions += 1;
+                });
+                self.queue.drop_first(transaction.changes);
+            }
+            Committed::TooLarge if transaction.changes > 1 => {
+                self.max_changes = transaction.changes / 2;
+                self.max_bytes = (self.max_bytes / 2).max(1);
+            }
+            Committed::TooLarge => {
+                return Err(Error::failed("a change is too large for the destination")
+                    .hint("increase --max-request-bytes of its servers"));
+            }
+            Committed::TakenOver => return Err(self.checkpoint.taken_over()),
+        }
+        Ok(messages)
+    }
+
+    async fn commit(&mut self, transaction: &Transaction) -> Result<(Committed, Vec<Message>)> {
+        let stats = self.stats();
+        let changes = self.queue.first(transaction.changes);
+        let writes: Vec<_> = changes.map(QueuedChange::write).collect();
+        let data = self.checkpoint.at(transaction.revision, transaction.within);
+        let mut commit = std::pin::pin!(self.checkpoint.advance(data, &writes));
+        let (mut messages, mut waiting) = (Vec::new(), self.queue.bytes());
+        loop {
+            tokio::select! {
+                committed = &mut commit => return Ok((committed?, messages)),
+                message = self.watcher.next(), if waiting < MAX_WAITING => match message {
+                    Ok(message) => {
+                        see_source(&message, stats);
+                        let kvs = message.response.events.iter().filter_map(|event| event.kv.as_ref());
+                        waiting += kvs.map(|kv| kv.key.len() + kv.value.len()).sum::<usize>();
+                        messages.push(message);
+                    }
+                    Err(error) => {
+                        commit.await?;
+                        return Err(error);
+                    }
+                },
+            }
+        }
+    }
+
+    /// Adds the changes of a message to the queue. Returns true if changes were compacted.
+    fn enqueue(&mut self, message: Message) -> Result<bool> {
+        if message.response.canceled {
+            return match message.response.compact_revision {
+                0 => Err(watch_ended(&message)),
+                _ => Ok(true),
+            };
+        }
+        let since = Instant::now();
+        for event in message.response.events {
+            let kv = event.kv.unwrap_or_default();
+            let key = self.mirror.options.rewrite.apply(&kv.key);
+            if kv.key.starts_with(CHECKPOINT_PREFIX) || key.starts_with(CHECKPOINT_PREFIX) {
+                continue;
+            }
+            if key.is_empty() {
+                if !std::mem::replace(&mut self.has_reported_left_out, true) {
+                    self.mirror.report_left_out(&kv.key);
+                }
+                continue;
+            }
+            if self.skipped > 0 {
+                self.skipped -= 1;
+                continue;
+            }
+            self.mirror.warn_of_leases(u64::from(kv.lease != 0));
+            self.queue.push(QueuedChange {
+                revision: kv.mod_revision,
+                key,
+                value: (event.r#type != DELETE).then_some(kv.value),
+                since,
+            });
+        }
+        self.last_revision = self.last_revision.max(message.next_after.saturating_sub(1));
+        Ok(false)
+    }
+}
+
+fn see_source(message: &Message, stats: &SharedStats) {
+    let header = message.response.header;
+    stats.see_source(header.map_or(0, |header| header.revision));
+}

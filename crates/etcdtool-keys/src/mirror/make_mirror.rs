@@ -1,0 +1,220 @@
+//! `make-mirror`: copies keys like etcdctl does.
+
+use std::convert::Infallible;
+
+use etcdtool_client::base::error::{Error, Result, ServerError, Stage};
+use etcdtool_client::base::{Reporter, Unit};
+use etcdtool_client::request::{
+    DeleteRequest, GetRequest, KeyRange, Operation, PutRequest, TxnRequest, WatchRequest,
+};
+use etcdtool_client::watcher::{Message, RetryPolicy, Watcher};
+use etcdtool_client::{Connection, DELETE, Event, PUT};
+use futures_util::stream::{FuturesUnordered, StreamExt as _, TryStreamExt as _};
+
+use super::{SharedStats, source_error, write_error};
+use crate::retry::retry_unreachable;
+use crate::{PrefixRewrite, Scan, ScanOptions};
+
+/// The number of concurrent transactions of the first copy.
+const IN_FLIGHT: usize = 8;
+/// The maximum size of a transaction, unless a single key is larger. Servers allow 1.5 MiB by default.
+const MAX_BYTES: usize = 1 << 20;
+
+#[derive(Clone, Debug)]
+pub struct MakeMirrorOptions {
+    pub rewrite: PrefixRewrite,
+    /// The first revision to mirror; none to copy all keys first.
+    pub from_revision: Option<i64>,
+    /// The maximum number of operations in a transaction; 0 for no limit.
+    pub max_operations: usize,
+    pub retry_policy: RetryPolicy,
+}
+
+pub struct MakeMirror<'a> {
+    pub source: &'a Connection,
+    pub destination: &'a Connection,
+    pub options: &'a MakeMirrorOptions,
+    pub stats: &'a SharedStats,
+    pub reporter: &'a Reporter,
+}
+
+impl MakeMirror<'_> {
+    /// Mirrors until an error occurs.
+    pub async fn run(&self) -> Result<Infallible> {
+        let revision = match self.options.from_revision {
+            Some(revision) => revision,
+            None => self.copy_all().await?.saturating_add(1),
+        };
+        let retry_policy = self.options.retry_policy;
+        let mut watcher = Watcher::new(self.source.clone(), self.reporter.clone(), retry_policy);
+        watcher.add(WatchRequest {
+            range: KeyRange::prefix(self.options.rewrite.from()),
+            revision,
+            prev_kv: false,
+            progress_notify: false,
+            only: None,
+        });
+        loop {
+            let message = watcher.next().await?;
+            if message.response.canceled {
+                return Err(watch_ended(&message));
+            }
+            let events = &message.response.events;
+            // Each revision is a transaction of its own.
+            for events in events.chunk_by(|a, b| revision_of(a) == revision_of(b)) {
+                let operations = events.iter().map(|event| self.operation(event));
+                for batch in self.batches(operations.collect::<Result<_>>()?) {
+                    self.write(batch).await?;
+                }
+                let revision = events.first().map_or(0, revision_of);
+                self.stats.update(|stats| stats.revision = revision);
+            }
+        }
+    }
+
+    /// Copies all keys, and returns their revision.
+    async fn copy_all(&self) -> Result<i64> {
+        let progress = self.reporter.progress("copying keys", None, Unit::Items);
+        let request = GetRequest::of(KeyRange::prefix(self.options.rewrite.from()).for_reading());
+        let options = ScanOptions {
+            retry_policy: Some(self.call_retry_policy()),
+            ..ScanOptions::relaxed(self.source)
+        };
+        let scan = Scan::start(self.source.clone(), request, options).await;
+        let mut scan = scan.map_err(source_error)?;
+        let revision = scan.header().revision;
+        let mut writes = FuturesUnordered::new();
+        while let Some(piece) = scan.next().await.map_err(source_error)? {
+            let mut puts = Vec::with_capacity(piece.len());
+            for pair in piece.pairs() {
+                let pair = pair?;
+                puts.push(self.put(pair.key, pair.value.to_vec()));
+            }
+            for batch in self.batches(puts) {
+                if writes.len() >= IN_FLIGHT {
+                    writes.next().await.transpose()?;
+                }
+                writes.push(self.write(batch));
+            }
+            progress.advance(piece.len() as u64);
+        }
+        writes.try_collect::<()>().await?;
+        self.stats.update(|stats| stats.revision = revision);
+        let message = format!("all keys as of revision {revision} are copied");
+        self.reporter.detail(&message);
+        Ok(revision)
+    }
+
+    /// etcdctl retries each call without a limit; we retry none.
+    fn call_retry_policy(&self) -> RetryPolicy {
+        match self.options.retry_policy {
+            RetryPolicy::Etcdctl => RetryPolicy::Etcdctl,
+            RetryPolicy::Native { .. } => RetryPolicy::NEVER,
+        }
+    }
+
+    fn put(&self, key: &[u8], value: Vec<u8>) -> Operation {
+        Operation::Put(PutRequest {
+            key: self.options.rewrite.apply(key),
+            value,
+            ..PutRequest::default()
+        })
+    }
+
+    fn operation(&self, event: &Event) -> Result<Operation> {
+        let kv = event.kv.clone().unwrap_or_default();
+        match event.r#type {
+            PUT => Ok(self.put(&kv.key, kv.value.into())),
+            DELETE => Ok(Operation::Delete(DeleteRequest {
+                range: KeyRange::single(self.options.rewrite.apply(&kv.key)),
+                prev_kv: false,
+            })),
+            other => Err(Error::failed(format!(
+                "the source has sent an event of unknown type {other}"
+            ))),
+        }
+    }
+
+    /// Splits the operations into transactions.
+    fn batches(&self, operations: Vec<Operation>) -> Vec<Vec<Operation>> {
+        let most = match self.options.max_operations {
+            0 => usize::MAX,
+            most => most,
+        };
+        let mut batches: Vec<Vec<_>> = Vec::new();
+        let mut bytes = 0;
+        for operation in operations {
+            let size = match &operation {
+                Operation::Put(put) => put.key.len() + put.value.len(),
+                _ => 0,
+            };
+            bytes += size;
+            match batches.last_mut() {
+                Some(batch) if batch.len() < most && bytes <= MAX_BYTES => batch.push(operation),
+                _ => {
+                    bytes = size;
+                    batches.push(vec![operation]);
+                }
+            }
+        }
+        batches
+    }
+
+    /// Writes the operations in one transaction, or in several if the server refuses its size.
+    async fn write(&self, operations: Vec<Operation>) -> Result<()> {
+        let mut rest = vec![operations];
+        while let Some(operations) = rest.pop() {
+            let request = TxnRequest {
+                success: operations,
+                ..TxnRequest::default()
+            };
+            let written =
+                retry_unreachable(self.destination, self.call_retry_policy(), async || {
+                    let mut kv = self.destination.kv().await?;
+                    Ok(kv.txn((&request).into()).await?)
+                });
+            let written = written.await;
+            let mut operations = request.success;
+            match written {
+                Ok(_) => {
+                    let is_put = |operation: &&Operation| matches!(operation, Operation::Put(_));
+                    let puts = operations.iter().filter(is_put).count();
+                    self.stats.update(|stats| {
+                        stats.puts += puts as u64;
+                        stats.deletes += (operations.len() - puts) as u64;
+                    });
+                }
+                Err(error)
+                    if operations.len() > 1
+                        && error.server_error().is_some_and(ServerError::is_about_size) =>
+                {
+                    let second = operations.split_off(operations.len() / 2);
+                    rest.extend([second, operations]);
+                }
+                Err(error) => return Err(write_error(error)),
+            }
+        }
+        Ok(())
+    }
+}
+
+fn revision_of(event: &Event) -> i64 {
+    event.kv.as_ref().map_or(0, |kv| kv.mod_revision)
+}
+
+/// The error for a watch that the source has cancelled.
+pub(super) fn watch_ended(message: &Message) -> Error {
+    let response = &message.response;
+    if response.compact_revision > 0 {
+        let (next, oldest) = (message.next_revision, response.compact_revision);
+        let cause = format!("revision {next} of the source is gone, the oldest is {oldest}");
+        return Error::failed("the mirror has missed changes: they were compacted")
+            .cause(Stage::ServerRefusal, None, cause)
+            .hint("start again without --rev, which copies all keys first; keys that were deleted meanwhile stay")
+            .etcdctl_message("etcdserver: mvcc: required revision has been compacted");
+    }
+    let reason = message.failure.as_ref().unwrap_or(&response.cancel_reason);
+    Error::failed("the source ended the watch")
+        .cause(Stage::ServerRefusal, None, reason)
+        .etcdctl_message("<nil>")
+}

@@ -1,0 +1,179 @@
+//! Changes that are still to be written, in transactions that end with a revision of the source.
+
+use std::collections::{HashSet, VecDeque};
+
+use bytes::Bytes;
+use etcdtool_client::Write;
+use tokio::time::Instant;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct QueuedChange {
+    /// The source's revision.
+    pub(super) revision: i64,
+    /// The key at the destination.
+    pub(super) key: Vec<u8>,
+    /// None if the key was deleted.
+    pub(super) value: Option<Bytes>,
+    /// When the change arrived.
+    pub(super) since: Instant,
+}
+
+impl QueuedChange {
+    pub(super) fn write(&self) -> Write<'_> {
+        match &self.value {
+            Some(value) => Write::Put {
+                key: &self.key,
+                value,
+                lease: 0,
+            },
+            None => Write::Delete { key: &self.key },
+        }
+    }
+
+    pub(super) fn size(&self) -> usize {
+        self.write().size()
+    }
+}
+
+/// Changes in their order. The last revision is complete.
+#[derive(Debug, Default)]
+pub(super) struct Queue {
+    changes: VecDeque<QueuedChange>,
+    bytes: usize,
+}
+
+/// The maximum number of changes in a transaction of several revisions. Larger ones are not faster.
+const MAX_JOINED: usize = 1_024;
+
+/// The changes of the next transaction, and the mirror's position after it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Transaction {
+    pub(super) changes: usize,
+    /// The last complete revision.
+    pub(super) revision: i64,
+    /// The number of changes of the next revision that are written.
+    pub(super) within: usize,
+}
+
+impl Queue {
+    pub(super) fn push(&mut self, change: QueuedChange) {
+        self.bytes += change.size();
+        self.changes.push_back(change);
+    }
+
+    pub(super) fn bytes(&self) -> usize {
+        self.bytes
+    }
+
+    /// When the first change arrived.
+    pub(super) fn since(&self) -> Option<Instant> {
+        self.changes.front().map(|change| change.since)
+    }
+
+    pub(super) fn first(&self, count: usize) -> impl Iterator<Item = &QueuedChange> {
+        self.changes.iter().take(count)
+    }
+
+    pub(super) fn drop_first(&mut self, count: usize) {
+        for change in self.changes.drain(..count.min(self.changes.len())) {
+            self.bytes -= change.size();
+        }
+    }
+
+    /// Returns as many complete revisions as fit into a transaction with `most` changes and `bytes` bytes. etcd requires
+    /// different keys. A revision that is larger is split; `within` of its changes are written already.
+    pub(super) fn next(&self, most: usize, bytes: usize, within: usize) -> Option<Transaction> {
+        let first = self.changes.front()?.revision;
+        let mut keys = HashSet::new();
+        let (mut sum, mut whole, mut count) = (0, None, 0);
+        let mut last = first;
+        for change in &self.changes {
+            if change.revision != last {
+                whole = Some((count, last));
+                last = change.revision;
+            }
+            sum += change.size();
+            let most = if last == first {
+                most
+            } else {
+                most.min(MAX_JOINED)
+            };
+            let has_room = count < most.max(1) && (sum <= bytes || count == 0);
+            if !has_room || !keys.insert(change.key.as_slice()) {
+                break;
+            }
+            count += 1;
+        }
+        if count == self.changes.len() {
+            whole = Some((count, last));
+        }
+        Some(match whole {
+            Some((changes, revision)) => Transaction {
+                changes,
+                revision,
+                within: 0,
+            },
+            None => Transaction {
+                changes: count,
+                revision: first - 1,
+                within: within + count,
+            },
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn queue(changes: &[(i64, &str)]) -> Queue {
+        let mut queue = Queue::default();
+        for (revision, key) in changes {
+            queue.push(QueuedChange {
+                revision: *revision,
+                key: key.as_bytes().to_vec(),
+                value: Some(vec![b'v'; 9].into()),
+                since: Instant::now(),
+            });
+        }
+        queue
+    }
+
+    fn transaction(changes: usize, revision: i64, within: usize) -> Option<Transaction> {
+        Some(Transaction {
+            changes,
+            revision,
+            within,
+        })
+    }
+
+    #[test]
+    fn revisions_are_not_split_if_they_fit() {
+        let three = queue(&[(5, "a"), (5, "b"), (6, "c"), (9, "d")]);
+        assert_eq!(three.next(10, 1000, 0), transaction(4, 9, 0));
+        assert_eq!(three.next(3, 1000, 0), transaction(3, 6, 0));
+        assert_eq!(three.next(10, 29, 0), transaction(2, 5, 0));
+        assert_eq!(three.next(1, 1000, 0), transaction(1, 4, 1));
+        assert_eq!(queue(&[]).next(1, 1, 0), None);
+    }
+
+    #[test]
+    fn transaction_has_each_key_once() {
+        let twice = queue(&[(5, "a"), (6, "b"), (7, "a"), (8, "c")]);
+        assert_eq!(twice.next(10, 1000, 0), transaction(2, 6, 0));
+        let twice = queue(&[(5, "a"), (6, "b"), (6, "a")]);
+        assert_eq!(twice.next(10, 1000, 0), transaction(1, 5, 0));
+    }
+
+    #[test]
+    fn large_revision_is_split() {
+        let mut large = queue(&[(5, "a"), (5, "b"), (5, "c"), (6, "d")]);
+        assert_eq!(large.next(2, 1000, 0), transaction(2, 4, 2));
+        large.drop_first(2);
+        assert_eq!(large.next(2, 1000, 2), transaction(2, 6, 0));
+        // A single change can be larger than the limit.
+        assert_eq!(large.next(2, 5, 2), transaction(1, 5, 0));
+        large.drop_first(5);
+        assert_eq!((large.next(2, 5, 0), large.bytes()), (None, 0));
+    }
+}

@@ -1,0 +1,336 @@
+//! The backups in a location that a command reads. A restore often gives a cluster a new ID, so they can be of several clusters.
+
+use etcdtool_backups::Address;
+use etcdtool_backups::catalog::{BackupName, Catalog, ClusterSpan, KnownTime, Location, Timeline};
+use etcdtool_backups::changes::{ChangeListing, Changes, Selection};
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::typed_time::TypedTime;
+use etcdtool_client::base::{Reporter, Suggestion, counted, message, shell_word, time};
+use etcdtool_client::{Connection, Position};
+
+use super::Access;
+
+pub const BEFORE_RESTORE: &str = "from before a restore of the cluster";
+/// The number of clusters that a message names.
+const MAX_NAMED: usize = 3;
+
+/// `--backups`, with the flags that select one of its histories.
+#[derive(Clone, Debug)]
+pub struct Backups {
+    pub location: Address,
+    pub cluster: Option<u64>,
+    /// The ID of the last file of changes.
+    pub file: Option<u64>,
+    /// The last backup, if `--last-file` names that instead.
+    pub last: Option<BackupName>,
+    /// The backup that `--at` names.
+    pub backup: Option<BackupName>,
+}
+
+impl Backups {
+    /// Whether `--last-file` selects a history. The cluster's own changes are left out then.
+    pub fn has_end(&self) -> bool {
+        self.file.is_some() || self.last.is_some()
+    }
+
+    /// Adds the backup whose name was given as the time.
+    #[must_use]
+    pub fn at(self, time: Option<&TypedTime>) -> Self {
+        let backup = time.and_then(BackupName::of_time);
+        Self { backup, ..self }
+    }
+}
+
+/// The names of all backups and changes in a location.
+pub struct AllBackups {
+    location: Address,
+    pub catalog: Catalog,
+    listing: ChangeListing,
+    /// The catalog and the listing with the files after `--last-file`.
+    whole: Option<(Catalog, ChangeListing)>,
+    /// The cluster that the flags select.
+    pub named: Option<u64>,
+    pub spans: Vec<ClusterSpan>,
+    backup: Option<BackupName>,
+}
+
+/// The backups of one cluster.
+pub struct OwnBackups {
+    pub cluster: u64,
+    /// Also with the backups of other clusters.
+    pub catalog: Catalog,
+    pub timeline: Timeline,
+    pub changes: Changes,
+    /// The backup that `--at` names.
+    pub named: Option<BackupName>,
+}
+
+fn read_catalog(backups: &Backups, at: Option<i64>, access: &Access<'_>) -> Result<Catalog> {
+    let location = Location::new(&backups.location, &access.storage)?;
+    let catalog = Catalog::read_first(&location, |name| name.is_until(at))?;
+    if let Some(warning) = backups.backup.and_then(|name| catalog.unusable(name)) {
+        access.storage.reporter().warn_always(&warning);
+    }
+    Ok(catalog)
+}
+
+impl AllBackups {
+    /// `at` is the time that will be asked for.
+    pub fn read(backups: &Backups, at: Option<i64>, access: &Access<'_>) -> Result<Self> {
+        let catalog = read_catalog(backups, at, access)?;
+        Self::new(backups, ChangeListing::of(&catalog)?, catalog)
+    }
+
+    /// The same if only the state of that time is needed.
+    pub(super) fn read_around(backups: &Backups, at: i64, access: &Access<'_>) -> Result<Self> {
+        if backups.has_end() || backups.cluster.is_some() {
+            return Self::read(backups, Some(at), access);
+        }
+        let catalog = read_catalog(backups, Some(at), access)?;
+        Self::new(backups, ChangeListing::around(&catalog, at)?, catalog)
+    }
+
+    pub(super) fn new(backups: &Backups, listing: ChangeListing, catalog: Catalog) -> Result<Self> {
+        let mut all = Self {
+            location: backups.location.clone(),
+            spans: catalog.spans(),
+            named: backups.cluster,
+            backup: backups.backup,
+            catalog: catalog.with_restores_in(&listing),
+            listing,
+            whole: None,
+        };
+        if let Some(last) = backups.last {
+            if all.catalog.unusable(last).is_some() {
+                return Err(all.lacks(&format!("good backup {last}")));
+            }
+            all.named = all.catalog.selected_cluster(all.named, Some(last))?;
+            all.whole = Some((all.catalog.clone(), all.listing.clone()));
+            all.catalog.end_with(last);
+            all.listing.end_with(last);
+        }
+        if let Some(file) = backups.file {
+            let named = all.listing.cluster_of(file);
+            if named.is_none() || all.named.is_some() && all.named != named {
+                return Err(all.lacks(&format!("file of changes {file:016x} of this cluster")));
+            }
+            all.named = named;
+        }
+        all.named = all.catalog.selected_cluster(all.named, backups.backup)?;
+        Ok(all.with_changes())
+    }
+
+    /// Says which history has this backup, if the location has several.
+    pub(super) fn name_histories(
+        &self,
+        read: Option<&KnownTime>,
+        selection: Selection,
+        reporter: &Reporter,
+    ) {
+        let (catalog, listing) = self
+            .whole
+            .as_ref()
+            .map_or((&self.catalog, &self.listing), |(catalog, listing)| {
+                (catalog, listing)
+            });
+        let lines = catalog.describe_histories(listing, read.map(|it| it.name), selection);
+        lines.iter().for_each(|line| reporter.status(line));
+    }
+
+    /// Adds the clusters that have only changes. Beside a cluster with a good backup they need a flag, since that one is the
+    /// obvious choice.
+    fn with_changes(mut self) -> Self {
+        let mut others = self.listing.spans();
+        others.retain(|other| {
+            let is_known = self.spans.iter().any(|it| it.cluster == other.cluster);
+            self.spans.is_empty() || !is_known && self.named == Some(other.cluster)
+        });
+        self.spans.extend(others);
+        self.spans.sort_by_key(|it| it.first);
+        self
+    }
+
+    fn lacks(&self, object: &str) -> Error {
+        let list = Suggestion::local("backup list").operand(self.location.to_string());
+        Error::new(Kind::NotFound, format!("{} has no {object}", self.location))
+            .hint(message!("`{}` shows what it has", list))
+    }
+
+    /// The cluster that the flags name, or the only one. None if the connected cluster decides.
+    pub(crate) fn obvious_cluster(&self) -> Result<Option<u64>> {
+        let mut clusters = self.spans.iter().map(|it| it.cluster);
+        match (self.named, clusters.len()) {
+            (None, 2..) => Ok(None),
+            (named, _) => match clusters.find(|it| named.is_none_or(|named| named == *it)) {
+                None => Err(self.undecided(None)),
+                cluster => Ok(cluster),
+            },
+        }
+    }
+
+    /// The error if no cluster can be chosen. `failure` is that of the connected cluster.
+    pub fn undecided(&self, failure: Option<Error>) -> Error {
+        let error = failure.unwrap_or_else(|| self.lacks("good backup of this cluster"));
+        match self.choices(|_| true) {
+            Some(choices) => error.hint(choices),
+            None => error,
+        }
+    }
+
+    /// The flags that select some of the clusters.
+    pub fn choices(&self, is_offered: impl Fn(u64) -> bool) -> Option<String> {
+        let spans = self.spans.iter().rev().filter(|it| is_offered(it.cluster));
+        let choices = Vec::from_iter(spans.take(MAX_NAMED).map(|it| {
+            let [first, last] = [it.first, it.last].map(time::date_and_time);
+            let cluster = it.cluster;
+            format!("--cluster-id {cluster:x} selects the backups from {first} to {last}")
+        }));
+        (!choices.is_empty()).then(|| choices.join("; "))
+    }
+
+    pub(crate) fn warn_of_others(&self, chosen: u64, reporter: &Reporter) {
+        let backups = self.catalog.backups().iter();
+        let others = backups.filter(|it| it.has_record && it.name.cluster != chosen);
+        let choices = self.choices(|cluster| cluster != chosen);
+        let choices = choices.map(|it| format!(": {it}")).unwrap_or_default();
+        warn_of_left_out(
+            others.count(),
+            &format!("of other clusters{choices}"),
+            reporter,
+        );
+    }
+
+    pub fn of(&self, cluster: u64) -> OwnBackups {
+        OwnBackups {
+            cluster,
+            catalog: self.catalog.clone(),
+            timeline: self.catalog.timeline(cluster),
+            changes: Changes::new(&self.listing, self.catalog.backups(), cluster),
+            named: self.backup,
+        }
+    }
+}
+
+impl OwnBackups {
+    fn own(&self) -> Catalog {
+        self.catalog.clone().of_cluster(Some(self.cluster))
+    }
+
+    /// Warns of the backups that cannot be used, for commands that read all of them.
+    pub fn warn_of_problems(&self, reporter: &Reporter) {
+        if let Some(problems) = self.own().problems() {
+            reporter.warn(&problems);
+        }
+    }
+
+    /// Fails if the backups are of another cluster, whose revisions mean other changes.
+    pub fn check_cluster(&self, current: &CurrentCluster) -> Result<()> {
+        let (own, current) = (self.cluster, current.id);
+        if own == current {
+            return Ok(());
+        }
+        let message = format!("the backups are of cluster {own:x}, and this is {current:x}");
+        Err(Error::usage(message))
+    }
+
+    /// Fails if the revision of this backup means another state in the cluster.
+    pub(super) fn check_history(&self, known: &KnownTime, current: &CurrentCluster) -> Result<()> {
+        self.check_cluster(current)?;
+        if self
+            .timeline
+            .is_before_restore(known, current.position.as_ref())
+        {
+            let message = format!("{} is {BEFORE_RESTORE}", known.name);
+            return Err(Error::new(Kind::NotFound, message));
+        }
+        Ok(())
+    }
+
+    /// The last known time before `at`. A message names that time and the next one.
+    pub fn before(&self, at: i64, reporter: &Reporter) -> Result<&KnownTime> {
+        let describe = |time: &KnownTime| {
+            let (time, revision) = (time.name.timestamp(), time.revision);
+            format!("{time} (revision {revision})")
+        };
+        let choice = self.timeline.last_before(Some(at));
+        let chosen = choice.as_ref().map(|it| it.chosen.name);
+        let own = self.own();
+        own.check_newer(chosen, Some(at))?;
+        let Some(choice) = choice else {
+            let time = time::date_and_time(at);
+            let oldest = self.timeline.times().first();
+            let oldest = oldest.map(|it| format!(": the oldest one is of {}", describe(it)));
+            let oldest = oldest.unwrap_or_default();
+            let message = format!("no backup of this cluster is from before {time}{oldest}");
+            return Err(self.mention_last(Error::new(Kind::NotFound, message), at));
+        };
+        for warning in own.skipped(choice.chosen.name, Some(at)) {
+            reporter.warn_always(&warning);
+        }
+        let next = choice.next.map_or_else(|| "now".to_owned(), describe);
+        let chosen = describe(choice.chosen);
+        let at = time::date_and_time(at);
+        reporter.status(&format!(
+            "state of {chosen}; the next known time is {next}; the requested time is {at}"
+        ));
+        Ok(choice.chosen)
+    }
+
+    /// Names the last backup before the time, which can be of the cluster before a restore.
+    fn mention_last(&self, error: Error, at: i64) -> Error {
+        let Some(last) = self.catalog.last_snapshot(at) else {
+            return error;
+        };
+        let mut backups = self.catalog.backups().iter();
+        match backups.rfind(|it| it.name.is_until(Some(at)) && it.problem.is_none()) {
+            Some(other) if other.name.cluster != self.cluster => error.hint(format!(
+                "--cluster-id {:x} selects the cluster of the last backup before that time; a cluster gets a new ID when it is restored",
+                other.name.cluster
+            )),
+            _ => error.hint(format!(
+                "{} is the last snapshot before that time, of another history",
+                shell_word(&last.to_string())
+            )),
+        }
+    }
+}
+
+/// Warns of backups whose revisions mean other changes, if there are any. `kind` describes them.
+pub fn warn_of_left_out(count: usize, kind: &str, reporter: &Reporter) {
+    if count > 0 {
+        let backups = counted(count, "backup", "backups");
+        reporter.warn(&format!("leaving out {backups} {kind}"));
+    }
+}
+
+/// The cluster of the endpoints.
+#[derive(Clone, Copy)]
+pub struct CurrentCluster {
+    pub id: u64,
+    /// That of one member, which can be behind.
+    pub(super) position: Option<Position>,
+}
+
+impl Access<'_> {
+    /// The call has a timeout of its own: a listing before it can take long.
+    pub(super) async fn current_cluster(&self) -> Result<CurrentCluster> {
+        CurrentCluster::ask(&self.connector.endless_connection().with_command_timeout()).await
+    }
+}
+
+impl CurrentCluster {
+    pub async fn ask(connection: &Connection) -> Result<Self> {
+        let (header, position) = match etcdtool_client::status(connection).await {
+            // Some versions allow the status only for root.
+            Err(error) if error.kind() == Kind::Refused => (
+                etcdtool_client::list_members(connection, false)
+                    .await?
+                    .header,
+                None,
+            ),
+            status => status.map(|status| (status.header, Some(Position::from(&status))))?,
+        };
+        let id = header.unwrap_or_default().cluster_id;
+        Ok(Self { id, position })
+    }
+}

@@ -1,0 +1,306 @@
+//! Finds the last deletion in a range, also one that took several transactions.
+//!
+//! etcd does not record which transactions belong to one command, but its history has the keys of each one in their order.
+//! The deletion of a range has them in ascending order. So `del` with a filter marks its work: it deletes in descending order,
+//! except that the first two keys are swapped. However that is divided into transactions, the first one is recognizable, and
+//! so is each other one with more than one key.
+
+mod read;
+
+use std::collections::HashSet;
+
+pub use read::last_deletion;
+
+use etcdtool_client::OPERATIONS;
+
+/// The maximum number of revisions between two transactions of one command.
+const MAX_GAP: i64 = 100;
+/// Keys of this size in all may have filled a request, which also has a condition for each.
+const MANY_BYTES: usize = 256 << 10;
+
+/// Arranges ascending keys for a deletion that [`last_deletion`] recognizes. The first transaction must precede all others.
+pub fn arrange_for_deletion<T>(keys: &mut [T]) {
+    keys.reverse();
+    if let [first, second, ..] = keys {
+        std::mem::swap(first, second);
+    }
+}
+
+/// The keys of a range that one revision has deleted, in the order of its transaction.
+pub(super) struct Deleted {
+    pub(super) revision: i64,
+    pub(super) keys: Vec<Vec<u8>>,
+    /// Whether one of them had no lease. Most others have expired.
+    pub(super) is_deliberate: bool,
+}
+
+impl Deleted {
+    fn is_beginning(&self) -> bool {
+        matches!(&*self.keys, [first, rest @ ..] if is_descending(rest) && rest.first() > Some(first))
+    }
+
+    fn is_continuation(&self) -> bool {
+        is_descending(&self.keys)
+    }
+
+    /// Whether it is as large as a transaction can be by default. `rename` has two operations for each key.
+    fn is_full(&self) -> bool {
+        let bytes: usize = self.keys.iter().map(Vec::len).sum();
+        [OPERATIONS, OPERATIONS / 2].contains(&self.keys.len()) || bytes > MANY_BYTES
+    }
+
+    /// Whether it deletes most keys of the other one again. One command repeats only the few that a client creates meanwhile.
+    fn repeats(&self, other: &Self) -> bool {
+        let repeated = other.keys.iter().filter(|key| self.keys.contains(key));
+        repeated.count() * 2 > other.keys.len()
+    }
+
+    /// Whether all its keys are before those of the other one.
+    fn is_below(&self, other: &Self) -> bool {
+        self.keys.iter().max() < other.keys.iter().min()
+    }
+}
+
+fn is_descending(keys: &[Vec<u8>]) -> bool {
+    keys.len() > 1 && keys.is_sorted_by(|one, next| one > next)
+}
+
+pub enum LastDeletion {
+    None,
+    /// The last revision that has deleted keys, all of which had a lease.
+    OnlyWithLease(i64),
+    /// The revisions from `earliest` to `last` may be the work of one command, or of several.
+    Unclear {
+        earliest: i64,
+        last: i64,
+    },
+    /// The beginning of the deletion is compacted. This is its first remaining revision.
+    Compacted(i64),
+    Found(Deletion),
+}
+
+pub struct Deletion {
+    /// Its first and its last revision.
+    pub revisions: (i64, i64),
+    pub keys: HashSet<Vec<u8>>,
+    /// The first and the last revision of the deletions before it that directly follow each other, if they are recent.
+    pub previous: Option<(i64, i64)>,
+}
+
+/// Also returns the earliest revision that could change the result.
+pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion, i64) {
+    let last_with_lease = deletions.last().map(|it| it.revision);
+    while deletions.pop_if(|it| !it.is_deliberate).is_some() {}
+    deletions.retain(|it| it.is_deliberate || it.is_beginning() || it.is_continuation());
+    let may_be_one_command = |one: &Deleted, next: &Deleted| {
+        next.revision - one.revision <= MAX_GAP && one.keys.len().max(next.keys.len()) <= OPERATIONS
+    };
+    let recent = deletions.chunk_by(may_be_one_command).next_back();
+    let recent = recent.unwrap_or_default();
+    let (parts, is_clear) = parts_of_last(recent);
+    let (Some(first), Some(last)) = (parts.first(), parts.last()) else {
+        let found = last_with_lease.map_or(LastDeletion::None, LastDeletion::OnlyWithLease);
+        return (found, 0);
+    };
+    let (earliest, last) = (first.revision, last.revision);
+    let is_cut = compacted > 0
+        && earliest - compacted <= MAX_GAP
+        && first.is_continuation()
+        && (first.is_full() || !is_clear);
+    // Without a certain beginning, earlier transactions matter.
+    let is_certain = is_clear && !first.is_continuation();
+    let relevant = recent.first().filter(|_| !is_certain).unwrap_or(first);
+    let depends_on = relevant.revision - MAX_GAP;
+    let found = if is_cut {
+        LastDeletion::Compacted(earliest)
+    } else if is_clear {
+        let parts = deletions.split_off(deletions.len() - parts.len());
+        let mut earlier = deletions.chunk_by(|one, next| one.revision + 1 == next.revision);
+        let previous = earlier.next_back();
+        LastDeletion::Found(Deletion {
+            revisions: (earliest, last),
+            keys: parts.into_iter().flat_map(|it| it.keys).collect(),
+            previous: previous.and_then(|it| Some((it.first()?.revision, it.last()?.revision))),
+        })
+    } else {
+        LastDeletion::Unclear { earliest, last }
+    };
+    (found, depends_on)
+}
+
+/// The transactions that may belong to the last one, and whether they certainly do.
+fn parts_of_last(recent: &[Deleted]) -> (&[Deleted], bool) {
+    let [.., previous, last] = recent else {
+        return (recent, true);
+    };
+    // A single key has no order.
+    let is_rest = last.keys.len() == 1
+        && last.is_below(previous)
+        && (previous.is_continuation() || previous.is_beginning() && previous.is_full());
+    let (start, is_marked) = if last.is_beginning() {
+        (recent.len() - 1, true)
+    } else if last.is_continuation() || is_rest {
+        start_of_marked(recent)
+    } else {
+        (start_of_unmarked(recent), false)
+    };
+    let parts = recent.get(start..).unwrap_or_default();
+    (parts, is_marked || parts.len() == 1)
+}
+
+/// The index of the first transaction, and whether it and all later ones have the marks of one command.
+fn start_of_marked(recent: &[Deleted]) -> (usize, bool) {
+    let Some(start) = recent.iter().rposition(Deleted::is_beginning) else {
+        // The beginning is outside of the range, or was divided after a conflict.
+        let first = recent.iter().position(Deleted::is_continuation);
+        let (before, parts) = recent.split_at(first.unwrap_or(0));
+        let is_above = |it: &&Deleted| it.keys.len() < 3 && parts.iter().all(|p| p.is_below(it));
+        return (
+            before.len() - before.iter().rev().take_while(is_above).count(),
+            false,
+        );
+    };
+    let mut parts = Vec::from_iter(recent.iter().skip(start));
+    let has_marks = parts.iter().skip(1).all(|it| it.is_continuation());
+    parts.retain(|it| it.is_beginning() || it.is_continuation());
+    // Later transactions are applied in any order.
+    if let Some(later) = parts.get_mut(1..) {
+        later.sort_by(|one, other| other.keys.cmp(&one.keys));
+    }
+    if parts.is_sorted_by(|one, next| next.is_below(one)) {
+        return (start, has_marks);
+    }
+    // Several commands have run at the same time.
+    let is_marked = |it: &Deleted| it.is_beginning() || it.is_continuation();
+    (recent.iter().position(is_marked).unwrap_or(0), false)
+}
+
+/// Other commands have no marks, but their transactions are full, or of the same size.
+fn start_of_unmarked(recent: &[Deleted]) -> usize {
+    let is_part = |it: &&Deleted| it.keys.len() > 1 && !it.is_beginning() && !it.is_continuation();
+    let earlier = Vec::from_iter(recent.iter().rev().skip(1).take_while(is_part));
+    let is_divided = match &*earlier {
+        [previous, ..] if recent.last().is_some_and(|last| last.repeats(previous)) => false,
+        [previous, ..] if previous.is_full() || recent.last().is_some_and(Deleted::is_full) => true,
+        [one, other, ..] => one.keys.len().abs_diff(other.keys.len()) <= 1,
+        _ => false,
+    };
+    recent.len() - 1 - if is_divided { earlier.len() } else { 0 }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::ops::Range;
+
+    use super::*;
+
+    type Transactions = Vec<Vec<u32>>;
+
+    /// The transactions of `del` with a filter.
+    fn marked(keys: impl Iterator<Item = u32>, size: usize) -> Transactions {
+        let mut keys = Vec::from_iter(keys);
+        arrange_for_deletion(&mut keys);
+        keys.chunks(size).map(<[u32]>::to_vec).collect()
+    }
+
+    fn range(keys: Range<u32>) -> Transactions {
+        vec![keys.collect()]
+    }
+
+    /// The revisions count from 10.
+    fn search(commands: &[Transactions], compacted: i64) -> LastDeletion {
+        let deletions = commands.concat().into_iter().zip(10..);
+        let deletions = deletions.map(|(keys, revision)| Deleted {
+            revision,
+            keys: keys.iter().map(|key| key.to_be_bytes().to_vec()).collect(),
+            is_deliberate: true,
+        });
+        find(deletions.collect(), compacted).0
+    }
+
+    /// The first revision and the number of keys, which is none if that is unclear.
+    fn found(commands: &[Transactions]) -> (i64, Option<usize>) {
+        match search(commands, 0) {
+            LastDeletion::Found(it) => (it.revisions.0, Some(it.keys.len())),
+            LastDeletion::Unclear { earliest, .. } => (earliest, None),
+            _ => panic!("no deletion"),
+        }
+    }
+
+    #[test]
+    fn marked_deletions_are_found_whole() {
+        for size in [3, 16, 52, 128] {
+            for earlier in [range(0..128), marked(2000..2128, 128), range(0..1)] {
+                let mut parts = marked(200..1199, size);
+                // Transactions overtake each other.
+                parts.swap(1, 3);
+                assert_eq!(found(&[earlier, parts]), (11, Some(999)), "{size}");
+            }
+        }
+    }
+
+    #[test]
+    fn separate_commands_are_not_joined() {
+        for (earlier, last) in [
+            (range(0..1), range(1..2)),
+            (range(0..30), range(30..32)),
+            ([range(0..3), range(0..3)].concat(), range(0..3)),
+            ([range(0..20), range(0..20)].concat(), range(0..18)),
+            (range(0..128), range(0..128)),
+            ([range(0..2), range(0..3)].concat(), range(0..4)),
+            (range(0..128), range(128..900)),
+            (range(0..1), vec![vec![5, 4]]),
+            (marked(10..300, 128), range(0..5)),
+            (marked(10..300, 128), range(400..401)),
+            (marked(10..20, 128), range(0..1)),
+            (marked(10..300, 128), marked(0..2, 128)),
+        ] {
+            let expected = (10 + earlier.len() as i64, Some(last[0].len()));
+            assert_eq!(found(&[earlier, last]), expected);
+        }
+    }
+
+    #[test]
+    fn unclear_deletions_have_a_revision_before_all_their_parts() {
+        let unmarked = |size| {
+            Vec::from_iter(0..300)
+                .chunks(size)
+                .map(<[u32]>::to_vec)
+                .collect()
+        };
+        let mut interrupted = marked(0..300, 128);
+        interrupted.insert(2, vec![999]);
+        let mut seen_in_part = marked(0..300, 128);
+        seen_in_part.truncate(2);
+        seen_in_part
+            .iter_mut()
+            .for_each(|keys| keys.retain(|key| (165..=172).contains(key)));
+        let [even, odd] = [0, 1].map(|first| marked((first..900).step_by(2), 128));
+        let at_once = even.into_iter().zip(odd).flat_map(<[_; 2]>::from).collect();
+        let with_conflict = vec![vec![8], vec![7, 6], vec![5], vec![3, 2, 1]];
+        let single_rest = marked(0..257, 128);
+        for parts in [
+            unmarked(128),
+            unmarked(8),
+            // A client has created one key again.
+            [range(0..128), range(127..200)].concat(),
+            interrupted,
+            seen_in_part,
+            at_once,
+            with_conflict,
+            single_rest,
+        ] {
+            assert_eq!(
+                found(&[range(1000..1500), parts.clone()]),
+                (11, None),
+                "{parts:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn compacted_beginning_is_reported() {
+        let rest = marked(0..256, 128).split_off(1);
+        assert!(matches!(search(&[rest], 9), LastDeletion::Compacted(10)));
+    }
+}

@@ -1,0 +1,66 @@
+//! Reads as much of the history as the last deletion depends on.
+
+use etcdtool_client::base::Progress;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::request::KeyRange;
+use etcdtool_client::{Connection, DELETE, watcher};
+
+use super::{Deleted, LastDeletion, find};
+use crate::past::history::History;
+
+/// The number of recent revisions that are searched first, and its growth. The member reads each of them.
+const FIRST_WINDOW: i64 = 900;
+const WINDOW_GROWTH: i64 = 16;
+
+/// Finds the last deletion in the range. In a range of several keys, deletions of keys with a lease do not count.
+pub async fn last_deletion(
+    cluster: &Connection,
+    range: &KeyRange,
+    progress: &Progress,
+) -> Result<LastDeletion> {
+    let now = watcher::now(&cluster.with_command_timeout(), range)
+        .await?
+        .revision;
+    let mut window = FIRST_WINDOW;
+    loop {
+        let start = now - window;
+        let mut history = History::uncompacted(cluster.clone(), range.clone(), start).await?;
+        let deletions = read_deletions(&mut history, range, progress).await?;
+        let (found, depends_on) = find(deletions, history.compact_revision());
+        if start <= 1 || history.compact_revision() > 0 || depends_on >= start {
+            return Ok(found);
+        }
+        window = window.saturating_mul(WINDOW_GROWTH);
+    }
+}
+
+async fn read_deletions(
+    history: &mut History,
+    range: &KeyRange,
+    progress: &Progress,
+) -> Result<Vec<Deleted>> {
+    let mut deletions: Vec<Deleted> = Vec::new();
+    while let Some(events) = history.next().await? {
+        progress.advance(events.len() as u64);
+        for event in events {
+            let Some(kv) = event.kv.filter(|_| event.r#type == DELETE) else {
+                continue;
+            };
+            let is_deliberate = range.is_single() || event.prev_kv.is_none_or(|it| it.lease == 0);
+            match deletions.last_mut() {
+                Some(last) if last.revision == kv.mod_revision => {
+                    last.keys.push(kv.key.to_vec());
+                    last.is_deliberate |= is_deliberate;
+                }
+                _ => deletions.push(Deleted {
+                    revision: kv.mod_revision,
+                    keys: vec![kv.key.to_vec()],
+                    is_deliberate,
+                }),
+            }
+        }
+    }
+    // The keys of a deletion at the compacted revision are gone.
+    deletions.retain(|it| it.revision > history.compact_revision());
+    Ok(deletions)
+}

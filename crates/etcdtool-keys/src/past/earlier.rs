@@ -1,0 +1,93 @@
+//! Finds keys whose earlier state differs from the current one.
+
+use std::collections::HashSet;
+use std::time::Duration;
+
+use etcdtool_client::base::Progress;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::{Connection, Pair};
+use futures_util::{StreamExt, TryStreamExt, stream};
+
+use super::restoration::take_unleased;
+use crate::diff::KeyDifference;
+use crate::{KeySource, SortedKeys};
+
+/// The number of leases that are looked up at the same time.
+const CONCURRENT_LOOKUPS: usize = 16;
+
+pub struct Changes {
+    /// The keys with another value or another lease.
+    pub differences: Vec<KeyDifference>,
+    /// The numbers of keys in the range, then and now.
+    pub keys: (usize, usize),
+}
+
+/// Compares the range in `source` as of `revision`, or the current one if that is 0, with the cluster's current state.
+pub async fn changes_since(
+    source: KeySource,
+    revision: i64,
+    cluster: &Connection,
+    range: &KeyRange,
+    timeout: Duration,
+    progress: &Progress,
+) -> Result<Changes> {
+    let read = async |source: KeySource, revision| {
+        let request = GetRequest {
+            revision,
+            ..GetRequest::of(range.clone())
+        };
+        let convert = Box::new(|pair: Pair<'_>| Some(pair.into()));
+        SortedKeys::start(source, request, timeout, convert).await
+    };
+    let (mut old, mut new) = tokio::try_join!(
+        read(source, revision),
+        read(KeySource::Cluster(cluster.clone()), 0)
+    )?;
+    let (mut differences, mut keys) = (Vec::new(), (0, 0));
+    loop {
+        old.peek().await?;
+        new.peek().await?;
+        let (old, new) = old.take_first(&mut new);
+        if old.is_none() && new.is_none() {
+            return Ok(Changes { differences, keys });
+        }
+        keys.0 += usize::from(old.is_some());
+        keys.1 += usize::from(new.is_some());
+        progress.advance(1);
+        differences.extend(Some(KeyDifference { old, new }).filter(differs));
+    }
+}
+
+pub(crate) fn differs(difference: &KeyDifference) -> bool {
+    match (&difference.old, &difference.new) {
+        (Some(old), Some(new)) => old.value != new.value || old.lease != new.lease,
+        (old, new) => old.is_some() || new.is_some(),
+    }
+}
+
+/// The leases of the old states that have expired or were revoked.
+pub(crate) async fn ended_leases(
+    differences: impl Iterator<Item = &KeyDifference>,
+    cluster: &Connection,
+) -> Result<HashSet<i64>> {
+    let old = differences.filter_map(|it| it.old.as_ref());
+    let leases: HashSet<_> = old.map(|kv| kv.lease).filter(|it| *it != 0).collect();
+    let lookups = stream::iter(leases).map(async |lease| {
+        let found =
+            etcdtool_client::time_to_live(&cluster.with_command_timeout(), lease, false).await?;
+        Ok::<_, Error>((found.ttl < 0).then_some(lease))
+    });
+    let lookups = lookups.buffer_unordered(CONCURRENT_LOOKUPS);
+    let ended: Vec<_> = lookups.try_collect().await?;
+    Ok(ended.into_iter().flatten().collect())
+}
+
+/// Looks the old leases up, and calls [`take_unleased`].
+pub async fn replace_ended_leases(
+    differences: &mut Vec<KeyDifference>,
+    cluster: &Connection,
+) -> Result<Vec<KeyDifference>> {
+    let ended = ended_leases(differences.iter(), cluster).await?;
+    Ok(take_unleased(differences, &ended))
+}

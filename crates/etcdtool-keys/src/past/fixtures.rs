@@ -1,0 +1,48 @@
+//! Facts for the tests of the rules.
+
+use etcd_client::proto::PbKeyValue;
+use etcdtool_client::base::error::{Kind, Result};
+
+use super::earlier::Changes;
+use crate::diff::KeyDifference;
+
+/// `state` is `VALUE`, `VALUE@LEASE`, or `-` for a missing key.
+pub(super) fn kv(key: &str, state: &str) -> Option<PbKeyValue> {
+    let (value, lease) = state.split_once('@').unwrap_or((state, "0"));
+    (state != "-").then(|| PbKeyValue {
+        key: key.into(),
+        value: value.into(),
+        lease: lease.parse().unwrap(),
+        ..PbKeyValue::default()
+    })
+}
+
+/// Each line is `KEY OLD NEW`, with the states of [`kv`].
+pub(super) fn differences(lines: &[&str]) -> Vec<KeyDifference> {
+    let parse = |line: &&str| {
+        let words = Vec::from_iter(line.split(' '));
+        let (old, new) = (kv(words[0], words[1]), kv(words[0], words[2]));
+        KeyDifference { old, new }
+    };
+    lines.iter().map(parse).collect()
+}
+
+/// Two states that have no other keys than those of [`differences`].
+pub(super) fn changes(lines: &[&str]) -> Changes {
+    let differences = differences(lines);
+    let then = differences.iter().filter(|key| key.old.is_some()).count();
+    let now = differences.iter().filter(|key| key.new.is_some()).count();
+    Changes {
+        differences,
+        keys: (then, now),
+    }
+}
+
+/// Fails the test unless the result is an error of this kind, with the text in its message or its hint.
+#[track_caller]
+pub(super) fn assert_fails<T>(result: Result<T>, kind: Kind, text: &str) {
+    let error = result.err().expect("no error");
+    let shown = format!("{}; {}", error.message(), error.hint_text().unwrap_or(""));
+    assert!(shown.contains(text), "{shown}");
+    assert_eq!(error.kind(), kind, "{shown}");
+}

@@ -1,0 +1,39 @@
+//! A database of the chosen history with all changes of some revisions.
+
+use etcd_files::Backend;
+use etcdtool_backups::Storage;
+use etcdtool_backups::changes::{Damage, Target};
+use etcdtool_backups::snapshot::{Snapshot, Verify};
+use etcdtool_client::base::error::{Error, Kind, Result};
+
+use super::ChosenHistory;
+
+impl ChosenHistory {
+    /// Has the revisions from `first` to `last`, and the values before them. It can have later revisions.
+    pub(crate) fn database(&self, first: i64, last: i64, storage: &Storage) -> Result<Snapshot> {
+        let target = Target {
+            revision: Some(last),
+            since: Some(first - 1),
+            ..Target::default()
+        };
+        let ends = self.lineage.file_with(last).map(|file| Target {
+            file: Some(file.id),
+            ..target
+        });
+        if let Some(Ok(Some(route))) = ends.map(|target| self.backups.changes.route(target)) {
+            return route.open(u64::MAX, Damage::Report, storage);
+        }
+        // Later snapshots are compacted at least as far.
+        let mut later = self.own_times().filter(|it| it.revision >= last);
+        if let Some(address) = later.find_map(|it| it.snapshot.as_ref()) {
+            let snapshot = Snapshot::new(address, storage);
+            let compacted = |it: &Backend<'_>| Ok(it.compact_revision()?);
+            if snapshot.read(Verify::Checksum, compacted)? < first {
+                return Ok(snapshot);
+            }
+        }
+        let message =
+            format!("the backups lack revision {last}, or the state before revision {first}");
+        Err(Error::new(Kind::NotFound, message).hint("--at restores the state of a backup instead"))
+    }
+}

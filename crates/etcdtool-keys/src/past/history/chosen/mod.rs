@@ -1,0 +1,222 @@
+//! The history in a location that `history` and `kube log` show. A restored cluster reuses revisions, so they show one history at
+//! a time, and name the flags that select the others.
+
+mod database;
+mod find;
+
+use etcdtool_backups::catalog::{KnownTime, cluster_at};
+use etcdtool_backups::changes::{ChangeFile, Lineage, Route, Target};
+use etcdtool_client::Position;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::time::date_and_time;
+
+use crate::past::backups::{AllBackups, CurrentCluster, OwnBackups};
+
+/// Where the shown changes begin.
+#[derive(Clone, Copy, Debug)]
+pub struct Start {
+    /// A Unix time.
+    pub at: Option<i64>,
+    /// The first revision, without a time; 0 for all.
+    pub revision: i64,
+    /// Whether the time also selects the history. Otherwise that is the present one.
+    pub selects: bool,
+}
+
+pub struct ChosenHistory {
+    /// Its timeline ends with this history.
+    pub backups: OwnBackups,
+    pub lineage: Lineage,
+    /// The way to the time of the start, if `lineage` has that time.
+    pub route: Option<Route>,
+    /// Whether the connected cluster continues this history. Otherwise the backups alone are read.
+    pub is_live: bool,
+    /// The backups up to this Unix second are of an earlier history.
+    pub restored_after: Option<i64>,
+    /// The changes up to this revision were made before the start.
+    pub after: i64,
+    at: Option<i64>,
+    /// Why the cluster's own changes are left out, unless the flags ask for that.
+    why_alone: Option<String>,
+}
+
+/// The connected cluster's response. The cluster is not asked if the flags name the last file.
+#[derive(Default)]
+struct Connected {
+    current: Option<CurrentCluster>,
+    position: Option<Position>,
+    /// Why it is unreachable.
+    failure: Option<Error>,
+}
+
+impl Connected {
+    fn position(&self) -> Option<&Position> {
+        let of_member = self.current.as_ref().and_then(|it| it.position.as_ref());
+        self.position.as_ref().or(of_member)
+    }
+}
+
+/// The end of a history that the cluster has left.
+struct End {
+    /// A Unix time.
+    second: i64,
+    last_file: Option<ChangeFile>,
+}
+
+/// The backups of the cluster to show, and whether a warning should name those of the others.
+fn choose_cluster(
+    all: &AllBackups,
+    start: Start,
+    connected: &Connected,
+) -> Result<(OwnBackups, bool)> {
+    let (id, at) = (connected.current.map(|current| current.id), start.at);
+    let cluster = match id.filter(|_| !start.selects && all.named.is_none()) {
+        None => all.obvious_cluster()?,
+        connected => connected,
+    };
+    let cluster = cluster.or_else(|| cluster_at(&all.spans, id, at.filter(|_| start.selects)));
+    let cluster = cluster.ok_or_else(|| all.undecided(connected.failure.clone()))?;
+    let own = all.of(cluster);
+    let has_start = at.is_some() && own.timeline.last_before(at).is_some();
+    let is_obvious = all.named.is_some() || has_start && id == Some(cluster);
+    Ok((own, !is_obvious))
+}
+
+/// The end of the history that has this Unix time, which `route` leads to. None for the present history.
+fn end_after(
+    at: i64,
+    own: &OwnBackups,
+    route: Option<&Route>,
+    connected: &Connected,
+) -> Option<End> {
+    let timeline = &own.timeline;
+    let known = timeline.last_before(Some(at)).map(|choice| choice.chosen);
+    let ended = known.filter(|known| timeline.is_before_restore(known, connected.position()));
+    let last_backup = ended.and_then(|known| timeline.end_of(known));
+    let Some(route) = route else {
+        return Some(End {
+            second: last_backup?,
+            last_file: own.changes.last_file_after(ended?.name),
+        });
+    };
+    let file = own
+        .changes
+        .last_before_restore(route, connected.position.as_ref())?;
+    Some(End {
+        second: last_backup.unwrap_or(0).max(file.until / 1000),
+        last_file: Some(file),
+    })
+}
+
+impl ChosenHistory {
+    /// Chooses among the histories of one cluster. `file` is the ID of the last file of changes, if the flags name one.
+    fn choose(
+        mut own: OwnBackups,
+        file: Option<u64>,
+        start: Start,
+        mut connected: Connected,
+    ) -> Result<Self> {
+        let other = connected
+            .current
+            .and_then(|current| own.check_cluster(&current).err());
+        if other.is_some() {
+            connected = Connected::default();
+        }
+        let (at, backup) = (start.at, own.named);
+        let target = Target {
+            at,
+            backup,
+            file,
+            ..Target::default()
+        };
+        let route = match at.map(|_| own.changes.route(target)) {
+            Some(route) if start.selects => route?,
+            route => route.and_then(|route| route.ok()?),
+        };
+        let end = match file {
+            Some(id) => own.changes.file(id).map(|file| End {
+                second: file.until / 1000,
+                last_file: Some(file),
+            }),
+            None => at
+                .filter(|_| start.selects)
+                .and_then(|at| end_after(at, &own, route.as_ref(), &connected)),
+        };
+        let lineage = match &end {
+            Some(end) => {
+                let lineage = own.changes.lineage(end.last_file);
+                own.timeline = own.timeline.until(end.second, lineage.history);
+                lineage
+            }
+            None => own.changes.present_lineage(connected.position.as_ref()),
+        };
+        let why_alone = match (&end, &connected.failure) {
+            (Some(_), _) if file.is_some() => None,
+            (Some(end), _) => Some(format!(
+                "the cluster was restored or replaced after {}; a later --at, or none, selects the next history",
+                date_and_time(end.second)
+            )),
+            (None, Some(failure)) => Some(format!("cluster unreachable ({})", failure.reason())),
+            (None, None) => other.map(|error| error.message().to_owned()),
+        };
+        let is_restored = |newest: &&KnownTime| {
+            end.is_none() && own.timeline.is_before_restore(newest, connected.position())
+        };
+        let before_restore = own.timeline.times().last().filter(is_restored);
+        let before_restore = before_restore.map(|newest| newest.name.time.as_second());
+        let mut chosen = Self {
+            is_live: connected.current.is_some() && end.is_none(),
+            after: 0,
+            route: route.filter(|_| at.is_some_and(|at| lineage.reaches(at))),
+            restored_after: before_restore.max(lineage.restored_after()),
+            backups: own,
+            lineage,
+            at,
+            why_alone,
+        };
+        chosen.after = chosen.revision_before(start);
+        Ok(chosen)
+    }
+
+    fn revision_before(&self, start: Start) -> i64 {
+        match (start.at, &self.route) {
+            (Some(at), Some(route)) => self.lineage.revision_before(at, route),
+            (Some(_), None) => {
+                let last = self.own_times().rfind(|time| time.name.is_until(start.at));
+                last.map_or(0, |time| time.revision)
+            }
+            (None, _) => (start.revision - 1).max(0),
+        }
+    }
+
+    /// The backups that the names show to be of this history, the oldest first.
+    pub fn own_times(&self) -> impl DoubleEndedIterator<Item = &KnownTime> {
+        let timeline = &self.backups.timeline;
+        timeline.times().iter().filter(move |it| {
+            !timeline.is_before_restore(it, None)
+                && Some(it.name.time.as_second()) > self.restored_after
+        })
+    }
+
+    /// The last snapshot before the start. It has the previous values, so that earlier backups are not needed.
+    pub fn base(&self) -> Option<&KnownTime> {
+        let mut snapshots = self.own_times().filter(|it| it.snapshot.is_some());
+        snapshots.rfind(|it| it.revision <= self.after && it.name.is_until(self.at))
+    }
+
+    /// Whether the files have each change from the start to the newest snapshot and to a revision. No snapshot adds one then.
+    pub fn is_complete(&self, revision: i64) -> bool {
+        let newest = self.own_times().next_back().map_or(0, |it| it.revision);
+        (self.at.is_none() || self.route.is_some())
+            && self.lineage.covers(self.after, newest.max(revision))
+    }
+
+    /// The last saved revision.
+    pub fn last_revision(&self) -> i64 {
+        let newest = self.own_times().next_back().map_or(0, |it| it.revision);
+        newest.max(self.lineage.last_file().map_or(0, |it| it.last))
+    }
+}
+
+#[cfg(test)]
+mod tests;

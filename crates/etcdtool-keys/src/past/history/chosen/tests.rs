@@ -1,0 +1,148 @@
+//! The choice among snapshots. `tests/cli/maintenance/backup/follow/` has the cases with files of changes.
+
+use etcdtool_backups::Address;
+use etcdtool_backups::catalog::{Backup, Catalog, Files, Location};
+use etcdtool_backups::changes::ChangeListing;
+use etcdtool_client::base::error::Kind;
+
+use super::*;
+use crate::past::backups::Backups;
+
+const HOUR: i64 = 3600;
+const PRESENT: Start = Start {
+    at: None,
+    revision: 0,
+    selects: false,
+};
+/// The cluster was restored after 02:00.
+const RESTORED: &str = "01:a:10 02:a:20 03:a:5 04:a:8";
+
+/// Each word is a backup: `HOUR:CLUSTER:REVISION`.
+fn location(words: &str, cluster: Option<u64>) -> AllBackups {
+    let backup = |word: &str| {
+        let fields = Vec::from_iter(word.split(':'));
+        let name = format!("etcd-19700101T{}0000Z-{}", fields[0], fields[1]);
+        Backup {
+            name: name.parse().unwrap(),
+            has_record: true,
+            revision: fields[2].parse().ok(),
+            ..Backup::default()
+        }
+    };
+    let backups = words.split(' ').map(backup).collect();
+    let catalog = Catalog::new(&Location::Directory("b".into()), backups, Files::new());
+    let flags = Backups {
+        location: Address::File("b".into()),
+        cluster,
+        file: None,
+        last: None,
+        backup: None,
+    };
+    AllBackups::new(&flags, ChangeListing::of(&catalog).unwrap(), catalog).unwrap()
+}
+
+fn connected(id: u64, revision: i64) -> Connected {
+    let position = Some(Position {
+        revision,
+        ..Position::default()
+    });
+    Connected {
+        current: Some(CurrentCluster { id, position }),
+        ..Connected::default()
+    }
+}
+
+fn unreachable() -> Connected {
+    Connected {
+        failure: Some(Error::new(Kind::Unreachable, "no response")),
+        ..Connected::default()
+    }
+}
+
+fn at(hour: i64) -> Start {
+    Start {
+        at: Some(hour * HOUR),
+        revision: 0,
+        selects: true,
+    }
+}
+
+fn choose(backups: &str, start: Start, connected: Connected) -> ChosenHistory {
+    let (own, _) = choose_cluster(&location(backups, None), start, &connected).unwrap();
+    ChosenHistory::choose(own, None, start, connected).unwrap()
+}
+
+fn revisions(chosen: &ChosenHistory) -> Vec<i64> {
+    chosen.own_times().map(|time| time.revision).collect()
+}
+
+#[test]
+fn present_history_continues_in_the_cluster() {
+    for (start, after) in [(PRESENT, 0), (at(3), 5)] {
+        let chosen = choose(RESTORED, start, connected(0xa, 9));
+        assert!(chosen.is_live && chosen.why_alone.is_none());
+        assert_eq!((revisions(&chosen), chosen.after), (vec![5, 8], after));
+    }
+}
+
+#[test]
+fn time_before_a_restore_selects_the_history_that_has_ended() {
+    let chosen = choose(RESTORED, at(1), connected(0xa, 9));
+    assert_eq!((revisions(&chosen), chosen.after), (vec![10, 20], 10));
+    assert!(!chosen.is_live);
+    let reason = chosen.why_alone.unwrap();
+    assert!(reason.contains("after 1970-01-01T02:00:00Z"), "{reason}");
+}
+
+#[test]
+fn time_that_only_limits_the_changes_stays_in_the_present_history() {
+    let since = Start {
+        selects: false,
+        ..at(1)
+    };
+    let chosen = choose(RESTORED, since, connected(0xa, 9));
+    assert_eq!((revisions(&chosen), chosen.after), (vec![5, 8], 0));
+    assert!(chosen.is_live);
+}
+
+#[test]
+fn cluster_behind_its_newest_backup_has_none_of_its_own() {
+    let chosen = choose("01:a:10 02:a:20", PRESENT, connected(0xa, 15));
+    assert_eq!(chosen.restored_after, Some(2 * HOUR));
+    assert!(chosen.is_live && revisions(&chosen).is_empty());
+}
+
+#[test]
+fn backups_alone_are_read_without_their_cluster() {
+    for (connected, reason) in [
+        (unreachable(), "unreachable"),
+        (connected(0xb, 1), "this is b"),
+    ] {
+        let chosen = choose("01:a:10 02:a:20", at(1), connected);
+        assert_eq!((chosen.is_live, revisions(&chosen)), (false, vec![10, 20]));
+        assert!(chosen.why_alone.unwrap().contains(reason), "{reason}");
+    }
+}
+
+#[test]
+fn time_selects_the_cluster_that_had_the_location_then() {
+    let cluster = |backups, named, start, connected: Connected| {
+        let chosen = choose_cluster(&location(backups, named), start, &connected);
+        let (own, names_others) = chosen.ok()?;
+        Some((own.cluster, names_others))
+    };
+    let (in_turn, shared) = ("01:a:10 02:a:20 03:b:5", "01:a:10 02:b:5 03:a:20");
+    assert_eq!(
+        cluster(in_turn, None, at(2), connected(0xb, 9)),
+        Some((0xa, true))
+    );
+    assert_eq!(
+        cluster(in_turn, None, at(3), connected(0xb, 9)),
+        Some((0xb, false))
+    );
+    assert_eq!(cluster(shared, None, at(3), unreachable()), None);
+    assert_eq!(
+        cluster(shared, Some(0xb), at(3), unreachable()),
+        Some((0xb, false))
+    );
+}

@@ -1,0 +1,305 @@
+//! The changes of keys that the cluster still has, in their order.
+//!
+//! Without a compaction, a watch from the first revision on returns all of them. After one, the keys as of the compacted
+//! revision come first: etcd keeps the last write of each. The history ends at the revision that is the current one at the
+//! start.
+//!
+//! A watch has no end, and progress notifications are no help: depending on the server, they overtake events or never come. A
+//! member sends past events in batches of 1,000 revisions, so a smaller batch is the last one. If no batch comes,
+//! `silence.rs` finds out whether there is one.
+
+mod chosen;
+mod file;
+mod saved;
+mod silence;
+
+use std::time::Duration;
+
+use etcd_client::proto::PbResponseHeader;
+use etcd_client::{SortOrder, SortTarget};
+use tokio::time::{sleep, timeout};
+
+pub use self::chosen::{ChosenHistory, Start};
+pub use self::file::each_change_in;
+pub use self::saved::SavedHistory;
+use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::no_response_within;
+use etcdtool_client::request::{GetRequest, KeyRange, Sort, WatchRequest};
+use etcdtool_client::watcher::{self, Message, RetryPolicy, WatchNumber, Watcher};
+use etcdtool_client::{Connection, Event, list_members, refusal};
+
+use self::silence::Silence;
+use crate::{ReadMode, Scan, ScanOptions};
+
+const FAILED: &str = "reading the history failed";
+/// The revisions of a full batch, without the first one, which the watcher may have removed.
+const FULL_BATCH: usize = 999;
+/// The time after which a watch counts as silent. Members look for past events ten times a second.
+const PAUSE: Duration = Duration::from_millis(200);
+/// The watch of the range. Later ones are markers (`silence.rs`).
+const RANGE: WatchNumber = 0;
+
+pub struct History {
+    connection: Connection,
+    range: KeyRange,
+    prev_kv: bool,
+    /// Whether the history begins with the last writes before a compaction.
+    has_compacted: bool,
+    watcher: Watcher,
+    /// The keys as of the compacted revision, while they are read.
+    compacted: Option<Scan>,
+    compact_revision: i64,
+    /// Its revision is the last one of the history.
+    header: PbResponseHeader,
+    /// The first revision that has not been returned completely.
+    next_revision: i64,
+    batch: Batch,
+}
+
+/// The part of a batch that has arrived.
+#[derive(Default)]
+struct Batch {
+    revisions: usize,
+    last_revision: i64,
+}
+
+impl History {
+    /// Reads the changes from `first` on. The connection must have no deadline.
+    pub async fn start(
+        connection: Connection,
+        range: KeyRange,
+        first: i64,
+        prev_kv: bool,
+    ) -> Result<Self> {
+        let header = watcher::now(&connection.with_command_timeout(), &range).await?;
+        let mut history = Self {
+            watcher: new_watcher(&connection),
+            connection,
+            range,
+            prev_kv,
+            has_compacted: true,
+            compacted: None,
+            compact_revision: 0,
+            header,
+            next_revision: 0,
+            batch: Batch::default(),
+        };
+        // No key is written in revision 1.
+        history.watch(first.max(2));
+        Ok(history)
+    }
+
+    /// Reads the changes from `first` or the last compaction on, with their previous values.
+    pub async fn uncompacted(connection: Connection, range: KeyRange, first: i64) -> Result<Self> {
+        let mut history = Self::start(connection, range, first, true).await?;
+        history.has_compacted = false;
+        Ok(history)
+    }
+
+    /// Continues at this revision. Each batch has a stream of its own: after the first one, etcd's gRPC proxy merges the watch
+    /// with that of another client, and drops the other batches.
+    fn watch(&mut self, revision: i64) {
+        self.watcher = new_watcher(&self.connection);
+        // Older members leave out a deletion at the compacted revision, so the history begins after it.
+        if self.has_compacted {
+            self.watcher.require_all_events();
+        }
+        self.watcher.add(WatchRequest {
+            range: self.range.clone(),
+            revision,
+            prev_kv: self.prev_kv,
+            progress_notify: false,
+            only: None,
+        });
+        self.next_revision = revision;
+        self.batch = Batch::default();
+    }
+
+    /// The revision of the last compaction that has removed changes; 0 if none has.
+    pub fn compact_revision(&self) -> i64 {
+        self.compact_revision
+    }
+
+    /// Its revision is the last one of the history.
+    pub fn header(&self) -> PbResponseHeader {
+        self.header
+    }
+
+    /// Returns none after the last change. The changes of a revision can be divided.
+    pub async fn next(&mut self) -> Result<Option<Vec<Event>>> {
+        loop {
+            if let Some(scan) = &mut self.compacted {
+                let Some(piece) = scan.next().await? else {
+                    self.compacted = None;
+                    continue;
+                };
+                if piece.is_empty() {
+                    continue;
+                }
+                let events = piece.pairs().map(|pair| {
+                    let kv = Some(pair?.into());
+                    Ok(Event {
+                        kv,
+                        ..Event::default()
+                    })
+                });
+                return events.collect::<Result<_>>().map(Some);
+            }
+            if self.next_revision > self.header.revision {
+                return Ok(None);
+            }
+            let limit = ScanOptions::relaxed(&self.connection).timeout;
+            let message = timeout(limit, Box::pin(self.next_message())).await;
+            match message.map_err(|_| self.timed_out(limit))?? {
+                None => self.next_revision = i64::MAX,
+                Some(message) if message.response.canceled => self.restart(&message).await?,
+                Some(message) => {
+                    let events = self.take_events(message);
+                    if !events.is_empty() {
+                        return Ok(Some(events));
+                    }
+                }
+            }
+        }
+    }
+
+    /// The next message for the range; none if there is no more change.
+    async fn next_message(&mut self) -> Result<Option<Message>> {
+        if self.batch.revisions > 0 {
+            return self.message_of(RANGE).await.map(Some);
+        }
+        let revisions = self.next_revision..=self.header.revision;
+        let silence = async {
+            sleep(PAUSE).await;
+            let is_proxy = is_proxy(&self.connection).await?;
+            let silence = silence::explain(&self.connection, &self.range, revisions, !is_proxy);
+            Ok::<_, Error>((silence.await?, is_proxy))
+        };
+        let (silence, is_proxy) = tokio::select! {
+            biased;
+            message = self.watcher.next() => return message.map(Some),
+            silence = silence => silence?,
+        };
+        match silence {
+            Silence::NoChanges => Ok(None),
+            Silence::Changes if is_proxy => self.message_through_proxy().await.map(Some),
+            Silence::Changes => self.message_of(RANGE).await.map(Some),
+            Silence::Unknown(marker) => {
+                for marker in [marker.clone(), marker] {
+                    let number = self.watcher.add(marker);
+                    let message = self.message_of(number).await?;
+                    if message.watch == RANGE {
+                        return Ok(Some(message));
+                    }
+                    if message.response.canceled {
+                        self.compaction_of(&message)?;
+                    }
+                }
+                Ok(None)
+            }
+        }
+    }
+
+    /// The proxy may have merged the watch with one of another client that a compaction has ended. That one lasts while any
+    /// client is attached to it, so the watch is left for a random time.
+    async fn message_through_proxy(&mut self) -> Result<Message> {
+        let mut patience = PAUSE;
+        loop {
+            if let Ok(message) = timeout(patience, self.watcher.next()).await {
+                return message;
+            }
+            self.watch(self.next_revision);
+            sleep(PAUSE.mul_f64(10.0 * fastrand::f64())).await;
+            patience = patience.mul_f64(1.5);
+        }
+    }
+
+    /// The next message for this watch or for the range.
+    async fn message_of(&mut self, watch: WatchNumber) -> Result<Message> {
+        loop {
+            let message = self.watcher.next().await?;
+            if [watch, RANGE].contains(&message.watch) {
+                return Ok(message);
+            }
+        }
+    }
+
+    fn take_events(&mut self, message: Message) -> Vec<Event> {
+        let (mut response, end) = (message.response, self.header.revision);
+        let revision = |event: &Event| event.kv.as_ref().map_or(0, |kv| kv.mod_revision);
+        for revision in response.events.iter().map(revision) {
+            self.batch.revisions += usize::from(revision != self.batch.last_revision);
+            self.batch.last_revision = revision;
+        }
+        self.next_revision = message.next_after;
+        if !response.fragment && !response.events.is_empty() {
+            let has_end = response.header.is_some_and(|it| it.revision >= end);
+            if has_end && self.batch.revisions < FULL_BATCH {
+                self.next_revision = i64::MAX;
+            } else {
+                self.watch(message.next_after);
+            }
+        }
+        response.events.retain(|event| revision(event) <= end);
+        response.events
+    }
+
+    /// The compacted revision that has ended a watch. Any other reason is an error.
+    fn compaction_of(&self, ended: &Message) -> Result<i64> {
+        let response = &ended.response;
+        match response.compact_revision {
+            0 => Err(refusal(
+                FAILED,
+                self.watcher.endpoint(),
+                &response.cancel_reason,
+            )),
+            compacted => Ok(compacted),
+        }
+    }
+
+    /// Continues after a compaction.
+    async fn restart(&mut self, ended: &Message) -> Result<()> {
+        let compacted = self.compaction_of(ended)?;
+        self.compact_revision = compacted;
+        self.header.revision = self.header.revision.max(compacted);
+        if !self.has_compacted {
+            // kine refuses a watch of the compacted revision.
+            self.watch(compacted + i64::from(self.connection.is_kine().await));
+            return Ok(());
+        }
+        self.watch(compacted.saturating_add(1));
+        let request = GetRequest {
+            revision: compacted,
+            mod_revision: (ended.next_revision, 0),
+            sort: Sort {
+                target: SortTarget::Mod,
+                order: SortOrder::Ascend,
+            },
+            ..GetRequest::of(self.range.clone())
+        };
+        let options = ScanOptions::relaxed(&self.connection).with_mode(ReadMode::SingleCall);
+        self.compacted = Some(Scan::start(self.connection.clone(), request, options).await?);
+        Ok(())
+    }
+
+    fn timed_out(&self, limit: Duration) -> Error {
+        let message = format!("{FAILED} at revision {}", self.next_revision);
+        let reason = no_response_within(limit);
+        Error::new(Kind::Unreachable, message)
+            .cause(Stage::Timeout, self.watcher.endpoint(), reason)
+            .hint("begin at a later --rev, or increase --command-timeout")
+    }
+}
+
+/// Also true for kine: the lists of both have no cluster ID, and markers work with neither.
+async fn is_proxy(connection: &Connection) -> Result<bool> {
+    let members = list_members(&connection.with_command_timeout(), false).await?;
+    Ok(members.header.is_none_or(|header| header.cluster_id == 0))
+}
+
+fn new_watcher(connection: &Connection) -> Watcher {
+    let reporter = connection.reporter().clone();
+    let mut watcher = Watcher::new(connection.clone(), reporter, RetryPolicy::BRIEFLY);
+    watcher.divide_revisions();
+    watcher
+}

@@ -1,0 +1,217 @@
+//! The changes of keys that snapshots and the cluster have together.
+//!
+//! A snapshot has the changes since its last compaction, so several of them have more than the cluster. A deletion that was
+//! compacted before the next snapshot is found because the key is missing there; it gets the revision of that snapshot.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
+
+use bytes::Bytes;
+use etcd_files::Backend;
+use etcdtool_backups::snapshot::Snapshot;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::request::KeyRange;
+use etcdtool_client::{DELETE, Event, KeyValue, PUT};
+
+use super::History;
+use super::file::key_value;
+use crate::Purpose;
+
+/// All changes are kept in memory, in the order of their revisions.
+pub struct SavedHistory {
+    range: KeyRange,
+    /// By revision and key.
+    changes: BTreeMap<(i64, Bytes), Event>,
+    /// The revisions of which the newest source has all changes.
+    uncompacted: Option<RangeInclusive<i64>>,
+    /// The source that was added last.
+    oldest: Option<Period>,
+}
+
+/// The changes that a snapshot has, or the cluster.
+struct Period {
+    /// The oldest first.
+    changes: Vec<Event>,
+    revision: i64,
+    compact_revision: i64,
+    /// The revision for deletions that are compacted.
+    deletion_revision: i64,
+}
+
+impl SavedHistory {
+    /// Begins without a cluster.
+    pub fn new(range: KeyRange) -> Self {
+        Self {
+            range,
+            changes: BTreeMap::new(),
+            uncompacted: None,
+            oldest: None,
+        }
+    }
+
+    /// Begins with the changes that the cluster still has.
+    pub async fn of_cluster(history: &mut History) -> Result<Self> {
+        let mut changes = Vec::new();
+        while let Some(events) = history.next().await? {
+            changes.extend(events);
+        }
+        Ok(Self {
+            range: history.range.clone(),
+            changes: by_revision(changes.iter().cloned()).collect(),
+            uncompacted: Some(history.compact_revision() + 1..=history.header().revision),
+            oldest: Some(Period {
+                changes,
+                revision: history.header().revision,
+                compact_revision: history.compact_revision(),
+                deletion_revision: history.compact_revision(),
+            }),
+        })
+    }
+
+    /// The revision of the source that was added last.
+    pub fn oldest_revision(&self) -> i64 {
+        self.oldest.as_ref().map_or(i64::MAX, |it| it.revision)
+    }
+
+    /// Adds the changes in a snapshot. Add the newest snapshot first. Returns false, and adds nothing, if the later changes do
+    /// not continue those of the snapshot: the cluster was restored to an earlier state.
+    pub fn add_snapshot(&mut self, snapshot: &Snapshot) -> Result<bool> {
+        let snapshot = Period::read(snapshot, &self.range)?;
+        if self
+            .oldest
+            .as_ref()
+            .is_some_and(|it| !it.continues(&snapshot))
+        {
+            return Ok(false);
+        }
+        let deletions = self
+            .oldest
+            .iter()
+            .flat_map(|it| it.deletions_since(&snapshot));
+        for (place, change) in by_revision(snapshot.changes.iter().cloned().chain(deletions)) {
+            self.changes.entry(place).or_insert(change);
+        }
+        self.uncompacted
+            .get_or_insert(snapshot.compact_revision + 1..=snapshot.revision);
+        self.oldest = Some(snapshot);
+        Ok(true)
+    }
+
+    /// Whether none of the events that `backup follow` has saved contradicts a known change.
+    pub fn agrees_with(&self, events: &[Event]) -> bool {
+        let written = |event: &Event| event.kv.clone().filter(|_| event.r#type == PUT);
+        by_revision(events.iter().cloned()).all(|(place, event)| match self.changes.get(&place) {
+            Some(known) => written(known) == written(&event),
+            None => self
+                .uncompacted
+                .as_ref()
+                .is_none_or(|it| !it.contains(&place.0)),
+        })
+    }
+
+    /// Adds such events. Returns false, and adds nothing, if they do not agree with the known changes.
+    pub fn add_events(&mut self, events: Vec<Event>) -> bool {
+        let is_same_history = self.agrees_with(&events);
+        self.changes
+            .extend(by_revision(events.into_iter()).filter(|_| is_same_history));
+        is_same_history
+    }
+
+    /// The changes from a revision on, each with the previous value.
+    pub fn since(self, first: i64) -> impl Iterator<Item = Event> {
+        let (mut previous, mut deleted) = (BTreeMap::new(), BTreeSet::new());
+        let changes = self.changes.into_iter();
+        changes.filter_map(move |((revision, key), mut event)| {
+            event.prev_kv = previous.remove(&key);
+            if event.r#type == PUT {
+                deleted.remove(&key);
+                previous.extend(event.kv.clone().map(|kv| (key, kv)));
+            } else if !deleted.insert(key) {
+                // A snapshot only shows that the key is gone, and the saved events have its deletion.
+                return None;
+            }
+            (revision >= first).then_some(event)
+        })
+    }
+}
+
+fn by_revision(
+    changes: impl Iterator<Item = Event>,
+) -> impl Iterator<Item = ((i64, Bytes), Event)> {
+    changes.filter_map(|event| {
+        let kv = event.kv.as_ref()?;
+        Some(((kv.mod_revision, kv.key.clone()), event))
+    })
+}
+
+impl Period {
+    fn read(snapshot: &Snapshot, range: &KeyRange) -> Result<Self> {
+        snapshot.read(Purpose::History.verify(range), |backend: &Backend<'_>| {
+            let mut changes = Vec::new();
+            for record in backend.records() {
+                let record = record?;
+                if !range.contains(record.key) {
+                    continue;
+                }
+                changes.push(Event {
+                    r#type: if record.is_deletion { DELETE } else { PUT },
+                    kv: Some(key_value(&record)),
+                    prev_kv: None,
+                });
+            }
+            let revision = backend.revision()?;
+            Ok(Self {
+                changes,
+                revision,
+                compact_revision: backend.compact_revision()?,
+                deletion_revision: revision,
+            })
+        })
+    }
+
+    /// The last change of each key up to a revision: its new state, or none for a deletion.
+    fn last_changes(&self, revision: i64) -> BTreeMap<&Bytes, Option<&KeyValue>> {
+        let mut last = BTreeMap::new();
+        for event in &self.changes {
+            if let Some(kv) = event.kv.as_ref().filter(|kv| kv.mod_revision <= revision) {
+                last.insert(&kv.key, (event.r#type == PUT).then_some(kv));
+            }
+        }
+        last
+    }
+
+    /// The keys at a revision. Before the compacted one, only those that did not change until then.
+    fn keys_at(&self, revision: i64) -> BTreeMap<&Bytes, &KeyValue> {
+        let last = self.last_changes(revision).into_iter();
+        last.filter_map(|(key, kv)| Some((key, kv?))).collect()
+    }
+
+    /// Whether this source agrees with an older one about the revision of that one.
+    fn continues(&self, older: &Self) -> bool {
+        let (known, all) = (self.keys_at(older.revision), older.keys_at(older.revision));
+        let is_complete = self.compact_revision <= older.revision;
+        older.revision <= self.revision
+            && known.iter().all(|(key, kv)| all.get(key) == Some(kv))
+            && (!is_complete || known.len() == all.len())
+    }
+
+    /// The compacted deletions of the keys of an older source.
+    fn deletions_since(&self, older: &Self) -> Vec<Event> {
+        if self.compact_revision <= older.revision {
+            return Vec::new();
+        }
+        let known = self.last_changes(self.deletion_revision);
+        let keys = older.keys_at(older.revision).into_keys();
+        let deletion = |key: &Bytes| Event {
+            r#type: DELETE,
+            kv: Some(KeyValue {
+                key: key.clone(),
+                mod_revision: self.deletion_revision,
+                ..KeyValue::default()
+            }),
+            prev_kv: None,
+        };
+        let missing = keys.filter(|key| !known.contains_key(key));
+        missing.map(deletion).collect()
+    }
+}

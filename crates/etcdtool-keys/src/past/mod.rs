@@ -1,0 +1,201 @@
+//! Earlier states of keys, and the changes that have led from there to the current one.
+//!
+//! ```text
+//! let state = args.source.when.get().open(&range, Purpose::Show, &cx.access()).await?;
+//! ```
+//!
+//! | type | in | is |
+//! |---|---|---|
+//! | `WhenOptions`, `WalOptions` | `settings/options/when.rs` | the flags `--rev`, `--from`, `--at`, `--backups`, `--wal`, `--wal-dir`, `--base` and `--until-index` |
+//! | [`When`] | here | what the flags mean, with a variant for each source. `open` returns a `State`: a `KeySource`, and the revision to ask it for |
+//! | `LoggedHistory` | `wal/` | a write-ahead log with its start. `model/` of etcd-files applies its requests; the `State` then has `Doubts`, and `KeyRules` add what Kubernetes shows about a key |
+//! | `Purpose` | `keys/key_file.rs` | whether the keys are shown, compared in a history or written to a cluster, which decides whether a checksum is verified |
+//! | `Address` | `backups/address.rs` | a file, standard input or an object; made once from an argument |
+//! | `Snapshot` | `backups/snapshot/` | the database at an address. `read` fails for damage; `inspect` returns the damage |
+//! | `Catalog`, `Timeline` | `backups/catalog/` | the backups of a location, and the rules that choose one |
+//! | `Changes`, `Route` | `backups/changes/` | the files of `backup follow` with their links. `route` finds the snapshot and the files for a time or a revision, or names the gap; `Route::open` builds the database |
+//!
+//! Defaults stay with their commands: `undelete` finds the last deletion, `revert` the last change, and each then makes a `When`.
+//! `history` and `kube log` show changes instead of a state, so they use `ChosenHistory`.
+//!
+//! A write-ahead log has requests, a watch has results, and snapshots have gaps, so these three have no common type.
+//! `tests/cli/sources.rs` runs each command with each source.
+
+pub mod backups;
+pub mod deletion;
+pub mod earlier;
+#[cfg(test)]
+mod fixtures;
+pub mod history;
+pub mod restoration;
+pub mod revert;
+mod revision;
+mod time;
+pub mod undelete;
+pub mod wal;
+
+use std::collections::HashMap;
+use std::sync::Arc;
+
+use etcd_files::Backend;
+use etcdtool_backups::changes::{Damage, Route};
+use etcdtool_backups::snapshot::{Snapshot, Verify};
+use etcdtool_backups::{Address, Storage};
+use etcdtool_client::Connector;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::typed_time::TypedTime;
+use etcdtool_client::request::KeyRange;
+
+use self::backups::Backups;
+use self::wal::{Doubts, KeyRules, LoggedHistory};
+use crate::{KeyFile, KeySource, Purpose};
+
+/// The state of the keys that a command is asked for. A revision of 0 is the latest one.
+#[derive(Clone)]
+pub enum When {
+    Cluster {
+        revision: i64,
+    },
+    Snapshot {
+        address: Address,
+        revision: i64,
+    },
+    Time {
+        at: TypedTime,
+        backups: Backups,
+    },
+    /// A revision that the cluster or the backups have.
+    Revision {
+        revision: i64,
+        backups: Backups,
+    },
+    /// A snapshot with the changes of `backup follow`.
+    Changes(Arc<Route>),
+    /// The state after the entry with this index. The log is open, since commands search it for their default.
+    Wal {
+        log: Arc<LoggedHistory>,
+        index: u64,
+        rules: Option<Arc<dyn KeyRules>>,
+    },
+}
+
+/// The ways to the cluster and to backups.
+pub struct Access<'a> {
+    pub connector: &'a Connector,
+    pub storage: Storage,
+}
+
+/// Where the keys of a [`When`] are.
+pub struct State {
+    pub keys: KeySource,
+    /// The revision to ask `keys` for.
+    pub revision: i64,
+    /// Only a log has doubts.
+    pub doubts: Option<Doubts>,
+}
+
+impl State {
+    /// The time to live of each lease that the source knows. A cluster forgets a lease when it ends.
+    pub fn ttls(&self) -> Result<HashMap<i64, i64>> {
+        let read = |backend: &Backend<'_>| {
+            let leases = backend.leases().map(|it| it.map(|it| (it.id, it.ttl)));
+            Ok(leases.collect::<std::result::Result<_, _>>()?)
+        };
+        match (&self.doubts, &self.keys) {
+            (Some(doubts), _) => Ok(doubts.ttls.clone()),
+            (None, KeySource::File(file)) => file.snapshot().read(Verify::PagesRead, read),
+            (None, KeySource::Cluster(_)) => Ok(HashMap::new()),
+        }
+    }
+}
+
+impl When {
+    pub const NOW: Self = Self::Cluster { revision: 0 };
+
+    /// The latest state in a snapshot.
+    pub fn snapshot(address: Address) -> Self {
+        Self::Snapshot {
+            address,
+            revision: 0,
+        }
+    }
+
+    /// The state after an entry of a log.
+    pub fn entry(log: &Arc<LoggedHistory>, index: u64) -> Self {
+        let (log, rules) = (Arc::clone(log), None);
+        Self::Wal { log, index, rules }
+    }
+
+    /// The state may lack the keys outside of `range`. Neither a single snapshot nor the cluster is read yet.
+    pub async fn open(
+        &self,
+        range: &KeyRange,
+        purpose: Purpose,
+        access: &Access<'_>,
+    ) -> Result<State> {
+        let (keys, revision, doubts) = match self {
+            Self::Cluster { revision } => (
+                access.connector.endless_connection().into(),
+                *revision,
+                None,
+            ),
+            Self::Snapshot { address, revision } => {
+                (access.file(address, purpose), *revision, None)
+            }
+            Self::Time { at, backups } => {
+                if let Some(warning) = &at.warning {
+                    access.warn(warning, purpose);
+                }
+                let backups = backups.clone().at(Some(at));
+                let known = Box::pin(time::resolve(at.seconds, &backups, purpose, access)).await?;
+                return Box::pin(known.open(range, purpose, access)).await;
+            }
+            Self::Revision { revision, backups } => {
+                let request = revision::Request {
+                    revision: *revision,
+                    backups,
+                    range,
+                    purpose,
+                    access,
+                };
+                (Box::pin(request.open()).await?, *revision, None)
+            }
+            Self::Changes(route) => {
+                let snapshot = route.open(u64::MAX, Damage::Report, &access.storage)?;
+                (KeyFile::new(snapshot, purpose).into(), 0, None)
+            }
+            Self::Wal { log, index, rules } => {
+                let (keys, doubts) = log.keys_at(range, *index, rules.as_deref())?;
+                (keys, 0, Some(doubts))
+            }
+        };
+        Ok(State {
+            keys,
+            revision,
+            doubts,
+        })
+    }
+}
+
+impl Access<'_> {
+    /// Warns that the state may not be the intended one: before a write also with `--quiet`.
+    fn warn(&self, message: &str, purpose: Purpose) {
+        match purpose {
+            Purpose::Restore => self.storage.reporter().warn_always(message),
+            Purpose::Show | Purpose::History => self.storage.reporter().warn(message),
+        }
+    }
+
+    /// The keys of a snapshot, which is not read yet.
+    pub fn file(&self, address: &Address, purpose: Purpose) -> KeySource {
+        KeyFile::new(Snapshot::new(address, &self.storage), purpose).into()
+    }
+
+    /// The latest keys of the snapshot if there is one, and else those of the cluster.
+    pub fn file_or_cluster(&self, address: Option<&Address>) -> KeySource {
+        match address {
+            Some(address) => self.file(address, Purpose::Show),
+            None => self.connector.endless_connection().into(),
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! The writes that restore an earlier state, and the rule for keys whose lease has ended since.
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::{HashMap, HashSet};
+
+use clap::ValueEnum;
+use etcdtool_client::base::counted;
+
+use crate::Notice;
+use crate::diff::KeyDifference;
+
+/// What happens to a key whose earlier lease has ended, and that has no lease now.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub enum EndedLeases {
+    /// Leave the key out
+    Skip,
+    /// Give the key a new lease with the old TTL
+    Renew,
+    /// Write the key without a lease, so that it never expires
+    Permanent,
+}
+
+/// The plan of `undelete` and `revert`. The old side of each difference is the state to restore.
+#[derive(Debug, Default)]
+pub struct Restoration {
+    pub differences: Vec<KeyDifference>,
+    /// The keys that are not written, because other clients have changed them.
+    pub conflicts: Vec<KeyDifference>,
+    /// The TTL of each ended lease that is replaced by a new one.
+    pub renewals: HashMap<i64, i64>,
+    pub notice: Option<Notice>,
+}
+
+/// Replaces each old lease in `ended` by the key's current one. Removes and returns the keys that have no current lease;
+/// they still have their old one. Drops the keys that differ only by an ended lease.
+pub(crate) fn take_unleased(
+    differences: &mut Vec<KeyDifference>,
+    ended: &HashSet<i64>,
+) -> Vec<KeyDifference> {
+    let mut unleased = Vec::new();
+    differences.retain_mut(|difference| {
+        let old = difference.old.as_mut();
+        let Some(old) = old.filter(|old| ended.contains(&old.lease)) else {
+            return true;
+        };
+        let current = difference.new.as_ref();
+        let lease = current.map_or(0, |new| new.lease);
+        if current.is_some_and(|new| new.value == old.value) {
+            return false;
+        }
+        if lease == 0 {
+            unleased.push(difference.clone());
+            return false;
+        }
+        old.lease = lease;
+        true
+    });
+    unleased
+}
+
+/// Applies `choice` to the result of [`take_unleased`]. `ttls` has the TTL of each lease in the earlier state, if known.
+pub fn plan(
+    mut differences: Vec<KeyDifference>,
+    mut unleased: Vec<KeyDifference>,
+    choice: EndedLeases,
+    ttls: &HashMap<i64, i64>,
+) -> Restoration {
+    let total = unleased.len();
+    let keys = counted(total, "key", "keys");
+    let mut renewals = HashMap::new();
+    let notice = match choice {
+        _ if total == 0 => None,
+        EndedLeases::Permanent => {
+            for old in unleased.iter_mut().filter_map(|key| key.old.as_mut()) {
+                old.lease = 0;
+            }
+            Some(Notice::Warning(format!(
+                "{keys} had a lease that has ended; restored keys have none, and do not expire"
+            )))
+        }
+        EndedLeases::Skip => {
+            unleased.clear();
+            let message = format!("leaving out {keys} whose lease has ended");
+            Some(Notice::Warning(message))
+        }
+        EndedLeases::Renew => {
+            let ttl = |key: &KeyDifference| ttls.get_key_value(&key.old.as_ref()?.lease);
+            unleased.retain(|key| ttl(key).is_some());
+            renewals.extend(unleased.iter().filter_map(ttl));
+            (unleased.len() < total).then(|| {
+                let keys = counted(total - unleased.len(), "key", "keys");
+                Notice::Risk(format!(
+                    "leaving out {keys} whose lease has ended: only a snapshot or a write-ahead log from that time has the TTL"
+                ))
+            })
+        }
+    };
+    differences.extend(unleased);
+    differences.sort_by(|one, other| one.key().cmp(other.key()));
+    Restoration {
+        differences,
+        conflicts: Vec::new(),
+        renewals,
+        notice,
+    }
+}

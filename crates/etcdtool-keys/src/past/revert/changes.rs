@@ -1,0 +1,235 @@
+//! The rule of `revert --changes`: which writes take some revisions back, and leave those of other revisions.
+
+use std::collections::{BTreeMap, HashSet};
+
+use etcd_client::proto::PbKeyValue;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::{DELETE, Event, Pair};
+
+use crate::diff::KeyDifference;
+use crate::past::earlier::differs;
+use crate::{Revisions, WriteChecksum};
+
+/// Each difference has the key's state before the revisions as the old one, and the current state as the new one.
+#[derive(Default)]
+pub struct Undo {
+    /// The keys that no other revision has written since.
+    pub differences: Vec<KeyDifference>,
+    /// The keys that were written or deleted since.
+    pub conflicts: Vec<KeyDifference>,
+    /// The number of keys whose earlier lease has ended. They would not exist any more, so they have no old state.
+    pub expired: usize,
+    /// Whether the revisions have written any key of the range.
+    pub has_writes: bool,
+}
+
+/// A key that the revisions have written.
+struct Written {
+    /// From the state before the revisions to the state after them.
+    change: KeyDifference,
+    /// The state after the last write of another revision, if one follows.
+    later: Option<Option<PbKeyValue>>,
+}
+
+/// The keys that some revisions have written.
+pub struct WrittenKeys<'a> {
+    revisions: &'a Revisions,
+    keys: BTreeMap<Vec<u8>, Written>,
+    checksum: WriteChecksum,
+}
+
+impl<'a> WrittenKeys<'a> {
+    pub fn new(revisions: &'a Revisions) -> Self {
+        Self {
+            revisions,
+            keys: BTreeMap::new(),
+            checksum: WriteChecksum::default(),
+        }
+    }
+
+    /// Takes the next event, from the first of the revisions up to the current one. Fails if its previous value is compacted.
+    pub fn add(&mut self, event: &Event) -> Result<()> {
+        let Some(kv) = &event.kv else {
+            return Ok(());
+        };
+        let is_put = event.r#type != DELETE;
+        let new = is_put.then(|| Pair::from(kv).into());
+        let known = self.keys.get_mut(&*kv.key);
+        if !self.revisions.contains(kv.mod_revision) {
+            if let Some(known) = known {
+                known.later = Some(new);
+            }
+            return Ok(());
+        }
+        let value = is_put.then_some(&*kv.value);
+        self.checksum.add(kv.mod_revision, &kv.key, value);
+        if let Some(known) = known.filter(|known| known.later.is_none()) {
+            known.change.new = new;
+        } else if event.prev_kv.is_some() || is_put && kv.create_revision == kv.mod_revision {
+            // If another revision has written the key in between, its write stays.
+            let old = event.prev_kv.as_ref().map(|kv| Pair::from(kv).into());
+            let (change, later) = (KeyDifference { old, new }, None);
+            self.keys.insert(kv.key.to_vec(), Written { change, later });
+        } else {
+            return Err(self.compacted());
+        }
+        Ok(())
+    }
+
+    /// The present state of a key, if the events end with another one.
+    pub fn set_current(&mut self, key: &[u8], current: Option<PbKeyValue>) {
+        if let Some(known) = self.keys.get_mut(key) {
+            known.later = Some(current);
+        }
+    }
+
+    /// After the last event: fails if events are missing, or if the writes do not have the `expected` checksum.
+    pub fn check(&self, compact_revision: i64, expected: Option<WriteChecksum>) -> Result<()> {
+        if compact_revision >= self.revisions.first() {
+            return Err(self.compacted());
+        }
+        if expected.is_some_and(|expected| expected != self.checksum) {
+            let message =
+                "nothing was written: the writes of these revisions do not match --checksum";
+            return Err(Error::new(Kind::ConditionNotMet, message).hint(
+                "the undo command belongs to another cluster, the cluster was restored since, or the command was edited",
+            ));
+        }
+        Ok(())
+    }
+
+    fn compacted(&self) -> Error {
+        let first = self.revisions.first();
+        Error::failed(format!("the state before revision {first} is compacted")).hint(message!(
+            "add --backups DIR if you have backups; `{}` with --from FILE restores missing keys from a snapshot",
+            Suggestion::on_cluster("undelete")
+        ))
+    }
+
+    pub fn changes(&self) -> impl Iterator<Item = &KeyDifference> {
+        self.keys.values().map(|key| &key.change)
+    }
+
+    /// `ended` has the leases of the old states that have expired or were revoked.
+    pub fn plan(self, ended: &HashSet<i64>) -> Undo {
+        let mut undo = Undo {
+            has_writes: !self.keys.is_empty(),
+            ..Undo::default()
+        };
+        for Written { mut change, later } in self.keys.into_values() {
+            if !differs(&change) {
+                continue;
+            }
+            let expired = change.old.take_if(|old| ended.contains(&old.lease));
+            undo.expired += usize::from(expired.is_some() && later.is_none());
+            match later {
+                _ if !differs(&change) => {}
+                None => undo.differences.push(change),
+                Some(current) => {
+                    change.new = current;
+                    undo.conflicts.extend(Some(change).filter(differs));
+                }
+            }
+        }
+        undo
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::past::fixtures::{assert_fails, kv};
+
+    /// The events of one key. Its states are those of `kv`, at the revisions 1, 2, and so on.
+    fn events(states: &str) -> Vec<Event> {
+        let states = Vec::from_iter(states.split(' ').map(|state| kv("k", state)));
+        let event = |(revision, pair): (i64, &[Option<PbKeyValue>])| {
+            let mut new = pair[1].clone().or_else(|| kv("k", "")).unwrap();
+            new.mod_revision = revision;
+            new.create_revision = if pair[0].is_none() { revision } else { 1 };
+            Event {
+                r#type: if pair[1].is_none() { DELETE } else { 0 },
+                kv: Some(Pair::from(&new).into()),
+                prev_kv: pair[0].as_ref().map(|old| Pair::from(old).into()),
+            }
+        };
+        (2..).zip(states.windows(2)).map(event).collect()
+    }
+
+    fn written<'a>(revisions: &'a Revisions, events: &[Event]) -> Result<WrittenKeys<'a>> {
+        let mut keys = WrittenKeys::new(revisions);
+        events.iter().try_for_each(|event| keys.add(event))?;
+        Ok(keys)
+    }
+
+    #[test]
+    fn only_the_writes_of_the_revisions_are_taken_back() {
+        // The lease 9 has ended.
+        for (states, revisions, expected, expired) in [
+            ("a b", "2", "write a over b", 0),
+            ("- b", "2", "write - over b", 0),
+            ("a -", "2", "write a over -", 0),
+            ("a b - c", "2-4", "write a over c", 0),
+            ("a b a", "2-3", "", 0),
+            ("a a c", "2", "", 0),
+            // Later writes of other clients.
+            ("a b c", "2", "leave c", 0),
+            ("a b b", "2", "leave b", 0),
+            ("a b -", "2", "leave -", 0),
+            ("- b - b", "2", "leave b", 0),
+            ("a b a", "2", "", 0),
+            ("a b c d", "2,4", "write c over d", 0),
+            ("a b - d", "2,4", "write - over d", 0),
+            // Leases.
+            ("a@5 a", "2", "write a@5 over a", 0),
+            ("a@9 b", "2", "write - over b", 1),
+            ("a@9 -", "2", "", 1),
+            ("a@9 b c", "2", "leave c", 0),
+            ("lock@9 - lock@5", "2", "", 0),
+        ] {
+            let revisions = revisions.parse().unwrap();
+            let keys = written(&revisions, &events(states)).unwrap();
+            let undo = keys.plan(&HashSet::from([9]));
+            let shown = |state: &Option<PbKeyValue>| match state {
+                Some(kv) if kv.lease != 0 => format!("{}@{}", kv.value.escape_ascii(), kv.lease),
+                Some(kv) => kv.value.escape_ascii().to_string(),
+                None => "-".to_owned(),
+            };
+            let mut plan = String::new();
+            for key in &undo.differences {
+                plan += &format!("write {} over {}", shown(&key.old), shown(&key.new));
+            }
+            for key in &undo.conflicts {
+                plan += &format!("leave {}", shown(&key.new));
+            }
+            assert_eq!((&*plan, undo.expired), (expected, expired), "{states}");
+            assert!(undo.has_writes);
+        }
+    }
+
+    #[test]
+    fn compacted_value_is_not_taken_for_a_missing_key() {
+        let revisions = "2".parse().unwrap();
+        for states in ["a b", "a -"] {
+            let mut events = events(states);
+            events[0].prev_kv = None;
+            assert_fails(written(&revisions, &events), Kind::Failed, "compacted");
+        }
+        let keys = written(&revisions, &events("- b")).unwrap();
+        keys.check(1, None).unwrap();
+        assert_fails(keys.check(2, None), Kind::Failed, "revision 2 is compacted");
+    }
+
+    #[test]
+    fn checksum_covers_only_the_writes_of_the_revisions() {
+        let (revisions, mut checksum) = ("2".parse().unwrap(), WriteChecksum::default());
+        checksum.add(2, b"k", Some(b"b"));
+        let check = |states| written(&revisions, &events(states))?.check(0, Some(checksum));
+        check("a b c").unwrap();
+        // The checksum has only the length of a value.
+        for other in ["a cc", "a -", "a"] {
+            assert_fails(check(other), Kind::ConditionNotMet, "--checksum");
+        }
+    }
+}

@@ -1,0 +1,179 @@
+//! The rules of `revert`: which change of a key is the last one, and when an earlier state is not written.
+
+pub mod changes;
+#[cfg(test)]
+mod tests;
+
+use etcd_client::proto::PbKeyValue;
+use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::{Message, Suggestion, counted, message};
+use etcdtool_client::request::KeyRange;
+
+use super::earlier::Changes;
+use super::restoration::Restoration;
+use crate::Notice;
+use crate::diff::KeyDifference;
+
+const SNAPSHOT_HINT: &str = "--from FILE takes the earlier state from a snapshot";
+
+/// The hint for finding a revision.
+pub fn history_hint() -> Message {
+    message!(
+        "`{}` lists the revisions",
+        Suggestion::on_cluster("history")
+    )
+}
+
+/// Adds a hint if the earlier state is compacted.
+pub fn mention_snapshot(error: Error) -> Error {
+    if error.is(ServerError::Compacted) {
+        error.hint(SNAPSHOT_HINT)
+    } else {
+        error
+    }
+}
+
+/// The last revision that has changed the value, the lease or the existence of a key.
+#[derive(Clone, Copy, Debug)]
+pub struct LastChange {
+    pub revision: i64,
+    verb: &'static str,
+    /// The number of later writes with the same value and lease.
+    repetitions: u64,
+    /// The revision of the last repetition, or else of the change.
+    last_writes: i64,
+}
+
+impl LastChange {
+    pub fn deletion(revision: i64) -> Self {
+        Self {
+            revision,
+            verb: "deleted",
+            repetitions: 0,
+            last_writes: revision,
+        }
+    }
+
+    pub fn notice(&self) -> Notice {
+        let Self { revision, verb, .. } = self;
+        let mut message = format!("last change: revision {revision}, which {verb} the key");
+        if self.repetitions > 0 {
+            let writes = counted(self.repetitions, "later write has", "later writes have");
+            message += &format!("; {writes} the same value");
+        }
+        Notice::Status(message)
+    }
+}
+
+/// The search for the last change of an existing key. It goes back one write at a time, in constant memory.
+pub struct Search {
+    /// The earliest write so far that has the current value and lease.
+    earliest: PbKeyValue,
+    repetitions: u64,
+    last_writes: i64,
+}
+
+impl Search {
+    pub fn new(current: PbKeyValue) -> Self {
+        Self {
+            last_writes: current.mod_revision,
+            earliest: current,
+            repetitions: 0,
+        }
+    }
+
+    /// The revision at which the key must be read next.
+    pub fn next_revision(&self) -> i64 {
+        self.earliest.mod_revision - 1
+    }
+
+    /// Takes the result of that read. Returns none if the search needs another one.
+    pub fn step(&mut self, read: Result<Option<PbKeyValue>>) -> Result<Option<LastChange>> {
+        let verb = match read {
+            Ok(Some(earlier)) if is_repetition(&earlier, &self.earliest) => {
+                self.earliest = earlier;
+                self.repetitions += 1;
+                return Ok(None);
+            }
+            Ok(Some(_)) => "wrote",
+            Ok(None) if self.repetitions == 0 => "created",
+            // The last write has not created the key, so a deletion would be a guess.
+            Ok(None) => {
+                let error = refusal("the key has had this value since its creation");
+                let del = Suggestion::on_cluster("del");
+                return Err(error.hint(message!("`{}` deletes it", del)));
+            }
+            Err(error) if self.repetitions > 0 && error.is(ServerError::Compacted) => {
+                let error = refusal("the value has not changed since the compaction");
+                return Err(error.hint(SNAPSHOT_HINT));
+            }
+            Err(error) => return Err(mention_snapshot(error)),
+        };
+        Ok(Some(LastChange {
+            revision: self.earliest.mod_revision,
+            verb,
+            repetitions: self.repetitions,
+            last_writes: self.last_writes,
+        }))
+    }
+}
+
+fn is_repetition(earlier: &PbKeyValue, later: &PbKeyValue) -> bool {
+    earlier.mod_revision < later.mod_revision
+        && earlier.value == later.value
+        && earlier.lease == later.lease
+}
+
+fn refusal(reason: &str) -> Error {
+    Error::new(
+        Kind::ConditionNotMet,
+        format!("nothing was written: {reason}"),
+    )
+}
+
+/// Fails for several keys: they were last changed at different times, perhaps by different clients.
+pub fn check_has_last_change(range: &KeyRange) -> Result<()> {
+    if range.is_single() {
+        return Ok(());
+    }
+    let error = Error::usage("--prefix needs the state to restore: --rev, --at or --from");
+    Err(error.hint(history_hint()))
+}
+
+/// Fails if the earlier state must not be written. `last` is the change to take back, unless the user has chosen a state.
+pub fn check_changes(range: &KeyRange, changes: &Changes, last: Option<LastChange>) -> Result<()> {
+    // The earlier state may have no keys because its revision or the prefix is wrong.
+    if range.is_whole_keyspace() && matches!(changes.keys, (0, 1..)) {
+        let error = Error::usage("no key existed then: this would delete every key in the store");
+        let del = Suggestion::on_cluster("del")
+            .arg("")
+            .words("--prefix --all");
+        return Err(error.hint(message!("`{}` deletes every key", del)));
+    }
+    let Some(last) = last else {
+        return Ok(());
+    };
+    // A write after the search would be taken back, too.
+    let differences = &changes.differences;
+    let mut current = differences.iter().filter_map(|key| key.new.as_ref());
+    if differences.is_empty() || current.any(|kv| kv.mod_revision > last.last_writes) {
+        return Err(refusal("another client has just changed the key"));
+    }
+    Ok(())
+}
+
+/// Whether the keys differ only by their leases.
+pub fn has_same_values(differences: &[KeyDifference]) -> bool {
+    differences.iter().all(|KeyDifference { old, new }| {
+        old.as_ref().map(|kv| &kv.value) == new.as_ref().map(|kv| &kv.value)
+    })
+}
+
+/// For a last change that has only replaced the lease: fails if the earlier lease cannot be attached again.
+pub fn check_restores_lease(restoration: &Restoration) -> Result<()> {
+    if restoration.differences.is_empty() {
+        let error = refusal("the key has its earlier value, and its earlier lease has ended");
+        return Err(error.hint(message!("{} for --rev", history_hint())));
+    }
+    Ok(())
+}

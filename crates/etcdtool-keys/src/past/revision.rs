@@ -1,0 +1,240 @@
+//! The state of keys at a revision: from the cluster while it has that, and else from the backups. A restored cluster reuses
+//! revisions, so a warning names each other history that has the revision.
+
+use etcd_files::Backend;
+use etcdtool_backups::catalog::KnownTime;
+use etcdtool_backups::changes::{Damage, Selection, Target};
+use etcdtool_backups::snapshot::{Snapshot, Verify};
+use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::shell_word;
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::{Connection, Position};
+
+use super::Access;
+use super::backups::{AllBackups, BEFORE_RESTORE, Backups, CurrentCluster, OwnBackups};
+use super::time::BRIEFLY;
+use crate::{KeyFile, KeySource, Purpose, count_keys};
+
+pub(super) struct Request<'a> {
+    pub revision: i64,
+    pub backups: &'a Backups,
+    pub range: &'a KeyRange,
+    pub purpose: Purpose,
+    pub access: &'a Access<'a>,
+}
+
+impl Request<'_> {
+    /// A source that has the revision.
+    pub(super) async fn open(&self) -> Result<KeySource> {
+        let connector = self.access.connector;
+        let connection = connector.endless_connection().with_command_timeout();
+        if self.backups.cluster.is_some() || self.backups.has_end() {
+            return self.open_saved(self.ask_briefly().await).await;
+        }
+        let Some(failure) = self.probe(connection, false).await else {
+            if let Err(error) = self.name_other_histories().await {
+                let message = format!("reading the cluster only: {}", error.message());
+                self.access.warn(&message, self.purpose);
+            }
+            return Ok(connector.endless_connection().into());
+        };
+        if failure.kind() != Kind::Unreachable {
+            return self.open_saved(self.access.current_cluster().await).await;
+        }
+        let saved = self.open_saved(self.ask_briefly().await).await;
+        // A member without a majority still answers --consistency s.
+        if saved.is_err() && self.probe(self.brief_connection(), true).await.is_none() {
+            return Ok(connector.endless_connection().into());
+        }
+        saved
+    }
+
+    fn brief_connection(&self) -> Connection {
+        Connection::silent(self.access.connector.settings()).with_capped_timeout(BRIEFLY)
+    }
+
+    async fn ask_briefly(&self) -> Result<CurrentCluster> {
+        match self.purpose {
+            Purpose::Restore => self.access.current_cluster().await,
+            Purpose::Show | Purpose::History => CurrentCluster::ask(&self.brief_connection()).await,
+        }
+    }
+
+    /// Why the cluster cannot give the revision. The read itself reports other errors.
+    async fn probe(&self, connection: Connection, serializable: bool) -> Option<Error> {
+        let request = GetRequest {
+            revision: self.revision,
+            serializable,
+            ..GetRequest::of(KeyRange::single(self.range.key()))
+        };
+        let timeout = self.access.connector.settings().command_timeout;
+        let error = count_keys(connection, request, timeout).await.err()?;
+        let lacks_it = error.is(ServerError::Compacted) || error.is(ServerError::FutureRevision);
+        (lacks_it || error.kind() == Kind::Unreachable).then_some(error)
+    }
+
+    fn target(&self) -> Target {
+        Target {
+            revision: Some(self.revision),
+            file: self.backups.file,
+            ..Target::default()
+        }
+    }
+
+    /// Whether the names show that a cluster's backups can have the revision.
+    fn may_have(&self, own: &OwnBackups) -> bool {
+        own.changes.has_revision(self.revision) || !own.timeline.reaching(self.revision).is_empty()
+    }
+
+    fn warn_of_other(&self, choices: Option<String>) {
+        if let Some(choices) = choices {
+            let message = format!(
+                "revision {} can also mean a state of another history: {choices}",
+                self.revision
+            );
+            self.access.warn(&message, self.purpose);
+        }
+    }
+
+    /// The flags that read a snapshot, which replace --backups.
+    fn snapshot_choice(known: &KnownTime) -> Option<String> {
+        let file = known.snapshot.as_ref()?.to_string();
+        Some(format!(
+            "--from {} instead of --backups reads that",
+            shell_word(&file)
+        ))
+    }
+
+    /// Warns if the backups have the revision from before a restore, or of another cluster.
+    async fn name_other_histories(&self) -> Result<()> {
+        let all = AllBackups::read(self.backups, None, self.access)?;
+        let connector = self.access.connector;
+        let current = self.access.current_cluster().await?;
+        self.warn_of_other(all.choices(|it| it != current.id && self.may_have(&all.of(it))));
+        let own = all.of(current.id);
+        let position = Position::ask(&connector.endless_connection()).await.ok();
+        let file = own
+            .changes
+            .earlier_file_with(self.revision, position.as_ref());
+        let mut snapshots = own.timeline.reaching(self.revision).into_iter();
+        let snapshot = snapshots.rfind(|it| own.check_history(it, &current).is_err());
+        let file = file.map(|it| it.choice());
+        self.warn_of_other(file.or_else(|| Self::snapshot_choice(snapshot?)));
+        Ok(())
+    }
+
+    async fn open_saved(&self, current: Result<CurrentCluster>) -> Result<KeySource> {
+        let all = AllBackups::read(self.backups, None, self.access)?;
+        // After the listing, so that no file is newer than the position.
+        let position = match current {
+            Ok(_) => Position::ask(&self.brief_connection()).await.ok(),
+            Err(_) => None,
+        };
+        let id = current.as_ref().ok().map(|it| it.id);
+        let clusters = all.spans.iter().map(|it| all.of(it.cluster));
+        let candidates = Vec::from_iter(clusters.filter(|it| self.may_have(it)));
+        // Each later snapshot can have the revision, but only changes show that by their names.
+        let with_changes = candidates
+            .iter()
+            .filter(|it| it.changes.has_revision(self.revision));
+        let with_changes = Vec::from_iter(with_changes.map(|it| it.cluster));
+        let clusters = Vec::from_iter(candidates.iter().map(|it| it.cluster));
+        let is_shown = self.purpose != Purpose::Restore;
+        let cluster = match (all.obvious_cluster()?, &*with_changes, &*clusters) {
+            (Some(cluster), ..) => Some(cluster),
+            (None, [only], _) | (None, [], [only])
+                if is_shown && !id.is_some_and(|it| clusters.contains(&it)) =>
+            {
+                Some(*only)
+            }
+            (None, ..) => id.filter(|id| all.spans.iter().any(|it| it.cluster == *id)),
+        };
+        let cluster = cluster.ok_or_else(|| all.undecided(current.clone().err()))?;
+        let others =
+            all.choices(|it| all.named.is_none() && it != cluster && clusters.contains(&it));
+        let own = all.of(cluster);
+        let position = position.filter(|it| it.cluster == cluster);
+        let (snapshot, known) =
+            self.build(&own, position.as_ref())
+                .map_err(|error| match &others {
+                    Some(others) if error.kind() == Kind::NotFound => error.hint(others.clone()),
+                    _ => error,
+                })?;
+        self.warn_of_other(others);
+        if let Ok(current) = current {
+            let other = known.and_then(|it| own.check_history(it, &current).err());
+            let is_earlier = current
+                .position
+                .is_some_and(|it| it.revision < self.revision);
+            if let Some(other) = other {
+                self.access.warn(other.message(), self.purpose);
+            } else if is_earlier && self.backups.file.is_none() {
+                let message = format!("revision {} is {BEFORE_RESTORE}", self.revision);
+                self.access.warn(&message, self.purpose);
+            }
+        }
+        all.name_histories(known, Selection::File, self.access.storage.reporter());
+        Ok(KeyFile::new(snapshot, self.purpose).into())
+    }
+
+    /// A database with the revision, and the backup that it is made of.
+    fn build<'a>(
+        &self,
+        own: &'a OwnBackups,
+        position: Option<&Position>,
+    ) -> Result<(Snapshot, Option<&'a KnownTime>)> {
+        let (revision, storage) = (self.revision, &self.access.storage);
+        let route = own.changes.route(self.target());
+        // The changes can end before a restore that only a later snapshot shows.
+        let ended = match &route {
+            Ok(Some(route)) if self.backups.file.is_none() => {
+                own.changes.last_before_restore(route, position)
+            }
+            _ => None,
+        };
+        let gap = match route {
+            Ok(Some(_)) if ended.is_some() => {
+                let message = format!("revision {revision} is {BEFORE_RESTORE}");
+                Error::new(Kind::NotFound, message)
+                    .hint(ended.map(|it| it.choice()).unwrap_or_default())
+            }
+            Ok(Some(route)) => {
+                let mut times = own.timeline.times().iter();
+                let base = times.rfind(|it| it.name <= route.base.name);
+                return Ok((route.open(u64::MAX, Damage::Report, storage)?, base));
+            }
+            Ok(None) => Error::new(Kind::NotFound, format!("no backup has revision {revision}")),
+            Err(error) if error.kind() == Kind::NotFound && self.backups.file.is_none() => error,
+            Err(error) => return Err(error),
+        };
+        // A snapshot has the revisions since its last compaction. The newest one comes first: an older one can be from before
+        // a restore that no revision shows.
+        let after = ended.map(|it| it.until / 1000);
+        let snapshots = own.timeline.times().iter();
+        let mut snapshots = Vec::from_iter(
+            snapshots
+                .filter(|it| it.revision >= revision && Some(it.name.time.as_second()) > after),
+        );
+        while let Some(known) = snapshots.pop() {
+            let Some(address) = &known.snapshot else {
+                continue;
+            };
+            let snapshot = Snapshot::new(address, storage);
+            let compacted = snapshot.read(Verify::PagesRead, |it: &Backend<'_>| {
+                Ok(it.compact_revision()?)
+            })?;
+            if compacted <= revision {
+                let time = known.name.timestamp();
+                storage
+                    .reporter()
+                    .status(&format!("revision {revision} in the snapshot of {time}"));
+                let mut others = own.timeline.reaching(revision).into_iter();
+                let other = others.rfind(|it| own.timeline.end_of(it) < own.timeline.end_of(known));
+                let file = ended.map(|it| it.choice());
+                self.warn_of_other(file.or_else(|| Self::snapshot_choice(other?)));
+                return Ok((snapshot, Some(known)));
+            }
+        }
+        Err(gap)
+    }
+}

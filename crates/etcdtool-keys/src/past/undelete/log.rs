@@ -1,0 +1,173 @@
+//! The further rules of `undelete --wal`. A log has requests instead of results, and may end before the last deletion.
+
+use std::collections::BTreeSet;
+
+use etcdtool_client::Pair;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{MAX_LISTED_KEYS, counted, printable};
+
+use super::{Plan, Selection, Terms, describe_keys, is_part_of};
+use crate::Notice;
+use crate::diff::KeyDifference;
+use crate::past::deletion::Deletion;
+use crate::past::earlier::Changes;
+use crate::past::wal::{Chosen, Doubts, Undecided};
+
+pub const LOG: Terms = Terms {
+    source: "write-ahead log",
+    step: "entry",
+    steps: "entries",
+    flag: "--until-index",
+    elsewhere: "it has only the keys that were written since its first entry; --base FILE adds those of a snapshot",
+};
+
+/// The warning if the deletion includes one of the entries that etcd may have refused.
+pub fn refusal_warning(deletion: &Deletion, doubtful: &BTreeSet<u64>) -> Option<Notice> {
+    let (first, last) = deletion.revisions;
+    let is_part = |index: &&u64| (first..=last).contains(&index.cast_signed());
+    let entry = doubtful.iter().rfind(is_part)?;
+    Some(Notice::Risk(format!(
+        "etcd may have refused the deletion in entry {entry}: --until-index restores the keys of an earlier one"
+    )))
+}
+
+/// Fails if the cluster has lost keys that the log still has at its last entry `end`: then `deletion` is not the last one.
+/// `differences` and `doubts` are those of the state at `end`.
+pub fn check_is_last(
+    deletion: &Deletion,
+    end: u64,
+    differences: &[KeyDifference],
+    doubts: &Doubts,
+) -> Result<Option<Notice>> {
+    let is_undecided = |key: &KeyDifference| doubts.undecided.contains_key(key.key());
+    // A key with a lease may have expired.
+    let lost = differences
+        .iter()
+        .filter(|key| key.new.is_none() && key.old.as_ref().is_some_and(|old| old.lease == 0));
+    let Some(lost) = lost.min_by_key(|key| is_undecided(key)) else {
+        return Ok(None);
+    };
+    let (key, before) = (printable(lost.key()), deletion.revisions.0 - 1);
+    let choice = format!(
+        "--until-index {end} restores the keys of later deletions, and --until-index {before} those that existed before the write-ahead log's last one"
+    );
+    // etcd may have refused the write of an undecided key.
+    if is_undecided(lost) {
+        return Ok(Some(Notice::Risk(format!(
+            "'{key}' was probably deleted after the end of the write-ahead log: {choice}"
+        ))));
+    }
+    let message =
+        format!("nothing was restored: '{key}' was deleted after the end of the write-ahead log");
+    Err(Error::new(Kind::ConditionNotMet, message).hint(choice))
+}
+
+/// The state after an entry of the log.
+pub struct LogState<'a> {
+    pub index: u64,
+    /// From that state to the cluster, in the order of the keys.
+    pub changes: Changes,
+    pub doubts: &'a Doubts,
+    /// The deletion that follows the entry; none if the user has chosen the entry.
+    pub deletion: Option<&'a Deletion>,
+    /// The index of the last deletion that may have removed keys which the log does not name; 0 for none.
+    pub last_incomplete: u64,
+    /// A sentence with the first and the last entry of the log.
+    pub extent: String,
+}
+
+/// A key with its possible states.
+type UndecidedEntry<'a> = (&'a [u8], &'a Undecided);
+
+/// Also returns the selected keys whose state the log does not decide, in their order. `only_certain` leaves them out.
+pub fn plan<'a>(
+    selection: &Selection,
+    state: LogState<'a>,
+    only_certain: bool,
+) -> Result<(Plan, Vec<UndecidedEntry<'a>>)> {
+    let (index, doubts, deletion) = (state.index, state.doubts, state.deletion);
+    if state.changes.keys.0 == 0 {
+        let keys = describe_keys(&selection.range);
+        let message = format!("the write-ahead log does not have {keys} at entry {index}");
+        return Err(Error::new(Kind::NotFound, message).hint(LOG.elsewhere));
+    }
+    let differences = state.changes.differences;
+    let existing = differences.iter().filter(|key| key.old.is_none());
+    let existing = Vec::from_iter(existing.map(|key| key.key().to_vec()));
+    let state_flag = format!("--until-index {index}");
+    let mut plan = super::plan(selection, differences, deletion, &state_flag);
+
+    let has_unnamed_keys = deletion.is_none() || state.last_incomplete > index;
+    if doubts.may_lack && has_unnamed_keys && !selection.range.is_single() {
+        let extent = state.extent;
+        let message = format!("{extent}; keys that were last written before can be missing");
+        plan.notices.insert(0, Notice::Risk(message));
+    }
+
+    let undecided = doubts.undecided.iter();
+    let undecided = undecided.filter(|(key, undecided)| match undecided.chosen {
+        // The state does not have these keys, so they are not among the planned ones.
+        Chosen::Lacking | Chosen::Absent => {
+            is_part_of(deletion, key)
+                && existing.binary_search(key).is_err()
+                && may_be_selected(selection, key, undecided)
+        }
+        Chosen::Likely | Chosen::Outdated | Chosen::Later => plan
+            .differences
+            .binary_search_by_key(&key.as_slice(), KeyDifference::key)
+            .is_ok(),
+    });
+    let undecided = Vec::from_iter(undecided.map(|(key, undecided)| (key.as_slice(), undecided)));
+    if only_certain {
+        let is_decided = |key: &KeyDifference| !doubts.undecided.contains_key(key.key());
+        plan.differences.retain(is_decided);
+    }
+    plan.notices
+        .extend(describe_undecided(&undecided, only_certain));
+    Ok((plan, undecided))
+}
+
+/// Whether the filter accepts the key with one of its possible values.
+fn may_be_selected(selection: &Selection, key: &[u8], undecided: &Undecided) -> bool {
+    let candidates = undecided.candidates.iter();
+    let values = candidates.filter_map(|candidate| candidate.value.as_deref());
+    values.chain([&[][..]]).any(|value| {
+        selection.filter.accepts(&Pair {
+            key,
+            value,
+            ..Pair::default()
+        })
+    })
+}
+
+fn describe_undecided(undecided: &[UndecidedEntry<'_>], only_certain: bool) -> Vec<Notice> {
+    let guessed = if only_certain {
+        "leaving out the undecided value of"
+    } else {
+        "the write-ahead log does not decide the value of"
+    };
+    let mut notices = Vec::new();
+    for (chosen, problem) in [
+        (&[Chosen::Likely, Chosen::Outdated][..], guessed),
+        (&[Chosen::Lacking], "the write-ahead log has no value of"),
+        (&[Chosen::Absent], "assuming the absence of"),
+    ] {
+        let keys = undecided.iter();
+        let keys = keys.filter(|(_, undecided)| chosen.contains(&undecided.chosen));
+        let count = keys.clone().count();
+        if count == 0 {
+            continue;
+        }
+        let listed = keys.take(MAX_LISTED_KEYS).map(|(key, _)| printable(key));
+        let listed = Vec::from_iter(listed).join(", ");
+        let more = if count > MAX_LISTED_KEYS { ", …" } else { "" };
+        let count = counted(count, "key", "keys");
+        notices.push(Notice::Risk(format!("{problem} {count}: {listed}{more}")));
+    }
+    if !undecided.is_empty() {
+        notices.push(Notice::Status(
+            "-o json lists the candidates of these keys; --base FILE decides more with a snapshot, and --certain restores only decided keys".to_owned(),
+        ));
+    }
+    notices
+}

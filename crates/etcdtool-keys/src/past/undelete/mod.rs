@@ -1,0 +1,172 @@
+//! The rules of `undelete`: which deletion is taken back, and which keys return.
+
+pub mod log;
+#[cfg(test)]
+mod tests;
+
+use etcdtool_client::Pair;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{counted, printable};
+use etcdtool_client::request::KeyRange;
+
+use super::deletion::{Deletion, LastDeletion};
+use super::earlier::Changes;
+use super::restoration::EndedLeases;
+use crate::diff::KeyDifference;
+use crate::{KeyFilter, Notice};
+
+/// The keys that the user has asked for.
+pub struct Selection {
+    pub range: KeyRange,
+    pub filter: KeyFilter,
+    pub ended_leases: Option<EndedLeases>,
+}
+
+/// The keys that return, each with its earlier state as the old one.
+#[derive(Debug)]
+pub struct Plan {
+    pub differences: Vec<KeyDifference>,
+    pub notices: Vec<Notice>,
+}
+
+/// The words for a source of deletions.
+pub struct Terms {
+    source: &'static str,
+    step: &'static str,
+    steps: &'static str,
+    /// The flag that selects the state after a step.
+    flag: &'static str,
+    /// The hint if the source has no deletion.
+    elsewhere: &'static str,
+}
+
+pub const HISTORY: Terms = Terms {
+    source: "history",
+    step: "revision",
+    steps: "revisions",
+    flag: "--rev",
+    elsewhere: "after a compaction, --from FILE restores keys from a snapshot, and --from DATA_DIR --wal from a member's write-ahead log",
+};
+
+/// Returns the deletion with its description. Fails for any other result of the search.
+pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(Deletion, Notice)> {
+    let Terms {
+        source, step, flag, ..
+    } = terms;
+    let (kind, message, hint) = match found {
+        LastDeletion::Found(deletion) => {
+            let notice = describe_deletion(&deletion, terms);
+            return Ok((deletion, notice));
+        }
+        LastDeletion::Unclear { earliest, last } => (
+            Kind::ConditionNotMet,
+            format!("nothing was restored: the last deletion may have begun before {step} {last}"),
+            format!(
+                "if it began with {step} {earliest}, {flag} {} restores its keys; if it is {step} {last} alone, {flag} {} does; --dry-run shows them",
+                earliest - 1,
+                last - 1
+            ),
+        ),
+        LastDeletion::Compacted(first) => (
+            Kind::ConditionNotMet,
+            "nothing was restored: the beginning of the last deletion is compacted".to_owned(),
+            format!(
+                "--from FILE restores all keys from a snapshot, and --rev {} the remaining ones",
+                first - 1
+            ),
+        ),
+        LastDeletion::OnlyWithLease(revision) => (
+            Kind::NotFound,
+            format!(
+                "only keys with a lease were deleted with the prefix '{}', last in {step} {revision}",
+                printable(range.key())
+            ),
+            format!(
+                "most of them have expired; {flag} {} restores those of that {step}",
+                revision - 1
+            ),
+        ),
+        LastDeletion::None => (
+            Kind::NotFound,
+            format!("the {source} has no deletion of {}", describe_keys(range)),
+            terms.elsewhere.to_owned(),
+        ),
+    };
+    Err(Error::new(kind, message).hint(hint))
+}
+
+fn describe_deletion(deletion: &Deletion, terms: &Terms) -> Notice {
+    let Terms {
+        step, steps, flag, ..
+    } = terms;
+    let mut message = match deletion.revisions {
+        (first, last) if first < last => format!("last deletion: {steps} {first} to {last}"),
+        (_, last) => format!("last deletion: {step} {last}"),
+    };
+    if let Some((first, last)) = deletion.previous {
+        let before = first - 1;
+        message +=
+            &format!("; the one before is {step} {last}: {flag} {before} also restores that");
+    }
+    Notice::Status(message)
+}
+
+pub fn describe_keys(range: &KeyRange) -> String {
+    let key = printable(range.key());
+    if range.is_single() {
+        format!("'{key}'")
+    } else {
+        format!("keys with the prefix '{key}'")
+    }
+}
+
+/// Whether the earlier state lacks the keys, which is an error. A single key that exists now is not: success means that
+/// it exists.
+pub fn lacks_keys(range: &KeyRange, changes: &Changes) -> bool {
+    let (then, now) = changes.keys;
+    then == 0 && (now == 0 || !range.is_single())
+}
+
+/// Keeps the selected keys that are missing now, and of a deletion only its own. `state_flag` is the flag and its value
+/// that restore all keys of the earlier state.
+pub fn plan(
+    selection: &Selection,
+    mut differences: Vec<KeyDifference>,
+    deletion: Option<&Deletion>,
+    state_flag: &str,
+) -> Plan {
+    let (filter, mut notices) = (&selection.filter, Vec::new());
+    differences.retain(|difference| match (&difference.old, &difference.new) {
+        (Some(old), None) => filter.accepts(&Pair::from(old)) && is_part_of(deletion, &old.key),
+        _ => false,
+    });
+    let missing = differences.len();
+    if missing == 0 {
+        let selected = if filter.is_empty() { "" } else { "selected " };
+        let message = format!("no {selected}key of that state is missing");
+        notices.push(Notice::Status(message));
+    }
+    let restores_leased = matches!(
+        selection.ended_leases,
+        Some(EndedLeases::Renew | EndedLeases::Permanent)
+    );
+    // A key with a lease belongs to a running process, such as the holder of a lock.
+    if deletion.is_some() && !selection.range.is_single() && !restores_leased {
+        differences.retain(|key| key.old.as_ref().is_none_or(|old| old.lease == 0));
+    }
+    if differences.len() < missing {
+        let keys = counted(missing - differences.len(), "key", "keys");
+        notices.push(Notice::Warning(format!(
+            "leaving out {keys} with a lease: {state_flag} restores all keys"
+        )));
+    }
+    Plan {
+        differences,
+        notices,
+    }
+}
+
+/// Without a deletion, the user has chosen a whole state.
+fn is_part_of(deletion: Option<&Deletion>, key: &[u8]) -> bool {
+    deletion.is_none_or(|deletion| deletion.keys.contains(key))
+}

@@ -1,0 +1,295 @@
+use std::collections::BTreeSet;
+
+use etcdtool_client::base::pattern::{Glob, Pattern};
+
+use super::log::{LOG, LogState, check_is_last, refusal_warning};
+use super::*;
+use crate::past::fixtures::{assert_fails, changes, differences};
+use crate::past::wal::{Chosen, Doubts, Undecided};
+
+fn all_keys() -> Selection {
+    Selection {
+        range: KeyRange::prefix(""),
+        filter: KeyFilter::default(),
+        ended_leases: None,
+    }
+}
+
+fn single_key() -> Selection {
+    Selection {
+        range: KeyRange::single("a"),
+        ..all_keys()
+    }
+}
+
+fn matching(glob: &str) -> Selection {
+    let mut selection = all_keys();
+    selection.filter.key = Some(Glob::parse(glob.into()).unwrap());
+    selection
+}
+
+/// The deletion of these keys in the revisions 10 to 12.
+fn deletion(keys: &str) -> Deletion {
+    Deletion {
+        revisions: (10, 12),
+        keys: keys.split(' ').map(Vec::from).collect(),
+        previous: None,
+    }
+}
+
+fn names<'a>(keys: impl Iterator<Item = &'a [u8]>) -> String {
+    Vec::from_iter(keys.map(printable)).join(" ")
+}
+
+fn restored(plan: &Plan) -> String {
+    names(plan.differences.iter().map(KeyDifference::key))
+}
+
+fn undelete(selection: &Selection, lines: &[&str], deletion: Option<&Deletion>) -> Plan {
+    plan(selection, differences(lines), deletion, "--rev 9")
+}
+
+#[test]
+fn existing_keys_are_never_written() {
+    let keys = ["a 1 -", "b 1 2", "c - 2", "d 1@5 1"];
+    for deletion in [None, Some(&deletion("a b c d"))] {
+        let plan = undelete(&all_keys(), &keys, deletion);
+        assert_eq!(plan.differences, differences(&["a 1 -"]));
+        assert_eq!(plan.notices, []);
+    }
+}
+
+#[test]
+fn keys_of_other_deletions_return_only_with_a_chosen_state() {
+    let keys = ["a 1 -", "b 1 -"];
+    let last = undelete(&all_keys(), &keys, Some(&deletion("b")));
+    assert_eq!(restored(&last), "b");
+    assert_eq!(restored(&undelete(&all_keys(), &keys, None)), "a b");
+}
+
+#[test]
+fn filter_applies_to_the_earlier_value() {
+    let mut selection = matching("a*");
+    selection.filter.value = Some(Pattern::parse("on").unwrap());
+    let plan = undelete(&selection, &["a1 on -", "a2 off -", "b on -"], None);
+    assert_eq!(restored(&plan), "a1");
+}
+
+#[test]
+fn empty_plan_has_a_reason() {
+    for (selection, reason) in [
+        (all_keys(), "no key of that state is missing"),
+        (matching("a"), "no selected key of that state is missing"),
+    ] {
+        let plan = undelete(&selection, &["a 1 2"], None);
+        assert_eq!(plan.notices, [Notice::Status(reason.into())]);
+    }
+}
+
+/// A lock that came back without its lease would be held for ever.
+#[test]
+fn deletion_of_a_prefix_returns_keys_with_a_lease_only_on_request() {
+    let (keys, last) = (["a 1@5 -", "b 1 -"], deletion("a b"));
+    let with = |ended_leases| Selection {
+        ended_leases,
+        ..all_keys()
+    };
+    for choice in [None, Some(EndedLeases::Skip)] {
+        let plan = undelete(&with(choice), &keys, Some(&last));
+        let warning = "leaving out 1 key with a lease: --rev 9 restores all keys";
+        assert_eq!(restored(&plan), "b");
+        assert_eq!(plan.notices, [Notice::Warning(warning.into())]);
+    }
+    for (selection, deletion) in [
+        (with(Some(EndedLeases::Renew)), Some(&last)),
+        (with(Some(EndedLeases::Permanent)), Some(&last)),
+        (single_key(), Some(&last)),
+        (all_keys(), None),
+    ] {
+        let plan = undelete(&selection, &keys, deletion);
+        assert_eq!((restored(&plan), plan.notices), ("a b".into(), vec![]));
+    }
+}
+
+#[test]
+fn state_without_the_keys_fails_unless_the_single_key_exists() {
+    for (lines, single, prefix) in [
+        (&[][..], true, true),
+        (&["a - 1"], false, true),
+        (&["a 1 -"], false, false),
+    ] {
+        assert_eq!(lacks_keys(&single_key().range, &changes(lines)), single);
+        assert_eq!(lacks_keys(&all_keys().range, &changes(lines)), prefix);
+    }
+}
+
+#[test]
+fn only_a_clear_deletion_is_accepted() {
+    use Kind::{ConditionNotMet, NotFound};
+    let range = KeyRange::prefix("a/");
+    let (earliest, last) = (10, 12);
+    #[rustfmt::skip]
+    let cases = [
+        (LastDeletion::Unclear { earliest, last }, ConditionNotMet, "--rev 9 restores its keys; if it is revision 12 alone, --rev 11 does"),
+        (LastDeletion::Compacted(10), ConditionNotMet, "--rev 9 the remaining ones"),
+        (LastDeletion::OnlyWithLease(10), NotFound, "--rev 9 restores those of that revision"),
+        (LastDeletion::None, NotFound, "the history has no deletion of keys with the prefix 'a/'"),
+    ];
+    for (found, kind, text) in cases {
+        assert_fails(accept(found, &range, &HISTORY), kind, text);
+    }
+    let found = LastDeletion::Found(Deletion {
+        previous: Some((5, 7)),
+        ..deletion("a/1")
+    });
+    let status = "last deletion: entries 10 to 12; the one before is entry 7: --until-index 4 also restores that";
+    let (_, notice) = accept(found, &range, &LOG).unwrap();
+    assert_eq!(notice, Notice::Status(status.into()));
+}
+
+fn doubts(keys: &[(&str, Chosen)]) -> Doubts {
+    let undecided = |&(key, chosen): &(&str, Chosen)| {
+        let undecided = Undecided {
+            candidates: Vec::new(),
+            later: None,
+            chosen,
+        };
+        (Vec::from(key), undecided)
+    };
+    Doubts {
+        undecided: keys.iter().map(undecided).collect(),
+        ..Doubts::default()
+    }
+}
+
+fn log_state<'a>(lines: &[&str], doubts: &'a Doubts) -> LogState<'a> {
+    LogState {
+        index: 9,
+        changes: changes(lines),
+        doubts,
+        deletion: None,
+        last_incomplete: 0,
+        extent: "entries 5 to 20".to_owned(),
+    }
+}
+
+fn risks(plan: &Plan) -> Vec<&str> {
+    let risks = plan.notices.iter().filter_map(|notice| match notice {
+        Notice::Risk(text) => Some(text.as_str()),
+        _ => None,
+    });
+    risks.collect()
+}
+
+#[test]
+fn only_doubtful_entries_of_the_deletion_are_reported() {
+    let warning = |entries: &[u64]| {
+        refusal_warning(
+            &deletion("a"),
+            &BTreeSet::from_iter(entries.iter().copied()),
+        )
+    };
+    assert_eq!(warning(&[9, 13]), None);
+    for (entries, last) in [(&[10][..], "entry 10:"), (&[10, 12, 13], "entry 12:")] {
+        assert!(matches!(warning(entries), Some(Notice::Risk(text)) if text.contains(last)));
+    }
+}
+
+#[test]
+fn key_lost_after_the_end_of_the_log_shows_a_later_deletion() {
+    let doubts = doubts(&[("doubtful", Chosen::Likely)]);
+    let check = |lines| check_is_last(&deletion("a"), 20, &differences(lines), &doubts);
+    let harmless = check(&["changed 1 2", "created - 1", "expired 1@5 -"]);
+    assert_eq!(harmless.unwrap(), None);
+    let probable = check(&["doubtful 1 -"]).unwrap();
+    assert!(matches!(probable, Some(Notice::Risk(text)) if text.contains("was probably deleted")));
+    let text = "'lost' was deleted after the end of the write-ahead log; \
+                --until-index 20 restores the keys of later deletions, and --until-index 9 those";
+    let certain = check(&["doubtful 1 -", "lost 1 -"]);
+    assert_fails(certain, Kind::ConditionNotMet, text);
+}
+
+#[test]
+fn log_without_the_keys_fails() {
+    let doubts = Doubts::default();
+    let plan = log::plan(&single_key(), log_state(&["a - 1"], &doubts), false);
+    assert_fails(plan, Kind::NotFound, "does not have 'a' at entry 9");
+}
+
+#[test]
+fn keys_older_than_the_log_are_mentioned_if_the_deletion_may_have_had_some() {
+    let last = deletion("a");
+    for (selection, may_lack, deletion, last_incomplete, warns) in [
+        (all_keys(), true, None, 0, true),
+        (all_keys(), true, Some(&last), 10, true),
+        (all_keys(), true, Some(&last), 9, false),
+        (all_keys(), false, None, 0, false),
+        (single_key(), true, None, 0, false),
+    ] {
+        let doubts = Doubts {
+            may_lack,
+            ..Doubts::default()
+        };
+        let state = LogState {
+            deletion,
+            last_incomplete,
+            ..log_state(&["a 1 -"], &doubts)
+        };
+        let (plan, _) = log::plan(&selection, state, false).unwrap();
+        let warning = "entries 5 to 20; keys that were last written before can be missing";
+        assert_eq!(risks(&plan), Vec::from_iter(warns.then_some(warning)));
+    }
+}
+
+#[test]
+fn undecided_keys_are_named_and_left_out_on_request() {
+    let doubts = doubts(&[
+        ("b", Chosen::Likely),
+        ("c", Chosen::Outdated),
+        ("d", Chosen::Lacking),
+        ("e", Chosen::Absent),
+    ]);
+    #[rustfmt::skip]
+    let cases = [
+        (false, "a b c", "the write-ahead log does not decide the value of 2 keys: b, c"),
+        (true, "a", "leaving out the undecided value of 2 keys: b, c"),
+    ];
+    for (only_certain, keys, guessed) in cases {
+        let state = log_state(&["a 1 -", "b 1 -", "c 1 -"], &doubts);
+        let (plan, undecided) = log::plan(&all_keys(), state, only_certain).unwrap();
+        assert_eq!(restored(&plan), keys);
+        assert_eq!(names(undecided.iter().map(|(key, _)| *key)), "b c d e");
+        let lacking = "the write-ahead log has no value of 1 key: d";
+        let absent = "assuming the absence of 1 key: e";
+        assert_eq!(risks(&plan), [guessed, lacking, absent]);
+    }
+}
+
+#[test]
+fn undecided_keys_that_would_not_return_are_not_named() {
+    let doubts = doubts(&[
+        ("a-changed", Chosen::Likely),
+        ("a-created", Chosen::Lacking),
+        ("a-of-other-deletion", Chosen::Lacking),
+        ("filtered", Chosen::Absent),
+    ]);
+    let last = deletion("a a-changed a-created filtered");
+    let state = LogState {
+        deletion: Some(&last),
+        ..log_state(&["a 1 -", "a-changed 1 2", "a-created - 2"], &doubts)
+    };
+    let (plan, undecided) = log::plan(&matching("a*"), state, false).unwrap();
+    assert!(undecided.is_empty());
+    assert_eq!((restored(&plan), plan.notices), ("a".into(), vec![]));
+}
+
+#[test]
+fn long_list_of_undecided_keys_is_cut() {
+    let keys = Vec::from_iter((10..21).map(|number| number.to_string()));
+    let doubts = doubts(&Vec::from_iter(
+        keys.iter().map(|key| (&**key, Chosen::Absent)),
+    ));
+    let (plan, _) = log::plan(&all_keys(), log_state(&["a 1 -"], &doubts), false).unwrap();
+    let listed = "assuming the absence of 11 keys: 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, …";
+    assert_eq!(risks(&plan), [listed]);
+}

@@ -1,0 +1,252 @@
+//! Whether a log continues a backup, and whether a replay has led to the data of its member.
+
+use etcd_files::{Action, Backend, Damage, LogEntry, Request};
+use etcdtool_backups::snapshot::{Snapshot, Verify};
+use etcdtool_client::Minor;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::shell_word;
+use memchr::memmem;
+
+use super::WriteAheadLog;
+
+/// The place of a database in the history of its cluster.
+#[derive(Clone)]
+pub struct Position {
+    pub revision: i64,
+    /// Index of the last entry that it has.
+    pub index: u64,
+    /// Version of the cluster; a new one has none.
+    pub version: Option<Minor>,
+    pub(super) term: Option<u64>,
+    members: Vec<u64>,
+    /// See [`Backend::last_put`]. The value can be a secret.
+    last_put: Option<Vec<u8>>,
+}
+
+impl Position {
+    pub(super) fn has_member(&self, id: u64) -> bool {
+        self.members.contains(&id)
+    }
+
+    pub fn of(backup: &Backend<'_>) -> std::result::Result<Self, Damage> {
+        let version = backup.cluster_version()?.and_then(|it| it.parse().ok());
+        let has_term = version >= Some(Minor::new(3, 5));
+        Ok(Self {
+            revision: backup.revision()?,
+            index: backup.applied_index()?,
+            version,
+            term: backup.applied_term()?.filter(|_| has_term),
+            members: backup.members()?.iter().map(|it| it.id).collect(),
+            last_put: backup.last_put()?,
+        })
+    }
+}
+
+/// The result of comparing a replayed database with that of the member.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Comparison {
+    /// The member has the revision, with the same keys.
+    Equal,
+    /// The first revision that is known to differ.
+    Differs(i64),
+    /// The reason why the comparison is not complete.
+    Incomplete(String),
+}
+
+/// What the entries of a log show about a backup.
+#[derive(Default)]
+struct Evidence {
+    /// An entry after the backup adds or changes the log's member.
+    has_joined: bool,
+    /// An entry adds or changes a member of the backup.
+    has_common_member: bool,
+    /// An entry up to the backup can have made a revision.
+    has_earlier_write: bool,
+    /// An entry up to the backup requests the backup's last put.
+    has_last_put: bool,
+    /// The most revisions that can lie between the backup and the member's database.
+    later_revisions: u64,
+}
+
+impl WriteAheadLog {
+    /// Fails unless the log has the entries that follow the backup.
+    pub fn check_continues(&self, backup: &Position) -> Result<()> {
+        let index = backup.index;
+        if index > self.committed {
+            self.check_intact()
+                .map_err(|it| it.hint("use the write-ahead log of another member"))?;
+        }
+        if index < self.content.start_index {
+            let (start, revision) = (self.content.start_index, backup.revision);
+            return Err(self.does_not_continue(self.reach(backup)).hint(format!(
+                "nothing after revision {revision} can be replayed: use a snapshot from entry {start} on, or the write-ahead log of another member"
+            )));
+        }
+        match self.contradiction(backup, &self.evidence(backup)?) {
+            Some(reason) => Err(self.of_other_cluster(reason)),
+            None => Ok(()),
+        }
+    }
+
+    fn reach(&self, backup: &Position) -> String {
+        let (index, log) = (backup.index, self.describe());
+        format!("the snapshot ends with entry {index}, and {log}")
+    }
+
+    fn evidence(&self, backup: &Position) -> Result<Evidence> {
+        let applied = self.member.as_ref().map_or(0, |it| it.index);
+        let mut found = Evidence {
+            later_revisions: applied.saturating_sub(self.committed.max(backup.index)),
+            ..Evidence::default()
+        };
+        let last_put = backup.last_put.as_ref().map(memmem::Finder::new);
+        self.each_entry(0, u64::MAX, |entry| {
+            if let Some(member) = entry.changed_member {
+                found.has_joined |= member == self.content.member && entry.index > backup.index;
+                found.has_common_member |= backup.members.contains(&member);
+            } else if entry.index <= backup.index {
+                found.has_earlier_write = found.has_earlier_write || can_write(entry);
+                found.has_last_put |= last_put.iter().any(|it| it.find(entry.request).is_some());
+            } else if entry.index <= applied.min(self.committed) && can_write(entry) {
+                found.later_revisions = found.later_revisions.saturating_add(1);
+            }
+            Ok(())
+        })?;
+        Ok(found)
+    }
+
+    /// Why the backup has another history than the log. A backup has no cluster ID. A restore counts entries and terms from
+    /// 1 again, and can keep the member IDs.
+    fn contradiction(&self, backup: &Position, found: &Evidence) -> Option<String> {
+        let (log, index, revision) = (&self.content, backup.index, backup.revision);
+        let is_whole = log.start_index == 0;
+        // A whole log begins with entries that add the first members.
+        let is_member = backup.members.contains(&log.member)
+            || found.has_joined && (found.has_common_member || !is_whole);
+        let terms = log.term_of(index).zip(backup.term);
+        let grown = self.member.as_ref().filter(|it| it.index >= index);
+        let grown = grown.map_or(0, |it| it.revision.saturating_sub(revision).max(0));
+        // After a restore, the last put is rightly missing if all requests since then have failed. Only the member's
+        // database can show that.
+        let needs_last_put = is_whole
+            && backup.last_put.is_some()
+            && (log.restore_index().is_none() || found.has_earlier_write && self.member.is_none());
+        Some(if !is_member {
+            format!("its member {:x} is not in the snapshot", log.member)
+        } else if index > log.last_index {
+            self.reach(backup)
+        } else if terms.is_some_and(|(log, backup)| log != backup) {
+            format!("entry {index} has another term in the snapshot")
+        } else if log.restore_index().is_some_and(|it| index < it) {
+            "it begins with a restore, and the snapshot is older".to_owned()
+        } else if needs_last_put && !found.has_last_put {
+            format!("revision {revision} has other changes in the snapshot")
+        } else if grown.cast_unsigned() > found.later_revisions {
+            format!(
+                "the member is {grown} revisions ahead of the snapshot, and the entries after {index} can make at most {}",
+                found.later_revisions
+            )
+        } else {
+            return None;
+        })
+    }
+
+    fn does_not_continue(&self, reason: String) -> Error {
+        let message = format!(
+            "the write-ahead log in {} does not continue the snapshot",
+            self.directory.display()
+        );
+        Error::new(Kind::ConditionNotMet, message).local_cause(reason)
+    }
+
+    pub(super) fn of_other_cluster(&self, reason: String) -> Error {
+        self.does_not_continue(reason)
+            .hint("use another snapshot of the same cluster; a restore begins another cluster, whose write-ahead log continues only later snapshots")
+    }
+
+    /// The indexes of the committed entries after `index` that can make a revision. None makes more than one.
+    pub fn writing_entries(&self, index: u64) -> Result<Vec<u64>> {
+        let mut indexes = Vec::new();
+        self.each_entry(index, self.committed, |entry| {
+            indexes.extend(can_write(entry).then_some(entry.index));
+            Ok(())
+        })?;
+        Ok(indexes)
+    }
+
+    /// The entry at which a replay comes closest to the member's database; none without a database.
+    pub fn member_index(&self) -> Option<u64> {
+        let applied = self.member.as_ref().map_or(u64::MAX, |it| it.index);
+        self.database.as_ref().map(|_| applied.min(self.committed))
+    }
+
+    /// Compares a replayed database with that of the member.
+    pub fn compare(&self, replayed: &[u8]) -> Comparison {
+        let Some(database) = &self.database else {
+            return Comparison::Incomplete("--wal names no data directory".to_owned());
+        };
+        let snapshot = Snapshot::of_member(database, &self.reporter);
+        let compared = snapshot.inspect(Verify::PagesRead, |member: &Backend<'_>| {
+            let replayed = Backend::parse(replayed)?;
+            let (index, revision) = (replayed.applied_index()?, replayed.revision()?);
+            // Changes that only one side has reached are a difference if the other side has applied the same entries.
+            let uneven = self.member.as_ref().filter(|it| {
+                index >= it.index && revision < it.revision
+                    || index <= it.index && revision > it.revision
+            });
+            let uneven = uneven.map(|it| it.revision.min(revision).saturating_add(1));
+            let (first, last) = (member.compact_revision()?.max(1), member.revision()?);
+            Ok(match replayed.first_difference(member)?.or(uneven) {
+                Some(revision) => Comparison::Differs(revision),
+                None if revision > last => Comparison::Incomplete(format!(
+                    "the member's database ends before it, at revision {last}"
+                )),
+                None if revision < first => Comparison::Incomplete(format!(
+                    "the replay ends at revision {revision}, and the member has compacted those before {first}"
+                )),
+                None => Comparison::Equal,
+            })
+        });
+        match compared.map(|it| it.content) {
+            Ok(Ok(comparison)) => comparison,
+            Ok(Err(damage)) => {
+                Comparison::Incomplete(format!("{} is damaged: {damage}", database.display()))
+            }
+            Err(error) if snapshot.file().is_ok_and(|it| it.is_in_use()) => {
+                Comparison::Incomplete(format!(
+                    "{}; name a new snapshot with --wal, and the write-ahead log with --wal-dir",
+                    error.message()
+                ))
+            }
+            Err(error) => Comparison::Incomplete(error.message().to_owned()),
+        }
+    }
+
+    /// The error for [`Comparison::Differs`]. `can_end_before` is whether an earlier end of the replay can be verified.
+    pub fn difference(&self, revision: i64, backup: &Position, can_end_before: bool) -> Error {
+        if revision <= backup.revision {
+            let reason = format!("revision {revision} has other changes in the snapshot");
+            return self.of_other_cluster(reason);
+        }
+        let database = self.database.as_ref().unwrap_or(&self.path).display();
+        let message = format!("the replay differs from {database} in revision {revision}");
+        let remedy = if can_end_before {
+            format!("--until-rev {} ends before that", revision - 1)
+        } else {
+            "use another snapshot, and the cluster's version of etcd".to_owned()
+        };
+        Error::new(Kind::Unhealthy, message).hint(format!(
+            "{remedy}; if the member's database is the wrong one, --wal {} alone replays without it",
+            shell_word(&self.directory.to_string_lossy())
+        ))
+    }
+}
+
+/// Whether the entry can make a revision.
+fn can_write(entry: LogEntry<'_>) -> bool {
+    let action = Request::decode(entry.request).map(|it| it.action);
+    matches!(
+        action,
+        None | Some(Action::Write(_) | Action::RevokeLease(_))
+    )
+}

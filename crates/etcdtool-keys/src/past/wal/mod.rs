@@ -1,0 +1,226 @@
+//! The write-ahead log of a member. It has requests, not their results, and a compaction does not change it.
+
+pub mod continuation;
+mod fit;
+mod history;
+mod state;
+mod writes;
+
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use etcd_files::{Backend, FileError, LogContent, LogEntry, Mismatch};
+
+use self::continuation::Position;
+pub use self::history::LoggedHistory;
+pub use self::state::{Chosen, Doubts, Entries, KeyRules, Undecided};
+pub use self::writes::{Doubt, LoggedWrite, WriteOutcome};
+use etcdtool_backups::database_path;
+use etcdtool_backups::snapshot::{Snapshot, Verify};
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
+
+/// A running etcd can append to a file or remove it while it is read. Damage is found at each attempt.
+const ATTEMPTS: usize = 3;
+
+/// The files of a member, as the user has named them.
+#[derive(Clone, Copy, Debug)]
+pub struct LogPaths<'a> {
+    /// A data directory, or the directory of a log. With `wal_dir`: a data directory, or a database.
+    pub path: &'a Path,
+    pub wal_dir: Option<&'a Path>,
+}
+
+impl LogPaths<'_> {
+    /// The directory of the log, and the database if there is one.
+    fn resolve(self) -> Result<(PathBuf, Option<PathBuf>)> {
+        let Self { path, wal_dir } = self;
+        let is_data_dir = path.join("member").is_dir();
+        match wal_dir {
+            Some(wal_dir) if is_data_dir || path.is_file() => {
+                Ok((wal_dir.to_owned(), Some(database_path(path))))
+            }
+            Some(_) => Err(Error::usage(format!(
+                "--wal-dir needs a data directory, and {} is none",
+                path.display()
+            ))
+            .hint("without the data directory, name the directory of the write-ahead log in its place")),
+            None if is_data_dir => Ok((path.join("member/wal"), Some(database_path(path)))),
+            None => Ok((path.to_owned(), None)),
+        }
+    }
+}
+
+/// A log that is only read, so that its member may be running.
+pub struct WriteAheadLog {
+    /// As the user has named it.
+    path: PathBuf,
+    /// The directory with the files of the log.
+    directory: PathBuf,
+    content: LogContent,
+    /// The database of the member, if the user has named a data directory.
+    database: Option<PathBuf>,
+    /// The place of that database before the log was read, if it is readable.
+    member: Option<Position>,
+    /// Index of the last entry that is known to be committed.
+    committed: u64,
+    /// Why entries after that one are lost.
+    damage: Option<String>,
+    reporter: Reporter,
+}
+
+impl WriteAheadLog {
+    /// Verifies the log in a data directory, or in a directory of its own. `needed` is the first index that matters.
+    pub fn open(paths: LogPaths<'_>, needed: Option<u64>, reporter: &Reporter) -> Result<Self> {
+        let read = || Self::read(paths, needed, reporter);
+        let mut earlier = (1..ATTEMPTS).filter_map(|_| read().ok());
+        let intact = earlier.find(|log| log.damage.is_none());
+        let log = intact.map_or_else(read, Ok)?;
+        let last = log.content.last_index;
+        if log.damage.is_none() && log.member.as_ref().is_some_and(|it| it.index > last) {
+            let behind = Mismatch::LogBehind(last);
+            reporter.warn_always(&format!(
+                "{behind}, as in a copy of a running member: their changes are missing"
+            ));
+        }
+        Ok(log)
+    }
+
+    fn read(paths: LogPaths<'_>, needed: Option<u64>, reporter: &Reporter) -> Result<Self> {
+        let (directory, database) = paths.resolve()?;
+        let member = database.as_ref().and_then(|database| {
+            let read = |it: &Backend<'_>| Ok(Position::of(it)?);
+            Snapshot::of_member(database, reporter)
+                .read(Verify::PagesRead, read)
+                .ok()
+        });
+        let content = LogContent::read_intact(&directory, needed).map_err(|it| unreadable(&it))?;
+        let damage = content.damage.as_ref().or(content.early_end.as_ref());
+        let damage = damage.map(ToString::to_string);
+        // etcd records that an entry is committed only with the next one, so the database can be the only evidence. The
+        // database can also be later than the log, and have other entries with the same indexes.
+        let applied = member.as_ref().and_then(|member| {
+            let index = member.index.min(content.last_index);
+            let has_same_entries = match member.term {
+                Some(term) => content.term_of(index) == Some(term),
+                None => index == member.index && damage.is_none(),
+            };
+            has_same_entries.then_some(index)
+        });
+        let recorded = content.commit_index.min(content.last_index);
+        Ok(Self {
+            path: paths.path.to_owned(),
+            directory,
+            content,
+            database,
+            member,
+            committed: recorded.max(applied.unwrap_or(0)),
+            damage,
+            reporter: reporter.clone(),
+        })
+    }
+
+    pub fn content(&self) -> &LogContent {
+        &self.content
+    }
+
+    pub fn first_index(&self) -> u64 {
+        self.content.start_index.saturating_add(1)
+    }
+
+    /// Index of the last entry that is known to be committed.
+    pub fn committed(&self) -> u64 {
+        self.committed
+    }
+
+    /// How far back the log reaches.
+    pub fn describe(&self) -> String {
+        let (first, last) = (self.first_index(), self.content.last_index);
+        if first > last {
+            return "the write-ahead log has no entries".to_owned();
+        }
+        format!("the write-ahead log has the entries {first} to {last}")
+    }
+
+    /// Fails if the end of the log is lost.
+    pub fn check_intact(&self) -> Result<()> {
+        let Some(damage) = &self.damage else {
+            return Ok(());
+        };
+        let (path, committed) = (self.directory.display(), self.committed);
+        let message =
+            format!("the write-ahead log in {path} cannot be read beyond entry {committed}");
+        let error = Error::new(Kind::Unhealthy, message).local_cause(damage);
+        Err(error.hint(if committed < self.first_index() {
+            "use the write-ahead log of another member".to_owned()
+        } else {
+            format!("use the write-ahead log of another member, or an earlier entry: --until-index {committed} is the last one that works")
+        }))
+    }
+
+    /// The index of the last entry to use: the one that the user asks for, or else the last committed one.
+    pub fn end(&self, until: Option<u64>) -> Result<u64> {
+        let (committed, last) = (self.committed, self.content.last_index);
+        if until.is_none_or(|until| until > committed) {
+            self.check_intact()?;
+        }
+        match until {
+            Some(until) if until > last || until < self.content.start_index => {
+                let error = Error::new(Kind::NotFound, format!("the write-ahead log has no entry {until}"));
+                return Err(error.hint(self.describe()));
+            }
+            Some(until) if until > committed => self.reporter.warn_always(&format!(
+                "the entries after {committed} are not known to be committed: the cluster may have dropped them"
+            )),
+            None if last > committed => self.reporter.warn_always(&format!(
+                "leaving out the entries after {committed}, which are not known to be committed: --until-index {last} includes them"
+            )),
+            _ => {}
+        }
+        Ok(until.unwrap_or(committed))
+    }
+
+    /// The index of the last entry. In a quiet cluster, that one is not recorded as committed.
+    pub fn end_with_tail(&self) -> Result<u64> {
+        self.check_intact()?;
+        Ok(self.content.last_index)
+    }
+
+    /// Calls `handle` with each entry after index `after`, up to `until`.
+    fn each_entry(
+        &self,
+        after: u64,
+        until: u64,
+        mut handle: impl FnMut(LogEntry<'_>) -> Result<()>,
+    ) -> Result<()> {
+        let mut handled = Ok(());
+        let read = self.content.entries_after(after, |entry| {
+            if entry.index <= until && handled.is_ok() {
+                handled = handle(entry);
+            }
+        });
+        handled?;
+        read.map_err(|error| {
+            Error::failed("the write-ahead log has changed while it was read")
+                .local_cause(error.to_string())
+                .hint("a running member removes its oldest file: use a copy of the directory")
+        })
+    }
+}
+
+fn unreadable(error: &FileError) -> Error {
+    let path = error.path.display();
+    let reason = match &error.error {
+        etcd_files::Error::Io(cause) if cause.kind() == ErrorKind::NotFound => {
+            return Error::usage(format!("there is no log in {path}"))
+                .hint("name the data directory of a member; if etcd runs with --wal-dir, use that flag here, too");
+        }
+        etcd_files::Error::Io(cause) if cause.kind() == ErrorKind::NotADirectory => {
+            return Error::usage(format!("there is no log in {path}: it is a file"))
+                .hint("name the data directory of a member; unpack an archive first");
+        }
+        etcd_files::Error::Io(cause) => system_reason(cause),
+        etcd_files::Error::Damage(damage) => damage.to_string(),
+    };
+    Error::usage(format!("cannot read a write-ahead log in {path}")).local_cause(reason)
+}

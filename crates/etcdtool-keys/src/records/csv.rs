@@ -1,0 +1,318 @@
+//! CSV whose first row names the columns. The delimiter is detected.
+
+use std::io::{self, BufRead};
+use std::str::FromStr;
+
+use etcdtool_client::base::files::{Peeked, peek};
+use etcdtool_client::base::printable;
+
+use super::input::check_encoding;
+use super::jsonl::lease_id;
+use super::lines::MAX_LINE;
+use super::{Reader, Record, RecordError};
+
+/// The number of bytes in which the delimiter is detected.
+const SAMPLE: usize = 1 << 12;
+
+/// The names of the columns in the first row; by default `key`, `value` and `lease`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ColumnNames([String; 3]);
+
+impl Default for ColumnNames {
+    fn default() -> Self {
+        Self(["key", "value", "lease"].map(str::to_owned))
+    }
+}
+
+impl FromStr for ColumnNames {
+    type Err = &'static str;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        let mut names = Self::default();
+        let Self([key, value, lease]) = &mut names;
+        for part in text.split(',') {
+            let (column, name) = part.split_once('=').unwrap_or_default();
+            let column = match column.trim() {
+                "key" => &mut *key,
+                "value" => &mut *value,
+                "lease" => &mut *lease,
+                _ => return Err("expected key=NAME,value=NAME"),
+            };
+            if name.trim().is_empty() {
+                return Err("a column needs a name: key=NAME,value=NAME");
+            }
+            name.trim().clone_into(column);
+        }
+        Ok(names)
+    }
+}
+
+pub(super) struct Csv<R> {
+    rows: Rows<R>,
+    columns: Columns,
+    is_binary: bool,
+}
+
+struct Columns {
+    key: usize,
+    value: usize,
+    lease: Option<usize>,
+    /// Whether each column has a name. Cells of other columns must be empty.
+    are_named: Vec<bool>,
+}
+
+impl<R: BufRead> Csv<R> {
+    pub(super) fn open(
+        input: R,
+        names: Option<&ColumnNames>,
+        is_binary: bool,
+    ) -> Result<Self, RecordError> {
+        let mut rows = Rows::open(input)?;
+        let first = rows.next()?.unwrap_or_default();
+        let line = first.line.max(1);
+        let mut cells = first.cells.iter();
+        let columns = if is_binary {
+            Ok(())
+        } else {
+            cells.try_for_each(|cell| check_encoding("first row", cell))
+        }
+        .and_then(|()| Columns::find(&first, names));
+        let columns = columns.map_err(|reason| RecordError::file(line, reason))?;
+        rows.skips_blanks = first.has_blanks;
+        Ok(Self {
+            rows,
+            columns,
+            is_binary,
+        })
+    }
+
+    fn record(&self, row: &Row) -> Result<Record, String> {
+        let cell = |column: usize| row.cells.get(column).map(Vec::as_slice);
+        let key = cell(self.columns.key).unwrap_or_default();
+        if key.is_empty() {
+            return Err("its key is empty".to_owned());
+        }
+        let value = cell(self.columns.value).ok_or("it has no value")?;
+        let are_named = self
+            .columns
+            .are_named
+            .iter()
+            .chain(std::iter::repeat(&false));
+        let mut cells = row.cells.iter().zip(are_named);
+        if cells.any(|(cell, is_named)| !is_named && !cell.trim_ascii().is_empty()) {
+            return Err("it has more cells than the first row: is a quote missing?".to_owned());
+        }
+        if !self.is_binary {
+            check_encoding("key", key)?;
+            check_encoding("value", value)?;
+        }
+        let lease = self.columns.lease.and_then(cell);
+        let lease = match lease.unwrap_or_default().trim_ascii() {
+            b"" => 0,
+            lease => lease_id(&String::from_utf8_lossy(lease))?,
+        };
+        Ok(Record {
+            key: key.to_vec(),
+            value: value.to_vec(),
+            lease,
+            line: row.line,
+            ..Record::default()
+        })
+    }
+}
+
+impl<R: BufRead + Send> Reader for Csv<R> {
+    fn next(&mut self) -> Result<Option<Record>, RecordError> {
+        let Some(row) = self.rows.next()? else {
+            return Ok(None);
+        };
+        let record = self.record(&row);
+        record
+            .map(Some)
+            .map_err(|reason| RecordError::record(row.line, reason))
+    }
+}
+
+impl Columns {
+    /// Finds the columns by the first row. Other columns are an error unless `names` are given.
+    fn find(first: &Row, names: Option<&ColumnNames>) -> Result<Self, String> {
+        let titles = first.cells.iter().map(|cell| printable(cell.trim_ascii()));
+        let titles: Vec<_> = titles.collect();
+        let ColumnNames(expected) = names.cloned().unwrap_or_default();
+        let [key, value, lease] = expected.each_ref().map(|name| {
+            let is_name = |title: &str| title.to_lowercase() == name.to_lowercase();
+            let mut found = (0..).zip(&titles).filter(|(_, title)| is_name(title));
+            match (found.next(), found.next()) {
+                (_, Some(_)) => Err(format!("the first row has the column {name} twice")),
+                (found, None) => Ok(found.map(|(place, _)| place)),
+            }
+        });
+        let (key, value, lease) = (key?, value?, lease?);
+        let known = [key, value, lease];
+        let mut columns = (0..).zip(&titles);
+        let has_others =
+            columns.any(|(place, title)| !title.is_empty() && !known.contains(&Some(place)));
+        match (key, value) {
+            (Some(key), Some(value)) if names.is_some() || !has_others => Ok(Self {
+                key,
+                value,
+                lease,
+                are_named: titles.iter().map(|title| !title.is_empty()).collect(),
+            }),
+            _ => {
+                let column =
+                    |found: Option<usize>, name| if found.is_some() { name } else { "NAME" };
+                let (key_column, value_column) = (column(key, "key"), column(value, "value"));
+                let [key, value, lease] = expected;
+                let found = titles.join(", ");
+                let advice = if names.is_none() && known == [None; 3] && !found.is_empty() {
+                    "if this is a record, insert the row key,value before it; otherwise "
+                } else {
+                    ""
+                };
+                Err(format!(
+                    "expected the columns {key}, {value} and optionally {lease}, but the first row is {found:?}: {advice}select columns with --columns key={key_column},value={value_column}"
+                ))
+            }
+        }
+    }
+}
+
+/// Reads rows. A quote that is unclosed or misplaced is an error, because it would shift all cells after it.
+struct Rows<R> {
+    input: io::Bytes<Peeked<R>>,
+    delimiter: u8,
+    /// Whether blanks after a delimiter are skipped.
+    skips_blanks: bool,
+    /// The line of the next byte.
+    line: u64,
+    previous: u8,
+}
+
+#[derive(Default)]
+struct Row {
+    /// The first line of the row.
+    line: u64,
+    cells: Vec<Vec<u8>>,
+    has_quotes: bool,
+    /// Whether a blank follows a delimiter.
+    has_blanks: bool,
+}
+
+/// The place of a byte in its cell.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum CellState {
+    Start,
+    Unquoted,
+    Quoted,
+    /// After a quote that ends the cell, or is the first of two that stand for one.
+    AfterQuote,
+}
+
+impl<R: BufRead> Rows<R> {
+    fn open(input: R) -> Result<Self, RecordError> {
+        let peeked = peek(input, SAMPLE);
+        let (start, mut input) = peeked.map_err(|error| RecordError::unreadable(1, error))?;
+        let (delimiter, length) = delimiter(&start);
+        input.consume(length);
+        Ok(Self {
+            input: io::Read::bytes(input),
+            delimiter,
+            skips_blanks: true,
+            line: 1,
+            previous: 0,
+        })
+    }
+
+    /// The next row that is not blank.
+    fn next(&mut self) -> Result<Option<Row>, RecordError> {
+        while let Some(row) = self.read()? {
+            let is_blank = |cell: &Vec<u8>| cell.trim_ascii().is_empty();
+            if row.has_quotes || !row.cells.iter().all(is_blank) {
+                return Ok(Some(row));
+            }
+        }
+        Ok(None)
+    }
+
+    fn read(&mut self) -> Result<Option<Row>, RecordError> {
+        let mut row = Row {
+            line: self.line,
+            ..Row::default()
+        };
+        let (mut cell, mut place, mut length) = (Vec::new(), CellState::Start, 0);
+        while let Some(byte) = self.input.next() {
+            let byte = byte.map_err(|error| RecordError::unreadable(self.line, error))?;
+            // CR, LF and CRLF each end a line.
+            if byte == b'\r' || byte == b'\n' && self.previous != b'\r' {
+                self.line += 1;
+            }
+            self.previous = byte;
+            place = match (place, byte) {
+                (CellState::Quoted, b'"') => CellState::AfterQuote,
+                (CellState::Start, b'"') => {
+                    row.has_quotes = true;
+                    CellState::Quoted
+                }
+                (CellState::Start, b' ') if self.skips_blanks && !row.cells.is_empty() => {
+                    row.has_blanks = true;
+                    CellState::Start
+                }
+                (CellState::Quoted, _) | (CellState::AfterQuote, b'"') => {
+                    cell.push(byte);
+                    CellState::Quoted
+                }
+                (_, b'\r' | b'\n') => {
+                    row.cells.push(cell);
+                    return Ok(Some(row));
+                }
+                _ if byte == self.delimiter => {
+                    row.cells.push(std::mem::take(&mut cell));
+                    length += size_of::<Vec<u8>>();
+                    CellState::Start
+                }
+                (CellState::AfterQuote, _) => return Err(misplaced_quote(row.line)),
+                (_, b'"') if cell.trim_ascii().is_empty() => return Err(misplaced_quote(row.line)),
+                _ => {
+                    cell.push(byte);
+                    CellState::Unquoted
+                }
+            };
+            length += 1;
+            if length > MAX_LINE {
+                let limit = MAX_LINE >> 20;
+                let reason = format!("this row is longer than {limit} MiB: is a quote missing?");
+                return Err(RecordError::file(row.line, reason));
+            }
+        }
+        if place == CellState::Quoted {
+            return Err(misplaced_quote(row.line));
+        }
+        let is_row = place != CellState::Start || !row.cells.is_empty();
+        row.cells.push(cell);
+        Ok(is_row.then_some(row))
+    }
+}
+
+fn misplaced_quote(line: u64) -> RecordError {
+    let reason = "a quote in this row is unclosed or misplaced: quotes go around a whole cell, and one inside is written twice";
+    RecordError::file(line, reason)
+}
+
+/// The delimiter, and the length of a first line `sep=` that names it. Without that line, the delimiter is the first possible one in the text.
+fn delimiter(start: &[u8]) -> (u8, usize) {
+    let mut lines = start.split(|byte| matches!(byte, b'\r' | b'\n'));
+    let first = lines.next().unwrap_or_default();
+    let unquoted = first
+        .strip_prefix(b"\"")
+        .and_then(|rest| rest.strip_suffix(b"\""));
+    if let [b's' | b'S', b'e' | b'E', b'p' | b'P', b'=', delimiter] = unquoted.unwrap_or(first) {
+        return (*delimiter, first.len());
+    }
+    let mut is_quoted = false;
+    let mut delimiters = start.iter().filter(|byte| {
+        is_quoted ^= **byte == b'"';
+        !is_quoted && matches!(byte, b',' | b';' | b'\t')
+    });
+    (delimiters.next().copied().unwrap_or(b','), 0)
+}

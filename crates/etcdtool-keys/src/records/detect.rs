@@ -1,0 +1,477 @@
+//! Detects the format of a file by its first part and its name.
+
+use std::path::Path;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use etcdtool_client::base::files::{EXPORT_START, peek_until};
+
+use super::document::{self, Document, Event, Scalar};
+use super::etcdctl::{folder, is_likely_key};
+use super::format::extension;
+use super::{Input, Problem, ReadOptions, RecordError, RecordFormat, Records, Remedy, env};
+
+/// The number of bytes by which a format is detected.
+const SAMPLE: usize = 1 << 16;
+/// Only this many levels of a document are examined.
+const MAX_DEPTH: usize = 100;
+
+/// Returns the format and the whole input. `options` can set the format, but exports are always detected.
+pub(super) fn detect<'r>(
+    input: Input<'r>,
+    options: &ReadOptions,
+) -> Result<(RecordFormat, Input<'r>), RecordError> {
+    let is_export = |start: &[u8]| start.starts_with(EXPORT_START);
+    let length = match options.format {
+        Some(_) => EXPORT_START.len(),
+        None => SAMPLE,
+    };
+    // JSON lines may arrive slowly, so the first one is enough.
+    let is_enough = |start: &[u8]| is_export(start) || begins_with_record(start, &options.name);
+    let peeked = peek_until(input, length, is_enough);
+    let (start, input) = peeked.map_err(|error| RecordError::unreadable(1, error))?;
+    // Probably the output of a program that failed. But an empty .env file is the usual way to set no variables.
+    let is_empty = start.len() < SAMPLE && start.trim_ascii().is_empty();
+    if options.format.is_none()
+        && is_empty
+        && !Sample::new(&start, &options.name).has_extension(&["env"])
+    {
+        return Err(RecordError::new(1, Problem::Empty));
+    }
+    let format = match options.format {
+        _ if is_export(&start) => RecordFormat::Jsonl,
+        Some(format) => format,
+        None if options.columns.is_some() => RecordFormat::Csv,
+        None => format_of(&Sample::new(&start, &options.name))?,
+    };
+    Ok((format, Box::new(input)))
+}
+
+/// Whether the first line is a record, and the file name doesn't show another format.
+fn begins_with_record(start: &[u8], name: &Path) -> bool {
+    let end = start.iter().position(|byte| *byte == b'\n');
+    let line = end.and_then(|end| start.get(..end));
+    line.is_some_and(|line| {
+        let format = format_of(&Sample::new(line, name));
+        matches!(format, Ok(RecordFormat::Jsonl))
+    })
+}
+
+enum Sign {
+    Content(fn(&Sample<'_>) -> bool),
+    Extension(&'static [&'static str]),
+}
+
+use Sign::{Content, Extension};
+
+/// A kind of file that cannot be imported, and a hint.
+type Unsupported = (&'static str, &'static str);
+
+/// The first sign that matches decides: first unambiguous content, then the file name, then likely content.
+#[rustfmt::skip]
+const SIGNS: &[(Sign, Result<RecordFormat, Unsupported>)] = &[
+    // The magic number of bbolt.
+    (Content(|sample| sample.text.get(16..20) == Some(&[0xed, 0xda, 0x0c, 0xed])), Err(("an etcd snapshot",
+        "name the file, instead of standard input"))),
+    // A format of before 2007. Newer spreadsheets are zip archives.
+    (Content(|sample| sample.text.starts_with(b"\xd0\xcf\x11\xe0")), Err(("a spreadsheet",
+        "save the sheet as CSV, and import that"))),
+    (Content(|sample| sample.text.trim_ascii_start().starts_with(b"```")), Err(("a code block of a Markdown document",
+        "remove the lines that begin with ```"))),
+    (Content(|sample| sample.document.has("apiVersion") && sample.document.has("kind")), Err(("a Kubernetes manifest",
+        "create its objects with `kubectl apply`; --format tree makes keys of its fields"))),
+    (Content(|sample| sample.document.has("errorCode") && sample.document.has("cause")), Err(("an error message of etcd",
+        "read the keys again, from the path /v2/keys/?recursive=true"))),
+    (Content(|sample| sample.document.has("mod_revision") && sample.document.has("old_object_base64")), Err(("a file of `kube undelete`, whose values would resume the deletions and can destroy disks",
+        "to delete an object after all, use `kubectl delete`"))),
+    (Content(is_etcd_v2), Ok(RecordFormat::EtcdV2)),
+    (Content(is_etcdctl_json), Ok(RecordFormat::EtcdctlJson)),
+    (Content(|sample| is_response(sample) && !sample.document.has("kvs")), Err(("a response of etcd without keys",
+        "import the output of `etcdctl get` with -w json"))),
+    (Content(is_jsonl), Ok(RecordFormat::Jsonl)),
+    (Content(is_consul), Ok(RecordFormat::Consul)),
+    (Content(is_key_list), Ok(RecordFormat::Records)),
+    (Content(is_key_list_without_values), Err(("a list of keys without values, as `get --keys-only` writes it",
+        "leave out --keys-only"))),
+    (Content(|sample| sample.text.starts_with(b"\"ClusterID\" : ")), Ok(RecordFormat::EtcdctlFields)),
+    (Extension(&["jsonl", "ndjson"]), Ok(RecordFormat::Jsonl)),
+    (Extension(&["csv", "tsv"]), Ok(RecordFormat::Csv)),
+    (Extension(&["toml"]), Ok(RecordFormat::Toml)),
+    (Extension(&["env"]), Ok(RecordFormat::Env)),
+    (Extension(&["properties"]), Ok(RecordFormat::Properties)),
+    (Extension(&["lines"]), Ok(RecordFormat::Lines)),
+    (Content(is_key_or_tree), Err(("ambiguous: a map of key: A and value: B is the key A, or the keys \"key\" and \"value\"",
+        "--format records writes the key A, --format tree the keys \"key\" and \"value\""))),
+    (Content(is_other_list), Err(("a list whose items are not keys",
+        "give each item a \"key\" and a \"value\"; --format tree uses the items' positions as names: 0/NAME"))),
+    (Extension(&["json", "yaml", "yml"]), Ok(RecordFormat::Tree)),
+    (Content(has_key_and_value_columns), Ok(RecordFormat::Csv)),
+    (Content(|sample| sample.is_json()), Ok(RecordFormat::Tree)),
+    (Content(document::is_toml), Ok(RecordFormat::Toml)),
+    (Content(is_ini), Err(("an INI file",
+        "put its texts in quotes, which makes it TOML, and import it with --format toml"))),
+    (Content(is_env), Ok(RecordFormat::Env)),
+    (Content(|sample| is_properties(sample) && may_be_pairs(sample)), Err(("ambiguous: NAME=VALUE lines, or output of `etcdctl get` with = in a key",
+        "--format properties reads NAME=VALUE lines, --format lines a line with the key and a line with the value"))),
+    (Content(is_properties), Ok(RecordFormat::Properties)),
+    (Content(|sample| matches!(sample.document, Node::Map(_))), Ok(RecordFormat::Tree)),
+    (Content(|sample| sample.first_line().starts_with(b"\\x")), Err(("output of `etcdctl get --hex`",
+        "import the output of `etcdctl get -w json`"))),
+    (Content(has_columns), Ok(RecordFormat::Csv)),
+    (Content(is_etcdctl_get), Ok(RecordFormat::EtcdctlGet)),
+    // Only comments.
+    (Content(|sample| sample.first_line().is_empty()), Ok(RecordFormat::Jsonl)),
+    (Content(|sample| sample.lines().any(|line| line.starts_with(b"{\"key"))), Ok(RecordFormat::Jsonl)),
+];
+
+fn format_of(sample: &Sample<'_>) -> Result<RecordFormat, RecordError> {
+    let matches = |sign: &Sign| match sign {
+        Content(matches) => matches(sample),
+        Extension(names) => sample.has_extension(names),
+    };
+    let found = SIGNS.iter().find(|(sign, _)| matches(sign));
+    let (kind, remedy) = match found {
+        Some((_, Ok(format))) if has_values(sample, *format) => return Ok(*format),
+        Some((_, Ok(_))) => (
+            "a list of keys without values, as `etcdctl get --keys-only` writes it",
+            Remedy::Text(
+                "leave out --keys-only; if all values are empty, name the format with --format",
+            ),
+        ),
+        Some((_, Err((kind, hint)))) => (*kind, Remedy::Text(hint)),
+        None => ("of an unknown format", Remedy::NameFormat),
+    };
+    Err(RecordError::new(1, Problem::Unsupported { kind, remedy }))
+}
+
+/// `etcdctl get --keys-only` writes keys as if their values were empty.
+fn has_values(sample: &Sample<'_>, format: RecordFormat) -> bool {
+    use RecordFormat::{EtcdctlFields, EtcdctlGet, EtcdctlJson};
+    if !matches!(format, EtcdctlFields | EtcdctlGet | EtcdctlJson) {
+        return true;
+    }
+    let records = Records::open(sample.text, &ReadOptions::new(format));
+    let mut records = records.into_iter().flatten().flatten().peekable();
+    records.peek().is_none() || records.any(|record| !record.value.is_empty())
+}
+
+/// The fields of a key in the output of `etcdtool get`.
+const FIELDS: &[&str] = &[
+    "key",
+    "key_base64",
+    "value",
+    "value_base64",
+    "lease",
+    "create_revision",
+    "mod_revision",
+    "version",
+];
+
+/// The first key of a document that lists keys, or the document itself.
+fn first_key<'a>(sample: &'a Sample<'_>) -> &'a Node {
+    let document = &sample.document;
+    let list = document.get("kvs").unwrap_or(document);
+    list.first_item().unwrap_or(document)
+}
+
+fn is_response(sample: &Sample<'_>) -> bool {
+    let header = sample.document.get("header");
+    header.is_some_and(|header| header.has("cluster_id"))
+}
+
+/// Whether it is a node, or a response with one. Directories have `dir`, and all nodes but the root have `modifiedIndex`.
+fn is_etcd_v2(sample: &Sample<'_>) -> bool {
+    let document = &sample.document;
+    let node = document.get("node").unwrap_or(document);
+    let is_response = document.has("action") && document.has("node");
+    let is_directory =
+        matches!(node.get("dir"), Some(Node::Scalar(dir)) if dir.is_plain && dir.bytes == b"true");
+    is_directory && (node.has("nodes") || is_response)
+        || node.has("key") && node.has("modifiedIndex")
+}
+
+/// etcdctl writes base64 and leaves out leases that are 0; `etcdtool get` always writes the lease.
+fn is_etcdctl_json(sample: &Sample<'_>) -> bool {
+    let key = first_key(sample);
+    let is_base64 = |name| match key.get(name) {
+        None | Some(Node::Missing) => true,
+        Some(Node::Scalar(text)) => !text.is_plain && STANDARD.decode(&text.bytes).is_ok(),
+        Some(_) => false,
+    };
+    let is_number =
+        |lease: &Node| matches!(lease, Node::Scalar(lease) if lease.is_plain && !lease.is_null());
+    let is_key = key.has("key")
+        && key.has("create_revision")
+        && key.get("lease").is_none_or(is_number)
+        && is_base64("key")
+        && is_base64("value");
+    let is_empty = is_response(sample) && sample.document.has_only(&["header", "more", "count"]);
+    sample.is_json() && (is_key || is_empty)
+}
+
+fn is_jsonl(sample: &Sample<'_>) -> bool {
+    let (document, first) = (&sample.document, sample.first_line());
+    let is_valid = serde_json::from_slice::<serde::de::IgnoredAny>(first).is_ok();
+    let is_line = is_valid || first.len() == sample.text.len() && !sample.is_whole();
+    if !first.starts_with(b"{") || !is_line {
+        return false;
+    }
+    document.has("format") && document.has("format_version")
+        || sample.has_more
+        || document.has("key") && !sample.has_extension(&["json", "yaml", "yml"])
+        || document.has_only(FIELDS) && !document.has_only(&["key", "value"])
+}
+
+fn is_consul(sample: &Sample<'_>) -> bool {
+    let key = sample.document.first_item();
+    key.is_some_and(|key| key.has("flags") && key.has("key") || key.has("Flags") && key.has("Key"))
+}
+
+fn is_key_list(sample: &Sample<'_>) -> bool {
+    let key = first_key(sample);
+    let has = |names: [&str; 2]| names.iter().any(|name| key.has(name));
+    let is_key = has(["key", "key_base64"]) && has(["value", "value_base64"]);
+    let is_listed = !std::ptr::eq(key, &sample.document) || sample.has_more;
+    let is_empty = is_response(sample) && sample.document.get("kvs") == Some(&Node::List(vec![]));
+    is_key && (is_listed || key.has_only(FIELDS) && !key.has_only(&["key", "value"])) || is_empty
+}
+
+fn is_key_list_without_values(sample: &Sample<'_>) -> bool {
+    let key = first_key(sample);
+    let has_value = key.has("value") || key.has("value_base64");
+    (key.has("key") || key.has("key_base64"))
+        && key.has("create_revision")
+        && key.has_only(FIELDS)
+        && !has_value
+}
+
+fn is_key_or_tree(sample: &Sample<'_>) -> bool {
+    let document = &sample.document;
+    document.has("key") && document.has("value") && document.has_only(&["key", "value"])
+}
+
+fn is_other_list(sample: &Sample<'_>) -> bool {
+    let is_list = matches!(sample.document, Node::List(_));
+    let first = sample.lines().find(|line| !line.starts_with(b"---"));
+    is_list && (sample.is_json() || first.is_some_and(|line| line.starts_with(b"-")))
+}
+
+fn has_key_and_value_columns(sample: &Sample<'_>) -> bool {
+    let row = String::from_utf8_lossy(sample.first_line()).to_lowercase();
+    let names = row
+        .split([',', ';', '\t'])
+        .map(|name| name.trim_matches(|c: char| c == '"' || c.is_whitespace()));
+    let names: Vec<_> = names.collect();
+    row.starts_with("sep=") || names.contains(&"key") && names.contains(&"value")
+}
+
+/// Whether the first two rows have the same number of columns.
+fn has_columns(sample: &Sample<'_>) -> bool {
+    let columns = |line: &[u8]| line.iter().filter(|byte| b",;\t".contains(byte)).count();
+    let mut rows = sample.lines().map(columns);
+    let first = rows.next().unwrap_or_default();
+    first > 0 && rows.next() == Some(first)
+}
+
+fn is_ini(sample: &Sample<'_>) -> bool {
+    let first = sample.lines().find(|line| !line.starts_with(b";"));
+    first.is_some_and(|line| line.starts_with(b"[") && line.ends_with(b"]"))
+}
+
+/// Whether the first line is NAME=VALUE. With blanks around the equals sign the value must have quotes: in Java properties,
+/// quotes would belong to the value.
+fn is_env(sample: &Sample<'_>) -> bool {
+    let line = sample.first_line();
+    let assignment = std::str::from_utf8(line).ok().and_then(env::assignment);
+    let is_variable = |c: char| c.is_ascii_alphanumeric() || c == '_';
+    assignment.is_some_and(|(name, value)| {
+        let has_no_blanks = String::from_utf8_lossy(line).contains(&format!("{name}="));
+        (has_no_blanks || value.starts_with(['"', '\''])) && name.chars().all(is_variable)
+    })
+}
+
+/// Whether the first line is NAME=VALUE. With a colon it is YAML, which gives the same keys.
+fn is_properties(sample: &Sample<'_>) -> bool {
+    let line = sample.lines().find(|line| !line.starts_with(b"!"));
+    line.is_some_and(|line| has_name_before(line, b"="))
+}
+
+fn has_name_before(line: &[u8], separator: &[u8]) -> bool {
+    let name = memchr::memmem::find(line, separator).and_then(|end| line.get(..end));
+    let name = name.unwrap_or_default().trim_ascii_end();
+    let is_special = |byte: &u8| *byte <= b' ' || b"\":{[".contains(byte);
+    !name.is_empty() && !name.iter().any(is_special)
+}
+
+/// Whether a text that begins like properties may have keys and values on lines of their own: a line is no assignment, or
+/// only every other line is in the folder of the first one.
+fn may_be_pairs(sample: &Sample<'_>) -> bool {
+    let mut lines: Vec<_> = sample
+        .text
+        .split(|byte| *byte == b'\n')
+        .map(<[u8]>::trim_ascii)
+        .collect();
+    // The last line is cut off, or empty.
+    lines.pop_if(|last| !sample.is_whole() || last.is_empty());
+    let is_ignored = |line: &[u8]| matches!(line.first(), None | Some(b'#' | b'!'));
+    let first = lines.first().copied().unwrap_or_default();
+    let name = first.split(|byte| *byte == b'=').next().unwrap_or_default();
+    if is_ignored(first) || name.ends_with(b" ") {
+        return false;
+    }
+    let is_property = |line: &[u8]| {
+        is_ignored(line) || has_name_before(line, b"=") || has_name_before(line, b": ")
+    };
+    let mut following = lines.iter().zip(lines.iter().skip(1));
+    let has_other_line =
+        following.any(|(before, line)| !before.ends_with(b"\\") && !is_property(line));
+    let alternates = folder(first).is_some_and(|folder| {
+        let is_pair = |pair: &[&[u8]]| matches!(pair, [key, value] if key.starts_with(folder) && !value.starts_with(folder));
+        let has_value = lines.iter().skip(1).step_by(2).any(|line| !is_ignored(line));
+        lines.len() >= 4 && has_value && lines.chunks_exact(2).all(is_pair)
+    });
+    has_other_line || alternates
+}
+
+/// Whether the text begins with a key and a value. Sorted lines are rather a list.
+fn is_etcdctl_get(sample: &Sample<'_>) -> bool {
+    let lines: Vec<_> = sample.text.split(|byte| *byte == b'\n').collect();
+    let key = lines.first().map(|line| line.trim_ascii_end());
+    let lines = lines.strip_suffix(&[&[][..]]).unwrap_or(&lines);
+    key.is_some_and(is_likely_key) && lines.len() > 1 && !(lines.len() > 3 && lines.is_sorted())
+}
+
+/// The first part of a text.
+pub(super) struct Sample<'a> {
+    /// Up to [`SAMPLE`] bytes.
+    pub(super) text: &'a [u8],
+    /// In lower case; empty without one.
+    extension: String,
+    /// The first JSON or YAML document, as far as it is valid. Most texts are YAML, if only a scalar.
+    document: Node,
+    /// Whether another document follows.
+    has_more: bool,
+}
+
+impl<'a> Sample<'a> {
+    fn new(text: &'a [u8], name: &Path) -> Self {
+        let mut events = Events(document::open_json_or_yaml(Box::new(text)).ok());
+        Self {
+            text,
+            extension: extension(name, &[".zst", ".gz", ".xz", ".zip"]).unwrap_or_default(),
+            document: events.node(0),
+            has_more: events.next().is_some(),
+        }
+    }
+
+    pub(super) fn is_whole(&self) -> bool {
+        self.text.len() < SAMPLE
+    }
+
+    fn is_json(&self) -> bool {
+        document::is_json(self.text)
+    }
+
+    fn has_extension(&self, names: &[&str]) -> bool {
+        names.contains(&&*self.extension)
+    }
+
+    /// Lines that are neither blank nor comments.
+    fn lines(&self) -> impl Iterator<Item = &'a [u8]> + use<'a> {
+        let lines = self.text.split(|byte| *byte == b'\n');
+        lines
+            .map(<[u8]>::trim_ascii)
+            .filter(|line| !matches!(line.first(), None | Some(b'#')))
+    }
+
+    /// The first line that is neither blank nor a comment; empty if there is none.
+    pub(super) fn first_line(&self) -> &'a [u8] {
+        self.lines().next().unwrap_or_default()
+    }
+}
+
+#[derive(Debug, PartialEq, Eq)]
+enum Node {
+    Map(Vec<(Vec<u8>, Node)>),
+    List(Vec<Node>),
+    Scalar(Scalar),
+    /// After the end of the sample, or after an error.
+    Missing,
+}
+
+impl Node {
+    fn get(&self, name: &str) -> Option<&Self> {
+        let Self::Map(fields) = self else {
+            return None;
+        };
+        let field = fields.iter().find(|(other, _)| other == name.as_bytes());
+        field.map(|(_, value)| value)
+    }
+
+    fn has(&self, name: &str) -> bool {
+        self.get(name).is_some()
+    }
+
+    /// Whether it is a map that has no other names.
+    fn has_only(&self, names: &[&str]) -> bool {
+        let Self::Map(fields) = self else {
+            return false;
+        };
+        let is_known = |name: &[u8]| names.iter().any(|known| known.as_bytes() == name);
+        fields.iter().all(|(name, _)| is_known(name))
+    }
+
+    fn first_item(&self) -> Option<&Self> {
+        match self {
+            Self::List(items) => items.first(),
+            _ => None,
+        }
+    }
+}
+
+/// The events up to the first error.
+struct Events<'a>(Option<Box<dyn Document + 'a>>);
+
+impl Events<'_> {
+    fn next(&mut self) -> Option<Event> {
+        let next = self.0.as_mut()?.next().ok().flatten();
+        if next.is_none() {
+            self.0 = None;
+        }
+        next.map(|(event, _)| event)
+    }
+
+    fn node(&mut self, depth: usize) -> Node {
+        match self.next() {
+            Some(event) => self.node_of(event, depth),
+            None => Node::Missing,
+        }
+    }
+
+    fn node_of(&mut self, event: Event, depth: usize) -> Node {
+        if depth == MAX_DEPTH {
+            self.0 = None;
+        }
+        match event {
+            Event::Map => {
+                let mut fields = Vec::new();
+                while let Some(Event::Name(name)) = self.next() {
+                    fields.push((name, self.node(depth + 1)));
+                }
+                Node::Map(fields)
+            }
+            Event::List => {
+                let mut items = Vec::new();
+                while let Some(event) = self.next().filter(|event| *event != Event::End) {
+                    items.push(self.node_of(event, depth + 1));
+                }
+                Node::List(items)
+            }
+            Event::Scalar(scalar) => Node::Scalar(scalar),
+            Event::Name(_) | Event::End => Node::Missing,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,205 @@
+//! YAML.
+
+use std::io::{self, BufRead};
+use std::str::from_utf8;
+use std::sync::atomic::AtomicU64;
+use std::sync::atomic::Ordering::Relaxed;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use saphyr_parser::{BufferedInput, Event as YamlEvent, Parser, ScalarStyle, Tag};
+
+use super::{Document, Event, Scalar};
+use crate::records::RecordError;
+
+/// Quotes that word processors insert instead of straight ones.
+const CURLY: &[char] = &[
+    '\u{2018}', '\u{2019}', '\u{201a}', '\u{201c}', '\u{201d}', '\u{201e}',
+];
+
+pub(super) struct Yaml<R: BufRead> {
+    parser: Parser<'static, BufferedInput<Chars<R>>>,
+    /// The error that ended the input. The parser takes characters only.
+    failure: Failure,
+    /// The last line with a no-break space; 0 if there is none.
+    no_break_space: Arc<AtomicU64>,
+    /// For each open map, whether a name comes next; none for lists.
+    open: Vec<Option<bool>>,
+}
+
+type Failure = Arc<Mutex<Option<io::Error>>>;
+
+impl<R: BufRead> Yaml<R> {
+    pub(super) fn new(input: R) -> Self {
+        let failure = Failure::default();
+        let no_break_space = Arc::default();
+        let chars = Chars {
+            input,
+            part: String::new(),
+            place: 0,
+            failure: Arc::clone(&failure),
+            line: 1,
+            no_break_space: Arc::clone(&no_break_space),
+        };
+        Self {
+            parser: Parser::new(BufferedInput::new(chars)),
+            failure,
+            no_break_space,
+            open: Vec::new(),
+        }
+    }
+
+    fn event(&mut self, event: YamlEvent<'_>) -> Result<Option<Event>, String> {
+        let is_name = self.open.last().copied().flatten() == Some(true);
+        let event = match event {
+            YamlEvent::MappingStart(..) | YamlEvent::SequenceStart(..) if is_name => {
+                return Err("a map or a list can't be a name".to_owned());
+            }
+            YamlEvent::MappingStart(..) => Event::Map,
+            YamlEvent::SequenceStart(..) => Event::List,
+            YamlEvent::MappingEnd | YamlEvent::SequenceEnd => Event::End,
+            YamlEvent::Alias(_) => return Err("aliases are not supported".to_owned()),
+            YamlEvent::Scalar(text, style, _, tag) => {
+                let is_plain = style == ScalarStyle::Plain && tag.is_none();
+                if is_plain {
+                    check_plain(&text, is_name)?;
+                }
+                let bytes = bytes(&text, tag.as_deref())?;
+                if is_name {
+                    Event::Name(bytes)
+                } else {
+                    Event::Scalar(Scalar { bytes, is_plain })
+                }
+            }
+            _ => return Ok(None),
+        };
+        if event == Event::End {
+            self.open.pop();
+        }
+        if let (Some(Some(is_name_next)), false) = (self.open.last_mut(), event == Event::End) {
+            *is_name_next = !*is_name_next;
+        }
+        match event {
+            Event::Map => self.open.push(Some(true)),
+            Event::List => self.open.push(None),
+            _ => {}
+        }
+        Ok(Some(event))
+    }
+
+    fn failure(&self) -> Option<io::Error> {
+        let mut failure = self.failure.lock().unwrap_or_else(PoisonError::into_inner);
+        failure.take()
+    }
+}
+
+impl<R: BufRead + Send> Document for Yaml<R> {
+    fn next(&mut self) -> Result<Option<(Event, u64)>, RecordError> {
+        loop {
+            let next = self.parser.next();
+            let place = match &next {
+                Some(Ok((_, span))) => span.start,
+                Some(Err(error)) => *error.marker(),
+                None => return Ok(None),
+            };
+            let line = u64::try_from(place.line()).unwrap_or(u64::MAX);
+            if let Some(error) = self.failure() {
+                return Err(RecordError::unreadable(line, error));
+            }
+            let event = match next {
+                Some(Ok((event, _))) => self.event(event),
+                Some(Err(error)) => Err(match self.no_break_space.load(Relaxed) {
+                    0 => format!("invalid YAML: {}", error.info()),
+                    line => format!(
+                        "invalid YAML: {}; line {line} has a no-break space, which is no blank in YAML",
+                        error.info()
+                    ),
+                }),
+                None => Ok(None),
+            };
+            if let Some(event) = event.map_err(|reason| RecordError::file(line, reason))? {
+                return Ok(Some((event, line)));
+            }
+        }
+    }
+}
+
+/// Refuses likely mistakes: comments of other languages, and curly quotes.
+fn check_plain(text: &str, is_name: bool) -> Result<(), String> {
+    if is_name && (text.starts_with("//") || text.starts_with("/*")) {
+        return Err(
+            "a name begins like a comment: YAML's comments begin with #, and names that begin with // or /* need quotes"
+                .to_owned(),
+        );
+    }
+    let is_quoted = text.starts_with(CURLY) && (is_name || text.ends_with(CURLY));
+    if is_quoted {
+        Err("curly quotes are no quotes in YAML: write straight ones (\"); put those around the curly ones if these belong to the text".to_owned())
+    } else {
+        Ok(())
+    }
+}
+
+fn bytes(text: &str, tag: Option<&Tag>) -> Result<Vec<u8>, String> {
+    let core = tag.map(|tag| (tag.is_yaml_core_schema(), tag.suffix.as_str()));
+    match core {
+        None | Some((true, "str")) => Ok(text.as_bytes().to_vec()),
+        Some((true, "binary")) => {
+            let digits: String = text.split_ascii_whitespace().collect();
+            let bytes = STANDARD.decode(digits);
+            bytes.map_err(|error| format!("invalid base64: {error}"))
+        }
+        Some(_) => Err("of the tags, only !!str and !!binary are supported".to_owned()),
+    }
+}
+
+/// The characters of a decoded text up to its end or an error.
+struct Chars<R> {
+    input: R,
+    part: String,
+    place: usize,
+    failure: Failure,
+    /// The line of the next character.
+    line: u64,
+    no_break_space: Arc<AtomicU64>,
+}
+
+impl<R: BufRead> Chars<R> {
+    /// Reads the next part; false at the end.
+    fn refill(&mut self) -> io::Result<bool> {
+        self.place = 0;
+        self.part.clear();
+        let bytes = self.input.fill_buf()?;
+        // Decoded text is not split within a character.
+        self.part.push_str(from_utf8(bytes).unwrap_or_default());
+        let read = bytes.len();
+        self.input.consume(read);
+        Ok(read > 0)
+    }
+}
+
+impl<R: BufRead> Iterator for Chars<R> {
+    type Item = char;
+
+    fn next(&mut self) -> Option<char> {
+        if self.place == self.part.len() {
+            match self.refill() {
+                Ok(true) => {}
+                Ok(false) => return None,
+                Err(error) => {
+                    *self.failure.lock().unwrap_or_else(PoisonError::into_inner) = Some(error);
+                    return None;
+                }
+            }
+        }
+        let next = self.part.get(self.place..)?.chars().next()?;
+        self.place += next.len_utf8();
+        match next {
+            '\n' => self.line += 1,
+            '\u{a0}' => self.no_break_space.store(self.line, Relaxed),
+            _ => {}
+        }
+        Some(next)
+    }
+}

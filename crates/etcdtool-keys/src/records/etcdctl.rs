@@ -1,0 +1,214 @@
+//! Output of `etcdctl get`, as plain text and with `-w fields`.
+
+use std::io::BufRead;
+
+use bytes::buf::Reader as BytesReader;
+use bytes::{Buf as _, Bytes};
+use etcdtool_client::base::golang::quote::unquote;
+
+use super::input::check_encoding;
+use super::lines::LineReader;
+use super::{Reader, Record, RecordError};
+
+/// Reads a line with the key, then a line with the value.
+pub(super) struct Pairs<R> {
+    lines: LineReader<R>,
+    /// Whether LF alone ends a line, and all other bytes are kept.
+    is_binary: bool,
+    has_crlf: bool,
+    /// The last key, if the text is output of etcdctl. A value with line breaks shifts the keys after it, which is detected
+    /// by their order and first part.
+    last_key: Option<Vec<u8>>,
+}
+
+impl<R: BufRead> Pairs<R> {
+    pub(super) fn new(input: R, is_binary: bool) -> Self {
+        Self {
+            lines: LineReader::new(input),
+            is_binary,
+            has_crlf: false,
+            last_key: None,
+        }
+    }
+
+    fn pair(&mut self) -> Result<Option<Record>, RecordError> {
+        let Some(key) = self.lines.next()? else {
+            return Ok(None);
+        };
+        let (mut key, line) = (key.bytes.to_vec(), key.number);
+        let Some(value) = self.lines.next()? else {
+            return Err(RecordError::record(
+                line,
+                "the line with its value is missing",
+            ));
+        };
+        let (mut value, is_ended) = (value.bytes.to_vec(), value.is_ended);
+        if !self.is_binary {
+            self.remove_cr(&mut key, &mut value, is_ended)
+                .and_then(|()| check_encoding("key", &key))
+                .map_err(|reason| RecordError::record(line, reason))?;
+            check_encoding("value", &value)
+                .map_err(|reason| RecordError::record(line + 1, reason))?;
+        }
+        if key.is_empty() {
+            let reason = "its key is empty: values with line breaks can't be in this format";
+            return Err(RecordError::record(line, reason));
+        }
+        Ok(Some(Record {
+            key,
+            value,
+            line,
+            ..Record::default()
+        }))
+    }
+
+    /// Removes the CR of CRLF. If no line ends with CRLF, a value may end with a CR of its own.
+    fn remove_cr(
+        &mut self,
+        key: &mut Vec<u8>,
+        value: &mut Vec<u8>,
+        is_ended: bool,
+    ) -> Result<(), String> {
+        match (key.ends_with(b"\r"), value.ends_with(b"\r")) {
+            (true, true) => drop((key.pop(), value.pop())),
+            (true, false) if !is_ended => drop(key.pop()),
+            (false, false) => return Ok(()),
+            (false, true) if !self.has_crlf => return Ok(()),
+            _ => {
+                let reason = "of key and value, one line ends with CRLF and one with LF: save the file with one of them, or use --encoding binary to keep each CR";
+                return Err(reason.to_owned());
+            }
+        }
+        self.has_crlf = true;
+        Ok(())
+    }
+}
+
+impl Pairs<BytesReader<Bytes>> {
+    pub(super) fn of_etcdctl(text: Bytes, is_binary: bool) -> Self {
+        Self {
+            last_key: Some(Vec::new()),
+            ..Self::new(text.reader(), is_binary)
+        }
+    }
+}
+
+impl<R: BufRead + Send> Reader for Pairs<R> {
+    fn next(&mut self) -> Result<Option<Record>, RecordError> {
+        let Some(record) = self.pair()? else {
+            return Ok(None);
+        };
+        if let Some(last) = &mut self.last_key {
+            let folder = folder(last).or_else(|| folder(&record.key));
+            let is_in_folder = |text: &[u8]| folder.is_some_and(|folder| text.starts_with(folder));
+            let is_in_order = record.key > *last || is_in_folder(&record.key);
+            if !is_likely_key(&record.key) || !is_in_order || is_in_folder(&record.value) {
+                let reason = "keys and values do not alternate here: a value may have line breaks, or be missing. Import the output of `etcdctl get -w json`, or use --format lines if each value is one line";
+                return Err(RecordError::file(record.line, reason));
+            }
+            last.clone_from(&record.key);
+        }
+        Ok(Some(record))
+    }
+}
+
+/// The key's first part, including the slash after it.
+pub(super) fn folder(key: &[u8]) -> Option<&[u8]> {
+    let end = key.iter().skip(1).position(|byte| *byte == b'/')?;
+    key.get(..end + 2)
+}
+
+/// Values and other texts mostly lack a slash, or have blanks or punctuation.
+pub(super) fn is_likely_key(line: &[u8]) -> bool {
+    let is_usual =
+        |byte: &u8| byte.is_ascii_alphanumeric() || !byte.is_ascii() || b"/._-:@+%~".contains(byte);
+    line.contains(&b'/') && line.iter().all(is_usual)
+}
+
+/// Reads a line for each field, with text in Go's quotes.
+pub(super) struct Fields<R> {
+    lines: LineReader<R>,
+    /// The key whose fields are being read.
+    record: Option<Record>,
+    /// Whether the last response is complete.
+    is_complete: bool,
+}
+
+impl<R: BufRead> Fields<R> {
+    pub(super) fn new(input: R) -> Self {
+        Self {
+            lines: LineReader::new(input),
+            record: None,
+            is_complete: true,
+        }
+    }
+
+    /// Sets a field, and returns the record before it if that is complete now. Returns none if the value is invalid.
+    fn set(&mut self, name: &str, value: &str, line: u64) -> Option<Option<Record>> {
+        match name {
+            "Key" => {
+                let record = Record {
+                    key: unquoted(value).filter(|key| !key.is_empty())?,
+                    line,
+                    ..Record::default()
+                };
+                return Some(self.record.replace(record));
+            }
+            "ClusterID" => self.is_complete = false,
+            "Count" => self.is_complete = true,
+            _ => {}
+        }
+        if let Some(record) = &mut self.record {
+            match name {
+                "Value" => record.value = unquoted(value)?,
+                "Lease" => record.lease = value.parse().ok()?,
+                "CreateRevision" => record.create_revision = value.parse().ok()?,
+                "ModRevision" => record.mod_revision = value.parse().ok()?,
+                "Version" => record.version = value.parse().ok()?,
+                _ => {}
+            }
+        }
+        Some(None)
+    }
+}
+
+impl<R: BufRead + Send> Reader for Fields<R> {
+    fn next(&mut self) -> Result<Option<Record>, RecordError> {
+        while let Some(line) = self.lines.next()? {
+            let (number, text) = (
+                line.number,
+                String::from_utf8_lossy(line.bytes).into_owned(),
+            );
+            if text.trim().is_empty() {
+                continue;
+            }
+            let Some((name, value)) = text.trim().split_once(" : ") else {
+                return Err(RecordError::file(
+                    number,
+                    "expected a field, as \"Key\" : \"…\"",
+                ));
+            };
+            match self.set(name.trim_matches('"'), value, number) {
+                None => {
+                    let reason = format!("the value of {name} is invalid");
+                    return Err(RecordError::file(number, reason));
+                }
+                Some(None) => {}
+                Some(complete) => return Ok(complete),
+            }
+        }
+        if self.is_complete {
+            Ok(self.record.take())
+        } else {
+            Err(RecordError::truncated(
+                self.lines.number(),
+                "the last line, which has the number of keys, is missing",
+            ))
+        }
+    }
+}
+
+fn unquoted(text: &str) -> Option<Vec<u8>> {
+    let (bytes, rest) = unquote(text).ok()?;
+    rest.is_empty().then_some(bytes)
+}

@@ -1,0 +1,219 @@
+//! Files of keys. Exports are written without loss; these and many other formats are read one record at a time.
+
+mod bytes;
+mod csv;
+mod detect;
+mod digest;
+mod document;
+mod env;
+mod error;
+mod etcd_v2;
+mod etcdctl;
+mod format;
+mod header;
+mod input;
+mod jsonl;
+mod key_list;
+mod lines;
+mod properties;
+mod tree;
+mod tree_writer;
+mod writer;
+mod yaml_scalar;
+
+use std::io::BufRead;
+use std::path::PathBuf;
+
+pub(super) use self::bytes::{bytes_of_fields, hex, serialize_bytes};
+pub use self::csv::ColumnNames;
+use self::csv::Csv;
+pub use self::document::node::{Content, Field, Node};
+use self::env::Env;
+pub use self::error::{Problem, RecordError, Remedy, STDIN};
+use self::etcd_v2::V2Keys;
+use self::etcdctl::{Fields, Pairs};
+pub use self::format::{RecordFormat, is_yaml_name, unsupported_export_name};
+pub(crate) use self::format::{is_snapshot_name, is_text_name};
+pub(crate) use self::header::UNDO_FORMAT;
+pub use self::header::{FilePart, Header, Range};
+pub use self::input::{NamedEncoding, open_text};
+use self::jsonl::Jsonl;
+use self::key_list::KeyList;
+use self::properties::Properties;
+pub use self::tree::Lists;
+use self::tree::Tree;
+pub use self::tree_writer::TreeSyntax;
+pub(crate) use self::tree_writer::TreeWriter;
+pub use self::writer::{RecordWriter, Written};
+pub use self::yaml_scalar::inline as yaml_inline;
+use etcdtool_client::Pair;
+
+/// A key in a file. Fields that the file lacks are 0.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Record {
+    /// Never empty.
+    pub key: Vec<u8>,
+    pub value: Vec<u8>,
+    pub lease: i64,
+    pub create_revision: i64,
+    pub mod_revision: i64,
+    pub version: i64,
+    /// The record's first line, from 1.
+    pub line: u64,
+}
+
+impl<'a> From<&'a Record> for Pair<'a> {
+    fn from(record: &'a Record) -> Self {
+        Self {
+            key: &record.key,
+            value: &record.value,
+            create_revision: record.create_revision,
+            mod_revision: record.mod_revision,
+            version: record.version,
+            lease: record.lease,
+            wire: &[],
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct ReadOptions {
+    /// The file's name, whose extension may show the format.
+    pub name: PathBuf,
+    /// None to detect it.
+    pub format: Option<RecordFormat>,
+    /// None to detect it.
+    pub encoding: Option<NamedEncoding>,
+    pub columns: Option<ColumnNames>,
+    pub lists: Lists,
+    /// Whether the checksum was verified before.
+    pub is_verified: bool,
+    /// Whether the file can be read only once. Documents are then verified before their first key is returned.
+    pub is_stream: bool,
+}
+
+impl ReadOptions {
+    pub fn new(format: RecordFormat) -> Self {
+        Self {
+            format: Some(format),
+            ..Self::default()
+        }
+    }
+}
+
+/// Text of any source. With a type parameter instead, the program would contain each format several times.
+type Input<'r> = Box<dyn BufRead + Send + 'r>;
+
+/// Reads the records of one format.
+trait Reader: Send {
+    /// Returns none after the last record. Only after an error of one record can it be called again.
+    fn next(&mut self) -> Result<Option<Record>, RecordError>;
+}
+
+/// The records of a file, in the file's order.
+///
+/// After an error that [affects one record](RecordError::affects_one_record) the iteration continues. Any other error is the
+/// last item; so a truncated or modified file is detected after its last record.
+pub struct Records<'r> {
+    format: RecordFormat,
+    header: Option<Header>,
+    reader: Box<dyn Reader + 'r>,
+    keys: u64,
+    is_over: bool,
+}
+
+impl<'r> Records<'r> {
+    /// Detects the format, and reads the part before the first record.
+    pub fn open(
+        input: impl BufRead + Send + 'r,
+        options: &ReadOptions,
+    ) -> Result<Self, RecordError> {
+        let (format, input) = detect::detect(Box::new(input), options)?;
+        let is_binary = options.encoding == Some(NamedEncoding::Binary);
+        let mut header = None;
+        let reader: Box<dyn Reader + 'r> = match format {
+            RecordFormat::Jsonl => {
+                let jsonl = Jsonl::open(input, options.is_verified)?;
+                header = jsonl.header().cloned();
+                Box::new(jsonl)
+            }
+            RecordFormat::Lines => Box::new(Pairs::new(input, is_binary)),
+            RecordFormat::Csv => Box::new(Csv::open(input, options.columns.as_ref(), is_binary)?),
+            RecordFormat::Env => Box::new(Env::new(input)),
+            RecordFormat::Properties => Box::new(Properties::new(input)),
+            RecordFormat::Records | RecordFormat::EtcdctlJson | RecordFormat::Consul => {
+                Box::new(KeyList::open(input, format)?)
+            }
+            RecordFormat::EtcdV2 => Box::new(V2Keys::open(input, options.format.is_some())?),
+            RecordFormat::EtcdctlFields => Box::new(Fields::new(input)),
+            // Files are read in another way.
+            RecordFormat::Snapshot => return Err(RecordError::file(1, "this is no snapshot file")),
+            RecordFormat::Tree | RecordFormat::Toml | RecordFormat::EtcdctlGet => {
+                let text = tree::read_text(input)?;
+                let open = || -> Result<Box<dyn Reader>, RecordError> {
+                    Ok(match format {
+                        RecordFormat::EtcdctlGet => {
+                            Box::new(Pairs::of_etcdctl(text.clone(), is_binary))
+                        }
+                        _ => Box::new(Tree::open(text.clone(), format, options.lists)?),
+                    })
+                };
+                if options.is_stream {
+                    verify(&mut *open()?)?;
+                }
+                open()?
+            }
+        };
+        Ok(Self {
+            format,
+            header,
+            reader,
+            keys: 0,
+            is_over: false,
+        })
+    }
+
+    pub fn format(&self) -> RecordFormat {
+        self.format
+    }
+
+    /// Only exports have a header.
+    pub fn header(&self) -> Option<&Header> {
+        self.header.as_ref()
+    }
+}
+
+fn verify(reader: &mut dyn Reader) -> Result<(), RecordError> {
+    loop {
+        match reader.next() {
+            Ok(None) => return Ok(()),
+            Err(error) if !error.affects_one_record() => return Err(error),
+            _ => {}
+        }
+    }
+}
+
+impl Iterator for Records<'_> {
+    type Item = Result<Record, RecordError>;
+
+    fn next(&mut self) -> Option<Self::Item> {
+        if self.is_over {
+            return None;
+        }
+        let mut next = self.reader.next();
+        match &mut next {
+            Ok(Some(_)) => self.keys += 1,
+            Ok(None) => self.is_over = true,
+            Err(error) => {
+                self.is_over = !error.affects_one_record();
+                if let Problem::Truncated { keys, .. } = &mut error.problem {
+                    *keys = self.keys;
+                }
+            }
+        }
+        next.transpose()
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,37 @@
+//! Reads a range from a file, in a thread of its own.
+
+use etcdtool_client::RangeSummary;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::request::GetRequest;
+use tokio::runtime::Handle;
+
+use super::{Part, Sink};
+use crate::key_file::KeyFile;
+
+pub(super) fn run(file: &KeyFile, request: GetRequest, sink: &Sink, runtime: &Handle) {
+    let read = read(file, request, sink, runtime);
+    sink.send(read.map(Part::End));
+}
+
+fn read(
+    file: &KeyFile,
+    mut request: GetRequest,
+    sink: &Sink,
+    runtime: &Handle,
+) -> Result<RangeSummary> {
+    let mut found = file.find(&request)?;
+    sink.send(Ok(Part::Header(found.header())));
+    sink.send(Ok(Part::Total(found.summary().count)));
+    request.revision = found.revision();
+    let mut keys = 0;
+    loop {
+        match found.piece(keys)? {
+            Some(piece) if piece.is_empty() || sink.is_closed() => return Ok(found.summary()),
+            Some(piece) => {
+                keys += piece.len();
+                runtime.block_on(sink.send_keys(piece));
+            }
+            None => found = file.find(&request)?,
+        }
+    }
+}

@@ -1,0 +1,83 @@
+//! Leaves out keys as they arrive.
+
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::pattern::{Glob, Pattern};
+use etcdtool_client::{Pair, Piece};
+
+use super::Scan;
+use super::progress::SearchProgress;
+
+/// Selects keys by their names, values and leases.
+#[derive(Clone, Debug, Default)]
+pub struct KeyFilter {
+    pub key: Option<Glob>,
+    pub value: Option<Pattern>,
+    /// Whether keys with a lease are left out.
+    pub skips_leased: bool,
+}
+
+impl KeyFilter {
+    pub fn is_empty(&self) -> bool {
+        self.key.is_none() && self.value.is_none() && !self.skips_leased
+    }
+
+    pub fn accepts(&self, pair: &Pair<'_>) -> bool {
+        self.key.as_ref().is_none_or(|it| it.matches(pair.key))
+            && self.value.as_ref().is_none_or(|it| it.matches(pair.value))
+            && !(self.skips_leased && pair.lease != 0)
+    }
+}
+
+pub(super) struct Filter {
+    patterns: KeyFilter,
+    /// 0 for none.
+    limit: usize,
+}
+
+impl Scan {
+    /// Returns only keys that the filter accepts, and at most `limit` of them; 0 is no limit. The request must have no limit
+    /// then, and read the values if the filter needs them.
+    #[must_use]
+    pub fn filtered(mut self, patterns: &KeyFilter, limit: i64) -> Self {
+        self.filter = (!patterns.is_empty()).then(|| Filter {
+            patterns: patterns.clone(),
+            limit: usize::try_from(limit).unwrap_or_default(),
+        });
+        self
+    }
+
+    /// Shows a progress bar on a terminal until the last key, if the scan is [filtered](Self::filtered).
+    #[must_use]
+    pub fn with_progress(mut self, reporter: &Reporter) -> Self {
+        self.progress = self.filter.is_some().then(|| SearchProgress::new(reporter));
+        self
+    }
+
+    /// The same, for a caller that filters the keys itself.
+    #[must_use]
+    pub fn always_with_progress(mut self, reporter: &Reporter) -> Self {
+        self.progress = Some(SearchProgress::new(reporter));
+        self
+    }
+
+    pub(super) fn filter(&mut self, piece: Piece) -> Result<Piece> {
+        let Some(Filter { patterns, limit }) = &self.filter else {
+            return Ok(piece);
+        };
+        let (mut keys, mut more) = (self.keys, false);
+        let accepted = piece.retain(|pair| {
+            if more || !patterns.accepts(pair) {
+                return false;
+            }
+            more = *limit > 0 && keys >= *limit;
+            keys += usize::from(!more);
+            !more
+        })?;
+        if more {
+            self.summary.more = true;
+            self.is_over = true;
+        }
+        Ok(accepted)
+    }
+}

@@ -1,0 +1,363 @@
+//! Reads a range of any size in constant memory, as of one revision, from a cluster or from a file. If a member fails,
+//! another one continues.
+
+mod file;
+mod filter;
+mod progress;
+mod reader;
+mod source;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use etcd_client::proto::{PbRangeResponse, PbResponseHeader};
+use tokio::runtime::Handle;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
+use tokio::task::JoinHandle;
+
+use self::filter::Filter;
+pub use self::filter::KeyFilter;
+use self::progress::SearchProgress;
+use self::reader::Reader;
+pub use self::source::KeySource;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::request::GetRequest;
+use etcdtool_client::watcher::RetryPolicy;
+use etcdtool_client::{Connection, Piece, RangeSummary};
+
+/// The maximum number of bytes that are read ahead. The connection can hold as much again.
+const MAX_READ_AHEAD: usize = 4 << 20;
+/// The minimum time for each response if the keys are not needed at once: members may be busy.
+const MIN_RELAXED_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// How the server is asked.
+#[derive(Clone, Copy, Debug)]
+pub enum ReadMode {
+    /// With one call, whose response the server holds as a whole. Only this mode allows sorted keys.
+    SingleCall,
+    /// With a stream after the first page, or in pages if the server has no streams.
+    Pages,
+    /// With a stream. It is an error if the server has none.
+    Stream,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct ScanOptions {
+    pub mode: ReadMode,
+    /// The maximum number of keys in a page. For each page the server counts the rest of the range, so small pages are slow.
+    pub max_page: usize,
+    /// The time for each part of a response. Time between the parts doesn't count.
+    pub timeout: Duration,
+    /// Whether it is an error if the revision is compacted before the last key. Otherwise the rest is of a later revision.
+    pub is_consistent: bool,
+    /// Whether earlier keys of the same revision were read already.
+    pub is_continued: bool,
+    /// Maximum time to wait for an unreachable member. By default, it is `timeout` for members that have begun to respond,
+    /// and zero for others.
+    pub retry_policy: Option<RetryPolicy>,
+}
+
+impl ScanOptions {
+    pub fn new(timeout: Duration) -> Self {
+        Self {
+            mode: ReadMode::Pages,
+            max_page: 200_000,
+            timeout,
+            is_consistent: true,
+            is_continued: false,
+            retry_policy: None,
+        }
+    }
+
+    #[must_use]
+    pub fn with_mode(self, mode: ReadMode) -> Self {
+        Self { mode, ..self }
+    }
+
+    /// For work without a deadline: each response has the command timeout, or half a minute if that is longer.
+    pub fn relaxed(connection: &Connection) -> Self {
+        Self::new(connection.command_timeout().max(MIN_RELAXED_TIMEOUT))
+    }
+}
+
+/// A range that is being read.
+pub struct Scan {
+    parts: mpsc::UnboundedReceiver<Result<Part>>,
+    reader: JoinHandle<()>,
+    header: PbResponseHeader,
+    summary: RangeSummary,
+    keys: usize,
+    is_over: bool,
+    filter: Option<Filter>,
+    progress: Option<SearchProgress>,
+    rest: Option<Rest>,
+}
+
+/// The ranges that are read after the first one.
+struct Rest {
+    source: KeySource,
+    requests: std::vec::IntoIter<GetRequest>,
+    options: ScanOptions,
+}
+
+/// The reader sends one header, any number of keys, and one end.
+enum Part {
+    Header(PbResponseHeader),
+    /// The number of keys in the range. It comes at most once, as soon as it is known.
+    Total(i64),
+    Keys(HeldKeys),
+    End(RangeSummary),
+}
+
+/// Keys that count as read ahead until they are dropped.
+#[derive(Debug, Default)]
+pub(crate) struct HeldKeys {
+    pub piece: Piece,
+    /// The number of keys before the filter.
+    pub read: u64,
+    _permit: Option<OwnedSemaphorePermit>,
+}
+
+impl Scan {
+    /// Waits for the first response. A connection must have no deadline. The options are those for a cluster.
+    pub async fn start(
+        source: impl Into<KeySource>,
+        request: GetRequest,
+        options: ScanOptions,
+    ) -> Result<Self> {
+        let (sender, parts) = mpsc::unbounded_channel();
+        let sink = Sink {
+            parts: sender,
+            room: Arc::new(Semaphore::new(MAX_READ_AHEAD)),
+        };
+        let reader = match source.into() {
+            KeySource::Cluster(connection) => {
+                tokio::spawn(Reader::new(connection, request, options, sink).run())
+            }
+            KeySource::File(file) => {
+                let runtime = Handle::current();
+                tokio::task::spawn_blocking(move || file::run(&file, request, &sink, &runtime))
+            }
+        };
+        let mut scan = Self {
+            parts,
+            reader,
+            header: PbResponseHeader::default(),
+            summary: RangeSummary::default(),
+            keys: 0,
+            is_over: false,
+            filter: None,
+            progress: None,
+            rest: None,
+        };
+        if let Part::Header(header) = scan.part().await? {
+            scan.header = header;
+        }
+        Ok(scan)
+    }
+
+    /// Also reads these ranges, as of the same revision.
+    #[must_use]
+    pub fn followed_by(
+        mut self,
+        source: KeySource,
+        mut requests: Vec<GetRequest>,
+        options: ScanOptions,
+    ) -> Self {
+        for request in &mut requests {
+            if request.revision == 0 {
+                request.revision = self.header.revision;
+            }
+        }
+        self.rest = Some(Rest {
+            source,
+            requests: requests.into_iter(),
+            options: ScanOptions {
+                is_continued: true,
+                ..options
+            },
+        });
+        self
+    }
+
+    /// Goes on to the next range. Returns false after the last one.
+    async fn continue_with_next(&mut self) -> Result<bool> {
+        let Some(rest) = &mut self.rest else {
+            return Ok(false);
+        };
+        let Some(request) = rest.requests.next() else {
+            return Ok(false);
+        };
+        let next = Self::start(rest.source.clone(), request, rest.options);
+        let mut next = Box::pin(next).await?;
+        std::mem::swap(&mut self.parts, &mut next.parts);
+        std::mem::swap(&mut self.reader, &mut next.reader);
+        Ok(true)
+    }
+
+    /// The header of the first response.
+    pub fn header(&self) -> &PbResponseHeader {
+        &self.header
+    }
+
+    /// Returns none after the last key. After an error, the earlier keys are valid.
+    pub async fn next(&mut self) -> Result<Option<Piece>> {
+        Ok(self.next_held().await?.map(|held| held.piece))
+    }
+
+    /// Like [`Scan::next`], for keys that are passed on to another thread.
+    pub(crate) async fn next_held(&mut self) -> Result<Option<HeldKeys>> {
+        if self.is_over {
+            return Ok(None);
+        }
+        let held = self.next_part().await;
+        if self.is_over || held.is_err() {
+            self.progress = None;
+        }
+        held
+    }
+
+    async fn next_part(&mut self) -> Result<Option<HeldKeys>> {
+        loop {
+            match self.part().await? {
+                Part::Keys(mut held) => {
+                    if let Some(progress) = &mut self.progress {
+                        progress.advance(held.read);
+                    }
+                    held.piece = self.filter(held.piece)?;
+                    self.keys += held.piece.len();
+                    return Ok(Some(held));
+                }
+                Part::Header(_) => {}
+                Part::Total(keys) => {
+                    if let Some(progress) = &mut self.progress {
+                        progress.add_range(keys);
+                    }
+                }
+                Part::End(summary) => {
+                    self.summary.count += summary.count;
+                    self.summary.more |= summary.more;
+                    self.is_over = !self.continue_with_next().await?;
+                    return Ok((!self.is_over).then(HeldKeys::default));
+                }
+            }
+        }
+    }
+
+    /// Collects the rest in one response.
+    pub async fn gather(&mut self) -> Result<PbRangeResponse> {
+        let mut kvs = Vec::new();
+        while let Some(piece) = self.next().await? {
+            for pair in piece.pairs() {
+                kvs.push(pair?.into());
+            }
+        }
+        Ok(PbRangeResponse {
+            header: Some(self.header),
+            kvs,
+            more: self.more(),
+            count: self.count(),
+        })
+    }
+
+    /// The number of keys that were returned.
+    pub fn keys(&self) -> usize {
+        self.keys
+    }
+
+    /// The number of keys in the range, whatever the limit; with a filter, the number of returned keys. Known after the last
+    /// key.
+    pub fn count(&self) -> i64 {
+        if self.filter.is_some() {
+            return i64::try_from(self.keys).unwrap_or(i64::MAX);
+        }
+        self.summary.count
+    }
+
+    /// Whether the limit has left out keys. Known after the last key.
+    pub fn more(&self) -> bool {
+        self.summary.more
+    }
+
+    async fn part(&mut self) -> Result<Part> {
+        self.parts.recv().await.unwrap_or_else(|| {
+            let error = Error::failed("reading keys failed");
+            Err(error.local_cause("the reader has ended"))
+        })
+    }
+}
+
+impl Drop for Scan {
+    fn drop(&mut self) {
+        self.reader.abort();
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct KeyCount {
+    pub keys: u64,
+    /// The revision at which they were counted.
+    pub revision: i64,
+    pub first_key: Option<Vec<u8>>,
+}
+
+/// Counts the keys of a range.
+pub async fn count_keys(
+    source: impl Into<KeySource>,
+    request: GetRequest,
+    timeout: Duration,
+) -> Result<KeyCount> {
+    count_keys_with(source, request, ScanOptions::new(timeout)).await
+}
+
+pub(super) async fn count_keys_with(
+    source: impl Into<KeySource>,
+    request: GetRequest,
+    options: ScanOptions,
+) -> Result<KeyCount> {
+    let revision = request.revision;
+    let request = GetRequest {
+        limit: 1,
+        keys_only: true,
+        ..request
+    };
+    let options = options.with_mode(ReadMode::SingleCall);
+    let mut scan = Scan::start(source, request, options).await?;
+    let response = scan.gather().await?;
+    let current = response.header.map_or(0, |header| header.revision);
+    Ok(KeyCount {
+        keys: u64::try_from(response.count).unwrap_or_default(),
+        revision: if revision == 0 { current } else { revision },
+        first_key: response.kvs.into_iter().next().map(|kv| kv.key),
+    })
+}
+
+/// Receives what the reader reads, and makes it wait if too much is read ahead.
+struct Sink {
+    parts: mpsc::UnboundedSender<Result<Part>>,
+    room: Arc<Semaphore>,
+}
+
+impl Sink {
+    fn send(&self, part: Result<Part>) {
+        // Without a receiver the reader is about to be aborted.
+        let _ = self.parts.send(part);
+    }
+
+    /// Whether the receiver is gone. The sending thread then has to end.
+    fn is_closed(&self) -> bool {
+        self.parts.is_closed()
+    }
+
+    async fn send_keys(&self, piece: Piece) {
+        let size = piece.wire().len().clamp(1, MAX_READ_AHEAD);
+        let permits = u32::try_from(size).unwrap_or(u32::MAX);
+        if let Ok(permit) = Arc::clone(&self.room).acquire_many_owned(permits).await {
+            self.send(Ok(Part::Keys(HeldKeys {
+                read: piece.len() as u64,
+                piece,
+                _permit: Some(permit),
+            })));
+        }
+    }
+}

@@ -1,0 +1,356 @@
+//! The task that reads a range: with a stream or page by page, and from another member if one fails.
+
+use std::time::Duration;
+
+use etcdtool_client::base::error::{Error, ServerError, Stage};
+use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::{CallError, Connection, Failure, Piece, RangeCall, RangeSummary};
+use tokio::time::{Instant, sleep};
+
+use super::{Part, ReadMode, ScanOptions, Sink};
+use crate::retry::{RETRY_DELAY, can_retry};
+
+/// The delay between retries grows to this while no member is reachable.
+const MAX_RETRY_DELAY: Duration = Duration::from_secs(1);
+/// The maximum number of retries without a new key, unless --retries is given.
+const MAX_RETRIES: u32 = 30;
+
+/// The number of keys in the first page. The server holds a whole page, and the size of the keys is unknown at first.
+const FIRST_PAGE: usize = 50;
+/// The expected size of a page, in bytes.
+const PAGE_SIZE: usize = 32 << 20;
+/// A page has at most this many times the keys of the one before: they may be larger.
+const PAGE_GROWTH: usize = 8;
+
+type Result<T> = std::result::Result<T, CallError>;
+
+pub(super) struct Reader {
+    connection: Connection,
+    options: ScanOptions,
+    sink: Sink,
+    whole: GetRequest,
+    /// The part of the range that is still to be read.
+    rest: GetRequest,
+    /// The number of keys in the whole range, from the first response that has it.
+    total: Option<i64>,
+    keys: i64,
+    bytes: usize,
+    has_header: bool,
+    /// Whether a compaction has moved the rest to a later revision.
+    has_changed_revision: bool,
+    /// Since the last key.
+    retries: u32,
+    failing_since: Option<Instant>,
+    last_message: String,
+}
+
+impl Reader {
+    pub(super) fn new(
+        connection: Connection,
+        request: GetRequest,
+        options: ScanOptions,
+        sink: Sink,
+    ) -> Self {
+        Self {
+            connection,
+            options,
+            sink,
+            whole: request.clone(),
+            rest: request,
+            total: None,
+            keys: 0,
+            bytes: 0,
+            has_header: false,
+            has_changed_revision: false,
+            retries: 0,
+            failing_since: None,
+            last_message: String::new(),
+        }
+    }
+
+    pub(super) async fn run(mut self) {
+        let read = self.read_all().await;
+        self.sink.send(read.map(Part::End));
+    }
+
+    async fn read_all(&mut self) -> std::result::Result<RangeSummary, Error> {
+        let read = match self.options.mode {
+            ReadMode::SingleCall => self.read(RangeCall::Whole).await,
+            ReadMode::Stream => self.read_stream().await,
+            ReadMode::Pages => self.read_pages().await,
+        };
+        let summary = read.map_err(|error| self.explain(error))?;
+        let keys = self.keys;
+        let expected = self.expected_keys().await;
+        match expected.map_err(|error| self.explain(error))? {
+            Some(expected) if keys < expected => {
+                let cause = format!("the server counted {expected} keys, but returned only {keys}");
+                Err(Error::failed("reading keys ended early")
+                    .cause(Stage::ServerRefusal, self.connection.endpoint(), cause)
+                    .hint("try a shorter range: servers other than etcd, such as kine, do not support all ranges"))
+            }
+            _ => Ok(summary),
+        }
+    }
+
+    /// The number of keys in a complete result. None if the server's count does not determine it, and for the drop-in, which
+    /// accepts any response.
+    async fn expected_keys(&mut self) -> Result<Option<i64>> {
+        let whole = &self.whole;
+        let is_counted = !(whole.count_only || whole.has_bounds() || whole.range.is_single());
+        if !is_counted || self.has_changed_revision || !self.connection.is_native() {
+            return Ok(None);
+        }
+        let limit = if whole.limit > 0 {
+            whole.limit
+        } else {
+            i64::MAX
+        };
+        if self.total.is_none() {
+            // The first response broke off before its count, which follows the keys.
+            (self.rest.range, self.keys) = (whole.range.clone(), 0);
+            self.count().await?;
+        }
+        Ok(self.total.map(|total| total.min(limit)))
+    }
+
+    /// A stream has no count of the whole range, so the keys are counted first.
+    async fn read_stream(&mut self) -> Result<RangeSummary> {
+        let count = self.count().await?.count;
+        let summary = self.read(RangeCall::Streamed).await?;
+        Ok(RangeSummary { count, ..summary })
+    }
+
+    async fn read_pages(&mut self) -> Result<RangeSummary> {
+        // A negative limit is none.
+        let limit = self.rest.limit.max(0);
+        let left = |keys: i64| if limit == 0 { i64::MAX } else { limit - keys };
+        let mut max_page = self.options.max_page;
+        let mut page = FIRST_PAGE.min(max_page);
+        let mut first = None;
+        loop {
+            let (keys, bytes) = (self.keys, self.bytes);
+            self.rest.limit = left(keys).min(i64::try_from(page).unwrap_or(i64::MAX));
+            let summary = match self.read(RangeCall::Whole).await {
+                Err(error) if error.is_response_too_large() && self.rest.limit > 1 => {
+                    // No key of this page was returned.
+                    max_page = usize::try_from(self.rest.limit / 2).unwrap_or(usize::MAX);
+                    page = max_page;
+                    continue;
+                }
+                summary => summary?,
+            };
+            // After an empty page, the same request would be repeated without end.
+            let has_more = summary.more && self.keys > keys;
+            let is_first = first.is_none();
+            let first = first.get_or_insert(summary).clone();
+            if !has_more || left(self.keys) == 0 {
+                return Ok(self.summary(first, limit));
+            }
+            if is_first {
+                self.rest.limit = if limit == 0 { 0 } else { left(self.keys) };
+                match self.read(RangeCall::Streamed).await {
+                    Ok(_) => return Ok(self.summary(first, limit)),
+                    // Pages continue after the last key. If they are refused, too, their error is reported.
+                    Err(error) if error.is_refusal() => {}
+                    Err(error) => return Err(error),
+                }
+                if left(self.keys) == 0 {
+                    return Ok(self.summary(first, limit));
+                }
+            }
+            let keys = usize::try_from(self.keys - keys).unwrap_or(usize::MAX);
+            page = next_page(keys, self.bytes - bytes).min(max_page);
+        }
+    }
+
+    /// The summary of the whole range. Without a limit the count is the number of keys that were read, because the last ones can be
+    /// of a later revision.
+    fn summary(&self, first: RangeSummary, limit: i64) -> RangeSummary {
+        let count = if limit == 0 { self.keys } else { first.count };
+        RangeSummary {
+            more: count > self.keys,
+            count,
+            ..first
+        }
+    }
+
+    /// Counts the rest of the range and the keys that were read.
+    async fn count(&mut self) -> Result<RangeSummary> {
+        let (limit, count_only) = (self.rest.limit, self.rest.count_only);
+        (self.rest.limit, self.rest.count_only) = (0, true);
+        let counted = Box::pin(self.read(RangeCall::Whole)).await;
+        (self.rest.limit, self.rest.count_only) = (limit, count_only);
+        counted
+    }
+
+    /// Reads the rest. If a call fails, another one continues after the last key.
+    async fn read(&mut self, call: RangeCall) -> Result<RangeSummary> {
+        let (limit, first) = (self.rest.limit, self.keys);
+        loop {
+            let before = self.keys;
+            match self.call(call).await {
+                Ok(summary) => {
+                    let count = before + summary.count;
+                    return Ok(RangeSummary { count, ..summary });
+                }
+                Err(error) => self.prepare_retry(error).await?,
+            }
+            if self.keys > 0 && self.rest.range.is_single() {
+                let count = self.keys;
+                return Ok(RangeSummary {
+                    count,
+                    ..RangeSummary::default()
+                });
+            }
+            if limit > 0 {
+                self.rest.limit = limit - (self.keys - first);
+                // All keys were read, but not the end of the response. A limit of 0 would be none.
+                if self.rest.limit == 0 {
+                    let counted = self.count().await?;
+                    return Ok(RangeSummary {
+                        more: counted.count > self.keys,
+                        ..counted
+                    });
+                }
+            }
+        }
+    }
+
+    async fn call(&mut self, call: RangeCall) -> Result<RangeSummary> {
+        let timeout = self.options.timeout;
+        let connection = self.connection.with_stall_timeout(timeout);
+        let is_whole_range = self.keys == 0;
+        let mut response = connection.range(&self.rest, call, timeout).await?;
+        while let Some(piece) = response.next().await? {
+            self.send_header(response.summary());
+            self.send_keys(piece).await;
+        }
+        let summary = response.summary();
+        self.send_header(summary);
+        if is_whole_range && self.total.is_none() {
+            self.total = Some(summary.count);
+            self.sink.send(Ok(Part::Total(summary.count)));
+        }
+        Ok(summary.clone())
+    }
+
+    /// Sends the first header. The rest is read as of its revision.
+    fn send_header(&mut self, summary: &RangeSummary) {
+        let Some(header) = summary.header.as_ref().filter(|_| !self.has_header) else {
+            return;
+        };
+        self.has_header = true;
+        if self.can_continue() && self.rest.revision == 0 {
+            self.rest.revision = header.revision;
+        }
+        self.sink.send(Ok(Part::Header(*header)));
+    }
+
+    async fn send_keys(&mut self, piece: Piece) {
+        self.retries = 0;
+        self.failing_since = None;
+        self.keys += i64::try_from(piece.len()).unwrap_or(i64::MAX);
+        self.bytes += piece.wire().len();
+        if self.can_continue()
+            && let Some(last) = piece.last_key()
+        {
+            let start = [last, b"\0"].concat();
+            let end = self.rest.range.end().unwrap_or_default().to_vec();
+            self.rest.range = KeyRange::between(start, end);
+        }
+        self.sink.send_keys(piece).await;
+    }
+
+    /// Whether the keys are sorted by key, so that another call can continue after the last one.
+    fn can_continue(&self) -> bool {
+        self.rest.is_streamable() && !self.rest.range.is_single()
+    }
+
+    /// Waits before a retry, or returns the error if a retry cannot help.
+    async fn prepare_retry(&mut self, error: CallError) -> Result<()> {
+        let since = self
+            .failing_since
+            .get_or_insert_with(Instant::now)
+            .elapsed();
+        let is_safe = self.keys == 0 || self.can_continue() || self.rest.range.is_single();
+        let is_in_time = self.options.retry_policy.is_some_and(|it| it.allows(since));
+        let waits_for_members = is_in_time && can_retry(&error.clone().into(), false);
+        if !is_safe || !(waits_for_members || self.is_transient(&error, since)) {
+            return Err(error);
+        }
+        if waits_for_members {
+            self.connection.report_wait(&error.clone().into());
+        }
+        self.retries += 1;
+        let message = format!("{}: trying again", Error::from(error));
+        if message != self.last_message {
+            self.connection.log(&message);
+            self.last_message = message;
+        }
+        self.connection.leave_endpoint();
+        let factor = if waits_for_members { self.retries } else { 1 };
+        sleep(RETRY_DELAY.saturating_mul(factor).min(MAX_RETRY_DELAY)).await;
+        Ok(())
+    }
+
+    /// Whether keys of this revision were read already.
+    fn has_begun(&self) -> bool {
+        self.has_header || self.options.is_continued
+    }
+
+    fn is_transient(&mut self, error: &CallError, since: Duration) -> bool {
+        let retries = self.connection.retries().unwrap_or(MAX_RETRIES);
+        if since >= self.options.timeout || self.retries >= retries {
+            return false;
+        }
+        if self.has_begun() && !self.options.is_consistent && error.is(ServerError::Compacted) {
+            self.rest.revision = 0;
+            self.has_changed_revision = true;
+            return true;
+        }
+        match error.failure {
+            Failure::Lost { .. } => true,
+            Failure::Deadline { .. } | Failure::Dial(_) => self.has_begun(),
+            // The member lags behind the one that has responded first.
+            _ => {
+                self.has_begun()
+                    && (error.is(ServerError::FutureRevision)
+                        || error.is(ServerError::UsersChanged))
+            }
+        }
+    }
+
+    fn explain(&self, error: CallError) -> Error {
+        if !self.has_begun() || !error.is(ServerError::Compacted) {
+            return error.into();
+        }
+        let revision = self.rest.revision;
+        let cause = format!("revision {revision} was compacted while the keys were being read");
+        Error::failed("reading keys failed half-way")
+            .cause(Stage::ServerRefusal, error.endpoint.clone(), cause)
+            .with_server_error(ServerError::Compacted)
+            .hint("let the servers keep more of their history")
+            .etcdctl_message(Error::from(error).etcdctl_text())
+    }
+}
+
+/// The number of keys in the page after one with these keys and bytes.
+fn next_page(keys: usize, bytes: usize) -> usize {
+    let average = (bytes / keys.max(1)).max(1);
+    let growth = keys.saturating_mul(PAGE_GROWTH);
+    (PAGE_SIZE / average).min(growth).max(1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn page_size_follows_the_size_of_the_keys() {
+        assert_eq!(next_page(1_000, 1_000), 8_000);
+        assert_eq!(next_page(8_000, 8_000 << 12), 8_192);
+        assert_eq!(next_page(10, 10 << 30), 1);
+        assert_eq!(next_page(0, 0), 1);
+    }
+}

@@ -1,0 +1,56 @@
+//! Where keys are read from.
+
+use std::sync::Arc;
+
+use etcdtool_backups::Address;
+use etcdtool_client::Connection;
+
+use crate::key_file::KeyFile;
+
+#[derive(Clone)]
+pub enum KeySource {
+    Cluster(Connection),
+    File(Arc<KeyFile>),
+}
+
+impl From<Connection> for KeySource {
+    fn from(cluster: Connection) -> Self {
+        Self::Cluster(cluster)
+    }
+}
+
+impl From<KeyFile> for KeySource {
+    fn from(file: KeyFile) -> Self {
+        Self::File(Arc::new(file))
+    }
+}
+
+impl KeySource {
+    /// None for a cluster.
+    pub fn address(&self) -> Option<&Address> {
+        match self {
+            Self::Cluster(_) => None,
+            Self::File(file) => Some(file.snapshot().address()),
+        }
+    }
+
+    /// The same file, or another connection to the cluster.
+    #[must_use]
+    pub fn with_connection(&self, cluster: Connection) -> Self {
+        match self {
+            Self::Cluster(_) => Self::Cluster(cluster),
+            Self::File(file) => Self::File(Arc::clone(file)),
+        }
+    }
+
+    /// The version of the server, if it is known.
+    pub async fn server_version(&self) -> Option<String> {
+        match self {
+            Self::Cluster(cluster) => {
+                let status = etcdtool_client::status(&cluster.with_command_timeout()).await;
+                status.ok().map(|status| status.version)
+            }
+            Self::File(_) => None,
+        }
+    }
+}

@@ -1,0 +1,115 @@
+//! The written bytes, as far as the present keys show them, and whether they fit the size of the database.
+
+use crate::prefixes::KeySizes;
+
+/// Generous limits of what etcd needs beside keys and values: for an empty database, and for each key and revision.
+const FIXED_OVERHEAD: u64 = 1 << 20;
+const RECORD_OVERHEAD: u64 = 200;
+/// The limits of a history that is read. For each 1,000 revisions, the member loads all later ones, and delays writes.
+const MAX_HISTORY_BYTES: u64 = 256 << 20;
+const MAX_HISTORY_REVISIONS: u64 = 20_000;
+
+/// Counts each write of a key with the size of its present value. That misses keys that were deleted or have shrunk, and is too
+/// high for those that have grown.
+#[derive(Default)]
+pub(super) struct Estimate {
+    total: KeySizes,
+    /// A lower bound of the space in use, if the estimate is right.
+    stored: u64,
+}
+
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct Fit {
+    /// Whether the history should replace the estimate.
+    pub(super) reads_history: bool,
+    /// The reason for a warning, if the estimate stays.
+    pub(super) misfit: Option<Misfit>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum Misfit {
+    TooHigh,
+    TooLow,
+}
+
+impl Estimate {
+    /// Adds a key with its present size and its number of writes since the oldest revision.
+    pub(super) fn add(&mut self, bytes: u64, writes: u64) -> KeySizes {
+        let written = bytes.saturating_mul(writes);
+        self.total.keys += 1;
+        self.total.bytes = self.total.bytes.saturating_add(bytes);
+        self.total.written = self.total.written.saturating_add(written);
+        self.stored = self.stored.saturating_add(written.max(bytes));
+        KeySizes {
+            keys: 1,
+            bytes,
+            written,
+        }
+    }
+
+    /// `in_use` is the used part of the database, or 0 if that is unknown. The history has this number of `revisions`.
+    pub(super) fn fit(&self, in_use: u64, revisions: u64) -> Fit {
+        let explained = self.total.bytes.saturating_add(self.total.written);
+        let overhead = FIXED_OVERHEAD + RECORD_OVERHEAD * (self.total.keys + revisions);
+        let unexplained = in_use.saturating_sub(explained.saturating_add(overhead));
+        let is_too_high = in_use > 0 && self.stored > in_use.saturating_add(FIXED_OVERHEAD);
+        // Writes that the estimate misses could outweigh all that it has.
+        if revisions == 0 || !is_too_high && unexplained <= self.total.written {
+            return Fit::default();
+        }
+        Fit {
+            reads_history: in_use <= MAX_HISTORY_BYTES && revisions <= MAX_HISTORY_REVISIONS,
+            misfit: if is_too_high {
+                Some(Misfit::TooHigh)
+            } else {
+                // Pages that are half empty cannot account for this much.
+                (unexplained > explained).then_some(Misfit::TooLow)
+            },
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const MB: u64 = 1_000_000;
+
+    /// Each key is its size and its number of writes.
+    fn judge(keys: &[(u64, u64)], in_use: u64, revisions: u64) -> (bool, Option<Misfit>) {
+        let mut estimate = Estimate::default();
+        for &(bytes, writes) in keys {
+            estimate.add(bytes, writes);
+        }
+        let fit = estimate.fit(in_use, revisions);
+        (fit.reads_history, fit.misfit)
+    }
+
+    #[test]
+    fn estimate_stays_if_nothing_contradicts_it() {
+        assert_eq!(judge(&[(MB, 10)], 11 * MB, 10), (false, None));
+        assert_eq!(judge(&[(MB, 10)], 0, 10), (false, None), "unknown size");
+        assert_eq!(judge(&[(MB, 0)], 90 * MB, 0), (false, None), "no history");
+    }
+
+    #[test]
+    fn grown_key_is_noticed_beside_larger_unchanged_ones() {
+        // The 10 MB that seem written would fit into the database, but not beside the 20 MB of the other key.
+        let keys = [(20 * MB, 0), (MB, 10)];
+        assert_eq!(judge(&keys, 22 * MB, 10), (true, Some(Misfit::TooHigh)));
+    }
+
+    #[test]
+    fn deleted_keys_get_a_warning_only_if_they_are_most_of_the_database() {
+        let keys = [(20 * MB, 0), (MB, 1)];
+        assert_eq!(judge(&keys, 30 * MB, 10), (true, None));
+        assert_eq!(judge(&keys, 90 * MB, 10), (true, Some(Misfit::TooLow)));
+    }
+
+    #[test]
+    fn long_history_is_not_read() {
+        let expected = (false, Some(Misfit::TooLow));
+        assert_eq!(judge(&[(MB, 1)], 300 * MB, 10), expected);
+        assert_eq!(judge(&[(MB, 1)], 90 * MB, 20_001), expected);
+    }
+}

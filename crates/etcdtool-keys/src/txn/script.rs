@@ -1,0 +1,159 @@
+//! Transactions in lines: conditions, requests for success, requests for failure.
+
+use etcdtool_client::request::Compare;
+
+use super::{SyntaxError, compare, words};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ScriptInput {
+    /// Standard input: every section must end with a blank line, and the third blank line ends the
+    /// transaction. A last line without a line break is ignored.
+    Stdin,
+    /// The end of the file ends the transaction, and lines that begin with `#` are comments.
+    File,
+}
+
+/// The section of the next line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Step {
+    Compares,
+    Success,
+    Failure,
+    Done,
+}
+
+impl Step {
+    /// etcdctl's prompt.
+    pub fn prompt(self) -> Option<&'static str> {
+        match self {
+            Self::Compares => Some("compares:"),
+            Self::Success => Some("success requests (get, put, del):"),
+            Self::Failure => Some("failure requests (get, put, del):"),
+            Self::Done => None,
+        }
+    }
+
+    fn next(self) -> Self {
+        match self {
+            Self::Compares => Self::Success,
+            Self::Success => Self::Failure,
+            Self::Failure | Self::Done => Self::Done,
+        }
+    }
+
+    fn name(self) -> &'static str {
+        match self {
+            Self::Compares => "compares",
+            Self::Success => "success requests",
+            Self::Failure => "failure requests",
+            Self::Done => "transaction",
+        }
+    }
+}
+
+/// A request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Line {
+    /// From 1.
+    pub number: usize,
+    /// The line without surrounding white space.
+    pub text: String,
+    /// At least one.
+    pub words: Vec<Vec<u8>>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Script {
+    pub compares: Vec<Compare>,
+    pub success: Vec<Line>,
+    pub failure: Vec<Line>,
+}
+
+/// Reads a transaction line by line.
+#[derive(Clone, Debug)]
+pub struct Reader {
+    source: ScriptInput,
+    step: Step,
+    lines: usize,
+    script: Script,
+}
+
+impl Reader {
+    pub fn new(source: ScriptInput) -> Self {
+        Self {
+            source,
+            step: Step::Compares,
+            lines: 0,
+            script: Script::default(),
+        }
+    }
+
+    pub fn step(&self) -> Step {
+        self.step
+    }
+
+    /// Adds a line, and returns the section of the next one. After an error the line can be entered again.
+    pub fn push(&mut self, line: &str) -> Result<Step, SyntaxError> {
+        self.lines += 1;
+        let content = line.trim();
+        if content.is_empty() {
+            self.step = self.step.next();
+        } else if self.source == ScriptInput::Stdin || !content.starts_with('#') {
+            self.push_content(content)
+                .map_err(|error| error.within(line, self.lines))?;
+        }
+        Ok(self.step)
+    }
+
+    fn push_content(&mut self, text: &str) -> Result<(), SyntaxError> {
+        let requests = match self.step {
+            Step::Compares => {
+                self.script.compares.push(compare::parse(text)?);
+                return Ok(());
+            }
+            Step::Success => &mut self.script.success,
+            Step::Failure => &mut self.script.failure,
+            Step::Done => return Err(mistake("expected nothing after the failure requests")),
+        };
+        requests.push(Line {
+            number: self.lines,
+            text: text.to_owned(),
+            words: words::split(text)?,
+        });
+        Ok(())
+    }
+
+    pub fn finish(self) -> Result<Script, SyntaxError> {
+        if self.source == ScriptInput::File || self.step == Step::Done {
+            return Ok(self.script);
+        }
+        let message = format!(
+            "the input ends before the blank line that ends the {}",
+            self.step.name()
+        );
+        Err(mistake(&message).within("", self.lines + 1))
+    }
+}
+
+fn mistake(message: &str) -> SyntaxError {
+    SyntaxError {
+        line: None,
+        column: 1,
+        message: message.to_owned(),
+    }
+}
+
+pub fn parse(text: &str, source: ScriptInput) -> Result<Script, SyntaxError> {
+    let mut reader = Reader::new(source);
+    for line in text.split_inclusive('\n') {
+        let unread = reader.step == Step::Done || !line.ends_with('\n');
+        if source == ScriptInput::Stdin && unread {
+            break;
+        }
+        reader.push(line)?;
+    }
+    reader.finish()
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,88 @@
+//! Reads the history and the leases that decide how the changes of some revisions are taken back.
+
+use etcdtool_client::Connection;
+use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::{Progress, Unit};
+use etcdtool_client::request::{GetRequest, KeyRange};
+
+use crate::past::Access;
+use crate::past::backups::Backups;
+use crate::past::earlier::{changes_since, ended_leases};
+use crate::past::history::{ChosenHistory, Start, each_change_in};
+use crate::past::revert::changes::{Undo, WrittenKeys};
+use crate::{History, KeyFile, Purpose, Revisions, WriteChecksum, count_keys};
+
+/// The connection must have no deadline. Fails if the writes of the revisions do not have the `expected` checksum.
+pub async fn find_undo(
+    cluster: &Connection,
+    range: &KeyRange,
+    revisions: &Revisions,
+    expected: Option<WriteChecksum>,
+    progress: &Progress,
+) -> Result<Undo> {
+    // The previous values of the first revision are compacted with the revision before it.
+    let start = revisions.first() - 1;
+    let mut history = History::uncompacted(cluster.clone(), range.clone(), start).await?;
+    let (last, current) = (revisions.last(), history.header().revision);
+    if last > current {
+        let message = format!("revision {last} does not exist: the current one is {current}");
+        let kind = expected.map_or(Kind::NotFound, |_| Kind::ConditionNotMet);
+        return Err(Error::new(kind, message)
+            .hint("is this the right cluster, and was it not restored since?"));
+    }
+    let mut keys = WrittenKeys::new(revisions);
+    while let Some(events) = history.next().await? {
+        progress.advance(events.len() as u64);
+        events.iter().try_for_each(|event| keys.add(event))?;
+    }
+    keys.check(history.compact_revision(), expected)?;
+    let ended = ended_leases(keys.changes(), cluster).await?;
+    Ok(keys.plan(&ended))
+}
+
+/// The same for the writes that `history --backups` lists under these revisions.
+pub async fn find_saved_undo(
+    backups: &Backups,
+    range: &KeyRange,
+    revisions: &Revisions,
+    expected: Option<WriteChecksum>,
+    access: &Access<'_>,
+) -> Result<Undo> {
+    let (first, cluster) = (revisions.first(), access.connector.endless_connection());
+    let timeout = access.connector.settings().command_timeout;
+    let start = Start {
+        at: None,
+        revision: first,
+        selects: true,
+    };
+    let chosen = Box::pin(ChosenHistory::find(backups, start, access)).await?;
+    let progress = || {
+        access
+            .storage
+            .reporter()
+            .progress("searching", None, Unit::Items)
+    };
+    if chosen.is_live {
+        let before = GetRequest {
+            revision: (first - 1).max(1),
+            ..GetRequest::of(KeyRange::single(range.for_reading().key()))
+        };
+        let read = count_keys(cluster.clone(), before, timeout).await;
+        if !read.is_err_and(|error| error.is(ServerError::Compacted)) {
+            return find_undo(&cluster, range, revisions, expected, &progress()).await;
+        }
+    }
+    let file = KeyFile::new(
+        chosen.database(first, revisions.last(), &access.storage)?,
+        Purpose::Restore,
+    );
+    let mut keys = WrittenKeys::new(revisions);
+    each_change_in(&file, range, |event| keys.add(&event))?;
+    keys.check(0, expected)?;
+    let since = changes_since(file.into(), 0, &cluster, range, timeout, &progress()).await?;
+    for difference in since.differences {
+        keys.set_current(difference.key(), difference.new.clone());
+    }
+    let ended = ended_leases(keys.changes(), &cluster).await?;
+    Ok(keys.plan(&ended))
+}

@@ -1,0 +1,223 @@
+//! The keys of a watched range, to report deletions after a compaction, and FILE.keys, which stores them with `--cursor FILE`.
+//!
+//! The file has a header and a line for each change: `+REVISION KEY` or `-REVISION KEY`, with the key in base64, and
+//! `=REVISION` once all changes up to that revision are written. The file is saved first, so it is never behind the cursor. A
+//! damaged file counts as missing.
+
+use std::collections::BTreeSet;
+use std::fs::{File, OpenOptions};
+use std::io::{self, BufRead, BufReader, Write};
+use std::path::PathBuf;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::files::Draft;
+use etcdtool_client::{DELETE, Event, PUT};
+
+/// Takes about 50 bytes a key, and the key.
+pub(super) type Keys = BTreeSet<Box<[u8]>>;
+
+/// Applies an event. Returns whether the event created or deleted a key.
+pub(super) fn apply(keys: &mut Keys, event: &Event) -> bool {
+    match (event.r#type, &event.kv) {
+        (PUT, Some(kv)) => !keys.contains(&*kv.key) && keys.insert(Box::from(&*kv.key)),
+        (DELETE, Some(kv)) => keys.remove(&*kv.key),
+        _ => false,
+    }
+}
+
+/// The file is rewritten when it has this many lines more than twice the number of keys.
+const MAX_OUTDATED: usize = 10_000;
+
+#[derive(Debug)]
+pub(super) struct KeysFile {
+    path: PathBuf,
+    /// Identifies the cluster and the range.
+    header: String,
+    /// None until the file is rewritten for the first time.
+    file: Option<File>,
+    unsaved: Vec<u8>,
+    lines: usize,
+}
+
+impl KeysFile {
+    pub(super) fn new(path: PathBuf, header: String) -> Self {
+        Self {
+            path,
+            header,
+            file: None,
+            unsaved: Vec::new(),
+            lines: 0,
+        }
+    }
+
+    /// The keys right before revision `next`; None if the file does not have them.
+    pub(super) fn read(&self, next: i64) -> Option<Keys> {
+        let mut lines = BufReader::new(File::open(&self.path).ok()?).lines();
+        let first = lines.next()?.ok()?;
+        let start = first.strip_prefix(&self.header)?.strip_prefix(" from ")?;
+        if start.parse::<i64>().ok()? >= next {
+            return None;
+        }
+        let mut keys = Keys::new();
+        for line in lines {
+            let line = line.ok()?;
+            let (sign, rest) = line.split_at_checked(1)?;
+            if sign == "=" {
+                if rest.parse::<i64>().ok()? >= next - 1 {
+                    return Some(keys);
+                }
+                continue;
+            }
+            let (revision, key) = rest.split_once(' ')?;
+            let key = STANDARD.decode(key).ok()?.into_boxed_slice();
+            match sign {
+                _ if revision.parse::<i64>().ok()? >= next => false,
+                "+" => keys.insert(key),
+                "-" => keys.remove(&key),
+                _ => return None,
+            };
+        }
+        None
+    }
+
+    pub(super) fn needs_rewrite(&self, keys: &Keys) -> bool {
+        self.file.is_none() || self.lines > 2 * keys.len() + MAX_OUTDATED
+    }
+
+    /// Replaces the file by these keys, as of `revision`. The cursor must have been saved at that revision.
+    pub(super) fn rewrite(&mut self, keys: &Keys, revision: i64) -> Result<()> {
+        let mut draft = Draft::beside(&self.path)?;
+        let mut text = format!("{} from {revision}\n", self.header).into_bytes();
+        for key in keys {
+            add_line(&mut text, '+', 0, key);
+            if text.len() > 1 << 16 {
+                draft.write(&text)?;
+                text.clear();
+            }
+        }
+        text.extend_from_slice(format!("={revision}\n").as_bytes());
+        draft.write(&text)?;
+        draft.finish()?;
+        let file = OpenOptions::new().append(true).open(&self.path);
+        self.file = Some(file.map_err(|error| self.save_error(&error))?);
+        self.unsaved.clear();
+        self.lines = keys.len();
+        Ok(())
+    }
+
+    /// Adds an event that created or deleted a key.
+    pub(super) fn add(&mut self, event: &Event) {
+        if let Some(kv) = &event.kv {
+            let sign = if event.r#type == PUT { '+' } else { '-' };
+            add_line(&mut self.unsaved, sign, kv.mod_revision, &kv.key);
+            self.lines += 1;
+        }
+    }
+
+    /// Writes the added events, which are all up to `revision`.
+    pub(super) fn save(&mut self, revision: i64) -> Result<()> {
+        let Some(file) = &mut self.file else {
+            return Ok(());
+        };
+        self.unsaved
+            .extend_from_slice(format!("={revision}\n").as_bytes());
+        let written = file.write_all(&self.unsaved);
+        let written = written.and_then(|()| file.sync_data());
+        written.map_err(|error| self.save_error(&error))?;
+        self.lines += 1;
+        self.unsaved.clear();
+        Ok(())
+    }
+
+    /// Leaves the file as it is until it is rewritten.
+    pub(super) fn close(&mut self) {
+        self.file = None;
+    }
+
+    fn save_error(&self, error: &io::Error) -> Error {
+        let path = self.path.display();
+        Error::failed(format!("cannot save the keys in {path}")).local_cause(error.to_string())
+    }
+}
+
+fn add_line(text: &mut Vec<u8>, sign: char, revision: i64, key: &[u8]) {
+    let line = format!("{sign}{revision} {}\n", STANDARD.encode(key));
+    text.extend_from_slice(line.as_bytes());
+}
+
+#[cfg(test)]
+mod tests {
+    use etcdtool_client::KeyValue;
+
+    use super::*;
+
+    fn event(kind: i32, key: &[u8], revision: i64) -> Event {
+        Event {
+            r#type: kind,
+            kv: Some(KeyValue {
+                key: key.to_vec().into(),
+                mod_revision: revision,
+                ..KeyValue::default()
+            }),
+            prev_kv: None,
+        }
+    }
+
+    fn keys(all: &[&[u8]]) -> Keys {
+        all.iter().map(|&key| key.into()).collect()
+    }
+
+    /// As earlier versions wrote it: `a` and `b\n` at 10, `c` at 12, `a` deleted at 14.
+    const TEXT: &str = "head from 10\n+0 YQ==\n+0 Ygo=\n=10\n+12 Yw==\n=12\n-14 YQ==\n=15\n";
+
+    #[test]
+    fn keys_are_those_before_the_next_revision() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("keys");
+        let mut file = KeysFile::new(path.clone(), "head".to_owned());
+        file.rewrite(&keys(&[b"a", b"b\n"]), 10).unwrap();
+        file.add(&event(PUT, b"c", 12));
+        file.save(12).unwrap();
+        file.add(&event(DELETE, b"a", 14));
+        file.save(15).unwrap();
+        assert_eq!(std::fs::read_to_string(&path).unwrap(), TEXT);
+        for (next, expected) in [
+            (10, None),
+            (11, Some(keys(&[b"a", b"b\n"]))),
+            (12, Some(keys(&[b"a", b"b\n"]))),
+            (13, Some(keys(&[b"a", b"b\n", b"c"]))),
+            (16, Some(keys(&[b"b\n", b"c"]))),
+            (17, None),
+        ] {
+            assert_eq!(file.read(next), expected, "{next}");
+        }
+        assert_eq!(KeysFile::new(path, "other".to_owned()).read(11), None);
+    }
+
+    #[test]
+    fn a_damaged_file_counts_as_missing() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = KeysFile::new(folder.path().join("keys"), "head".to_owned());
+        for length in 0..TEXT.len() - 1 {
+            std::fs::write(&file.path, &TEXT[..length]).unwrap();
+            assert_eq!(file.read(16), None, "{length}");
+            let read = file.read(13);
+            assert!(read.is_none() || read == Some(keys(&[b"a", b"b\n", b"c"])));
+        }
+        std::fs::write(&file.path, [&TEXT.as_bytes()[..20], &[0; 100]].concat()).unwrap();
+        assert_eq!(file.read(11), None);
+    }
+
+    #[test]
+    fn a_file_with_many_outdated_lines_is_rewritten() {
+        let folder = tempfile::tempdir().unwrap();
+        let mut file = KeysFile::new(folder.path().join("keys"), "head".to_owned());
+        let all = keys(&[b"a"]);
+        file.rewrite(&all, 10).unwrap();
+        assert!(!file.needs_rewrite(&all));
+        (0..=MAX_OUTDATED as i64 + 2).for_each(|number| file.add(&event(PUT, b"a", 20 + number)));
+        assert!(file.needs_rewrite(&all));
+    }
+}

@@ -1,0 +1,164 @@
+//! After a compaction: reports the gap, then the changes since then as synthetic events, from a list of the keys.
+
+use etcdtool_client::base::error::{Result, ServerError};
+use etcdtool_client::request::GetRequest;
+use etcdtool_client::watcher::RetryPolicy;
+use etcdtool_client::{Connector, DELETE, Event, KeyValue, WatchResponse, Witness};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::known_keys::Keys;
+use super::tracker::Tracker;
+use crate::{Scan, ScanOptions};
+
+/// Revisions that the watch did not get.
+#[derive(Clone, Copy, Debug)]
+pub struct Missing {
+    pub from: i64,
+    /// The oldest revision that still exists; 0 if unknown.
+    pub oldest: i64,
+}
+
+/// Revisions that the watch missed, because they were compacted or the cluster was restored from a snapshot. Synthetic
+/// events follow, which show the resulting changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+pub struct Gap {
+    /// First missing revision.
+    pub from_revision: i64,
+    /// Last missing revision, which the synthetic events are as of.
+    pub to_revision: i64,
+    /// Oldest revision that the cluster still has; 0 if it is not known.
+    pub compact_revision: i64,
+    /// Whether the synthetic events include deleted keys, which requires that the previous keys are known.
+    pub deletes_known: bool,
+}
+
+pub struct Resync<'a> {
+    pub connector: &'a Connector,
+    pub retry_policy: RetryPolicy,
+    pub missing: Missing,
+}
+
+impl Resync<'_> {
+    /// Reports the changes and advances the tracker. A list that is interrupted by another compaction starts over.
+    ///
+    /// `report` receives a response with the gap, then responses with synthetic events. If `report` returns a value, the
+    /// resync ends early with that value.
+    pub async fn run<T>(
+        &self,
+        tracker: &mut Tracker,
+        mut report: impl AsyncFnMut(WatchResponse, Option<Gap>) -> Result<Option<T>>,
+    ) -> Result<Option<T>> {
+        let deletes_known = tracker.keys.is_some();
+        let mut known = tracker.keys.take().unwrap_or_default();
+        loop {
+            let mut listed = Keys::new();
+            let list = self.list(tracker, deletes_known, &mut known, &mut listed, &mut report);
+            match list.await {
+                Err(error) if error.is(ServerError::Compacted) => known.append(&mut listed),
+                Err(error) => return Err(error),
+                Ok(Listed::Ended(end)) => return Ok(Some(end)),
+                Ok(Listed::At(revision, newest)) => {
+                    tracker.resume_after(revision, listed, newest.as_ref())?;
+                    return Ok(None);
+                }
+            }
+        }
+    }
+
+    /// Moves the keys that still exist from `known` to `listed`.
+    async fn list<T>(
+        &self,
+        tracker: &Tracker,
+        deletes_known: bool,
+        known: &mut Keys,
+        listed: &mut Keys,
+        report: &mut impl AsyncFnMut(WatchResponse, Option<Gap>) -> Result<Option<T>>,
+    ) -> Result<Listed<T>> {
+        let connection = self.connector.endless_connection();
+        let options = ScanOptions {
+            retry_policy: Some(self.retry_policy),
+            ..ScanOptions::relaxed(&connection)
+        };
+        let request = GetRequest::of(tracker.range.for_reading());
+        let mut scan = Scan::start(connection, request, options).await?;
+        let header = *scan.header();
+        let revision = header.revision;
+        let response = |events| WatchResponse {
+            header: Some(header),
+            events,
+            ..WatchResponse::default()
+        };
+        let gap = Gap {
+            from_revision: self.missing.from,
+            to_revision: revision,
+            compact_revision: self.missing.oldest,
+            deletes_known,
+        };
+        if let Some(end) = report(response(Vec::new()), Some(gap)).await? {
+            return Ok(Listed::Ended(end));
+        }
+        let mut newest = None;
+        loop {
+            let piece = scan.next().await?;
+            let mut events = Vec::new();
+            for pair in piece.iter().flat_map(|piece| piece.pairs()) {
+                let pair = pair?;
+                Witness::note_pair(&mut newest, &pair);
+                // Both lists are sorted: known keys before this one do not exist any more.
+                events.extend(take_deleted(known, Some(pair.key), revision));
+                let key = known.take(pair.key);
+                // An old key that was never reported is from another history.
+                let is_unseen = deletes_known && key.is_none();
+                listed.insert(key.unwrap_or_else(|| pair.key.into()));
+                if is_unseen || pair.mod_revision >= self.missing.from {
+                    events.push(Event {
+                        kv: Some(pair.into()),
+                        ..Event::default()
+                    });
+                }
+            }
+            if piece.is_none() {
+                events.extend(take_deleted(known, None, revision));
+            }
+            if !events.is_empty()
+                && let Some(end) = report(response(events), None).await?
+            {
+                return Ok(Listed::Ended(end));
+            }
+            if piece.is_none() {
+                return Ok(Listed::At(
+                    revision,
+                    newest.map(|write| write.read_at(revision)),
+                ));
+            }
+        }
+    }
+}
+
+enum Listed<T> {
+    /// All changes up to this revision are reported. With the newest write.
+    At(i64, Option<Witness>),
+    /// The receiver of the changes has ended the resync.
+    Ended(T),
+}
+
+/// Removes the keys before `end`, or all, and returns their deletions. The revisions of the deletions are unknown; they get
+/// that of the list.
+fn take_deleted(keys: &mut Keys, end: Option<&[u8]>, revision: i64) -> impl Iterator<Item = Event> {
+    std::iter::from_fn(move || {
+        let is_deleted = keys
+            .first()
+            .is_some_and(|key| end.is_none_or(|end| **key < *end));
+        let key = is_deleted.then(|| keys.pop_first()).flatten()?;
+        Some(Event {
+            r#type: DELETE,
+            kv: Some(KeyValue {
+                key: key.into_vec().into(),
+                mod_revision: revision,
+                ..KeyValue::default()
+            }),
+            prev_kv: None,
+        })
+    })
+}

@@ -1,0 +1,219 @@
+//! The position of a watch with `--cursor` or `--resync`, and the keys that exist there.
+
+use etcdtool_client::base::error::{Error, Result, ServerError, Stage};
+use etcdtool_client::request::{GetRequest, KeyRange, WatchRequest};
+use etcdtool_client::watcher::Watcher;
+use etcdtool_client::{Connection, Position, WatchResponse, Witness};
+
+use super::cursor::{Cursor, CursorFile};
+use super::known_keys::{self, Keys, KeysFile};
+use crate::{Scan, ScanOptions};
+
+pub struct Tracker {
+    pub(super) range: KeyRange,
+    /// Whether the watch continues after a compaction.
+    pub resync: bool,
+    /// Whether to show progress notifications: the server sends them in any case, to move the cursor.
+    pub shows_progress: bool,
+    /// Where the cluster was at the start.
+    pub start: Position,
+    /// Whether the cluster was restored to an earlier state, so that its whole history has to be reported.
+    pub is_restored: bool,
+    /// With `--resync`, the keys at the position; None if its revision was compacted before they were read.
+    pub(super) keys: Option<Keys>,
+    keys_file: Option<KeysFile>,
+    position: Cursor,
+    cursor: Option<CursorFile>,
+    is_saved: bool,
+}
+
+impl Tracker {
+    /// Sets the revision of the request: the one in the file, else the requested one, else the next one.
+    pub async fn start(
+        mut cursor: Option<CursorFile>,
+        resync: bool,
+        request: &mut WatchRequest,
+        connection: &Connection,
+    ) -> Result<Self> {
+        let range = request.range.clone();
+        let start = Position::ask_for(connection, &range).await?;
+        let saved = match &mut cursor {
+            Some(cursor) => {
+                let missing = cursor.missing_write(connection).await?;
+                cursor.resume(&start, missing, resync)?
+            }
+            None => None,
+        };
+        let (mut position, is_restored) = match saved {
+            Some(saved) => saved,
+            None => {
+                let next = start.revision + 1;
+                let first = match request.revision {
+                    revision if revision > next => {
+                        let reason = format!("the cluster is at revision {}", start.revision);
+                        return Err(Error::usage(format!(
+                            "revision {revision} does not exist yet"
+                        ))
+                        .cause(Stage::Settings, None, reason));
+                    }
+                    1.. => request.revision,
+                    _ => next,
+                };
+                (Cursor::new(start.cluster, &range, first), false)
+            }
+        };
+        let known_term = if is_restored { 0 } else { position.raft_term };
+        position.raft_term = start.term.unwrap_or(known_term);
+        position.min_surplus = start.min_surplus;
+        position.only = request.only;
+        let next = position.next_revision;
+        request.revision = next;
+        let shows_progress = request.progress_notify;
+        request.progress_notify |= cursor.is_some();
+        let (mut keys, mut keys_file) = (None, None);
+        if resync {
+            if let Some(cursor) = &cursor {
+                let header = Cursor::new(start.cluster, &range, 1);
+                let header = serde_json::to_string(&header).map_err(anyhow::Error::from)?;
+                let file = KeysFile::new(cursor.beside(".keys"), header);
+                keys = file.read(next);
+                keys_file = Some(file);
+            }
+            if keys.is_none() && !is_restored {
+                keys = list_keys(&range, next - 1, connection).await?;
+            }
+        }
+        let mut tracker = Self {
+            range,
+            resync,
+            shows_progress,
+            start,
+            is_restored,
+            keys,
+            keys_file,
+            position,
+            cursor,
+            is_saved: false,
+        };
+        // If the cluster was restored, the file must show that until all keys are reported.
+        if !is_restored {
+            tracker.save()?;
+        }
+        Ok(tracker)
+    }
+
+    /// Records that this response was shown, and with it all revisions before `next`.
+    pub fn advance(&mut self, response: &WatchResponse, next: i64) {
+        if let Some(keys) = &mut self.keys {
+            for event in &response.events {
+                if known_keys::apply(keys, event)
+                    && let Some(file) = &mut self.keys_file
+                {
+                    file.add(event);
+                }
+            }
+        }
+        if next > self.position.next_revision {
+            let term = response.header.map_or(0, |header| header.raft_term);
+            self.position.raft_term = self.position.raft_term.max(term);
+            self.position.next_revision = next;
+            self.is_saved = false;
+        }
+    }
+
+    /// Adds what the watcher knows of the same history.
+    pub fn note_history(&mut self, watcher: &Watcher) {
+        if self.is_restored {
+            return;
+        }
+        if watcher.min_surplus() > self.position.min_surplus {
+            (self.position.min_surplus, self.is_saved) = (watcher.min_surplus(), false);
+        }
+        self.is_saved &= !Witness::note(&mut self.position.last_writes, watcher.witness());
+    }
+
+    pub fn last_writes(&self) -> Option<&Witness> {
+        self.position.last_writes.as_ref()
+    }
+
+    /// Continues after `revision`, with the keys that existed then and the newest write among them.
+    pub(super) fn resume_after(
+        &mut self,
+        revision: i64,
+        keys: Keys,
+        newest: Option<&Witness>,
+    ) -> Result<()> {
+        // As in the watcher, only a server with a raft log has its writes compared.
+        let newest = newest.filter(|_| self.start.min_surplus.is_some());
+        Witness::note(&mut self.position.last_writes, newest);
+        self.keys = Some(keys);
+        self.is_restored = false;
+        self.position.next_revision = revision + 1;
+        self.is_saved = false;
+        if let Some(file) = &mut self.keys_file {
+            file.close();
+        }
+        self.save()
+    }
+
+    pub fn next_revision(&self) -> i64 {
+        self.position.next_revision
+    }
+
+    pub fn has_cursor(&self) -> bool {
+        self.cursor.is_some()
+    }
+
+    pub fn needs_save(&self) -> bool {
+        self.cursor.is_some() && !self.is_saved
+    }
+
+    pub fn save(&mut self) -> Result<()> {
+        let Some(cursor) = self.cursor.as_ref().filter(|_| !self.is_saved) else {
+            return Ok(());
+        };
+        let revision = self.position.next_revision - 1;
+        if let Some(file) = &mut self.keys_file {
+            file.save(revision)?;
+        }
+        cursor.save(&self.position)?;
+        self.is_saved = true;
+        if let (Some(file), Some(keys)) = (&mut self.keys_file, &self.keys)
+            && file.needs_rewrite(keys)
+        {
+            file.rewrite(keys, revision)?;
+        }
+        Ok(())
+    }
+}
+
+/// The keys that existed at `revision`; None if that revision was compacted.
+async fn list_keys(
+    range: &KeyRange,
+    revision: i64,
+    connection: &Connection,
+) -> Result<Option<Keys>> {
+    let mut keys = Keys::new();
+    if revision < 1 {
+        return Ok(Some(keys));
+    }
+    let request = GetRequest {
+        revision,
+        keys_only: true,
+        ..GetRequest::of(range.for_reading())
+    };
+    let options = ScanOptions::relaxed(connection);
+    let listed = async {
+        let mut scan = Scan::start(connection.clone(), request, options).await?;
+        while let Some(piece) = scan.next().await? {
+            for pair in piece.pairs() {
+                keys.insert(pair?.key.into());
+            }
+        }
+        Ok::<_, Error>(())
+    };
+    match listed.await {
+        Err(error) if error.is(ServerError::Compacted) => Ok(None),
+        listed => listed.map(|()| Some(keys)),
+    }
+}

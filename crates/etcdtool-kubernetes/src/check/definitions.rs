@@ -1,0 +1,116 @@
+//! Finds objects whose definition or version is gone.
+
+use std::collections::BTreeSet;
+
+use etcdtool_client::base::{Suggestion, message};
+use serde_json::json;
+
+use super::facts::{Fact, Facts};
+use super::findings::{Findings, Problem};
+use super::item::Item;
+use crate::fields::text;
+use crate::wording::{APPLY, rewrite_command, shown, word};
+
+/// The resources that Kubernetes removed before 1.30, where the table of types begins: the name in their keys, and the last
+/// version that had them. Their objects stay in etcd after an upgrade.
+const REMOVED: &[(&str, &str)] = &[
+    ("auditsinks", "auditregistration.k8s.io/v1alpha1"),
+    ("clustercidrs", "networking.k8s.io/v1alpha1"),
+    (
+        "initializerconfigurations",
+        "admissionregistration.k8s.io/v1alpha1",
+    ),
+    ("podpresets", "settings.k8s.io/v1alpha1"),
+    ("podschedulings", "resource.k8s.io/v1alpha1"),
+    ("podsecuritypolicy", "policy/v1beta1"),
+    ("thirdpartyresources", "extensions/v1beta1"),
+];
+
+/// Whether the item belongs to a removed resource, which the API server never reads.
+pub(super) fn is_leftover(item: &Item<'_>, facts: &Facts) -> bool {
+    let mut removed = REMOVED.iter();
+    removed.any(|(name, version)| *name == item.resource.name && !facts.is_served(version))
+}
+
+pub(super) fn check(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
+    if !item.resource.is_custom {
+        return check_built_in(item, facts, findings);
+    }
+    let resource = &item.resource.name;
+    let definition = || format!("crd/{resource}");
+    let (problem, state, command) = match (facts.definitions.get(resource), &item.content) {
+        (None, _) if !facts.has(Fact::Aggregated(item.resource.group())) => {
+            let restore = Suggestion::on_cluster("kube restore").arg(shown(&definition()));
+            let command = message!("{} | kubectl {APPLY} -f -", restore.words("--from BACKUP"));
+            let state = "without a definition".to_owned();
+            (Problem::NoDefinition, state, command)
+        }
+        (Some(Some(defined)), Ok(json)) => {
+            let version = text(json, "/apiVersion").rsplit('/').next();
+            let (version, storage) = (version.unwrap_or_default(), &defined.storage);
+            if version == storage {
+                return;
+            }
+            if defined.versions.iter().any(|it| it == version) {
+                let state = format!("stored as {version}, while the storage version is {storage}");
+                (Problem::OldVersion, state, rewrite_command(resource).into())
+            } else {
+                let state = format!("stored as {version}, which the definition lacks");
+                let (definition, patch) = (word(&definition()), word(&adding_patch(version)));
+                let command = message!("kubectl patch {definition} --type json -p {patch}");
+                (Problem::NoVersion, state, command)
+            }
+        }
+        _ => return,
+    };
+    findings.add_to_group(problem, item, state, command);
+}
+
+/// Whether the item is a custom resource that may be stored in another version than the storage version.
+pub(super) fn may_be_old(item: &Item<'_>, facts: &Facts) -> bool {
+    let version = text(item.json(), "/apiVersion").rsplit('/').next();
+    facts
+        .definition_of(item)
+        .is_some_and(|it| version != Some(&it.storage))
+}
+
+/// The API server refuses to remove a version that is in `status.storedVersions`, also if no object has it any more.
+/// `with_old_objects` are the definitions that still need their old versions.
+pub(super) fn stored_version_notes(
+    facts: &Facts,
+    with_old_objects: &BTreeSet<String>,
+) -> Vec<String> {
+    let notes = facts.definitions.iter().filter_map(|(name, definition)| {
+        let is_done = !with_old_objects.contains(name);
+        let definition = definition.as_ref().filter(|it| is_done && !it.old_stored.is_empty())?;
+        let (object, old) = (word(&format!("crd/{name}")), shown(&definition.old_stored.join(", ")));
+        let patch = word(&json!({"status": {"storedVersions": [definition.storage]}}).to_string());
+        Some(format!(
+            "{object}: no object is stored as {old}; before you remove that version: kubectl patch {object} --subresource status --type merge -p {patch}"
+        ))
+    });
+    Vec::from_iter(BTreeSet::from_iter(notes))
+}
+
+/// Kubernetes keeps decoding beta versions that it no longer serves, but removes alpha versions completely. Only the API server
+/// can distinguish these from versions that are merely disabled.
+fn check_built_in(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
+    let stored = text(item.json(), "/apiVersion");
+    if stored
+        .rsplit('/')
+        .next()
+        .is_some_and(|it| it.contains("alpha"))
+        && !facts.is_served(stored)
+    {
+        let state = format!("not checked, because the API server does not serve {stored}");
+        let command = "# if `kubectl get` fails, write them again with a Kubernetes that has this version and a later one";
+        findings.add_to_group(Problem::Unchecked, item, state, command.to_owned());
+    }
+}
+
+/// The patch that adds a version to a definition. Its schema keeps all fields.
+fn adding_patch(version: &str) -> String {
+    let schema = json!({"type": "object", "x-kubernetes-preserve-unknown-fields": true});
+    let value = json!({"name": version, "served": false, "storage": false, "schema": {"openAPIV3Schema": schema}});
+    json!([{"op": "add", "path": "/spec/versions/-", "value": value}]).to_string()
+}

@@ -1,0 +1,341 @@
+//! Facts about all objects, for findings that depend on other objects.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+use std::hash::{BuildHasher, RandomState};
+
+use etcdtool_client::base::time;
+use kube_objects::{Resource, metadata_time};
+use serde_json::Value;
+
+use super::item::Item;
+use crate::fields::{list, text};
+use crate::volumes::destructive_policy;
+
+/// Pairs of strings are a namespace and a name, unless noted.
+#[derive(Clone, Copy, Hash)]
+pub(super) enum Fact<'a> {
+    Uid(&'a str),
+    /// An object with this name cannot be decoded, so that its UID is unknown.
+    UnreadName(&'a str),
+    /// An object of this built-in resource cannot be decoded.
+    UnreadResource(&'a str),
+    /// An object with this kind in lower case and this name owns another one.
+    Owner(&'a str, &'a str),
+    /// The key with this name decrypts an object of this resource.
+    Decrypts {
+        key: &'a str,
+        resource: &'a str,
+    },
+    /// Another server has the API of this group.
+    Aggregated(&'a str),
+    /// An APIService has this name: `VERSION.GROUP`.
+    Served(&'a str),
+    /// This etcd has objects of the built-in resource. `--etcd-servers-overrides` can move a resource to another etcd.
+    Stored(&'a str),
+    /// The volume with this name loses its data when its claim is gone.
+    Destructive(&'a str),
+    Claim(&'a str, &'a str),
+    Namespace(&'a str),
+    Node(&'a str),
+    ReadyNode(&'a str),
+    Service(&'a str, &'a str),
+    ReachableService(&'a str, &'a str),
+}
+
+/// The definition of a custom resource.
+pub(super) struct Definition {
+    /// None if the definition contradicts itself: a damaged one must not make its intact objects look damaged.
+    pub(super) resource: Option<Resource>,
+    pub(super) kind: String,
+    pub(super) versions: Vec<String>,
+    pub(super) storage: String,
+    /// The other versions in `status.storedVersions`.
+    pub(super) old_stored: Vec<String>,
+}
+
+#[derive(Default)]
+pub(super) struct Facts {
+    /// Only hashes are kept: a large cluster has millions of facts.
+    hashes: HashSet<u64>,
+    hasher: RandomState,
+    /// The definitions by name; none for one that cannot be decoded.
+    pub(super) definitions: HashMap<String, Option<Definition>>,
+    /// The volume claims that are being deleted, each with a pod that uses it.
+    deleted_claims: HashMap<(String, String), Option<String>>,
+    /// The namespaces that are being deleted, each with one of its pods.
+    deleted_namespaces: HashMap<String, Option<String>>,
+    /// The hashes of an object's UID or a namespace's name, each paired with that of an object that its end can take along.
+    dependents: BTreeSet<(u64, u64)>,
+    /// The name of the volume of each claim, by the hash of the claim.
+    volumes: HashMap<u64, String>,
+    /// The end of the last grace period among the pods that a deletion waits for, by the hash of a pod's UID, of its namespace or
+    /// of a claim that it uses.
+    grace_ends: HashMap<u64, i64>,
+    /// The latest time that the control plane has written.
+    pub(super) last_write: i64,
+    pub(super) has_encrypted: bool,
+}
+
+impl Facts {
+    pub(super) fn has(&self, fact: Fact<'_>) -> bool {
+        self.hashes.contains(&self.hasher.hash_one(fact))
+    }
+
+    fn insert(&mut self, fact: Fact<'_>) {
+        self.hashes.insert(self.hasher.hash_one(fact));
+    }
+
+    /// Records that the end of `first` can lead to the end of `second`.
+    fn link(&mut self, first: Fact<'_>, second: Fact<'_>) {
+        if !matches!(first, Fact::Uid("")) {
+            let pair = (self.hasher.hash_one(first), self.hasher.hash_one(second));
+            self.dependents.insert(pair);
+        }
+    }
+
+    /// The volumes whose data the end of this object can destroy: it is their claim, or it owns, contains or holds that claim.
+    pub(super) fn volumes_at_risk<'a>(&'a self, item: &'a Item<'_>) -> BTreeSet<&'a str> {
+        let (namespace, name) = (item.namespace(), item.name.name.as_str());
+        let start = match item.plural() {
+            "persistentvolumeclaims" => Fact::Claim(namespace, name),
+            // The other objects of a namespace are deleted after its pods.
+            "pods" if self.deleted_namespaces.contains_key(namespace) => Fact::Namespace(namespace),
+            _ => Fact::Uid(text(item.json(), "/metadata/uid")),
+        };
+        let claims = self.with_dependents(start).into_iter();
+        let mut volumes =
+            BTreeSet::from_iter(claims.filter_map(|hash| Some(&**self.volumes.get(&hash)?)));
+        volumes.extend((item.plural() == "persistentvolumes").then_some(name));
+        volumes.retain(|it| self.has(Fact::Destructive(it)));
+        volumes
+    }
+
+    /// The hashes of an object, and of all objects that its end can take along.
+    fn with_dependents(&self, start: Fact<'_>) -> HashSet<u64> {
+        let (mut waiting, mut seen) = (vec![self.hasher.hash_one(start)], HashSet::new());
+        while let Some(hash) = waiting.pop() {
+            if seen.insert(hash) {
+                let dependents = self.dependents.range((hash, 0)..=(hash, u64::MAX));
+                waiting.extend(dependents.map(|it| it.1));
+            }
+        }
+        seen
+    }
+
+    /// The Unix time at which the last grace period ends among the stopping pods that hold up the deletion of this object.
+    pub(super) fn grace_end(&self, item: &Item<'_>) -> Option<i64> {
+        let (json, name) = (item.json(), item.name.name.as_str());
+        let is_foreground =
+            list(json, "/metadata/finalizers").contains(&"foregroundDeletion".into());
+        let of = |fact| self.grace_ends.get(&self.hasher.hash_one(fact)).copied();
+        match item.plural() {
+            "namespaces" => of(Fact::Namespace(name)),
+            "persistentvolumeclaims" => of(Fact::Claim(item.namespace(), name)),
+            "persistentvolumes" => of(Fact::Claim(
+                text(json, "/spec/claimRef/namespace"),
+                text(json, "/spec/claimRef/name"),
+            )),
+            _ if is_foreground => {
+                let owned = self.with_dependents(Fact::Uid(text(json, "/metadata/uid")));
+                owned
+                    .iter()
+                    .filter_map(|hash| self.grace_ends.get(hash).copied())
+                    .max()
+            }
+            _ => None,
+        }
+    }
+
+    /// Records that the deletion of `waiting` waits for this pod, if the pod is stopping.
+    fn note_grace(&mut self, waiting: Fact<'_>, pod: &Value) {
+        if let Some(end) = metadata_time(pod, "deletionTimestamp") {
+            let known = self
+                .grace_ends
+                .entry(self.hasher.hash_one(waiting))
+                .or_insert(end);
+            *known = end.max(*known);
+        }
+    }
+
+    /// Whether an APIService registers this `apiVersion`.
+    pub(super) fn is_served(&self, api_version: &str) -> bool {
+        let (group, version) = api_version.split_once('/').unwrap_or(("", api_version));
+        self.has(Fact::Served(&format!("{version}.{group}")))
+    }
+
+    pub(super) fn definition_of(&self, item: &Item<'_>) -> Option<&Definition> {
+        self.definitions.get(&item.resource.name)?.as_ref()
+    }
+
+    /// The built-in or defined resource among whose keys the item is.
+    pub(super) fn resource_of(&self, item: &Item<'_>) -> Option<&Resource> {
+        let defined = || self.definition_of(item)?.resource.as_ref();
+        item.resource.built_in.or_else(defined)
+    }
+
+    /// A pod that uses a claim that is being deleted.
+    pub(super) fn user_of_claim(&self, namespace: &str, name: &str) -> Option<&str> {
+        let claim = (namespace.to_owned(), name.to_owned());
+        self.deleted_claims.get(&claim)?.as_deref()
+    }
+
+    /// A pod of a namespace that is being deleted.
+    pub(super) fn pod_in(&self, namespace: &str) -> Option<&str> {
+        self.deleted_namespaces.get(namespace)?.as_deref()
+    }
+
+    pub(super) fn add(&mut self, item: &Item<'_>) {
+        let name = item.name.name.as_str();
+        let key_name = item.key.rsplit('/').next().unwrap_or_default();
+        self.has_encrypted |= item.envelope.is_some();
+        if item.plural() == "customresourcedefinitions" {
+            let definition = item.content.as_ref().ok().map(definition);
+            self.definitions.insert(key_name.to_owned(), definition);
+        }
+        // The keys show these facts also if the values cannot be decoded.
+        self.insert(Fact::Stored(item.plural()));
+        match item.plural() {
+            "apiservices" => self.insert(Fact::Served(key_name)),
+            "namespaces" => self.insert(Fact::Namespace(key_name)),
+            // The keys of pods follow those of namespaces.
+            "pods" => {
+                if let Some(pod) = self.deleted_namespaces.get_mut(item.namespace()) {
+                    pod.get_or_insert_with(|| name.to_owned());
+                }
+            }
+            _ => {}
+        }
+        let Ok(json) = &item.content else {
+            self.insert(Fact::UnreadName(name));
+            self.insert(Fact::UnreadResource(item.plural()));
+            return;
+        };
+        self.insert(Fact::Uid(text(json, "/metadata/uid")));
+        for owner in list(json, "/metadata/ownerReferences") {
+            let kind = text(owner, "/kind").to_lowercase();
+            self.insert(Fact::Owner(&kind, text(owner, "/name")));
+        }
+        if let (Some(envelope), None) = (item.envelope, item.refusal) {
+            let (key, resource) = (envelope.key, item.resource.name.as_str());
+            self.insert(Fact::Decrypts { key, resource });
+        }
+        let created = metadata_time(json, "creationTimestamp");
+        self.last_write = self.last_write.max(created.unwrap_or_default());
+        self.add_links(item, json);
+        self.add_of_kind(item, json);
+    }
+
+    fn add_links(&mut self, item: &Item<'_>, json: &Value) {
+        let (namespace, name) = (item.namespace(), item.name.name.as_str());
+        let uid = Fact::Uid(text(json, "/metadata/uid"));
+        for owner in list(json, "/metadata/ownerReferences") {
+            self.link(Fact::Uid(text(owner, "/uid")), uid);
+        }
+        match item.plural() {
+            "namespaces" => self.link(uid, Fact::Namespace(name)),
+            "persistentvolumeclaims" => {
+                let claim = Fact::Claim(namespace, name);
+                self.link(uid, claim);
+                self.link(Fact::Namespace(namespace), claim);
+                let volume = text(json, "/spec/volumeName").to_owned();
+                self.volumes.insert(self.hasher.hash_one(claim), volume);
+            }
+            _ => {}
+        }
+    }
+
+    fn add_of_kind(&mut self, item: &Item<'_>, json: &Value) {
+        let (namespace, name) = (item.namespace(), item.name.name.as_str());
+        let has_items = |value, pointer| !list(value, pointer).is_empty();
+        match item.plural() {
+            "apiservices" if !text(json, "/spec/service/name").is_empty() => {
+                self.insert(Fact::Aggregated(text(json, "/spec/group")));
+            }
+            "endpoints" => {
+                let mut subsets = list(json, "/subsets").iter();
+                if subsets.any(|it| has_items(it, "/addresses")) {
+                    self.insert(Fact::ReachableService(namespace, name));
+                }
+            }
+            "endpointslices" => {
+                let is_ready = |it: &Value| it.pointer("/conditions/ready") != Some(&false.into());
+                if list(json, "/endpoints").iter().any(is_ready) {
+                    let service = text(json, "/metadata/labels/kubernetes.io~1service-name");
+                    self.insert(Fact::ReachableService(namespace, service));
+                }
+            }
+            // The leases of nodes have the time of other clocks.
+            "leases" if namespace == "kube-system" => {
+                let renewed = time::parse(text(json, "/spec/renewTime"));
+                self.last_write = self.last_write.max(renewed.unwrap_or_default());
+            }
+            "namespaces" if metadata_time(json, "deletionTimestamp").is_some() => {
+                self.deleted_namespaces.insert(name.to_owned(), None);
+            }
+            "persistentvolumes" if destructive_policy(json).is_some() => {
+                self.insert(Fact::Destructive(name));
+            }
+            "nodes" => {
+                self.insert(Fact::Node(name));
+                let is_ready = |it| (text(it, "/type"), text(it, "/status")) == ("Ready", "True");
+                if list(json, "/status/conditions").iter().any(is_ready) {
+                    self.insert(Fact::ReadyNode(name));
+                }
+            }
+            "persistentvolumeclaims" if metadata_time(json, "deletionTimestamp").is_some() => {
+                let claim = (namespace.to_owned(), name.to_owned());
+                self.deleted_claims.insert(claim, None);
+            }
+            // The keys of pods follow those of claims. A pod without a node uses no claim yet.
+            "pods" if !text(json, "/spec/nodeName").is_empty() => {
+                self.note_grace(Fact::Uid(text(json, "/metadata/uid")), json);
+                self.note_grace(Fact::Namespace(namespace), json);
+                for volume in list(json, "/spec/volumes") {
+                    let claim = match volume.get("ephemeral") {
+                        Some(_) => format!("{name}-{}", text(volume, "/name")),
+                        None => text(volume, "/persistentVolumeClaim/claimName").to_owned(),
+                    };
+                    let key = (namespace.to_owned(), claim);
+                    if let Some(user) = self.deleted_claims.get_mut(&key) {
+                        *user = Some(name.to_owned());
+                        let pod = Fact::Uid(text(json, "/metadata/uid"));
+                        self.link(pod, Fact::Claim(namespace, &key.1));
+                        self.note_grace(Fact::Claim(namespace, &key.1), json);
+                    }
+                }
+            }
+            "services" => {
+                self.insert(Fact::Service(namespace, name));
+                if text(json, "/spec/type") == "ExternalName" {
+                    self.insert(Fact::ReachableService(namespace, name));
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+fn definition(definition: &Value) -> Definition {
+    let versions = list(definition, "/spec/versions").iter();
+    let name = |version: &Value| text(version, "/name").to_owned();
+    let is_storage = |version: &&Value| version.get("storage") == Some(&true.into());
+    // Old definitions have only `version`.
+    let only = || text(definition, "/spec/version").to_owned();
+    let kind = text(definition, "/spec/names/kind");
+    let is_consistent = |it: &Resource| {
+        text(definition, "/metadata/name") == format!("{}.{}", it.plural, it.group)
+            && text(definition, "/status/acceptedNames/kind") == kind
+            && ["Cluster", "Namespaced"].contains(&text(definition, "/spec/scope"))
+    };
+    let storage = versions.clone().find(is_storage).map_or_else(only, name);
+    let stored = list(definition, "/status/storedVersions")
+        .iter()
+        .map(|it| text(it, "").to_owned());
+    Definition {
+        old_stored: stored.filter(|it| *it != storage).collect(),
+        resource: Resource::of_definition(definition).filter(is_consistent),
+        kind: kind.to_owned(),
+        storage,
+        versions: versions.map(name).collect(),
+    }
+}

@@ -1,0 +1,129 @@
+//! Finds references to namespaces, owners and services that are gone.
+
+use kube_objects::metadata_time;
+use serde_json::{Value, json};
+
+use super::facts::{Fact, Facts};
+use super::findings::{Findings, Problem};
+use super::identity::is_stray;
+use super::item::Item;
+use crate::fields::{list, text};
+use crate::wording::{after_retain, arguments, word};
+
+/// Objects stay behind if the finalizer of their namespace is removed by force. The API server then refuses to change them.
+pub(super) fn check_namespace(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
+    let is_namespaced = facts.resource_of(item).is_some_and(|it| it.is_namespaced);
+    // An event can arrive after its namespace was emptied, and expires by itself.
+    if !is_namespaced || item.plural() == "events" || is_stray(item, facts) {
+        return;
+    }
+    let namespace = item.namespace();
+    if facts.has(Fact::Stored("namespaces")) && !facts.has(Fact::Namespace(namespace)) {
+        let state = format!("in the namespace {namespace}, which does not exist");
+        let command = format!(
+            "# to use them, or to delete them all at once: kubectl create namespace {}",
+            word(namespace)
+        );
+        findings.add_to_group(Problem::NoNamespace, item, state, command);
+    }
+}
+
+/// Warns of an object that the garbage collector is about to delete. That is intended after a deletion of its owner, but not after
+/// a restore. No patch stops a deletion that has begun, and `deletions.rs` reports it once it is stuck.
+pub(super) fn check_owners(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
+    let owners = list(item.json(), "/metadata/ownerReferences");
+    let is_deleting = metadata_time(item.json(), "deletionTimestamp").is_some();
+    if is_deleting || owners.is_empty() || !owners.iter().all(|owner| is_gone(owner, facts)) {
+        return;
+    }
+    let names: Vec<_> = owners.iter().map(|owner| text(owner, "/name")).collect();
+    let (names, object) = (names.join(", "), arguments(&item.name));
+    let reason =
+        format!("its owner {names} no longer exists: it will be deleted, unless you keep it");
+    // The patch also succeeds if the garbage collector was faster.
+    let patch = r#"--type merge -p '{"metadata":{"ownerReferences":null}}'"#;
+    let command = format!("kubectl patch {object} {patch}");
+    let command = after_retain(facts.volumes_at_risk(item), &command);
+    findings.add(Problem::NoOwner, &object, &reason, &command);
+}
+
+/// The owners of an aggregated API are stored elsewhere.
+fn is_gone(owner: &Value, facts: &Facts) -> bool {
+    let version = text(owner, "/apiVersion");
+    let (group, _) = version.split_once('/').unwrap_or_default();
+    !facts.has(Fact::Uid(text(owner, "/uid")))
+        && !facts.has(Fact::UnreadName(text(owner, "/name")))
+        && !facts.has(Fact::Aggregated(group))
+}
+
+/// Checks the services that the API server calls while it handles requests.
+pub(super) fn check_services(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
+    let json = item.json();
+    let mut report = |effect: &str, cause: String, command: &str| {
+        let reason = format!("{effect}, because its service {cause}");
+        let object = arguments(&item.name);
+        findings.add(Problem::NoEndpoints, &object, &reason, command);
+    };
+    let cause = |value: &Value, pointer| unreachable(value.pointer(pointer)?, facts);
+    match item.plural() {
+        "mutatingwebhookconfigurations" | "validatingwebhookconfigurations" => {
+            for webhook in list(json, "/webhooks") {
+                let can_block = text(webhook, "/failurePolicy") == "Fail"
+                    && !list(webhook, "/rules").is_empty();
+                let Some(cause) = cause(webhook, "/clientConfig/service").filter(|_| can_block)
+                else {
+                    continue;
+                };
+                let name = text(webhook, "/name");
+                let effect = format!("the webhook {name} rejects every request that it matches");
+                let patch = json!({"webhooks": [{"name": name, "failurePolicy": "Ignore"}]});
+                let (object, patch) = (arguments(&item.name), word(&patch.to_string()));
+                let command = format!("kubectl patch {object} -p {patch}");
+                report(&effect, cause, &command);
+            }
+        }
+        "apiservices" => {
+            if let Some(cause) = cause(json, "/spec/service") {
+                let file = word(&format!("apiservice-{}.yaml", item.name.name));
+                let object = arguments(&item.name);
+                let save = format!("kubectl get {object} -o yaml > {file}");
+                let advice = "# start the service's pods; if it is uninstalled";
+                let command = format!("{advice}: {save} && kubectl delete {object}");
+                report(
+                    "its API and the deletion of namespaces fail",
+                    cause,
+                    &command,
+                );
+            }
+        }
+        // With one version, nothing is converted.
+        "customresourcedefinitions" if list(json, "/spec/versions").len() > 1 => {
+            let cause = cause(json, "/spec/conversion/webhookClientConfig/service")
+                .or_else(|| cause(json, "/spec/conversion/webhook/clientConfig/service"));
+            if let Some(cause) = cause {
+                let command =
+                    "# start the service's pods: without the webhook, writes can lose fields";
+                report("the conversion between its versions fails", cause, command);
+            }
+        }
+        _ => {}
+    }
+}
+
+/// The name of a service that certainly cannot be called, with the reason.
+fn unreachable(service: &Value, facts: &Facts) -> Option<String> {
+    let (namespace, name) = (text(service, "/namespace"), text(service, "/name"));
+    let resources = ["services", "endpoints", "endpointslices"];
+    let is_unknown = resources
+        .iter()
+        .any(|it| facts.has(Fact::UnreadResource(it)));
+    // The API server calls itself directly.
+    if is_unknown || name.is_empty() || (namespace, name) == ("default", "kubernetes") {
+        return None;
+    }
+    if !facts.has(Fact::Service(namespace, name)) {
+        return Some(format!("{namespace}/{name} does not exist"));
+    }
+    let is_reachable = facts.has(Fact::ReachableService(namespace, name));
+    (!is_reachable).then(|| format!("{namespace}/{name} has no ready endpoints"))
+}

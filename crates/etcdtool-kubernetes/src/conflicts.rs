@@ -1,0 +1,420 @@
+//! Differences between a cluster and objects that are about to be created in it.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::shell_word;
+use kube_objects::{LeftOut, Manifest, ObjectName, addresses, kept_fields};
+use serde_json::Value;
+
+use crate::deletion::{can_cancel, is_terminating};
+use crate::fields::{list, text};
+use crate::undelete::ending_claims;
+use crate::volumes::{Reserved, Volume, destructive_policy, ending_volumes};
+use crate::wording::policy_command;
+use crate::{ObjectRange, ObjectReader, StoredObject};
+
+/// The annotation of `kubectl rollout restart`.
+const RESTARTED: &str = "/spec/template/metadata/annotations/kubectl.kubernetes.io~1restartedAt";
+
+/// An object that is about to be created.
+pub struct Planned {
+    /// The key below the API server's prefix.
+    pub key: String,
+    pub manifest: Manifest,
+    /// The owners that the manifest does not refer to any more.
+    pub owners: Vec<String>,
+    /// Whether the cluster has it, and is not deleting it.
+    pub exists: bool,
+}
+
+/// What a user must know before the objects are created.
+#[derive(Default)]
+pub struct Conflicts {
+    /// Lost data, and reasons why kubectl will fail.
+    pub warnings: Vec<String>,
+    pub notes: Vec<String>,
+    /// Commands that must run first.
+    pub commands: Vec<String>,
+    /// Manifests that free volumes.
+    pub volumes: Vec<Manifest>,
+    /// Whether an existing object has fields that `kubectl replace` would drop, such as its owner or the selector of a job.
+    pub needs_merge: bool,
+    /// Whether an existing object cannot get its earlier state.
+    pub is_immutable: bool,
+    /// Whether one of the objects is an account `default` that the cluster has made anew.
+    pub has_new_account: bool,
+    /// The objects whose deletion `kube undelete` can cancel.
+    pub cancellable: BTreeSet<ObjectName>,
+    /// The existing objects with fields that their manifests lack.
+    pub added_fields: BTreeMap<ObjectName, Vec<String>>,
+    /// The names of the restored volumes, and of the volumes of restored claims, that the cluster lacks.
+    pub(super) missing_volumes: BTreeSet<String>,
+    /// The cluster's definitions of the custom resources, by key.
+    pub(super) definitions: BTreeMap<String, Value>,
+    /// The keys of the controllers of left-out objects that the cluster has, and is not deleting.
+    pub(super) controllers: BTreeSet<String>,
+    /// The workloads that were restarted since, each with whether its manifest has the time of an earlier restart.
+    pub(super) restarted: Vec<(ObjectName, bool)>,
+    /// Whether an object exists that the cluster could not make again.
+    has_current_data: bool,
+}
+
+impl Planned {
+    /// The keys of its namespace and its definition.
+    fn parents(&self) -> impl Iterator<Item = String> + use<> {
+        let namespace = self.manifest.name().namespace;
+        let namespace = namespace.map(|name| format!("/namespaces/{name}"));
+        namespace.into_iter().chain(self.definition())
+    }
+
+    /// The key of the definition of a custom resource.
+    pub(super) fn definition(&self) -> Option<String> {
+        let mut parts = self.key.split('/').skip(1);
+        let (group, plural) = (parts.next()?, parts.next()?);
+        let is_custom = group.contains('.') && !kube_objects::Resource::has_group(group);
+        is_custom
+            .then(|| format!("/apiextensions.k8s.io/customresourcedefinitions/{plural}.{group}"))
+    }
+}
+
+/// The names of the definitions that are created together with their resources.
+pub(super) fn new_definitions(objects: &[Planned]) -> Vec<String> {
+    let used: BTreeSet<_> = objects.iter().filter_map(Planned::definition).collect();
+    let new = objects
+        .iter()
+        .filter(|it| !it.exists && used.contains(&it.key));
+    new.map(|it| it.manifest.name().name).collect()
+}
+
+/// Compares objects with the cluster, and removes requests that it would refuse. `frees_volumes` prefers manifests to commands.
+pub async fn resolve(
+    cluster: &ObjectReader,
+    objects: &mut [Planned],
+    controllers: &[String],
+    frees_volumes: bool,
+) -> Result<Conflicts> {
+    let mut conflicts = Conflicts::default();
+    let terminating = conflicts.find_existing(cluster, objects).await?;
+    let read = cluster.each_of(controllers, |_, controller| {
+        // The deletion of a namespace reaches its controllers later.
+        let namespace = controller.name.namespace.as_ref();
+        let is_ending = |name| terminating.contains_key(&format!("/namespaces/{name}"));
+        if !is_terminating(&controller) && !namespace.is_some_and(is_ending) {
+            conflicts.controllers.insert(controller.key);
+        }
+    });
+    read.await?;
+    conflicts.check_nodes(cluster, objects).await?;
+    conflicts.check_addresses(cluster, objects).await?;
+    // Before any advice to wait for the end of a deletion.
+    conflicts
+        .protect_disks(cluster, objects, &terminating)
+        .await?;
+    let reserved = conflicts.check_volumes(cluster, objects).await?;
+    for name in terminating.values() {
+        conflicts.warnings.push(format!(
+            "{name} is still being deleted: kubectl fails until it is gone"
+        ));
+        conflicts
+            .commands
+            .push(format!("kubectl wait --for delete {name} --timeout 10m"));
+    }
+    // Such a manifest needs --force-conflicts, which overwrites objects, and it can be applied only once.
+    let frees_volumes =
+        frees_volumes && !conflicts.has_current_data && new_definitions(objects).is_empty();
+    for volume in reserved {
+        match volume.free_manifest().filter(|_| frees_volumes) {
+            Some(manifest) => conflicts.volumes.push(manifest),
+            None => conflicts.commands.push(volume.free_command()),
+        }
+    }
+    Ok(conflicts)
+}
+
+/// The object as arguments of kubectl: `configmap/colors -n shop`.
+pub fn arguments(name: &ObjectName) -> String {
+    let namespace = name.namespace.as_deref().map(shell_word);
+    let namespace = namespace.map(|it| format!(" -n {it}")).unwrap_or_default();
+    format!("{}{namespace}", shell_word(&name.to_string()))
+}
+
+impl Conflicts {
+    /// The result if the cluster could not be read. Marks all objects as missing: a partial result must not lead to a command
+    /// that overwrites.
+    pub fn unknown(objects: &mut [Planned]) -> Self {
+        objects.iter_mut().for_each(|object| object.exists = false);
+        let note = "could not check for existing objects: kubectl does not overwrite them, and can report errors for them";
+        Self {
+            notes: vec![note.to_owned()],
+            ..Self::default()
+        }
+    }
+
+    /// Marks the objects that exist. Returns the arguments of those whose deletion must end first, by key.
+    async fn find_existing(
+        &mut self,
+        cluster: &ObjectReader,
+        objects: &mut [Planned],
+    ) -> Result<BTreeMap<String, String>> {
+        let parents: BTreeSet<_> = objects.iter().flat_map(Planned::parents).collect();
+        let parents = Vec::from_iter(parents);
+        let mut missing = BTreeSet::from_iter(&parents);
+        let mut terminating = BTreeMap::new();
+        let read = cluster.each_of(&parents, |_, parent| {
+            if is_terminating(&parent) {
+                self.add_cancellable(&parent);
+                terminating.insert(parent.key, arguments(&parent.name));
+            } else {
+                missing.remove(&parent.key);
+                if let (Ok(content), false) = (parent.content, parent.name.kind == "namespace") {
+                    self.definitions.insert(parent.key, content);
+                }
+            }
+        });
+        read.await?;
+        let keys: Vec<_> = objects.iter().map(|it| it.key.clone()).collect();
+        for key in &keys {
+            missing.remove(key);
+        }
+        for key in missing {
+            let name = arguments(&ObjectName::of_key(key));
+            self.warnings.push(format!(
+                "{name} is needed, and is missing or being deleted: restore it, too"
+            ));
+        }
+        let read = cluster.each_of(&keys, |place, current| {
+            let Some(object) = objects.get_mut(place) else {
+                return;
+            };
+            if object.parents().any(|key| terminating.contains_key(&key)) {
+                return;
+            }
+            let name = arguments(&current.name);
+            if is_terminating(&current) {
+                self.add_cancellable(&current);
+                terminating.insert(current.key, name);
+                return;
+            }
+            object.exists = true;
+            let is_derived = current.content.as_ref().is_ok_and(LeftOut::is_derived);
+            self.has_current_data |= !is_derived;
+            self.has_new_account |= is_derived && current.name.kind == "serviceaccount";
+            let Ok(current) = current.content else {
+                return;
+            };
+            let [now, then] = [&current, object.manifest.json()].map(|it| text(it, RESTARTED));
+            if !now.is_empty() && now != then {
+                self.restarted.push((object.manifest.name(), !then.is_empty()));
+            }
+            self.needs_merge |= !Manifest::can_replace(&current);
+            if let Some(field) = object.manifest.immutable_difference(&current) {
+                self.is_immutable = true;
+                self.warnings.push(format!(
+                    "{name} exists with another {field}: it comes back only after the current one is deleted"
+                ));
+                let volume = match text(&current, "/kind") {
+                    "PersistentVolume" => text(&current, "/metadata/name"),
+                    _ => text(&current, "/spec/volumeName"),
+                };
+                if !volume.is_empty() {
+                    let retain = policy_command(volume, "Retain");
+                    self.warnings.push(format!(
+                        "deleting {name} can destroy its current disk: run `{retain}` first"
+                    ));
+                }
+            }
+            let managed = list(&current, "/metadata/managedFields");
+            let now = Manifest::of(current.clone());
+            let kept = kept_fields(object.manifest.json(), now.json(), managed);
+            if !kept.is_empty() {
+                self.added_fields.insert(object.manifest.name(), kept);
+            }
+        });
+        read.await?;
+        Ok(terminating)
+    }
+
+    fn add_cancellable(&mut self, object: &StoredObject) {
+        if object.content.as_ref().is_ok_and(can_cancel) {
+            self.cancellable.insert(object.name.clone());
+        }
+    }
+
+    /// Looks at a claim and its volume together, whichever of them is restored, at the claims of the namespaces whose deletion
+    /// must end first, and at the claims that end with a deleted owner.
+    async fn protect_disks(
+        &mut self,
+        cluster: &ObjectReader,
+        objects: &mut [Planned],
+        terminating: &BTreeMap<String, String>,
+    ) -> Result<()> {
+        let deleted = objects.iter().filter(|it| !it.exists).map(|it| &it.key);
+        let deleted = Vec::from_iter(deleted.chain(terminating.keys()).cloned());
+        let doomed = Box::pin(ending_claims(cluster, &deleted)).await?;
+        for claim in &doomed {
+            let name = arguments(&ObjectName::of_key(claim));
+            self.warnings.push(format!(
+                "{name} ends with its owner: a restored owner does not keep it"
+            ));
+        }
+        let keys = objects.iter().map(|it| it.key.as_str());
+        let mut keys = BTreeSet::from_iter(keys.filter(|it| it.starts_with("/persistentvolume")));
+        keys.extend(doomed.iter().map(String::as_str));
+        keys.extend(
+            terminating
+                .keys()
+                .map(String::as_str)
+                .filter(|it| it.starts_with("/namespaces/")),
+        );
+        if keys.is_empty() {
+            return Ok(());
+        }
+        for ending in ending_volumes(cluster, &keys, &doomed).await? {
+            let (volume, name) = (&ending.volume, &ending.volume.name.name);
+            if let Some(object) = &ending.terminating {
+                self.add_cancellable(object);
+            }
+            if let Some(policy) = volume.content.as_ref().ok().and_then(destructive_policy) {
+                let danger = if ending.is_released {
+                    "its PVC is gone: its data may be destroyed already"
+                } else {
+                    "the end of the deletion destroys its data, which is still intact"
+                };
+                self.warnings.push(format!(
+                    "the PV {name} has the reclaim policy {policy}, and {danger}; set Retain first"
+                ));
+                self.commands.push(policy_command(name, "Retain"));
+            }
+            let has_claim = objects.iter().any(|it| it.key == ending.claim);
+            match objects.iter_mut().find(|it| it.key == volume.key) {
+                // The manifest would undo the Retain.
+                Some(restored) if destructive_policy(restored.manifest.json()).is_some() => {
+                    restored.manifest.retain_volume();
+                    self.notes.push(format!(
+                        "the PV {name} has the reclaim policy Retain in the manifest"
+                    ));
+                }
+                None if has_claim && is_terminating(volume) => self.warnings.push(format!(
+                    "the PV {name} is being deleted, and ends with its PVC: restore pv/{name}, too"
+                )),
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+
+    async fn check_nodes(&mut self, cluster: &ObjectReader, objects: &[Planned]) -> Result<()> {
+        if objects.iter().all(|it| it.manifest.node().is_none()) {
+            return Ok(());
+        }
+        let nodes = cluster.names("/minions/").await?;
+        for Planned { manifest, .. } in objects {
+            if let Some(node) = manifest.node().filter(|it| !nodes.contains(*it)) {
+                self.warnings.push(format!(
+                    "{} is pinned to the node {node}, which the cluster lacks: change spec.nodeName",
+                    arguments(&manifest.name())
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    async fn check_addresses(
+        &mut self,
+        cluster: &ObjectReader,
+        objects: &mut [Planned],
+    ) -> Result<()> {
+        if objects.iter().all(|it| it.manifest.addresses().is_empty()) {
+            return Ok(());
+        }
+        let taken = taken_addresses(cluster).await?;
+        for Planned { manifest, .. } in objects {
+            let (name, asked) = (manifest.name(), manifest.addresses());
+            let owner = |address| taken.get(address).filter(|owner| **owner != name);
+            for address in asked.iter().filter(|it| owner(*it).is_some()) {
+                manifest.release_address(address);
+            }
+            let kept = manifest.addresses();
+            for address in asked.iter().filter(|it| !kept.contains(it)) {
+                let reason = match owner(address) {
+                    Some(owner) => format!("is taken by Service {}", owner.name),
+                    None => "depends on the first address".to_owned(),
+                };
+                self.notes.push(format!(
+                    "Service {}: {address} {reason}; a new address will be assigned",
+                    name.name
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the volumes that must be freed.
+    async fn check_volumes(
+        &mut self,
+        cluster: &ObjectReader,
+        objects: &mut [Planned],
+    ) -> Result<Vec<Reserved>> {
+        let new = objects.iter().filter(|it| !it.exists);
+        let new = new.filter_map(|it| it.key.strip_prefix("/persistentvolumes/"));
+        let new: BTreeSet<_> = new.map(str::to_owned).collect();
+        if !new.is_empty() {
+            let current = cluster.names("/persistentvolumes/").await?;
+            self.missing_volumes
+                .extend(new.difference(&current).cloned());
+        }
+        let mut reserved = Vec::new();
+        for Planned { manifest, .. } in objects.iter_mut().filter(|it| !it.exists) {
+            let Some(volume) = manifest.volume().filter(|it| !new.contains(*it)) else {
+                continue;
+            };
+            let start = format!(
+                "PersistentVolumeClaim {}: its PV {volume}",
+                manifest.name().name
+            );
+            let empty = "a new, empty one will be assigned";
+            match Volume::read(cluster, volume, manifest).await? {
+                Volume::Free => {}
+                Volume::Reserved(volume) => {
+                    self.notes
+                        .push(format!("{start} is still reserved for the deleted PVC"));
+                    reserved.push(volume);
+                }
+                Volume::Unreadable => {
+                    self.warnings.push(format!(
+                        "{start} cannot be decoded, and may be reserved for the deleted PVC"
+                    ));
+                }
+                Volume::Missing => {
+                    self.warnings.push(format!(
+                        "{start} no longer exists; {empty}. If its disk still exists, restore pv/{volume}, too"
+                    ));
+                    self.missing_volumes.insert(volume.to_owned());
+                    manifest.release_volume();
+                }
+                Volume::Taken => {
+                    self.warnings
+                        .push(format!("{start} belongs to another PVC; {empty}"));
+                    manifest.release_volume();
+                }
+            }
+        }
+        Ok(reserved)
+    }
+}
+
+/// The owner of each cluster IP and node port.
+async fn taken_addresses(cluster: &ObjectReader) -> Result<HashMap<String, ObjectName>> {
+    let range = ObjectRange::of_kind("services");
+    let mut taken = HashMap::new();
+    cluster
+        .each(&range, |service| {
+            let content = service.content.as_ref().ok();
+            let addresses = content.into_iter().flat_map(addresses);
+            taken.extend(addresses.map(|address| (address, service.name.clone())));
+            Ok(())
+        })
+        .await?;
+    Ok(taken)
+}

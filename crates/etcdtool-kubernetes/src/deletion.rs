@@ -1,0 +1,173 @@
+//! The revision before a deletion. `kube log` shows the revision of the deletion itself, which lacks the object.
+
+use std::collections::BTreeMap;
+
+use etcdtool_client::base::error::Result;
+use kube_objects::{LeftOut, ObjectName};
+use serde_json::Value;
+
+use crate::fields::list;
+use crate::history::{ObjectWrite, each_change};
+use crate::{ObjectRange, ObjectReader, Selected, StoredObject};
+
+/// A part of the selection, and the revision at which its objects are read.
+pub struct Part {
+    pub selected: Selected,
+    pub revision: i64,
+}
+
+/// Moves each part to the revision before its own deletion began, if the reader's revision has deleted a selected object, or if a
+/// named namespace or definition was being deleted. A part stays where it is if the earlier revision is compacted.
+pub async fn go_before(reader: &mut ObjectReader, parts: &mut [Part]) -> Result<()> {
+    let asked = reader.revision();
+    for Part { selected, revision } in &mut *parts {
+        let range = &selected.range;
+        let is_deleted = asked > 1 && deletes(reader, range, asked).await;
+        let start = if is_deleted { asked - 1 } else { asked };
+        *revision = before_termination(reader, range, start, is_deleted).await?;
+    }
+    // One command of kubectl deletes its objects in several revisions, and so does the deletion of a namespace.
+    if parts.iter().any(|part| part.revision != asked) {
+        for Part { selected, revision } in parts.iter_mut().filter(|it| it.revision == asked) {
+            let range = &selected.range;
+            reader.move_to(asked);
+            let mut start = asked;
+            if selected.named.is_some() && reader.each(range, |_| Ok(())).await? == 0 {
+                let deletion = last_deletion(reader, range, asked).await?;
+                start = deletion.map_or(asked, |revision| revision - 1);
+            }
+            *revision = before_termination(reader, range, start, true).await?;
+        }
+    }
+    reader.move_to(asked);
+    Ok(())
+}
+
+/// Whether the revision has deleted a key of the range. An API server writes one key in each revision.
+async fn deletes(reader: &ObjectReader, range: &ObjectRange, revision: i64) -> bool {
+    let after = reader.count(range, revision).await;
+    let before = reader.count(range, revision - 1).await;
+    before.is_ok_and(|before| after.is_ok_and(|after| before > after))
+}
+
+/// The last revision up to `end` that has deleted an object of the range, if the revision before it can be read.
+pub(super) async fn last_deletion(
+    reader: &ObjectReader,
+    range: &ObjectRange,
+    end: i64,
+) -> Result<Option<i64>> {
+    let mut last = None;
+    let read = each_change(reader, range, |change| {
+        if change.old.is_some() && change.new.is_none() && (end == 0 || change.revision <= end) {
+            last = Some(change.revision);
+        }
+        Ok(())
+    });
+    read.await?;
+    Ok(last)
+}
+
+/// The last revision up to `start` at which the object had no `deletionTimestamp`. Later versions have other finalizers.
+/// Without `any_kind`, only namespaces and definitions are moved back.
+pub(super) async fn before_termination(
+    reader: &mut ObjectReader,
+    range: &ObjectRange,
+    start: i64,
+    any_kind: bool,
+) -> Result<i64> {
+    if !range.is_single {
+        return Ok(start);
+    }
+    let is_late = |it: &StoredObject| is_losing_objects(it) || (any_kind && is_terminating(it));
+    reader.move_to(start);
+    let mut object = reader.get(&range.key).await?;
+    while let Some(version) = object.filter(is_late) {
+        reader.move_to(version.revision - 1);
+        object = reader.get(&range.key).await.ok().flatten();
+        if object
+            .as_ref()
+            .is_none_or(|it| it.revision >= version.revision)
+        {
+            return Ok(start);
+        }
+    }
+    Ok(reader.revision())
+}
+
+/// An object that was deleted before the revision at which its part is read.
+pub(super) struct EarlierDeletion {
+    pub(super) name: ObjectName,
+    /// The last revision with the object; none if that is compacted.
+    pub(super) last_revision: Option<i64>,
+}
+
+/// The objects of these parts that were deleted since the last compaction and need a manifest, by key. `kubectl delete -f`
+/// deletes objects just before their namespace, and etcd does not record which deletions belong together.
+pub(super) async fn earlier_deletions(
+    reader: &ObjectReader,
+    parts: &[Part],
+) -> Result<BTreeMap<String, EarlierDeletion>> {
+    let mut deleted = BTreeMap::new();
+    let range = match parts {
+        [] => return Ok(deleted),
+        [part] => part.selected.range.clone(),
+        _ => ObjectRange::all(),
+    };
+    let read = each_change(reader, &range, |change| {
+        if !parts.iter().any(|part| part.includes(&change)) {
+            return Ok(());
+        }
+        deleted.remove(&change.key);
+        let content = change.old.as_ref().and_then(|it| it.content.as_ref().ok());
+        let name = content.map_or_else(|| ObjectName::of_key(&change.key), ObjectName::of);
+        if change.new.is_none() && name.kind != "event" && content.and_then(LeftOut::of).is_none() {
+            let last_revision = change.old.map(|_| change.revision - 1);
+            deleted.insert(
+                change.key,
+                EarlierDeletion {
+                    name,
+                    last_revision,
+                },
+            );
+        }
+        Ok(())
+    });
+    read.await?;
+    Ok(deleted)
+}
+
+impl Part {
+    /// Whether the change is of one of its objects, and not later than its revision.
+    fn includes(&self, change: &ObjectWrite) -> bool {
+        let range = &self.selected.range;
+        let object = change.new.as_ref().or(change.old.as_ref());
+        change.revision <= self.revision
+            && change.key.starts_with(&range.key)
+            && range.may_contain(change.key.as_bytes())
+            && object.is_none_or(|it| range.contains(it))
+    }
+}
+
+/// Whether it is a namespace or a definition whose objects are being deleted. It is deleted after them.
+pub fn is_losing_objects(object: &StoredObject) -> bool {
+    let kinds = ["namespace", "customresourcedefinition.apiextensions.k8s.io"];
+    kinds.contains(&object.name.kind.as_str()) && is_terminating(object)
+}
+
+/// Whether `kube undelete` applies to this object, which is being deleted.
+pub(super) fn can_cancel(object: &Value) -> bool {
+    let has = |pointer| !list(object, pointer).is_empty();
+    match ObjectName::of(object).kind.as_str() {
+        "pod" => false,
+        "namespace" => has("/spec/finalizers") || has("/metadata/finalizers"),
+        _ => has("/metadata/finalizers"),
+    }
+}
+
+pub(crate) fn is_terminating(object: &StoredObject) -> bool {
+    let content = object.content.as_ref();
+    content.is_ok_and(|it| {
+        it.pointer("/metadata/deletionTimestamp")
+            .is_some_and(|time| !time.is_null())
+    })
+}

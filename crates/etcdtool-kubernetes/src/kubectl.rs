@@ -1,0 +1,111 @@
+//! Decides whether kubectl creates, applies or overwrites the objects of `kube restore`.
+
+use kube_objects::ObjectName;
+
+use crate::conflicts::{Conflicts, Planned, new_definitions};
+
+/// The kubectl command for a manifest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verb {
+    /// Leaves existing objects unchanged.
+    Create,
+    /// A server-side apply: existing objects get only the fields that they lack.
+    Apply,
+    /// A server-side apply with `--force-conflicts`: overwrites fields, and keeps those that were added.
+    Overwrite,
+    /// Overwrites whole objects.
+    Replace,
+}
+
+#[derive(Debug)]
+pub struct KubectlPlan {
+    /// None if all objects exist, and one of them cannot get its earlier state.
+    pub verb: Option<Verb>,
+    /// The objects that the cluster has.
+    pub existing: Vec<ObjectName>,
+    pub all_exist: bool,
+    /// The definitions that must be established before kubectl can create their resources.
+    pub new_definitions: Vec<String>,
+    /// The objects that `verb` refuses.
+    pub refused: Vec<Refused>,
+}
+
+/// An object that a server-side apply refuses, unlike `create` and `replace`.
+#[derive(Debug)]
+pub struct Refused {
+    pub name: ObjectName,
+    /// The item that a list of the object has twice.
+    pub duplicate: String,
+    /// Whether `create` or `replace` would rewrite its annotation of `kubectl apply`.
+    pub is_applied: bool,
+    pub exists: bool,
+}
+
+impl KubectlPlan {
+    pub fn new(objects: &[Planned], conflicts: &Conflicts) -> Self {
+        let all_exist = objects.iter().all(|object| object.exists);
+        let new_definitions = new_definitions(objects);
+        let verb = if all_exist {
+            verb_for_existing(objects, conflicts)
+        } else if !conflicts.volumes.is_empty() {
+            // The manifests that free volumes change fields of another manager.
+            Some(Verb::Overwrite)
+        } else if conflicts.has_new_account
+            || !new_definitions.is_empty()
+            || objects.iter().any(needs_apply)
+        {
+            Some(Verb::Apply)
+        } else {
+            Some(Verb::Create)
+        };
+        let is_apply = matches!(verb, Some(Verb::Apply | Verb::Overwrite));
+        let refused = objects.iter().filter(|_| is_apply).filter_map(|object| {
+            Some(Refused {
+                duplicate: object.manifest.duplicate()?,
+                name: object.manifest.name(),
+                is_applied: is_applied(object),
+                exists: object.exists,
+            })
+        });
+        let existing = objects.iter().filter(|object| object.exists);
+        Self {
+            verb,
+            existing: existing.map(|object| object.manifest.name()).collect(),
+            all_exist,
+            new_definitions,
+            refused: refused.collect(),
+        }
+    }
+
+    /// Whether `kubectl create` must follow, for the missing objects that `verb` refuses.
+    pub fn needs_create_afterwards(&self) -> bool {
+        self.refused.iter().any(|object| !object.exists)
+    }
+}
+
+fn verb_for_existing(objects: &[Planned], conflicts: &Conflicts) -> Option<Verb> {
+    if conflicts.is_immutable {
+        None
+    } else if conflicts.needs_merge || objects.iter().any(is_applied) {
+        Some(Verb::Overwrite)
+    } else {
+        Some(Verb::Replace)
+    }
+}
+
+/// Whether the object is missing, and `kubectl create` is wrong for it.
+fn needs_apply(object: &Planned) -> bool {
+    // The cluster makes this account at once, so that `kubectl create` would come too late.
+    let is_default_account =
+        object.key.starts_with("/serviceaccounts/") && object.key.ends_with("/default");
+    !object.exists && (is_default_account || is_applied(object))
+}
+
+/// Whether the object has the annotation of `kubectl apply`, which only [`APPLY`](crate::wording::APPLY) keeps.
+fn is_applied(object: &Planned) -> bool {
+    let annotation = "/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration";
+    object.manifest.json().pointer(annotation).is_some()
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,199 @@
+//! Finds the objects to restore, and those that are left out.
+
+mod read;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use etcdtool_client::base::counted;
+use etcdtool_client::base::error::{Error, Kind};
+use kube_objects::{LeftOut, Manifest, ObjectName, Resource, VersionProblem, owners};
+use serde_json::Value;
+
+use crate::conflicts::{Conflicts, Planned, arguments};
+use crate::volumes::fate_of_disk;
+use crate::{ObjectRange, StoredObject};
+
+/// The longest chain of controllers: a claim belongs to a pod, a job and a cron job.
+const MAX_OWNERS: usize = 3;
+
+#[derive(Default)]
+pub struct Plan {
+    /// In the order of their creation.
+    pub objects: Vec<Planned>,
+    /// By key.
+    pub left_out: BTreeMap<String, (ObjectName, LeftOut)>,
+    /// The keys of objects of the namespaces that are below other prefixes.
+    pub elsewhere: Vec<String>,
+    /// Reasons why objects may be missing, or may be refused.
+    pub warnings: Vec<String>,
+    /// The controllers that the manifest lacks, by key, each with the keys of the left-out objects that depend on it.
+    pub controllers: BTreeMap<String, Vec<String>>,
+    /// The earlier claims that the objects are or use, by key, each with the name of its volume.
+    pub earlier_volumes: BTreeMap<String, String>,
+    /// The earlier definitions of the custom resources, by key.
+    definitions: BTreeMap<String, Value>,
+    /// The earlier volumes of the claims, by name.
+    volumes: BTreeMap<String, Value>,
+}
+
+/// The owners of left-out objects that have been read so far.
+struct Owners {
+    /// Why a plan would leave an object out, by key.
+    left_out: BTreeMap<String, LeftOut>,
+    /// The plurals of the kinds whose objects were all read.
+    read_kinds: BTreeSet<&'static str>,
+}
+
+impl Owners {
+    fn of(plan: &Plan) -> Self {
+        let left_out = plan.left_out.iter();
+        Self {
+            left_out: left_out
+                .map(|(key, (_, reason))| (key.clone(), reason.clone()))
+                .collect(),
+            read_kinds: BTreeSet::new(),
+        }
+    }
+}
+
+impl Plan {
+    /// Adds the object to `objects` or leaves it out. An object that the user has named is always restored, in that version.
+    fn select(
+        &mut self,
+        object: StoredObject,
+        is_named: bool,
+        objects: &mut BTreeMap<String, Planned>,
+    ) {
+        let Ok(content) = object.content else {
+            return;
+        };
+        if !is_named && objects.contains_key(&object.key) {
+            return;
+        }
+        if let Some(reason) = LeftOut::of(&content).filter(|_| !is_named) {
+            self.left_out.insert(object.key, (object.name, reason));
+            return;
+        }
+        self.left_out.remove(&object.key);
+        let planned = Planned {
+            key: object.key.clone(),
+            owners: owners(&content),
+            manifest: Manifest::of(content),
+            exists: false,
+        };
+        objects.insert(object.key, planned);
+    }
+
+    /// Finds the missing controllers: follows the owners of each left-out object, such as pod, replica set and deployment, until
+    /// one is in the manifest. The error is a kind that must be read first.
+    fn follow_owners(
+        &mut self,
+        objects: &BTreeMap<String, Planned>,
+        owners: &Owners,
+    ) -> Result<(), &'static Resource> {
+        let mut controllers = BTreeMap::<_, Vec<_>>::new();
+        for (key, (name, reason)) in &self.left_out {
+            let mut owner = reason.controller(name.namespace.as_deref());
+            for _ in 0..MAX_OWNERS {
+                // A node registers itself.
+                let missing = owner
+                    .filter(|(resource, key)| resource.is_namespaced && !objects.contains_key(key));
+                let Some((resource, owner_key)) = missing else {
+                    break;
+                };
+                match owners.left_out.get(&owner_key) {
+                    Some(reason) => owner = reason.controller(name.namespace.as_deref()),
+                    None if owners.read_kinds.contains(&*resource.plural) => {
+                        controllers.entry(owner_key).or_default().push(key.clone());
+                        break;
+                    }
+                    None => return Err(resource),
+                }
+            }
+        }
+        self.controllers = controllers;
+        Ok(())
+    }
+
+    /// Adapts the manifests to the cluster's definitions, or else to the earlier ones, and names the missing volumes and
+    /// controllers.
+    pub fn complete(&mut self, conflicts: &Conflicts) {
+        for name in &conflicts.missing_volumes {
+            let key = format!("/persistentvolumes/{name}");
+            let restored = self.objects.iter().find(|it| it.key == key);
+            let volume = restored
+                .map(|it| it.manifest.json())
+                .or(self.volumes.get(name));
+            self.warnings.push(fate_of_disk(name, volume));
+        }
+        for object in &mut self.objects {
+            let key = object.definition().unwrap_or_default();
+            let definition = conflicts.definitions.get(&key);
+            let definition = definition.or_else(|| self.definitions.get(&key));
+            let Some(problem) = object.manifest.adapt(definition) else {
+                continue;
+            };
+            let name = arguments(&object.manifest.name());
+            let version = object.manifest.version();
+            self.warnings.push(match problem {
+                VersionProblem::Replaced { stored } => {
+                    format!("{name} is stored as {stored}, which is not served: the manifest has {version}")
+                }
+                VersionProblem::NotServed => format!(
+                    "{name} is stored as {version}, which is not served: kubectl fails until its CRD serves that version"
+                ),
+                VersionProblem::Superseded => format!(
+                    "{name} is stored as {version}: if the cluster does not serve that version, change the manifest with `kubectl convert`"
+                ),
+            });
+        }
+        self.controllers
+            .retain(|key, _| !conflicts.controllers.contains(key));
+        for (key, dependents) in &self.controllers {
+            let controller = ObjectName::of_key(key);
+            let objects = counted(dependents.len(), "object", "objects");
+            self.warnings.push(format!(
+                "{} is not restored, and is needed to make {objects} again: restore it, too",
+                arguments(&controller)
+            ));
+            for key in dependents {
+                if let Some((_, reason)) = self.left_out.get_mut(key) {
+                    *reason = LeftOut::NeedsController(controller.to_string());
+                }
+            }
+        }
+    }
+
+    pub fn nothing_to_restore(&self) -> Error {
+        let Some((name, reason)) = self.left_out.values().next() else {
+            return Error::new(Kind::NotFound, "there were no such objects");
+        };
+        let message = format!("nothing to restore: {name}: {reason}");
+        Error::new(Kind::ConditionNotMet, message)
+            .hint("an object that is named is always restored")
+    }
+}
+
+/// The order of creation. An object precedes its owner, whose controller would otherwise make it anew.
+fn in_order(objects: BTreeMap<String, Planned>) -> Vec<Planned> {
+    let mut objects = Vec::from_iter(objects.into_values());
+    objects.sort_by_cached_key(|object| (object.manifest.rank(), object.owners.is_empty()));
+    objects
+}
+
+/// The objects that are restored together with a namespace or a definition.
+fn contents(object: &StoredObject, with_resources: bool) -> Option<ObjectRange> {
+    if object.name.kind == "namespace" {
+        return Some(ObjectRange::namespace(&object.name.name));
+    }
+    let content = object.content.as_ref().ok();
+    let definition = content.filter(|_| with_resources && is_definition(&object.name))?;
+    Resource::of_definition(definition).map(|resource| ObjectRange::of(&resource))
+}
+
+pub fn is_definition(name: &ObjectName) -> bool {
+    name.kind == "customresourcedefinition.apiextensions.k8s.io"
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,216 @@
+//! Reads the objects of an earlier state that a plan needs.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Message, Suggestion, message};
+use kube_objects::{LeftOut, ObjectName};
+
+use super::{Owners, Plan, contents, in_order};
+use crate::conflicts::{Planned, arguments};
+use crate::deletion::{Part, earlier_deletions, is_losing_objects};
+use crate::fields::text;
+use crate::volumes::UsedClaims;
+use crate::wording::naming;
+use crate::{ObjectRange, ObjectReader, Selected, StoredObject, other_prefixes};
+
+impl Plan {
+    /// Calls `inspect` with each selected object, also if the object cannot be decoded. The versions of the `later`
+    /// objects are newer than the others, so that their `deletionTimestamp` shows no loss.
+    pub async fn read(
+        earlier: &mut ObjectReader,
+        mut parts: Vec<Part>,
+        with_resources: bool,
+        later: &[ObjectName],
+        mut inspect: impl FnMut(&StoredObject),
+    ) -> Result<Self> {
+        let mut plan = Self::default();
+        let asked = earlier.revision();
+        let mut namespaces: BTreeMap<i64, Vec<String>> = BTreeMap::new();
+        let mut objects = BTreeMap::new();
+        // The parts that have several objects, and whose revision etcdtool has chosen.
+        let mut moved = Vec::new();
+        parts.reverse();
+        while let Some(part) = parts.pop() {
+            let (Selected { range, named }, revision) = (&part.selected, part.revision);
+            earlier.move_to(revision);
+            let found = earlier.each(range, |object| {
+                inspect(&object);
+                if is_losing_objects(&object) && !later.contains(&object.name) {
+                    let name = arguments(&object.name);
+                    plan.warnings.push(format!(
+                        "{name} was already being deleted, and may have lost objects: use an earlier snapshot"
+                    ));
+                }
+                if object.name.kind == "namespace" {
+                    let names = namespaces.entry(revision).or_default();
+                    names.push(object.name.name.clone());
+                }
+                parts.extend(contents(&object, with_resources).map(|range| Part {
+                    selected: Selected { range, named: None },
+                    revision,
+                }));
+                plan.select(object, named.is_some(), &mut objects);
+                Ok(())
+            });
+            if let (0, Some(named)) = (found.await?, named) {
+                let message = match revision {
+                    0 => format!("the snapshot has no {named}"),
+                    revision => format!("revision {revision} has no {named}"),
+                };
+                return Err(Error::new(Kind::NotFound, message).hint(missing_hint(range)));
+            }
+            if named.is_none() && revision != asked {
+                moved.push(part);
+            }
+        }
+        plan.find_earlier_deletions(earlier, &moved, &objects).await;
+        plan.find_controllers(earlier, &objects).await?;
+        plan.objects = in_order(objects);
+        plan.read_definitions(earlier).await?;
+        plan.read_volumes(earlier).await?;
+        plan.read_claims(earlier).await?;
+        for (revision, names) in namespaces {
+            earlier.move_to(revision);
+            match other_prefixes::keys(earlier, &names).await {
+                Ok(keys) => plan.elsewhere.extend(keys),
+                // A user of etcd may be limited to the prefix.
+                Err(error) => plan.warnings.push(format!(
+                    "objects below other prefixes are unknown: {}",
+                    error.reason()
+                )),
+            }
+        }
+        Ok(plan)
+    }
+
+    async fn find_earlier_deletions(
+        &mut self,
+        earlier: &ObjectReader,
+        parts: &[Part],
+        objects: &BTreeMap<String, Planned>,
+    ) {
+        let mut deleted = earlier_deletions(earlier, parts)
+            .await
+            .unwrap_or_else(|error| {
+                let reason = error.reason();
+                let warning = format!("objects that were deleted earlier are unknown: {reason}");
+                self.warnings.push(warning);
+                BTreeMap::new()
+            });
+        deleted.retain(|key, _| !objects.contains_key(key));
+        for deletion in deleted.values() {
+            let name = arguments(&deletion.name);
+            let source = match deletion.last_revision {
+                Some(revision) => format!("--rev {revision} has it"),
+                None => "use an earlier snapshot".to_owned(),
+            };
+            self.warnings.push(format!(
+                "{name} is missing: it was deleted before the others; {source}"
+            ));
+        }
+    }
+
+    async fn find_controllers(
+        &mut self,
+        earlier: &ObjectReader,
+        objects: &BTreeMap<String, Planned>,
+    ) -> Result<()> {
+        let mut owners = Owners::of(self);
+        // A whole kind is read at once: each key would cost a search through a whole file.
+        while let Err(resource) = self.follow_owners(objects, &owners) {
+            let range = ObjectRange::of(resource);
+            let read = earlier.each(&range, |object| {
+                let reason = object.content.as_ref().ok().and_then(LeftOut::of);
+                owners
+                    .left_out
+                    .extend(reason.map(|reason| (object.key, reason)));
+                Ok(())
+            });
+            read.await?;
+            owners.read_kinds.insert(&resource.plural);
+        }
+        Ok(())
+    }
+
+    async fn read_definitions(&mut self, earlier: &ObjectReader) -> Result<()> {
+        let used: BTreeSet<_> = self
+            .objects
+            .iter()
+            .filter_map(Planned::definition)
+            .collect();
+        if used.is_empty() {
+            return Ok(());
+        }
+        let range = ObjectRange::of_kind("customresourcedefinitions");
+        let read = earlier.each_value(&range, |key, pair| {
+            if used.contains(key)
+                && let Ok(definition) = earlier.object(pair).content
+            {
+                self.definitions.insert(key.to_owned(), definition);
+            }
+            Ok(())
+        });
+        read.await
+    }
+
+    async fn read_claims(&mut self, earlier: &ObjectReader) -> Result<()> {
+        let mut used = UsedClaims::default();
+        for Planned { key, manifest, .. } in &self.objects {
+            used.add(manifest);
+            let volume = manifest.volume().map(|name| (key.clone(), name.to_owned()));
+            self.earlier_volumes.extend(volume);
+        }
+        if used.is_empty() {
+            return Ok(());
+        }
+        let range = ObjectRange::of_kind("persistentvolumeclaims");
+        let read = earlier.each(&range, |claim| {
+            let volume = claim
+                .content
+                .as_ref()
+                .map_or("", |it| text(it, "/spec/volumeName"));
+            if used.contains(&claim.name) && !volume.is_empty() {
+                self.earlier_volumes
+                    .entry(claim.key)
+                    .or_insert_with(|| volume.to_owned());
+            }
+            Ok(())
+        });
+        read.await.map(drop)
+    }
+
+    async fn read_volumes(&mut self, earlier: &ObjectReader) -> Result<()> {
+        let used = BTreeSet::from_iter(self.objects.iter().filter_map(|it| it.manifest.volume()));
+        if used.is_empty() {
+            return Ok(());
+        }
+        let range = ObjectRange::of_kind("persistentvolumes");
+        let read = earlier.each(&range, |volume| {
+            if let (true, Ok(json)) = (used.contains(volume.name.name.as_str()), volume.content) {
+                self.volumes.insert(volume.name.name, json);
+            }
+            Ok(())
+        });
+        read.await.map(drop)
+    }
+}
+
+/// The hint for a named object that the earlier state lacks.
+fn missing_hint(range: &ObjectRange) -> Message {
+    let mut hint = Message::from("if it was deleted by then, use an earlier state");
+    if range.is_single {
+        let log = naming(
+            Suggestion::on_cluster("kube log"),
+            &ObjectName::of_key(&range.key),
+        );
+        hint.push(message!(
+            ": `{}` shows the deletion, also with --backups",
+            log
+        ));
+    }
+    if range.namespace.is_some() {
+        hint.push("; -n selects another namespace");
+    }
+    hint
+}

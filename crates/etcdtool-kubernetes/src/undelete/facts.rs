@@ -1,0 +1,349 @@
+//! The facts that decide whether Kubernetes deletes an object.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use kube_objects::ObjectName;
+
+use crate::KeyResource;
+use crate::wording::{arguments, policy_command};
+
+pub(super) const DEFINITIONS: &str = "/apiextensions.k8s.io/customresourcedefinitions/";
+
+const KEEP_CLAIMS: &str =
+    "change persistentVolumeClaimRetentionPolicy to Retain, and run the command again";
+
+/// Longer chains of owners are not followed: they can form a loop.
+const MAX_OWNERS: usize = 10;
+
+/// Objects by their keys below the API server's prefix. A key that a relevant object refers to is missing only if it is gone.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Facts(pub(super) BTreeMap<String, Object>);
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Object {
+    /// None if the value cannot be decoded, or is not in etcd. The key then gives the name and the parents, and all other facts are unknown.
+    pub(super) name: Option<ObjectName>,
+    pub(super) uid: String,
+    pub(super) is_deleting: bool,
+    /// Also those in the `spec` of a namespace.
+    pub(super) finalizers: Vec<String>,
+    /// The keys of its namespace and its definition.
+    pub(super) parents: Vec<String>,
+    pub(super) owners: Vec<Reference>,
+    /// The volume of a claim, or the claim of a volume.
+    pub(super) partner: Option<Reference>,
+    /// The reclaim policy of a volume, if it destroys the data.
+    pub(super) destructive_policy: Option<String>,
+    /// Whether `kube restore` leaves it out, for example because a controller makes it again.
+    pub(super) is_derived: bool,
+    /// Why the value cannot be decoded, or cannot be written.
+    pub(super) problem: Option<String>,
+    /// Whether a value that cannot be decoded is older than the deletion of its parent, which therefore has not marked it.
+    pub(super) is_untouched: bool,
+    /// Whether it is a namespace without the finalizer `kubernetes`. Its deletion would leave its objects behind.
+    pub(super) lacks_finalizer: bool,
+    /// The number of pods that a workload wants.
+    pub(super) wanted_pods: Option<i64>,
+    /// Whether `kubectl rollout restart` makes its pods again.
+    pub(super) can_restart: bool,
+    pub(super) scale: Option<Scale>,
+    /// Whether it is a running Job that fails if one more pod is lost.
+    pub(super) has_no_retry: bool,
+}
+
+/// What a StatefulSet keeps.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Scale {
+    /// The numbers of its pods.
+    pub(super) ordinals: Range<i64>,
+    /// The names of its claim templates.
+    pub(super) templates: Vec<String>,
+    /// Whether a scale-down deletes the claims of the removed pods.
+    pub(super) deletes_claims: bool,
+}
+
+/// The place of a pod or a claim in a StatefulSet.
+pub(super) struct SetPlace<'a> {
+    /// The key of the StatefulSet.
+    pub(super) set: &'a str,
+    pub(super) scale: &'a Scale,
+    pub(super) ordinal: i64,
+    /// Whether the StatefulSet wants a pod with this ordinal.
+    is_wanted: bool,
+    /// The key of that pod.
+    pod: String,
+}
+
+impl Object {
+    /// Whether it is unknown if a deletion has marked it.
+    pub(super) fn is_doubtful(&self) -> bool {
+        self.name.is_none() && !self.is_untouched
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Reference {
+    pub(super) key: String,
+    /// Empty for any object with this key.
+    pub(super) uid: String,
+}
+
+/// The keys of objects whose deletion is cancelled. They lose the references to owners that are gone.
+pub(super) type Cancelled<'a> = BTreeSet<&'a str>;
+
+pub(super) fn is_claim(key: &str) -> bool {
+    key.starts_with("/persistentvolumeclaims/")
+}
+
+pub(super) fn is_volume(key: &str) -> bool {
+    key.starts_with("/persistentvolumes/")
+}
+
+/// Whether this claim or its namespace is named.
+pub(super) fn is_named_claim(claim: &str, named: &[String]) -> bool {
+    let namespace = claim.split('/').nth(2);
+    let is_named = |it: &String| it == claim || it.strip_prefix("/namespaces/") == namespace;
+    is_claim(claim) && named.iter().any(is_named)
+}
+
+/// The keys of the namespace and the definition of an object, which can be gone.
+pub(super) fn parents_of(key: &str) -> Vec<String> {
+    let (resource, namespace) = (KeyResource::of(key), ObjectName::of_key(key).namespace);
+    let namespace = namespace.map(|name| format!("/namespaces/{name}"));
+    let definition = format!("{DEFINITIONS}{}", resource.name);
+    let definition = resource.is_custom.then_some(definition);
+    namespace.into_iter().chain(definition).collect()
+}
+
+impl Facts {
+    pub(super) fn name(&self, key: &str) -> ObjectName {
+        let name = self.0.get(key).and_then(|it| it.name.clone());
+        name.unwrap_or_else(|| ObjectName::of_key(key))
+    }
+
+    /// An object that cannot be decoded can have any UID.
+    pub(super) fn find(&self, reference: &Reference) -> Option<&Object> {
+        let Reference { key, uid } = reference;
+        let is_same = |it: &&Object| uid.is_empty() || it.name.is_none() || it.uid == *uid;
+        self.0.get(key).filter(is_same)
+    }
+
+    pub(super) fn is_gone(&self, owner: &Reference) -> bool {
+        self.find(owner).is_none()
+    }
+
+    /// The key of the volume or the claim that is bound to this object, or was bound and is gone.
+    pub(super) fn partner(&self, key: &str) -> Option<&str> {
+        let object = self.0.get(key)?;
+        let partner = object.partner.as_ref()?;
+        let is_ours = |back: &Reference| back.key == key && self.find(back).is_some();
+        let is_bound = match self.0.get(&partner.key) {
+            Some(other) if is_claim(key) => other.partner.as_ref().is_none_or(is_ours),
+            Some(_) => self.find(partner).is_some(),
+            // Without a UID, the volume is only reserved for a future claim.
+            None => is_claim(key) || !partner.uid.is_empty(),
+        };
+        is_bound.then_some(&partner.key)
+    }
+
+    /// The StatefulSets in whose naming scheme this pod or claim is, each with the ordinal in the name.
+    fn places_in_sets<'a>(&'a self, key: &str) -> impl Iterator<Item = SetPlace<'a>> {
+        let parts = || {
+            let (resource, rest) = key.strip_prefix('/')?.split_once('/')?;
+            let (namespace, name) = rest.split_once('/')?;
+            let (stem, ordinal) = name.rsplit_once('-')?;
+            Some((resource, namespace, stem, ordinal.parse().ok()?))
+        };
+        parts()
+            .into_iter()
+            .flat_map(move |(resource, namespace, stem, ordinal)| {
+                let start = format!("/statefulsets/{namespace}/");
+                let sets = self.0.range(start.clone()..);
+                let sets =
+                    sets.map_while(move |(key, set)| Some((key, key.strip_prefix(&start)?, set)));
+                sets.filter_map(move |(set, name, object)| {
+                    let scale = object.scale.as_ref()?;
+                    let is_template = |template: &String| stem == format!("{template}-{name}");
+                    let is_own = match resource {
+                        "pods" => stem == name,
+                        _ => is_claim(key) && scale.templates.iter().any(is_template),
+                    };
+                    is_own.then(|| SetPlace {
+                        set,
+                        scale,
+                        ordinal,
+                        is_wanted: scale.ordinals.contains(&ordinal),
+                        pod: format!("/pods/{namespace}/{name}-{ordinal}"),
+                    })
+                })
+            })
+    }
+
+    /// The keys of the StatefulSet whose scale-down includes this pod or claim, and of that pod. The pod can be gone.
+    pub(super) fn surplus_pod(&self, key: &str) -> Option<(&str, String)> {
+        let is_deleted =
+            |it: &SetPlace<'_>| !it.is_wanted && (it.scale.deletes_claims || !is_claim(key));
+        let place = self.places_in_sets(key).find(is_deleted)?;
+        Some((place.set, place.pod))
+    }
+
+    /// Whether this pod or claim has the name that one of these StatefulSets would give it.
+    pub(super) fn is_named_after_set(&self, key: &str, is_set: impl Fn(&str) -> bool) -> bool {
+        self.places_in_sets(key).any(|place| is_set(place.set))
+    }
+
+    /// The StatefulSet that creates this claim if it is missing.
+    pub(super) fn set_that_needs(&self, claim: &str) -> Option<SetPlace<'_>> {
+        let mut places = self.places_in_sets(claim);
+        places.find(|it| it.is_wanted && !self.is_ending(it.set))
+    }
+
+    /// The key of the StatefulSet that is about to delete this pod or claim. A StatefulSet stops its pods one by one, and keeps
+    /// the claim of a pod that is gone already.
+    pub(super) fn scaled_down_by(&self, key: &str) -> Option<&str> {
+        let (set, pod) = self.surplus_pod(key)?;
+        let mut owners = self.0.get(&pod)?.owners.iter();
+        owners
+            .any(|owner| owner.key == set && !self.is_gone(owner))
+            .then_some(set)
+    }
+
+    /// Why a controller will delete this object, also without its own `deletionTimestamp`.
+    pub(super) fn obstacle(&self, key: &str, cancelled: &Cancelled<'_>) -> Option<String> {
+        let other = self.deleted_with(key, cancelled, MAX_OWNERS)?;
+        let (object, name) = (arguments(&self.name(key)), arguments(&self.name(other)));
+        if self.0.get(key)?.parents.iter().any(|it| it == other) {
+            return Some(format!("it is deleted with {name}: name that, too"));
+        }
+        if self.scaled_down_by(key) == Some(other) {
+            let remedy = if is_claim(key) {
+                KEEP_CLAIMS
+            } else {
+                "scale that up again"
+            };
+            return Some(format!(
+                "it is deleted by the scale-down of {name}: {remedy}"
+            ));
+        }
+        let volume = self.partner(key).filter(|it| is_volume(it));
+        let retain = volume.map(|it| policy_command(&self.name(it).name, "Retain") + " && ");
+        let patch = r#"--type merge -p '{"metadata":{"ownerReferences":null}}'"#;
+        let disown = format!(
+            "{}kubectl patch {object} {patch}",
+            retain.unwrap_or_default()
+        );
+        let mut owners = self.0.get(key)?.owners.iter();
+        if owners.all(|it| self.is_gone(it)) {
+            return Some(format!(
+                "its owner {name} is gone, so it will be deleted: run `{disown}`"
+            ));
+        }
+        let remedy = if other.starts_with("/pods/") {
+            // Outside a scale-down, nothing adds this reference again. Nothing removes it either while the pod stops, even after
+            // a scale-up or a change of the retention policy.
+            &format!("a pod cannot be kept, so run `{disown}`, and then this command again")
+        } else {
+            // A patch would not last, because the controller of an existing owner adds the reference again.
+            "name that, too"
+        };
+        Some(format!("it is deleted with its owner {name}: {remedy}"))
+    }
+
+    /// The references to the owners of an object, to their owners, and so on. A chain ends at an owner that is gone.
+    pub(super) fn ancestors(&self, key: &str) -> Vec<&Reference> {
+        let mut waiting = Vec::from_iter(self.0.get(key).into_iter().flat_map(|it| &it.owners));
+        let mut found = Vec::new();
+        while let Some(owner) = waiting.pop() {
+            if !found.contains(&owner) {
+                waiting.extend(self.find(owner).into_iter().flat_map(|it| &it.owners));
+                found.push(owner);
+            }
+        }
+        found
+    }
+
+    /// Why it is unknown whether the object stays. The second read does not show that: the garbage collector can act much later.
+    pub(super) fn doubt(&self, key: &str) -> Option<String> {
+        let owners = self.ancestors(key).into_iter().map(|it| it.key.as_str());
+        let objects = owners
+            .chain([key])
+            .filter_map(|it| self.0.get_key_value(it));
+        let mut related = objects.flat_map(|(key, object)| object.parents.iter().chain([key]));
+        let unread = related.find(|key| self.0.get(*key).is_some_and(|it| it.name.is_none()))?;
+        let (name, problem) = (
+            arguments(&self.name(unread)),
+            self.0.get(unread)?.problem.as_ref()?,
+        );
+        Some(format!(
+            "it may be deleted with {name}, which cannot be read: {problem}"
+        ))
+    }
+
+    pub(super) fn is_ending(&self, key: &str) -> bool {
+        !self.stays(key, &Cancelled::new(), MAX_OWNERS)
+    }
+
+    /// The key of the parent, the StatefulSet or the owner that takes this object along. One remaining owner keeps it.
+    fn deleted_with(&self, key: &str, cancelled: &Cancelled<'_>, depth: usize) -> Option<&str> {
+        let (object, depth) = (self.0.get(key)?, depth.checked_sub(1)?);
+        let is_ending = |key: &str| self.0.contains_key(key) && !self.stays(key, cancelled, depth);
+        if let Some(parent) = object.parents.iter().find(|it| is_ending(it)) {
+            return Some(parent);
+        }
+        if let Some(set) = self.scaled_down_by(key) {
+            return Some(set);
+        }
+        let is_dropped = |owner: &Reference| cancelled.contains(key) && self.is_gone(owner);
+        let mut owners = object.owners.iter().filter(|it| !is_dropped(it));
+        let existing = owners.clone().find(|it| !self.is_gone(it));
+        let first = existing.or(owners.clone().next())?;
+        let has_none = owners.all(|it| self.is_gone(it) || is_ending(&it.key));
+        has_none.then_some(&first.key)
+    }
+
+    fn stays(&self, key: &str, cancelled: &Cancelled<'_>, depth: usize) -> bool {
+        let is_marked = self.0.get(key).is_none_or(|it| it.is_deleting) && !cancelled.contains(key);
+        !is_marked && self.deleted_with(key, cancelled, depth).is_none()
+    }
+
+    /// The objects of a namespace or a definition.
+    pub(super) fn contents<'a>(
+        &'a self,
+        parent: &str,
+    ) -> impl Iterator<Item = (&'a String, &'a Object)> {
+        let all = self.0.iter();
+        all.filter(move |(_, object)| object.parents.iter().any(|it| it == parent))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Objects with the keys `0`, `1` and so on, each with the number of its owner.
+    fn owned_by(owners: impl IntoIterator<Item = Option<usize>>) -> Facts {
+        let object = |owner: Option<usize>| Object {
+            owners: Vec::from_iter(owner.map(|owner| Reference {
+                key: owner.to_string(),
+                uid: String::new(),
+            })),
+            ..Object::default()
+        };
+        let keys = (0..).map(|number: usize| number.to_string());
+        Facts(keys.zip(owners.into_iter().map(object)).collect())
+    }
+
+    #[test]
+    fn deletion_reaches_an_object_through_ten_owners() {
+        let mut facts = owned_by((1..=10).map(Some).chain([None]));
+        assert!(!facts.is_ending("0"));
+        facts.0.get_mut("10").unwrap().is_deleting = true;
+        assert!(facts.is_ending("0"));
+    }
+
+    #[test]
+    fn objects_that_own_each_other_stay() {
+        assert!(!owned_by([Some(1), Some(0)]).is_ending("0"));
+    }
+}

@@ -1,0 +1,294 @@
+//! Finds the objects whose deletion has ended, and the `kube restore` that brings each back.
+
+use std::collections::BTreeMap;
+
+use etcdtool_client::base::error::Result;
+use etcdtool_client::base::{Message, Suggestion, message};
+use kube_objects::LeftOut;
+use serde_json::Value;
+
+use super::facts::{Facts, is_claim, is_named_claim};
+use super::object::partner;
+use super::plan::{Entry, Plan, State};
+use super::read::Reading;
+use crate::deletion::last_deletion;
+use crate::fields::{list, text};
+use crate::history::each_change;
+use crate::volumes::fate_of_disk;
+use crate::wording::{arguments, naming};
+use crate::{ObjectRange, ObjectReader};
+
+/// Adds the lost contents of namespaces and definitions to the plan, and a command to each gone object. `now` are the
+/// latest facts, and `restore` is `kube restore` with the flags of the reader. Returns warnings.
+pub async fn list_gone(
+    reader: &mut ObjectReader,
+    plan: &mut Plan,
+    (before, now): (&Reading, &Facts),
+    restore: &Suggestion,
+) -> Vec<Message> {
+    let mut warnings = Vec::new();
+    let restore_of = |key: &str| {
+        let has_resources = before.contents.contains_key(key) && !key.starts_with("/namespaces/");
+        let command = naming(restore.clone(), &before.facts.name(key));
+        command.words(if has_resources {
+            "--with-resources"
+        } else {
+            ""
+        })
+    };
+    for (key, range) in &before.contents {
+        warnings.extend(now.pod_warnings(key).into_values().map(Message::from));
+        let start = before.deletions.get(key).copied().flatten();
+        let mut pods = before.facts.lost_pods(key);
+        // The plan has the pods without an owner that are gone already.
+        pods.retain(|_, job| job.is_some());
+        pods.extend(now.lost_pods(key));
+        warnings.extend(pods.into_iter().map(|(pod, job)| {
+            let name = |key| arguments(&before.facts.name(key));
+            match job {
+                Some(job) => message!(
+                    "{} has no retries left, so it fails when {} has stopped: delete the Job and create it again",
+                    name(job),
+                    name(pod)
+                ),
+                None => message!(
+                    "{} is stopping, and has no owner that recreates it; once it is gone, `{}` brings it back",
+                    name(pod),
+                    from_revision(restore_of(pod), start)
+                ),
+            }
+        }));
+        let Some(&start) = before.deletions.get(key) else {
+            if before.facts.0.contains_key(key) {
+                let name = arguments(&before.facts.name(key));
+                warnings.push(format!("the history since the last compaction has no deletion of {name}, so the losses of an earlier one are unknown").into());
+            }
+            continue;
+        };
+        let added = match start {
+            Some(start) => add_contents(reader, plan, before, (key, range, start), restore_of(key))
+                .await
+                .map_err(|error| error.reason()),
+            None => Err("the revision before the deletion is compacted".to_owned()),
+        };
+        let Err(reason) = added else {
+            continue;
+        };
+        let name = arguments(&before.facts.name(key));
+        warnings.push(message!(
+            "it is unknown which objects of {name} are gone, and whether their disks exist: {reason}; `{}` brings them back",
+            restore_of(key).words("--from BACKUP")
+        ));
+    }
+    for set in plan
+        .named
+        .clone()
+        .iter()
+        .filter(|key| key.starts_with("/statefulsets/"))
+    {
+        if let Err(error) = add_claims(reader, plan, before, set, &restore_of).await {
+            let (name, reason) = (arguments(&before.facts.name(set)), error.reason());
+            warnings.push(format!("it is unknown whether {name} has lost PVCs: {reason}").into());
+        }
+    }
+    warnings.extend(new_disks(reader, &plan.named, now, &restore_of).await);
+    let entries = plan.entries.iter_mut();
+    for (key, entry) in entries.filter(|(_, it)| it.state == State::Gone && it.restore.is_none()) {
+        let revision = if before.facts.0.contains_key(key) {
+            Some(before.revision)
+        } else {
+            let found = last_deletion(reader, &ObjectRange::single(key), 0).await;
+            found.ok().flatten()
+        };
+        if revision.is_none() && entry.error.is_some() && entry.name.namespace.is_some() {
+            let name = arguments(&entry.name);
+            warnings.push(
+                format!(
+                    "the history has no deletion of {name}: check the name, and the namespace of -n"
+                )
+                .into(),
+            );
+        }
+        entry.restore = Some(from_revision(restore_of(key), revision));
+    }
+    warnings
+}
+
+/// Adds the source to a `kube restore`: the revision if the history still has it, and else a backup.
+fn from_revision(restore: Suggestion, revision: Option<i64>) -> Suggestion {
+    match revision {
+        Some(revision) => restore.words("--rev").arg(revision),
+        None => restore.words("--from BACKUP"),
+    }
+}
+
+/// A warning for each claim of the named objects that has lost its disk to a new one, or is about to. The old volume is known
+/// from its reference to the claim, or from the history.
+async fn new_disks(
+    reader: &ObjectReader,
+    named: &[String],
+    facts: &Facts,
+    restore_of: &impl Fn(&str) -> Suggestion,
+) -> Vec<Message> {
+    let is_named = |key: &str| named.iter().any(|it| it == key);
+    let is_selected =
+        |claim: &str| is_named_claim(claim, named) || facts.is_named_after_set(claim, is_named);
+    // The revision of each deletion, by the keys of the claim and of its volume.
+    let mut old = BTreeMap::new();
+    for (claim, volumes) in facts.released_volumes() {
+        let volumes = volumes
+            .into_iter()
+            .filter(|it| is_selected(claim) || is_named(it));
+        old.extend(volumes.map(|volume| ((claim.to_owned(), volume.to_owned()), None)));
+    }
+    let kinds = ["/persistentvolumeclaims/", "/statefulsets/", "/namespaces/"];
+    let mut warnings = Vec::new();
+    if named
+        .iter()
+        .any(|key| kinds.iter().any(|kind| key.starts_with(kind)))
+    {
+        let claims = ObjectRange::of_kind("persistentvolumeclaims");
+        let read = each_change(reader, &claims, |change| {
+            let deleted = change
+                .old
+                .filter(|_| change.new.is_none() && is_selected(&change.key));
+            if let Some(Ok(claim)) = deleted.map(|it| it.content)
+                && let Some(volume) = partner(&change.key, &claim)
+            {
+                old.insert((change.key, volume.key), Some(change.revision));
+            }
+            Ok(())
+        });
+        if let Err(error) = read.await {
+            warnings.push(
+                format!(
+                    "it is unknown whether a PVC was replaced: {}",
+                    error.reason()
+                )
+                .into(),
+            );
+        }
+    }
+    warnings.extend(old.into_iter().filter_map(|((claim, volume), revision)| {
+        let warning = facts.new_disk_warning(&claim, &volume)?;
+        Some(if facts.has_lost_claim(&volume) {
+            let restore = from_revision(restore_of(&claim), revision);
+            message!(
+                "{warning}; `{}` prints the steps that bring the old PVC back",
+                restore
+            )
+        } else {
+            warning.into()
+        })
+    }));
+    warnings
+}
+
+/// Compares the contents with those at the last revision before the deletion of their parent.
+async fn add_contents(
+    reader: &mut ObjectReader,
+    plan: &mut Plan,
+    before: &Reading,
+    (parent, range, revision): (&str, &ObjectRange, i64),
+    restore: Suggestion,
+) -> Result<()> {
+    let is_deleting = before.facts.0.get(parent).is_some_and(|it| it.is_deleting);
+    let restore = restore.words("--rev").arg(revision);
+    reader.move_to(revision);
+    let mut volumes = Vec::new();
+    let read = reader.each(range, |object| {
+        let content = object.content.as_ref().ok();
+        let uid = content.map_or("", |it| text(it, "/metadata/uid"));
+        let now = before.facts.0.get(&object.key);
+        let is_lost = now.is_none_or(|it| it.uid != uid);
+        // After a cancellation, a new object with the same name is usually the restored one.
+        if is_lost && (is_deleting || now.is_none()) && content.and_then(LeftOut::of).is_none() {
+            let entry = Entry::new(object.name, State::Gone);
+            plan.entries.entry(object.key.clone()).or_insert(entry);
+        }
+        let entry = plan.entries.get_mut(&object.key);
+        let entry = entry.filter(|it| it.state == State::Gone);
+        if is_lost || entry.is_some() {
+            let volume = content.map(|it| text(it, "/spec/volumeName").to_owned());
+            volumes.extend(volume.filter(|it| is_claim(&object.key) && !it.is_empty()));
+        }
+        if let Some(entry) = entry {
+            entry.restore = Some(restore.clone());
+        }
+        Ok(())
+    });
+    read.await?;
+    for name in volumes {
+        add_volume(reader, plan, before, &name, revision).await?;
+    }
+    Ok(())
+}
+
+/// Adds the claims that the history shows to have ended with a StatefulSet, or with one of its pods.
+async fn add_claims(
+    reader: &mut ObjectReader,
+    plan: &mut Plan,
+    before: &Reading,
+    set: &str,
+    restore_of: &impl Fn(&str) -> Suggestion,
+) -> Result<()> {
+    let set = before.facts.name(set);
+    let is_of_set = |owner: &Value| match (text(owner, "/kind"), text(owner, "/name")) {
+        ("Pod", pod) => pod
+            .rsplit_once('-')
+            .is_some_and(|(stem, _)| stem == set.name),
+        (kind, name) => kind == "StatefulSet" && name == set.name,
+    };
+    let (claims, mut lost) = (ObjectRange::of_kind("persistentvolumeclaims"), Vec::new());
+    let read = each_change(reader, &claims, |change| {
+        let is_deleted = change.new.is_none() && change.revision <= before.revision;
+        if let Some(old) = change
+            .old
+            .filter(|old| is_deleted && old.name.namespace == set.namespace)
+            && let Ok(json) = &old.content
+            && list(json, "/metadata/ownerReferences")
+                .iter()
+                .any(is_of_set)
+        {
+            lost.push((
+                old.key,
+                text(json, "/spec/volumeName").to_owned(),
+                change.revision,
+            ));
+        }
+        Ok(())
+    });
+    read.await?;
+    // A claim that has ended twice comes back as it was last.
+    for (key, volume, revision) in lost.into_iter().rev() {
+        if !before.facts.0.contains_key(&key) {
+            let mut entry = Entry::new(before.facts.name(&key), State::Gone);
+            entry.restore = Some(restore_of(&key).words("--rev").arg(revision));
+            plan.entries.entry(key).or_insert(entry);
+        }
+        if !volume.is_empty() {
+            add_volume(reader, plan, before, &volume, revision - 1).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Adds the volume of a lost claim if it is gone, too. It has existed at the revision.
+async fn add_volume(
+    reader: &mut ObjectReader,
+    plan: &mut Plan,
+    before: &Reading,
+    name: &str,
+    revision: i64,
+) -> Result<()> {
+    let key = format!("/persistentvolumes/{name}");
+    reader.move_to(before.revision);
+    if reader.get(&key).await?.is_none() {
+        reader.move_to(revision);
+        let earlier = reader.get(&key).await?.and_then(|it| it.content.ok());
+        let mut entry = Entry::new(before.facts.name(&key), State::Gone);
+        entry.error = Some(fate_of_disk(name, earlier.as_ref()));
+        plan.entries.insert(key, entry);
+    }
+    Ok(())
+}

@@ -1,0 +1,160 @@
+//! The facts of one stored object.
+
+use std::collections::BTreeSet;
+
+use kube_objects::{Error as DecodeError, LeftOut, ObjectName, Resource};
+use serde_json::Value;
+
+use super::facts::{Facts, Object, Reference, Scale, is_claim, is_volume, parents_of};
+use crate::StoredObject;
+use crate::deletion::is_terminating;
+use crate::fields::{list, text};
+use crate::volumes::destructive_policy;
+
+/// The kinds of a cluster that are not built in.
+#[derive(Default)]
+pub(super) struct Kinds {
+    pub(super) custom: Vec<Resource>,
+    /// The groups of aggregated APIs, and of definitions that cannot be decoded.
+    pub(super) unread_groups: BTreeSet<String>,
+}
+
+impl Kinds {
+    /// Adds the owners that cannot be read to the facts.
+    pub(super) fn object(&self, stored: &StoredObject, facts: &mut Facts) -> Object {
+        let (key, namespace) = (stored.key.as_str(), stored.name.namespace.as_deref());
+        let parents = parents_of(key);
+        let json = match &stored.content {
+            Ok(json) => json,
+            Err(error) => {
+                let hint = match error {
+                    DecodeError::Encrypted { provider, .. } if provider != "kms" => {
+                        "; pass --encryption-config"
+                    }
+                    _ => "",
+                };
+                return Object {
+                    parents,
+                    problem: Some(format!("{error}{hint}")),
+                    ..Object::default()
+                };
+            }
+        };
+        let mut finalizers = Vec::from_iter(list(json, "/metadata/finalizers"));
+        let is_namespace = stored.name.kind == "namespace";
+        if is_namespace {
+            finalizers.extend(list(json, "/spec/finalizers"));
+        }
+        let owners = list(json, "/metadata/ownerReferences").iter();
+        Object {
+            name: Some(stored.name.clone()),
+            uid: text(json, "/metadata/uid").to_owned(),
+            is_deleting: is_terminating(stored),
+            finalizers: finalizers
+                .iter()
+                .map(|it| text(it, "").to_owned())
+                .collect(),
+            parents,
+            owners: owners.map(|it| self.owner(it, namespace, facts)).collect(),
+            partner: partner(key, json),
+            destructive_policy: destructive_policy(json)
+                .filter(|_| is_volume(key))
+                .map(str::to_owned),
+            is_derived: LeftOut::of(json).is_some(),
+            problem: None,
+            is_untouched: false,
+            lacks_finalizer: is_namespace
+                && !list(json, "/spec/finalizers")
+                    .iter()
+                    .any(|name| name == "kubernetes"),
+            wanted_pods: wanted_pods(key, json),
+            // A DaemonSet keeps waiting for its refused pods.
+            can_restart: (key.starts_with("/deployments/") || key.starts_with("/statefulsets/"))
+                && json.pointer("/spec/paused") != Some(&Value::Bool(true)),
+            scale: key.starts_with("/statefulsets/").then(|| scale(json)),
+            has_no_retry: key.starts_with("/jobs/") && has_no_retry(json),
+        }
+    }
+
+    /// An owner of an unknown kind gets a key that etcd lacks. It is gone with its definition, unless its group can have
+    /// kinds that are not known here.
+    fn owner(&self, reference: &Value, namespace: Option<&str>, facts: &mut Facts) -> Reference {
+        let kind = ObjectName::of(reference).kind;
+        let (kind, group) = kind.split_once('.').unwrap_or((&kind, ""));
+        let is_kind = |it: &Resource| it.singular == kind && it.group == group;
+        let custom = self.custom.iter().find(|it| is_kind(it));
+        let resource = custom.or_else(|| Resource::built_in().find(|it| is_kind(it)));
+        let (name, uid) = (text(reference, "/name"), text(reference, "/uid").to_owned());
+        if let Some(resource) = resource.filter(|it| namespace.is_some() || !it.is_namespaced) {
+            let key = resource.key(namespace, Some(name));
+            return Reference { key, uid };
+        }
+        let parts = [group, kind, namespace.unwrap_or_default(), name];
+        let parts = parts.iter().filter(|it| !it.is_empty());
+        let key = parts.fold(String::new(), |key, part| key + "/" + part);
+        let is_built_in = Resource::built_in().any(|it| it.group == group);
+        if resource.is_some() || is_built_in || self.unread_groups.contains(group) {
+            let unread = Object {
+                problem: Some("it is unknown where its kind is stored".to_owned()),
+                ..Object::default()
+            };
+            facts.0.entry(key.clone()).or_insert(unread);
+        }
+        Reference { key, uid }
+    }
+}
+
+pub(super) fn partner(key: &str, json: &Value) -> Option<Reference> {
+    let (key, uid) = match (
+        text(json, "/spec/volumeName"),
+        json.pointer("/spec/claimRef"),
+    ) {
+        (volume, _) if is_claim(key) && !volume.is_empty() => {
+            (format!("/persistentvolumes/{volume}"), "")
+        }
+        (_, Some(claim)) if is_volume(key) => {
+            let (namespace, name) = (text(claim, "/namespace"), text(claim, "/name"));
+            (
+                format!("/persistentvolumeclaims/{namespace}/{name}"),
+                text(claim, "/uid"),
+            )
+        }
+        _ => return None,
+    };
+    let uid = uid.to_owned();
+    Some(Reference { key, uid })
+}
+
+fn number(json: &Value, pointer: &str) -> Option<i64> {
+    json.pointer(pointer)?.as_i64()
+}
+
+fn wanted_pods(key: &str, json: &Value) -> Option<i64> {
+    match key.split('/').nth(1)? {
+        "daemonsets" => number(json, "/status/desiredNumberScheduled"),
+        "controllers" | "deployments" | "replicasets" | "statefulsets" => {
+            number(json, "/spec/replicas")
+        }
+        _ => None,
+    }
+}
+
+fn has_no_retry(job: &Value) -> bool {
+    let failed = number(job, "/status/failed").unwrap_or(0);
+    number(job, "/spec/backoffLimit").is_some_and(|limit| failed >= limit)
+        && LeftOut::of(job) != Some(LeftOut::Finished)
+}
+
+pub(super) fn scale(set: &Value) -> Scale {
+    let first = number(set, "/spec/ordinals/start").unwrap_or(0);
+    let replicas = number(set, "/spec/replicas").unwrap_or(1);
+    let policy = text(set, "/spec/persistentVolumeClaimRetentionPolicy/whenScaled");
+    let templates = list(set, "/spec/volumeClaimTemplates").iter();
+    Scale {
+        ordinals: first..first.saturating_add(replicas),
+        templates: templates
+            .map(|template| text(template, "/metadata/name").to_owned())
+            .collect(),
+        deletes_claims: policy == "Delete",
+    }
+}

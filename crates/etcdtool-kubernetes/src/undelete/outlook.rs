@@ -1,0 +1,105 @@
+//! Reads the facts with which `kube restore` judges its own manifest.
+
+use std::collections::BTreeMap;
+
+use etcdtool_client::base::error::Result;
+use kube_objects::ObjectName;
+
+use super::facts::{is_claim, is_volume};
+use super::object::scale;
+use super::owned::Scope;
+use super::read::Reading;
+use super::restored::Restored;
+use crate::ObjectReader;
+use crate::conflicts::Planned;
+use crate::fields::text;
+use crate::kubectl::Verb;
+use crate::volumes::destructive_policy;
+
+/// What a manifest would do to the disks of a cluster.
+#[derive(Default)]
+pub(crate) struct Outlook {
+    /// Why each volume would be in danger, by its name.
+    pub(crate) dangers: BTreeMap<String, String>,
+    /// A warning for each claim that does not get its earlier disk back.
+    pub(crate) new_disks: Vec<String>,
+    /// The claims that still have their earlier disk, but are about to be deleted and recreated.
+    pub(crate) ending_claims: Vec<ObjectName>,
+}
+
+impl Outlook {
+    /// `earlier_volumes` has the volume's name for the key of each claim that the objects had.
+    pub(crate) async fn read(
+        cluster: &ObjectReader,
+        objects: &[Planned],
+        verb: Option<Verb>,
+        earlier_volumes: &BTreeMap<String, String>,
+    ) -> Result<Self> {
+        let (mut restored, mut claims) = (Restored::default(), Vec::new());
+        // `kubectl apply` without --force-conflicts also changes the fields that have no manager.
+        let overwrites = verb.is_some_and(|verb| verb != Verb::Create);
+        let mut keeping_ordinals = Vec::new();
+        for object in objects.iter().filter(|it| overwrites || !it.exists) {
+            let (key, json) = (object.key.clone(), object.manifest.json());
+            if key.starts_with("/statefulsets/") {
+                let is_merged = object.exists && verb != Some(Verb::Replace);
+                if is_merged && json.pointer("/spec/ordinals").is_none() {
+                    keeping_ordinals.push(key.clone());
+                }
+                restored.sets.insert(key, scale(json));
+            } else if is_volume(&key) && object.exists {
+                let claim =
+                    ["namespace", "name"].map(|it| text(json, &format!("/spec/claimRef/{it}")));
+                claims.push(format!("/persistentvolumeclaims/{}", claim.join("/")));
+                restored
+                    .volumes
+                    .insert(key, destructive_policy(json).map(str::to_owned));
+            } else if is_claim(&key) && !object.exists {
+                restored.new_claims.insert(key);
+            }
+        }
+        let existing = objects.iter().filter(|it| it.exists && is_claim(&it.key));
+        restored.existing_claims = existing.map(|it| it.key.clone()).collect();
+        let volumes = earlier_volumes.iter();
+        let volumes =
+            volumes.map(|(claim, name)| (claim.clone(), format!("/persistentvolumes/{name}")));
+        restored.earlier_volumes = volumes.collect();
+        let scope = Scope::around(
+            restored
+                .sets
+                .keys()
+                .chain(&claims)
+                .chain(earlier_volumes.keys()),
+        );
+        if scope.is_empty() {
+            return Ok(Self::default());
+        }
+        let mut reading = Reading::start(cluster).await?;
+        let wanted = restored
+            .earlier_volumes
+            .values()
+            .chain(restored.volumes.keys());
+        reading
+            .follow(cluster, &scope, wanted.cloned().collect())
+            .await?;
+        for set in keeping_ordinals {
+            restored.keep_first_ordinal(&set, &reading.facts);
+        }
+        // The manifest can make pods surplus that nothing refers to yet.
+        let after = reading.facts.after(&restored);
+        let pods = after
+            .0
+            .keys()
+            .filter_map(|key| Some(after.surplus_pod(key)?.1));
+        reading.read_related(cluster, pods.collect()).await?;
+        let after = reading.facts.after(&restored);
+        let dangers = after.dangers_of(&restored).into_iter();
+        Ok(Self {
+            dangers: dangers
+                .map(|(key, reason)| (after.name(key).name, reason))
+                .collect(),
+            new_disks: after.new_disks_of(&restored),
+            ending_claims: after.ending_claims_of(&restored),
+        })
+    }
+}

@@ -1,0 +1,341 @@
+//! Decides what `kube undelete` writes and in which order, and judges the result.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use etcdtool_client::base::Suggestion;
+use kube_objects::{DEFINITION_CLEANUP, ObjectName};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::facts::{Cancelled, Facts, Object, is_claim, is_named_claim, is_volume};
+use super::owned::OwnedClaims;
+
+/// The finalizers that wait for the deletion of a disk. Their controllers remove them from a volume with the policy Retain.
+const DISK_FINALIZERS: &[&str] = &[
+    "external-provisioner.volume.kubernetes.io/finalizer",
+    "kubernetes.io/pv-controller",
+];
+const POD: &str = "its containers are already being stopped, and its controller replaces it: the deletion of a pod cannot be cancelled";
+const LOST_NAMESPACE_FINALIZER: &str = "it has lost the finalizer kubernetes, so that its next deletion would leave its objects behind: run the command again, which adds the finalizer";
+const POSSIBLY_OWNED: &str = "its owner is gone or cannot be read, and may have belonged to a named object: name the claim to keep it";
+
+#[derive(Clone, Debug, Default)]
+pub struct Plan {
+    /// The writes, in their order.
+    pub steps: Vec<Step>,
+    /// The objects to report, by key.
+    pub entries: BTreeMap<String, Entry>,
+    /// The keys of the objects that the user has selected.
+    pub(super) named: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Step {
+    pub key: String,
+    pub change: Change,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Change {
+    /// Sets the reclaim policy of a volume to Retain.
+    Retain,
+    /// Gives a namespace the finalizer `kubernetes` again.
+    AddFinalizer,
+    /// Cancels the deletion, and removes the references to the owners with these UIDs.
+    Cancel(Vec<String>),
+}
+
+#[derive(Clone, Debug)]
+pub struct Entry {
+    pub name: ObjectName,
+    pub state: State,
+    /// The reclaim policy that Retain replaces.
+    pub replaced_policy: Option<String>,
+    /// The owners that are gone. With a reference to them, the object would be deleted again.
+    pub dropped_owners: Vec<ObjectName>,
+    /// Whether it still has an owner after the cancellation.
+    pub is_owned: bool,
+    /// The command that brings a gone object back.
+    pub restore: Option<Suggestion>,
+    pub error: Option<String>,
+}
+
+/// The state of an object.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum State {
+    /// The deletion would be cancelled; only in a dry run.
+    Planned,
+    /// The deletion is cancelled.
+    Cancelled,
+    /// The object was not being deleted.
+    NotDeleted,
+    /// The deletion continues.
+    Terminating,
+    /// The object does not exist.
+    Gone,
+    /// The object cannot be decoded.
+    Unknown,
+}
+
+impl Entry {
+    pub(super) fn new(name: ObjectName, state: State) -> Self {
+        Self {
+            name,
+            state,
+            replaced_policy: None,
+            dropped_owners: Vec::new(),
+            is_owned: false,
+            restore: None,
+            error: None,
+        }
+    }
+
+    fn fail(&mut self, state: State, error: impl Into<String>) {
+        (self.state, self.error) = (state, Some(error.into()));
+    }
+}
+
+impl Plan {
+    /// An object that cannot be kept gets an error, and does not stop the others: each second can cost data.
+    pub fn new(facts: &Facts, named: &[String]) -> Self {
+        let mut plan = Self {
+            named: named.to_vec(),
+            ..Self::default()
+        };
+        let claims = OwnedClaims::of(facts, named);
+        let selected = select(facts, named, &claims.certain);
+        for key in &selected {
+            plan.add(facts, key);
+        }
+        for claim in claims.possible.iter().filter(|it| !selected.contains(*it)) {
+            plan.add_possible(facts, claim);
+        }
+        // Retain is the urgent write.
+        plan.steps.sort_by_key(|step| step.change != Change::Retain);
+        let is_planned = |key: &&str| {
+            plan.entries
+                .get(*key)
+                .is_some_and(|it| it.state == State::Planned)
+        };
+        let mut waiting = Vec::from_iter(selected.iter().copied().filter(is_planned));
+        // A claim protects its volume. Otherwise an object follows the parents and owners that would delete it again.
+        waiting.sort_by_key(|key| (is_volume(key), !is_claim(key)));
+        let mut cancelled = Cancelled::new();
+        while let Some(place) = waiting
+            .iter()
+            .position(|key| try_cancel(facts, key, &mut cancelled))
+        {
+            plan.cancel(facts, waiting.remove(place));
+        }
+        for (key, entry) in &mut plan.entries {
+            let state = match entry.state {
+                State::Planned => State::Terminating,
+                State::NotDeleted => State::NotDeleted,
+                _ => continue,
+            };
+            if let Some(obstacle) = facts.obstacle(key, &cancelled) {
+                entry.fail(state, obstacle);
+            } else if entry.error.is_none() {
+                entry.error = facts.doubt(key);
+            }
+        }
+        plan
+    }
+
+    /// The warnings for the disks that this plan does not keep. `facts` are those after its writes, if it has made them.
+    pub fn disk_warnings<'a>(&self, facts: &'a Facts) -> BTreeMap<&'a str, String> {
+        let mut warnings = facts.disk_warnings();
+        warnings.retain(|key, _| {
+            self.entries
+                .get(*key)
+                .is_none_or(|entry| entry.replaced_policy.is_none())
+        });
+        warnings
+    }
+
+    /// Protects the disk of a claim that may belong to a named object. No deletion is cancelled on a guess.
+    fn add_possible(&mut self, facts: &Facts, claim: &str) {
+        for key in facts.partner(claim).into_iter().chain([claim]) {
+            self.add(facts, key);
+            match self.entries.get_mut(key) {
+                Some(entry) if key == claim && entry.state != State::Unknown => {
+                    entry.fail(State::Terminating, POSSIBLY_OWNED);
+                }
+                Some(entry) if entry.state == State::Planned => entry.state = State::Terminating,
+                _ => {}
+            }
+        }
+    }
+
+    /// Adds the entry of an object, and the step that protects its disk.
+    fn add(&mut self, facts: &Facts, key: &str) {
+        let is_named = self.named.iter().any(|it| it == key);
+        let entry = Entry::new(facts.name(key), State::NotDeleted);
+        let entry = self.entries.entry(key.to_owned()).or_insert(entry);
+        let Some(object) = facts.0.get(key) else {
+            entry.state = State::Gone;
+            if is_named || is_volume(key) {
+                entry.fail(State::Gone, "it does not exist");
+            }
+            return;
+        };
+        let is_in_danger = facts.is_disk_in_danger(object);
+        if object.is_deleting {
+            entry.state = State::Terminating;
+        }
+        match &object.problem {
+            Some(problem) if object.name.is_none() => return entry.fail(State::Unknown, problem),
+            Some(problem) if object.is_deleting || is_in_danger => {
+                return entry.fail(entry.state, problem);
+            }
+            _ => {}
+        }
+        if is_in_danger {
+            entry.replaced_policy.clone_from(&object.destructive_policy);
+            let (key, change) = (key.to_owned(), Change::Retain);
+            self.steps.push(Step { key, change });
+            if facts.is_released(object) {
+                let error = "its claim was gone before its policy became Retain: check that the disk still exists";
+                entry.error = Some(error.to_owned());
+            }
+        }
+        if !object.is_deleting {
+            if object.lacks_finalizer && object.problem.is_none() {
+                let (key, change) = (key.to_owned(), Change::AddFinalizer);
+                self.steps.push(Step { key, change });
+            }
+            return;
+        }
+        if key.starts_with("/pods/") {
+            entry.error = is_named.then(|| POD.to_owned());
+        } else if object.finalizers.is_empty() {
+            entry.error = Some("it waits for no finalizer, so its removal has begun".to_owned());
+        } else {
+            entry.state = State::Planned;
+        }
+    }
+
+    fn cancel(&mut self, facts: &Facts, key: &str) {
+        let owners = facts.0.get(key).into_iter().flat_map(|it| &it.owners);
+        let gone = owners.clone().filter(|it| facts.is_gone(it));
+        if let Some(entry) = self.entries.get_mut(key) {
+            entry.is_owned = owners.count() > gone.clone().count();
+            entry.dropped_owners = gone.clone().map(|it| facts.name(&it.key)).collect();
+        }
+        let change = Change::Cancel(gone.map(|it| it.uid.clone()).collect());
+        let key = key.to_owned();
+        self.steps.push(Step { key, change });
+    }
+
+    /// Judges each object by the facts from some time after the writes. A successful write proves nothing: a request that had
+    /// read the earlier value still deletes the object, or removes its finalizer. `skipped` are the keys whose write was not
+    /// made, because they had changed.
+    pub fn verify(&mut self, before: &Facts, after: &Facts, skipped: &BTreeSet<String>) {
+        // A controller that has begun to empty a namespace or a definition does not stop.
+        for (key, object) in self.named.iter().flat_map(|it| before.contents(it)) {
+            let now = after.0.get(key).filter(|it| it.uid == object.uid);
+            if !object.is_derived && now.is_none_or(|it| it.is_deleting || it.is_doubtful()) {
+                let entry = Entry::new(before.name(key), State::NotDeleted);
+                self.entries.entry(key.clone()).or_insert(entry);
+            }
+        }
+        for (key, entry) in &mut self.entries {
+            let Some(old) = before.0.get(key).filter(|it| !it.is_doubtful()) else {
+                continue;
+            };
+            let is_promised = matches!(entry.state, State::Planned | State::NotDeleted);
+            let Some(new) = after.0.get(key).filter(|it| it.uid == old.uid) else {
+                (entry.state, entry.replaced_policy) = (State::Gone, None);
+                if is_promised {
+                    entry.fail(
+                        State::Gone,
+                        "Kubernetes has completed its deletion meanwhile",
+                    );
+                }
+                continue;
+            };
+            if let Some(problem) = new.problem.as_ref().filter(|_| new.is_doubtful()) {
+                entry.fail(State::Unknown, problem);
+            }
+            if new.destructive_policy.is_some() {
+                entry.replaced_policy = None;
+            }
+            if !is_promised || new.is_doubtful() {
+                continue;
+            }
+            let state = match entry.state {
+                _ if new.is_deleting => State::Terminating,
+                State::Planned => State::Cancelled,
+                state => state,
+            };
+            entry.state = state;
+            let error = if new.is_deleting || after.is_disk_in_danger(new) {
+                Some(if skipped.contains(key) {
+                    "another client has changed it since it was read: run the command again"
+                        .to_owned()
+                } else {
+                    "a deletion has reached it meanwhile: run the command again".to_owned()
+                })
+            } else if new.lacks_finalizer {
+                Some(LOST_NAMESPACE_FINALIZER.to_owned())
+            } else {
+                let obstacle = after.obstacle(key, &Cancelled::new());
+                obstacle.or_else(|| lost_finalizers(old, new))
+            };
+            entry.error = error.or(entry.error.take());
+        }
+    }
+}
+
+/// The named objects, their waiting contents, their claims, and the volume or the claim of each.
+fn select<'a>(facts: &'a Facts, named: &'a [String], claims: &[&'a str]) -> BTreeSet<&'a str> {
+    let mut selected = BTreeSet::from_iter(named.iter().map(String::as_str));
+    selected.extend(claims);
+    for parent in named {
+        let is_deleting = facts.0.get(parent).is_some_and(|it| it.is_deleting);
+        for (key, object) in facts.contents(parent) {
+            if object.is_deleting || object.is_doubtful() || is_deleting && is_claim(key) {
+                selected.insert(key);
+            }
+        }
+    }
+    // Also if the claim is gone or replaced: its disk can still exist, for example until it is detached.
+    for (key, volume) in facts.0.iter().filter(|(key, _)| is_volume(key)) {
+        let claim = volume
+            .partner
+            .as_ref()
+            .filter(|it| is_named_claim(&it.key, named));
+        let is_bound = facts.partner(key).is_some() || facts.is_released(volume);
+        if claim.is_some() && is_bound && (volume.is_deleting || facts.is_disk_in_danger(volume)) {
+            selected.insert(key);
+        }
+    }
+    let partners = Vec::from_iter(selected.iter().filter_map(|key| facts.partner(key)));
+    selected.extend(partners);
+    selected
+}
+
+/// Adds the key to `cancelled`, unless the object would be deleted again.
+fn try_cancel<'a>(facts: &Facts, key: &'a str, cancelled: &mut Cancelled<'a>) -> bool {
+    cancelled.insert(key);
+    let stays = facts.obstacle(key, cancelled).is_none();
+    if !stays {
+        cancelled.remove(key);
+    }
+    stays
+}
+
+fn lost_finalizers(old: &Object, new: &Object) -> Option<String> {
+    let is_retained = old.destructive_policy.is_some() && new.destructive_policy.is_none();
+    let is_expected =
+        |name: &str| name == DEFINITION_CLEANUP || is_retained && DISK_FINALIZERS.contains(&name);
+    let lost = old
+        .finalizers
+        .iter()
+        .filter(|it| !new.finalizers.contains(it) && !is_expected(it));
+    let lost = Vec::from_iter(lost.map(String::as_str)).join(", ");
+    (old.is_deleting && !lost.is_empty()).then(|| {
+        format!("it has lost the finalizer {lost}: check what its controller has cleaned up")
+    })
+}

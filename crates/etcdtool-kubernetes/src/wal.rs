@@ -1,0 +1,311 @@
+//! The objects in the write-ahead log of a member.
+
+use std::cmp::Reverse;
+use std::collections::HashMap;
+
+use etcd_files::model::Change;
+use etcdtool_client::Pair;
+use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::{Message, Reporter, Suggestion, message, time};
+use etcdtool_client::request::KeyRange;
+use etcdtool_keys::past::wal::{Chosen, KeyRules, LoggedHistory, Undecided};
+use kube_objects::{LeftOut, ObjectName};
+use serde_json::{Value, json};
+
+use crate::deletion::is_terminating;
+use crate::reader::PREFIXES;
+use crate::{ObjectRange, ObjectReader, Selected, StoredObject};
+
+fn find_entry_hint() -> Message {
+    message!(
+        "`{}` with --from, --wal and -o table shows the entries; --until-index selects one, and --at a time",
+        Suggestion::local("kube log")
+    )
+}
+
+/// The usual prefix with the most writes in the log. The objects by which a backup shows its prefix are older than a log.
+pub fn prefix(log: &LoggedHistory) -> Result<Option<&'static str>> {
+    let mut writes = Vec::from_iter(PREFIXES.iter().map(|prefix| (0_u64, *prefix)));
+    log.each_write(&KeyRange::prefix("/"), u64::MAX, |write| {
+        for (count, prefix) in &mut writes {
+            let rest = write.key.strip_prefix(prefix.as_bytes());
+            *count += u64::from(rest.is_some_and(|rest| rest.starts_with(b"/")));
+        }
+        Ok(())
+    })?;
+    let most = writes.into_iter().max().filter(|(count, _)| *count > 0);
+    Ok(most.map(|(_, prefix)| prefix))
+}
+
+/// The index of the last entry that is known to be from before a Unix time. Leaders and nodes write the time into their Lease
+/// objects, every 2 and 10 seconds.
+pub fn entry_before(log: &LoggedHistory, at: i64, reporter: &Reporter) -> Result<u64> {
+    let mut times = Vec::new();
+    log.each_write(&KeyRange::prefix(""), log.log().committed(), |write| {
+        let is_lease = memchr::memmem::find(write.key, b"/leases/").is_some();
+        let time = write.value().filter(|_| is_lease).and_then(renew_time);
+        times.extend(time.map(|time| (write.index, time)));
+        Ok(())
+    })?;
+    // Clocks differ, so that the best place is the one with the fewest times on its wrong side.
+    let balances = times
+        .iter()
+        .enumerate()
+        .scan(0_i64, |balance, (place, (_, time))| {
+            *balance += if *time < at { 1 } else { -1 };
+            Some((*balance, Reverse(place)))
+        });
+    let best = balances.max().filter(|(balance, _)| *balance > 0);
+    let later = best.and_then(|(_, place)| times.get(place.0..));
+    let Some([(index, time), later @ ..]) = later else {
+        let message = match times.first() {
+            Some((_, first)) => format!(
+                "the write-ahead log has no time before {}: its first one is {}",
+                time::date_and_time(at),
+                time::date_and_time(*first)
+            ),
+            None => {
+                "the write-ahead log has no times: only the Lease objects of Kubernetes have them"
+                    .to_owned()
+            }
+        };
+        let hint = message!(
+            "`{}` with --from and --wal shows the entries by index",
+            Suggestion::local("history")
+        );
+        return Err(Error::new(Kind::NotFound, message).hint(hint));
+    };
+    let describe = |index: u64, time| format!("{} (entry {index})", time::date_and_time(time));
+    let chosen = describe(*index, *time);
+    match later.first() {
+        Some(&(index, time)) => {
+            let next = describe(index, time);
+            reporter.status(&format!("state of {chosen}; the next known time is {next}"));
+        }
+        None => reporter.warn_always(&format!("the last time in the write-ahead log is {chosen}")),
+    }
+    Ok(*index)
+}
+
+fn renew_time(value: &[u8]) -> Option<i64> {
+    let lease = kube_objects::decode(value, 0).ok()?.json;
+    let time = lease.pointer("/spec/renewTime")?.as_str()?;
+    Some(time.parse::<jiff::Timestamp>().ok()?.as_second())
+}
+
+/// The index before the last deletion of an object began, which is when it got its `deletionTimestamp`, if it got one.
+pub fn before_deletion(
+    log: &LoggedHistory,
+    reader: &ObjectReader,
+    part: &Selected,
+    end: u64,
+) -> Result<u64> {
+    let Some(named) = part.named.as_ref().filter(|_| part.range.is_single) else {
+        let message = "without the name of an object, --wal needs --until-index or --at";
+        return Err(Error::usage(message).hint(find_entry_hint()));
+    };
+    let (mut start, mut is_ending) = (None, false);
+    log.each_write(&reader.key_range(&part.range), end, |write| {
+        let ends = match write.value() {
+            Some(value) if write.is_likely() => is_terminating(&decode(reader, write.key, value)),
+            None if write.deletes_key() => true,
+            _ => return Ok(()),
+        };
+        if ends && !is_ending {
+            start = Some(write.index);
+        }
+        is_ending = ends;
+        Ok(())
+    })?;
+    start.map(|start| start.saturating_sub(1)).ok_or_else(|| {
+        let message = format!(
+            "the write-ahead log has no deletion of the {named} below {}",
+            reader.prefix()
+        );
+        Error::new(Kind::NotFound, message).hint(find_entry_hint())
+    })
+}
+
+/// The entry that has removed an object, unless the object was created again up to `end`.
+pub fn removal(
+    log: &LoggedHistory,
+    reader: &ObjectReader,
+    part: &Selected,
+    end: u64,
+) -> Result<Option<u64>> {
+    let mut removal = None;
+    log.each_write(&reader.key_range(&part.range), end, |write| {
+        if write.deletes_key() {
+            removal = Some(write.index);
+        } else if write.is_likely() && write.value().is_some() {
+            removal = None;
+        }
+        Ok(())
+    })?;
+    Ok(removal)
+}
+
+/// Whether the cluster makes nearly all objects of this kind. Only the value of an object can prove that.
+pub fn is_usually_derived(name: &ObjectName) -> bool {
+    let kinds = [
+        "controllerrevision.apps",
+        "endpoints",
+        "endpointslice.discovery.k8s.io",
+        "replicaset.apps",
+    ];
+    kinds.contains(&name.kind.as_str())
+}
+
+fn decode(reader: &ObjectReader, key: &[u8], value: &[u8]) -> StoredObject {
+    reader.object(&Pair {
+        key,
+        value,
+        ..Pair::default()
+    })
+}
+
+/// The selected objects, each with its own entry.
+pub struct LoggedObjects {
+    /// Only decodes values.
+    reader: ObjectReader,
+    /// Named objects precede the contents of others.
+    ranges: Vec<(ObjectRange, u64)>,
+    /// Whether the user has chosen the entry, so that a later version can be the mistake.
+    is_entry_chosen: bool,
+    is_certain_only: bool,
+}
+
+impl LoggedObjects {
+    pub fn new(
+        reader: ObjectReader,
+        parts: &[(&Selected, u64)],
+        is_entry_chosen: bool,
+        is_certain_only: bool,
+    ) -> Self {
+        let ranges = parts
+            .iter()
+            .map(|(part, index)| (part.range.clone(), *index));
+        Self {
+            reader,
+            ranges: ranges.collect(),
+            is_entry_chosen,
+            is_certain_only,
+        }
+    }
+
+    /// Adds the objects of the selected namespaces, and if wanted those of the selected definitions.
+    #[must_use]
+    pub fn with_contents(mut self, with_resources: bool) -> Self {
+        const DEFINITIONS: &str = "/apiextensions.k8s.io/customresourcedefinitions/";
+        for (range, index) in self.ranges.clone() {
+            let definition = range
+                .key
+                .strip_prefix(DEFINITIONS)
+                .filter(|_| with_resources);
+            let contents = match (range.key.strip_prefix("/namespaces/"), definition) {
+                (Some(""), _) | (_, Some("")) => Some(ObjectRange::all()),
+                (Some(namespace), _) => Some(ObjectRange::namespace(namespace)),
+                (_, name) => name
+                    .and_then(|it| it.split_once('.'))
+                    .map(|(plural, group)| ObjectRange {
+                        key: format!("/{group}/{plural}/"),
+                        ..ObjectRange::default()
+                    }),
+            };
+            self.ranges.extend(contents.map(|it| (it, index)));
+        }
+        self
+    }
+
+    /// Whether each selected object has its name on the command line.
+    pub fn are_all_named(&self) -> bool {
+        self.ranges.iter().all(|(range, _)| range.is_single)
+    }
+
+    /// The objects of the selected namespaces and definitions that were deleted before their entry, each with the index of its
+    /// deletion, the latest first. `kubectl delete -f` deletes objects just before their namespace.
+    pub fn earlier_deletions(&self, log: &LoggedHistory) -> Result<Vec<(u64, ObjectName)>> {
+        let mut deleted = HashMap::new();
+        let last = self.ranges.iter().map(|(_, index)| *index).max();
+        log.each_write(&KeyRange::prefix("/"), last.unwrap_or(0), |write| {
+            let is_early = |key: &&&[u8]| write.is_likely() && Some(write.index) <= self.index(key);
+            for key in write.keys.iter().filter(is_early) {
+                let old = write.before.get(key);
+                if matches!(write.change, Change::Put { .. }) {
+                    deleted.remove(*key);
+                } else if let Some(old) = old.first().filter(|old| old.exists) {
+                    let name = self.name_of(key, old.value.as_deref());
+                    let name = name.filter(|it| old.value.is_some() || !is_usually_derived(it));
+                    deleted.extend(name.map(|name| (key.to_vec(), (write.index, name))));
+                }
+            }
+            Ok(())
+        })?;
+        let mut deleted = Vec::from_iter(deleted.into_values());
+        deleted.sort_by_cached_key(|(index, name)| (Reverse(*index), name.to_string()));
+        Ok(deleted)
+    }
+
+    /// The name of an undecided object; none if the cluster makes the object itself.
+    pub fn name(&self, key: &[u8], undecided: &Undecided) -> Option<ObjectName> {
+        let mut candidates = undecided.candidates.iter();
+        let later = undecided.later.as_ref().map(|(_, value)| &**value);
+        self.name_of(key, candidates.find_map(|it| it.value.as_deref()).or(later))
+    }
+
+    fn name_of(&self, key: &[u8], value: Option<&[u8]>) -> Option<ObjectName> {
+        let object = decode(&self.reader, key, value.unwrap_or_default());
+        let name = object.name;
+        // Users can have given settings to the account `default`.
+        let metadata = json!({"name": name.name, "namespace": name.namespace});
+        let without_content = (name.kind != "serviceaccount")
+            .then(|| json!({"kind": name.kind, "metadata": metadata}));
+        let content = object.content.ok().or(without_content);
+        let is_named = self
+            .ranges
+            .iter()
+            .any(|(it, _)| it.is_single && it.key == object.key);
+        (is_named || !content.as_ref().is_some_and(LeftOut::is_derived)).then_some(name)
+    }
+
+    fn uid(&self, key: &[u8], value: &[u8]) -> Option<Value> {
+        let content = decode(&self.reader, key, value).content.ok()?;
+        content.pointer("/metadata/uid").cloned()
+    }
+}
+
+impl KeyRules for LoggedObjects {
+    fn index(&self, key: &[u8]) -> Option<u64> {
+        let below = key.strip_prefix(self.reader.prefix().as_bytes())?;
+        let found = self.ranges.iter().find(|(range, _)| {
+            let rest = below.strip_prefix(range.key.as_bytes());
+            rest.is_some_and(|rest| rest.is_empty() || !range.is_single) && range.may_contain(key)
+        });
+        found.map(|(_, index)| *index)
+    }
+
+    /// An object that is older than the log often has a later version, since Kubernetes writes it while it deletes it.
+    fn choose(&self, key: &[u8], undecided: &Undecided) -> Chosen {
+        if self.is_certain_only && undecided.chosen != Chosen::Absent {
+            return Chosen::Lacking;
+        }
+        let Some((_, later)) = &undecided.later else {
+            return undecided.chosen;
+        };
+        // An update keeps the UID, so that a creation with another one was refused.
+        let likely = undecided
+            .candidates
+            .first()
+            .and_then(|it| it.value.as_ref());
+        let uids = likely.and_then(|likely| self.uid(key, likely).zip(self.uid(key, later)));
+        let chosen = match uids {
+            Some((likely, later)) if likely != later => Chosen::Lacking,
+            _ => undecided.chosen,
+        };
+        let is_usable = !self.is_entry_chosen || is_terminating(&decode(&self.reader, key, later));
+        match chosen {
+            Chosen::Lacking | Chosen::Outdated if is_usable => Chosen::Later,
+            chosen => chosen,
+        }
+    }
+}

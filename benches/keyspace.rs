@@ -6,12 +6,13 @@ use std::path::Path;
 use std::process::{ChildStdout, Stdio};
 use std::time::{Duration, Instant};
 
+use etcdtool_client::kv::{GetRequest, KeyRange, RangeCall};
+use futures_util::{StreamExt, TryStreamExt, stream};
+
 use crate::load::load;
 use crate::measure::{Runs, side_by_side};
 use crate::support::{Cluster, block_on, connection, drop_in, etcdctl, newest, tool, words};
 use crate::table::{self, Row, Targets};
-use etcdtool::internal::client::{GetRequest, KeyRange, RangeCall};
-use futures_util::{StreamExt, TryStreamExt, stream};
 
 const REPETITIONS: usize = 3;
 const LONG: Duration = Duration::from_secs(600);

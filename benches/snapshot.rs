@@ -4,12 +4,13 @@
 use std::path::Path;
 use std::time::Duration;
 
+use etcdtool_client::kv::Write;
+use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry};
+
 use crate::distance::distant;
 use crate::measure::side_by_side;
 use crate::support::{Cluster, Program, block_on, connection, drop_in, etcdctl, newest};
 use crate::table::{self, Row, Targets};
-use etcdtool::internal::client::Write;
-use etcdtool::internal::keys::{BulkOptions, BulkWriter, Entry};
 
 const REPETITIONS: usize = 3;
 const VALUE: usize = 1 << 20;

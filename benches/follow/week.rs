@@ -3,8 +3,8 @@
 
 use std::time::Instant;
 
-use etcdtool::internal::backups::ChangeFile;
-use etcdtool::internal::base::time;
+use etcdtool_backups::changes::ChangeFile;
+use etcdtool_client::base::time;
 use prost::encoding::{bytes, int64, uint64};
 use ring::digest::{SHA256, digest};
 

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use etcdtool::internal::client::Write;
-use etcdtool::internal::keys::{BulkOptions, BulkWriter, Entry};
+use etcdtool_client::kv::Write;
+use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry};
 
 use crate::support::{Cluster, block_on, connection};
 

@@ -5,9 +5,6 @@ use etcd_client::proto::{
     PbLeaseKeepAliveResponse, PbLeaseLeasesResponse, PbMemberListResponse, PbPutResponse,
     PbRangeResponse,
 };
-use etcdtool::internal::base::{Error, Kind};
-use etcdtool::internal::client::AuthStatusResponse;
-use etcdtool::internal::cluster::{Hashes, Names, Verdict};
 use etcdtool::internal::commands::{
     AlarmOutput, AuthStatusOutput, BackendHashOutput, DelOutput, DowngradeAction, DowngradeOutput,
     EndpointStatusOutput, GetOutput, GetStyle, HashkvCompareOutput, HashkvOutput, Leader, Lease,
@@ -17,6 +14,10 @@ use etcdtool::internal::commands::{
     UserGetOutput, UserListOutput, WatchOutput,
 };
 use etcdtool::internal::output::Id;
+use etcdtool_client::auth::AuthStatusResponse;
+use etcdtool_client::base::error::{Error, Kind};
+use etcdtool_cluster::comparison::{Hashes, Verdict};
+use etcdtool_cluster::naming::Names;
 use prost::Message;
 
 use super::support::{show, written};

@@ -2,7 +2,7 @@
 
 use std::io::{self, Read};
 
-use etcdtool::internal::base::Compression;
+use etcdtool_client::base::files::Compression;
 
 pub(super) fn run(bytes: &[u8]) {
     let is_wanted = |start: &[u8]| !start.starts_with(b"{");

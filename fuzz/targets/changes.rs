@@ -1,6 +1,6 @@
 //! The name and the content of a file of `backup follow`.
 
-use etcdtool::internal::backups::{ChangeFile, Content};
+use etcdtool_backups::changes::{ChangeFile, Content};
 
 pub(super) fn run(bytes: &[u8]) {
     let _ = ChangeFile::parse(&String::from_utf8_lossy(bytes));

@@ -2,10 +2,11 @@
 
 use std::ffi::OsString;
 
-use etcdtool::internal::base::{Environment, Mode};
 use etcdtool::internal::cli::{self, Parsed};
 use etcdtool::internal::output::{Style, requested_color};
 use etcdtool::internal::settings::os_string;
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::mode::Mode;
 
 use super::support::{is_harmless, is_reported};
 

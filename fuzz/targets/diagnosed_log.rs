@@ -1,8 +1,9 @@
 //! The log of a member, as `diagnose --log` reads it.
 
-use etcdtool::internal::base::ConnectionFlags;
-use etcdtool::internal::cluster::{Diagnosis, LogOutput, Sources, Step};
 use etcdtool::internal::commands::DiagnoseOutput;
+use etcdtool_client::base::ConnectionFlags;
+use etcdtool_cluster::causes::{Diagnosis, Sources, Step};
+use etcdtool_cluster::logs::LogOutput;
 
 use super::support::show;
 

@@ -1,12 +1,12 @@
 //! A name server's answer, and the endpoints in its records.
 
-use etcdtool::internal::base::{Error, Stage};
-use etcdtool::internal::client::{self, Endpoint};
+use etcdtool_client::Endpoint;
+use etcdtool_client::base::error::{Error, Stage};
 
 use super::support::is_reported;
 
 pub(super) fn run(bytes: &[u8]) {
-    match client::records(bytes) {
+    match etcdtool_client::records(bytes) {
         Ok(records) => records
             .iter()
             .filter_map(|(host, port)| {

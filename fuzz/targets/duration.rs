@@ -1,7 +1,7 @@
 //! A duration, and a TTL.
 
-use etcdtool::internal::base::duration;
 use etcdtool::internal::settings::Ttl;
+use etcdtool_client::base::golang::duration;
 
 pub(super) fn run(bytes: &[u8]) {
     let text = &*String::from_utf8_lossy(bytes);

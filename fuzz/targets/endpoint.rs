@@ -1,7 +1,7 @@
 //! An endpoint, a tunnel, and a list of peer URLs.
 
-use etcdtool::internal::client::{Address, Endpoint, Via};
-use etcdtool::internal::cluster::peer_urls;
+use etcdtool_client::{Address, Endpoint, Via};
+use etcdtool_cluster::peer_urls;
 
 pub(super) fn run(bytes: &[u8]) {
     let text = &*String::from_utf8_lossy(bytes);

@@ -1,12 +1,11 @@
 //! The first bytes of a server, after a byte for how many of them are read at once.
 
-use etcdtool::internal::client;
 use futures_util::FutureExt;
 use tokio::io::AsyncReadExt;
 
 pub(super) fn run(bytes: &[u8]) {
     let (&room, bytes) = bytes.split_first().unwrap_or((&0, b""));
-    let (mut stream, mut first) = client::FirstByte::new(bytes);
+    let (mut stream, mut first) = etcdtool_client::FirstByte::new(bytes);
     let mut buffer = vec![0; usize::from(room) + 1];
     assert!(matches!(
         stream.read(&mut buffer).now_or_never(),

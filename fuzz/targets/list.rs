@@ -1,6 +1,6 @@
 //! Values separated by commas.
 
-use etcdtool::internal::base::list;
+use etcdtool_client::base::golang::list;
 
 pub(super) fn run(bytes: &[u8]) {
     let items = list::items(&String::from_utf8_lossy(bytes));

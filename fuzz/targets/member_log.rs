@@ -1,6 +1,6 @@
 //! The log of a playground's member.
 
-use etcdtool::internal::playground::render_log;
+use etcdtool_cluster::playground::render_log;
 
 pub(super) fn run(bytes: &[u8]) {
     let lines = render_log(&String::from_utf8_lossy(bytes));

@@ -2,7 +2,7 @@
 
 use std::time::Instant;
 
-use etcdtool::internal::cluster::Sample;
+use etcdtool_cluster::metrics::Sample;
 
 pub(super) fn run(bytes: &[u8]) {
     let sample = Sample::new(String::from_utf8_lossy(bytes).into_owned(), Instant::now());

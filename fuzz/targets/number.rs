@@ -1,8 +1,8 @@
 //! A number, a boolean, the ID of a lease or a member.
 
-use etcdtool::internal::base::{boolean, humanize, integer};
-use etcdtool::internal::client::{lease, lease_id};
 use etcdtool::internal::settings::member_id;
+use etcdtool_client::base::golang::{boolean, humanize, integer};
+use etcdtool_client::lease::{self, lease_id};
 
 pub(super) fn run(bytes: &[u8]) {
     let text = &*String::from_utf8_lossy(bytes);

@@ -1,6 +1,6 @@
 //! A string in Go's quotes.
 
-use etcdtool::internal::base::quote;
+use etcdtool_client::base::golang::quote;
 
 pub(super) fn run(bytes: &[u8]) {
     assert_eq!(

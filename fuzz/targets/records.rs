@@ -3,7 +3,7 @@
 use std::io::BufRead;
 
 use clap::ValueEnum as _;
-use etcdtool::internal::keys::{
+use etcdtool_keys::records::{
     Header, Range, ReadOptions, Record, RecordError, RecordFormat, RecordWriter, Records, open_text,
 };
 

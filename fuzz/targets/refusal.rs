@@ -1,7 +1,7 @@
 //! A refusal: a byte for its code, and its message.
 
-use etcdtool::internal::base::Error;
-use etcdtool::internal::client::{self, CallError, Failure, rpc};
+use etcdtool_client::base::error::Error;
+use etcdtool_client::{CallError, Failure, rpc};
 use tonic::{Code, Status};
 
 use super::support::is_reported;
@@ -11,7 +11,7 @@ pub(super) fn run(bytes: &[u8]) {
     let message = String::from_utf8_lossy(words).into_owned();
     let status = Status::new(Code::from_i32(i32::from(code % 20)), &*message);
     is_reported(&Error::from(status.clone()));
-    is_reported(&client::refusal("the watch ended", None, &message));
+    is_reported(&etcdtool_client::refusal("the watch ended", None, &message));
     for failure in [
         Failure::Status(status),
         Failure::Unreadable(message.clone()),

@@ -1,6 +1,6 @@
 //! A password or a token in a file or on standard input.
 
-use etcdtool::internal::base::prompt;
+use etcdtool_client::base::prompt;
 
 use super::support::is_reported;
 

@@ -1,6 +1,6 @@
 //! An environment whose variables end with NUL, without those that name files.
 
-use etcdtool::internal::base::Mode;
+use etcdtool_client::base::mode::Mode;
 
 use super::support::{context, is_reported};
 

@@ -3,10 +3,13 @@
 use std::io;
 use std::sync::{Arc, Mutex};
 
-use etcdtool::internal::base::{Environment, Error, Kind, Mode, Reporter};
-use etcdtool::internal::keys::SyntaxError;
 use etcdtool::internal::output::{Output, Printer, Style, report};
 use etcdtool::internal::settings::{Context, Format, OutputChoice, Settings, Terminals, WriteOut};
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::error::{Error, Kind};
+use etcdtool_client::base::mode::Mode;
+use etcdtool_keys::txn::SyntaxError;
 
 /// A context without a cluster and with empty standard input.
 pub(super) fn context(mode: Mode, variables: &[(&str, &str)]) -> Result<Context, Error> {

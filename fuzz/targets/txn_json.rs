@@ -1,6 +1,6 @@
 //! A transaction as JSON.
 
-use etcdtool::internal::keys::json;
+use etcdtool_keys::txn::json;
 
 use super::support::{is_json, is_placed};
 

@@ -1,7 +1,7 @@
 //! A transaction in lines.
 
 use etcdtool::internal::commands::txn;
-use etcdtool::internal::keys::{ScriptInput, script};
+use etcdtool_keys::txn::script::{self, ScriptInput};
 
 use super::support::{is_placed, is_reported};
 

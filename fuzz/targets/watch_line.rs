@@ -2,10 +2,10 @@
 
 use std::sync::LazyLock;
 
-use etcdtool::internal::base::Mode;
 use etcdtool::internal::commands::watch;
 use etcdtool::internal::etcdctl::check_watch_line;
 use etcdtool::internal::settings::Context;
+use etcdtool_client::base::mode::Mode;
 
 use super::support::{context, is_reported};
 

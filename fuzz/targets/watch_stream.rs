@@ -2,10 +2,11 @@
 
 use std::sync::LazyLock;
 
-use etcdtool::internal::base::Mode;
-use etcdtool::internal::client::{KeyRange, RetryPolicy, WatchRequest, WatchResponse, Watcher};
 use etcdtool::internal::commands::{WatchOutput, watch};
 use etcdtool::internal::settings::Context;
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::kv::KeyRange;
+use etcdtool_client::watch::{RetryPolicy, WatchRequest, WatchResponse, Watcher};
 use prost::Message;
 
 use super::support::{context, show};

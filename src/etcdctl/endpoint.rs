@@ -3,6 +3,8 @@
 use std::time::Instant;
 
 use etcdtool_client::base::{Outcome, exit};
+use etcdtool_client::cluster;
+use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Endpoint};
 use etcdtool_cluster::comparison::{self, Hashes};
 use etcdtool_cluster::naming::Names;
@@ -52,7 +54,7 @@ pub async fn health(args: &EndpointArgs, cx: &Context, printer: &mut Printer) ->
 
 pub async fn status(args: &EndpointArgs, cx: &Context, printer: &mut Printer) -> Result {
     printer.check::<EndpointStatusOutput>()?;
-    let ask = async |connection: Connection| Ok(etcdtool_client::status(&connection).await?);
+    let ask = async |connection: Connection| Ok(maintenance::status(&connection).await?);
     let asked = cx
         .connector()
         .ask_each(&endpoints(args.cluster, cx).await?, ask)
@@ -98,7 +100,7 @@ pub async fn defrag(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> R
         let connection = cx
             .connector()
             .connection_to([endpoint.clone()], cx.connector().fresh_deadline());
-        let done = etcdtool_client::defragment(&connection).await;
+        let done = maintenance::defragment(&connection).await;
         let took = start.elapsed();
         let Err(error) = done else {
             show.next(&DefragOutput::unseen(&endpoint, took))?;
@@ -124,7 +126,7 @@ async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
     if !all {
         return Ok(cx.settings().connection.endpoints.clone());
     }
-    let listed = etcdtool_client::list_members(&cx.connection(), true).await;
+    let listed = cluster::list_members(&cx.connection(), true).await;
     let listed = listed.map_err(|error| match Failure::from(error) {
         failure if failure.has_no_client() => failure.with_code(exit::etcdctl::ERROR),
         failure => failure.about("failed to fetch endpoints from etcd cluster member list"),

@@ -2,6 +2,7 @@
 
 use etcdtool_client::base::error::{Error, Kind};
 use etcdtool_client::base::{Outcome, exit};
+use etcdtool_client::lease;
 
 use super::{Failure, Result};
 use crate::commands::lease::grant::GrantArgs;
@@ -17,7 +18,7 @@ use crate::settings::context::Context;
 /// The server chooses the ID.
 pub async fn grant(args: &GrantArgs, cx: &Context) -> Result<LeaseGrantOutput> {
     let ttl = args.ttl.as_etcdctl_reads_it()?;
-    let lease = etcdtool_client::grant_lease(&cx.connection(), ttl, args.id).await;
+    let lease = lease::grant_lease(&cx.connection(), ttl, args.id).await;
     let lease = lease.map_err(|error| {
         let reason = error.etcdctl_text();
         Failure::new(format!("failed to grant lease ({reason})"))
@@ -28,7 +29,7 @@ pub async fn grant(args: &GrantArgs, cx: &Context) -> Result<LeaseGrantOutput> {
 pub async fn revoke(args: &RevokeArgs, cx: &Context) -> Result<LeaseRevokeOutput> {
     let id = args.single_id();
     let id = id.ok_or_else(|| Failure::usage("lease revoke command needs 1 argument"))?;
-    let revoked = etcdtool_client::revoke_lease(&cx.connection(), id).await;
+    let revoked = lease::revoke_lease(&cx.connection(), id).await;
     let revoked = revoked.map_err(|error| {
         let reason = error.etcdctl_text();
         Failure::new(format!("failed to revoke lease ({reason})"))
@@ -41,7 +42,7 @@ pub async fn timetolive(args: &TimetoliveArgs, cx: &Context) -> Result<LeaseTime
     let id = args
         .lease_id()
         .ok_or_else(|| Failure::usage("bad lease ID, expecting ID in Hex"))?;
-    let lease = etcdtool_client::time_to_live(&cx.connection(), id, args.keys).await;
+    let lease = lease::time_to_live(&cx.connection(), id, args.keys).await;
     let lease = lease.map_err(bad_connection)?;
     Ok(LeaseTimetoliveOutput::new(lease, args.keys))
 }

@@ -4,7 +4,7 @@ use std::pin::pin;
 use std::time::Duration;
 
 use etcdtool_client::base::Outcome;
-use etcdtool_client::watcher::RetryPolicy;
+use etcdtool_client::watch::RetryPolicy;
 use etcdtool_keys::mirror::{MakeMirror, SharedStats};
 use tokio::time::{Instant, interval_at};
 

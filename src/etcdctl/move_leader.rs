@@ -1,6 +1,7 @@
 //! `move-leader`: requires an ID, and the leader among `--endpoints`, which it queries in turn.
 
 use etcdtool_client::Endpoint;
+use etcdtool_client::maintenance;
 
 use super::{Failure, Result};
 use crate::commands::cluster::move_leader::{
@@ -23,7 +24,7 @@ async fn move_to(target: u64, cx: &Context) -> Result<MoveLeaderOutput> {
         let connection = cx
             .connector()
             .connection_to([endpoint.clone()], cx.connector().deadline());
-        let status = etcdtool_client::status(&connection).await?;
+        let status = maintenance::status(&connection).await?;
         let member = status.header.map_or(0, |header| header.member_id);
         if member == status.leader {
             let response = move_leader(&connection, target).await?;

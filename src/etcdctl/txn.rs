@@ -2,7 +2,7 @@
 
 use etcdtool_client::base::exit;
 use etcdtool_client::base::mode::Mode;
-use etcdtool_client::request::{Operation, TxnRequest};
+use etcdtool_client::kv::{Operation, TxnRequest};
 use etcdtool_keys::txn::compare;
 use etcdtool_keys::txn::script::{Line, Reader, ScriptInput, Step};
 

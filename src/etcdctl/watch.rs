@@ -7,8 +7,8 @@ use etcdtool_client::base::golang::ended;
 use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::{Outcome, env, exit};
-use etcdtool_client::request::{KeyRange, WatchRequest};
-use etcdtool_client::watcher::RetryPolicy;
+use etcdtool_client::kv::KeyRange;
+use etcdtool_client::watch::{RetryPolicy, WatchRequest};
 use etcdtool_keys::txn::words;
 
 use super::{Failure, Result};

@@ -8,9 +8,11 @@ mod user;
 
 use std::sync::Arc;
 
-use etcdtool::internal::base::{Environment, Mode, Reporter};
-use etcdtool::internal::client::{Connection, Deadline};
 use etcdtool::internal::settings::Settings;
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::{Connection, Deadline};
 use serde_json::json;
 
 use crate::support::{
@@ -252,7 +254,7 @@ async fn invalid_token_is_renewed_on_the_same_connection() {
         let change = tool(&cluster, words("user passwd root --new-password-stdin"));
         change.stdin("another").run().expect(0);
         let denied = kv.put("renewed", "4", None).await.unwrap_err();
-        let denied = etcdtool::internal::base::Error::from(denied);
+        let denied = etcdtool_client::base::error::Error::from(denied);
         assert_eq!(denied.kind().code(), 7, "{denied}");
     }
 }

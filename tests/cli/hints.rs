@@ -1,7 +1,7 @@
 //! A hint fits the command that has failed.
 
-use etcdtool::internal::base::Mode;
 use etcdtool::internal::cli::{Parsed, parse};
+use etcdtool_client::base::mode::Mode;
 
 use crate::auth::as_user;
 use crate::support::{

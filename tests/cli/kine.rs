@@ -4,8 +4,8 @@ use std::path::Path;
 use std::process::{Child, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use etcdtool::internal::base::Reporter;
-use etcdtool::internal::client::Deadline;
+use etcdtool_client::Deadline;
+use etcdtool_client::base::Reporter;
 use tempfile::TempDir;
 
 use crate::support::{

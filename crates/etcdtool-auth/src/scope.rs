@@ -1,7 +1,7 @@
 //! The forms of a permission's keys, and the likely mistakes in them.
 
 use etcdtool_client::base::{printable, shell_bytes};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use schemars::JsonSchema;
 use serde::Serialize;
 

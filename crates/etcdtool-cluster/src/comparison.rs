@@ -8,7 +8,8 @@ use std::time::Duration;
 
 use etcd_client::proto::PbHashKvResponse;
 use etcdtool_client::base::error::{Error, ServerError};
-use etcdtool_client::{Connection, Connector, Endpoint, HEALTH_KEY};
+use etcdtool_client::kv::HEALTH_KEY;
+use etcdtool_client::{Connection, Connector, Endpoint};
 use schemars::JsonSchema;
 use serde::Serialize;
 

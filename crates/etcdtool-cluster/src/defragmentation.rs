@@ -8,6 +8,8 @@ use std::time::Duration;
 use etcd_client::GetOptions;
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::cluster;
+use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Connector, Endpoint, MemberId};
 use tokio::time::{Instant, sleep};
 
@@ -100,15 +102,14 @@ impl Targets {
     pub async fn of_endpoints(connector: &Connector) -> Self {
         let endpoints = &connector.settings().endpoints;
         let deadline = connector.fresh_deadline();
-        let ask = async |connection: Connection| etcdtool_client::status(&connection).await;
+        let ask = async |connection: Connection| maintenance::status(&connection).await;
         let answers = connector.ask_each_within(deadline, endpoints, ask).await;
         if let Err(several) = etcdtool_client::check_one_cluster(etcdtool_client::headers(&answers))
         {
             connector.reporter().warn(several.message());
         }
         // Without this list, only the names are missing.
-        let listed =
-            etcdtool_client::list_members(&connector.connection_within(deadline), false).await;
+        let listed = cluster::list_members(&connector.connection_within(deadline), false).await;
         let listed = listed.map_or_else(|_| Vec::new(), |listed| listed.members);
         let mut targets = Self::default();
         for (endpoint, (text, answer)) in endpoints.iter().zip(answers) {
@@ -189,7 +190,7 @@ impl Target {
     pub async fn defragment(&self, connector: &Connector) -> Result<PbStatusResponse> {
         self.read(connector, false).await?;
         let connection = connector.endless_connection_to(self.endpoint.clone());
-        let lost = match etcdtool_client::defragment(&connection).await {
+        let lost = match maintenance::defragment(&connection).await {
             Ok(()) => None,
             Err(error) if error.kind() == Kind::OutcomeUnknown => Some(error),
             Err(error) => return Err(error),
@@ -207,7 +208,7 @@ impl Target {
         })?;
         let connection =
             connector.connection_to([self.endpoint.clone()], connector.fresh_deadline());
-        let after = etcdtool_client::status(&connection).await?;
+        let after = maintenance::status(&connection).await?;
         let unused = after.db_size.saturating_sub(after.db_size_in_use);
         let is_done = after.db_size < self.status.db_size || unused <= after.db_size / 10;
         match lost {
@@ -239,7 +240,7 @@ impl Target {
         let read = connection
             .kv()
             .await?
-            .get(etcdtool_client::HEALTH_KEY, options)
+            .get(etcdtool_client::kv::HEALTH_KEY, options)
             .await;
         match read.map_err(Error::from) {
             Err(error) if error.kind() == Kind::Unreachable => Err(error),

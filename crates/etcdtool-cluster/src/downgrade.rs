@@ -1,7 +1,7 @@
 //! How far a downgrade has come, and its next step.
 
-use etcdtool_client::Minor;
 use etcdtool_client::base::{Message, Suggestion, message};
+use etcdtool_client::cluster::Minor;
 use schemars::JsonSchema;
 use serde::Serialize;
 

@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use etcd_files::{
     Backend, DataDir, Database, FileError, Log, LogContent, LogRecord, MappedFile, Member, Mismatch,
 };
-use etcdtool_client::Minor;
 use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::cluster::Minor;
 use prost::Message;
 
 /// The files of one member.

@@ -15,8 +15,7 @@ use etcdtool_backups::snapshot::open::open_damaged;
 use etcdtool_backups::snapshot::{Snapshot, Verify, check_complete};
 use etcdtool_backups::{Address, Storage};
 use etcdtool_client::base::error::{Error, Result, system_reason};
-use etcdtool_client::request::{GetRequest, KeyRange};
-use etcdtool_client::{Piece, RangeSummary};
+use etcdtool_client::kv::{GetRequest, KeyRange, Piece, RangeSummary};
 use prost::Message;
 
 /// The size of a [`Piece`] in bytes.

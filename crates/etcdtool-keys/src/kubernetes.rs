@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::Result;
-use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::kv::{GetRequest, KeyRange};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 

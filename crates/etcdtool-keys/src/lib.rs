@@ -48,7 +48,7 @@ pub(crate) use sorted_keys::{FileKeys, SortedKeys};
 pub use split::split;
 pub use write_checksum::WriteChecksum;
 
-use etcdtool_client::request::{Compare, CompareOperator, CompareTarget};
+use etcdtool_client::kv::{Compare, CompareOperator, CompareTarget};
 
 /// The condition that the last write of the key has this revision; 0 if the key does not exist.
 fn at_revision(key: &[u8], revision: i64) -> Compare {

@@ -5,9 +5,8 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::Pair;
 use etcdtool_client::base::error::Result;
-use etcdtool_client::request::GetRequest;
+use etcdtool_client::kv::{GetRequest, Pair};
 use tokio::sync::mpsc;
 
 use crate::{KeySource, Scan, ScanOptions};

@@ -3,7 +3,7 @@
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
 use etcdtool_client::base::{Progress, Unit};
-use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::kv::{GetRequest, KeyRange};
 
 use crate::past::Access;
 use crate::past::backups::Backups;

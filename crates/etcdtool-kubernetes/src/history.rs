@@ -6,7 +6,8 @@ use etcdtool_backups::Storage;
 use etcdtool_backups::changes::{Lineage, Receipt};
 use etcdtool_client::base::Unit;
 use etcdtool_client::base::error::{Error, Result};
-use etcdtool_client::{DELETE, Event, KeyValue, Pair};
+use etcdtool_client::kv::{KeyValue, Pair};
+use etcdtool_client::watch::{DELETE, Event};
 use etcdtool_keys::KeySource;
 use serde_json::Value;
 

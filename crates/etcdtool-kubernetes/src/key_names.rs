@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_keys::{KeySource, count_keys};
 use kube_objects::{ObjectName, Resource};
 

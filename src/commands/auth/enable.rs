@@ -2,6 +2,7 @@
 
 use clap::Args;
 use etcd_client::AuthClient;
+use etcdtool_client::auth;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Suggestion, message};
 
@@ -89,7 +90,7 @@ impl MissingRoot {
 
 /// For dry runs: fails as etcd does if the user or role root is deleted while authentication is on.
 pub(super) async fn check_deletion(name: &str, cx: &Context) -> Result<()> {
-    if name == ROOT && etcdtool_client::has_authentication(&cx.connection()).await? {
+    if name == ROOT && auth::has_authentication(&cx.connection()).await? {
         let reason = "invalid auth management";
         return Err(etcdtool_client::refusal(
             "deleting root would fail",

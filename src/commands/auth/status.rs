@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use clap::Args;
-use etcdtool_client::AuthStatusResponse;
+use etcdtool_client::auth::{self, AuthStatusResponse};
 use etcdtool_client::base::error::Result;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -23,7 +23,7 @@ Examples:
 pub struct StatusArgs {}
 
 pub(super) async fn status(cx: &Context) -> Result<AuthStatusOutput> {
-    Ok(etcdtool_client::auth_status(&cx.connection()).await?.into())
+    Ok(auth::auth_status(&cx.connection()).await?.into())
 }
 
 /// The output of `auth status`.

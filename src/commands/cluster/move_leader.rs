@@ -7,6 +7,7 @@ use std::time::Duration;
 use clap::Args;
 use etcd_client::proto::PbMoveLeaderResponse;
 use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Endpoint, majority_hint};
 use etcdtool_cluster::{MemberStatus, Presence, Survey, naming};
 use schemars::JsonSchema;
@@ -122,7 +123,7 @@ async fn hand_over(
     let response = move_leader(&connect(old), target.member.id).await?;
     let connection = connect(target.endpoint().unwrap_or(old));
     let leads = async {
-        while etcdtool_client::status(&connection).await?.leader != target.member.id {
+        while maintenance::status(&connection).await?.leader != target.member.id {
             tokio::time::sleep(PAUSE).await;
         }
         Ok(response)

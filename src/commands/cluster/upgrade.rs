@@ -10,7 +10,8 @@ use etcdtool_backups::catalog::Location;
 use etcdtool_client::base::error::{Kind, Result};
 use etcdtool_client::base::files::SavedFile;
 use etcdtool_client::base::{ConnectionFlags, Outcome};
-use etcdtool_client::{Minor, Release};
+use etcdtool_client::cluster::{Minor, Release};
+use etcdtool_client::{auth, kv};
 use etcdtool_cluster::health::{
     Finding, Level, Member, Observation, Scope, collect, describe_checks,
 };
@@ -77,10 +78,7 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
     };
     let seen = collect(&scope, cx.connector()).await?;
     if seen.is_kine {
-        return Err(etcdtool_client::missing_in_kine(
-            "checking the upgrade",
-            None,
-        ));
+        return Err(kv::missing_in_kine("checking the upgrade", None));
     }
     let upgrade = Upgrade::new(&seen, args.to);
     let mut findings = gates(&seen, upgrade);
@@ -162,7 +160,7 @@ async fn authentication(upgrade: Upgrade, cx: &Context) -> Option<Finding> {
     if upgrade.from != Minor::new(3, 4) {
         return None;
     }
-    let message = match etcdtool_client::has_authentication(&cx.silent_connection()).await {
+    let message = match auth::has_authentication(&cx.silent_connection()).await {
         Ok(false) => return None,
         Ok(true) => "authentication is on, so that members of 3.4 and 3.5 cannot run together: stop all members, then start them with 3.5".to_owned(),
         Err(error) => format!("it is unknown whether authentication is on, which forbids a rolling upgrade: {}", error.reason()),

@@ -3,7 +3,7 @@
 use clap::Args;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Result;
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::Purpose;
 use etcdtool_kubernetes::StoredObject;
 use serde_json::Value;

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Progress, counted};
-use etcdtool_client::request::{GetRequest, KeyRange, WatchRequest};
-use etcdtool_client::watcher::{RetryPolicy, Watcher};
-use etcdtool_client::{DELETE, Deadline, refusal};
+use etcdtool_client::kv::{GetRequest, KeyRange};
+use etcdtool_client::watch::{DELETE, RetryPolicy, WatchRequest, Watcher};
+use etcdtool_client::{Deadline, refusal};
 use etcdtool_keys::{Scan, ScanOptions};
 use etcdtool_kubernetes::ObjectReader;
 

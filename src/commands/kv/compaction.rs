@@ -8,7 +8,7 @@ use etcd_client::{CompactionOptions, GetOptions};
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
 use etcdtool_client::base::{Outcome, exit};
-use etcdtool_client::request::CompactRequest;
+use etcdtool_client::kv::CompactRequest;
 use schemars::JsonSchema;
 use serde::Serialize;
 

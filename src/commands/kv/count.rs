@@ -7,7 +7,7 @@ use clap::Args;
 use etcd_client::proto::PbResponseHeader;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Result;
-use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_keys::{Purpose, ReadMode, Scan, ScanOptions};
 use schemars::JsonSchema;
 use serde::Serialize;

@@ -4,6 +4,7 @@ use clap::Args;
 use etcd_client::proto::PbLeaseGrantResponse;
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::Result;
+use etcdtool_client::lease;
 use etcdtool_client::lease::{lease_id, new_id};
 
 use super::output::LeaseGrantOutput;
@@ -37,9 +38,9 @@ pub async fn run(args: &GrantArgs, cx: &Context) -> Result<LeaseGrantOutput> {
     let is_random = args.id == 0;
     let id = if is_random { new_id()? } else { args.id };
     let connection = cx.connection();
-    let granted = etcdtool_client::grant_lease(&connection, ttl, id).await;
+    let granted = lease::grant_lease(&connection, ttl, id).await;
     let find_applied = async |reading: &Connection| {
-        let lease = etcdtool_client::time_to_live(reading, id, false).await?;
+        let lease = lease::time_to_live(reading, id, false).await?;
         // A lease with an ID that the user has chosen may be another client's.
         Ok((lease.ttl >= 0 && is_random).then(|| PbLeaseGrantResponse {
             header: lease.header,

@@ -6,6 +6,8 @@ use std::time::Duration;
 use clap::Args;
 use etcdtool_client::base::error::{Kind, Result, ServerError};
 use etcdtool_client::base::{Outcome, Unit, counted, exit};
+use etcdtool_client::kv;
+use etcdtool_client::lease;
 use etcdtool_client::{Connection, Deadline};
 use futures_util::{StreamExt, stream};
 
@@ -42,7 +44,7 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
     let only_ids = show.is_etcdctls();
     let connection = cx.endless_connection();
     let is_current = only_ids || catch_up(&connection).await?;
-    let listed = etcdtool_client::list_leases(&connection.with_command_timeout()).await;
+    let listed = lease::list_leases(&connection.with_command_timeout()).await;
     let mut response = listed.map_err(|error| error.etcdctl_code(exit::etcdctl::BAD_CONNECTION))?;
     if !only_ids {
         response.leases.sort_by_key(|lease| lease.id);
@@ -96,7 +98,7 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
 async fn catch_up(connection: &Connection) -> Result<bool> {
     let connection = connection.with_command_timeout();
     connection.connect().await?;
-    let read = Box::pin(etcdtool_client::read_from_majority(&connection));
+    let read = Box::pin(kv::read_from_majority(&connection));
     let read = Deadline::after(CATCH_UP).limit(read).await;
     // etcd refuses a user only after the majority has confirmed the read.
     Ok(read.is_some_and(|read| !read.is_err_and(|error| error.kind() == Kind::Unreachable)))
@@ -105,9 +107,7 @@ async fn catch_up(connection: &Connection) -> Result<bool> {
 /// Returns none for a lease that has expired meanwhile.
 pub(super) async fn get(connection: &Connection, id: i64) -> Result<Option<Lease>> {
     // Each request has a timeout of its own: all together may take longer.
-    let read = async |keys| {
-        etcdtool_client::time_to_live(&connection.with_command_timeout(), id, keys).await
-    };
+    let read = async |keys| lease::time_to_live(&connection.with_command_timeout(), id, keys).await;
     let (left, has_keys) = match read(true).await {
         // Only the keys need a permission.
         Err(error) if error.is(ServerError::PermissionDenied) => (read(false).await?, false),

@@ -4,6 +4,7 @@ use clap::Args;
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::Result;
 use etcdtool_client::base::{Outcome, counted};
+use etcdtool_client::lease;
 use etcdtool_client::lease::{hex_id, no_such_lease};
 
 use super::output::{LeaseRevokeOutput, LeaseTimetoliveOutput};
@@ -66,7 +67,7 @@ async fn revoke(id: i64, guard: GuardOptions, cx: &Context) -> Result<LeaseRevok
 }
 
 async fn dry_run(id: i64, cx: &Context) -> Result<LeaseTimetoliveOutput> {
-    let lease = etcdtool_client::time_to_live(&cx.connection(), id, true).await?;
+    let lease = lease::time_to_live(&cx.connection(), id, true).await?;
     if lease.ttl < 0 {
         return Err(no_such_lease(id));
     }
@@ -78,9 +79,7 @@ async fn dry_run(id: i64, cx: &Context) -> Result<LeaseTimetoliveOutput> {
 
 /// Asks before it deletes more than one key. Returns whether it asked.
 async fn ask(id: i64, connection: &Connection, cx: &Context) -> Result<bool> {
-    let keys = etcdtool_client::time_to_live(connection, id, true)
-        .await?
-        .keys;
+    let keys = lease::time_to_live(connection, id, true).await?.keys;
     if keys.len() <= 1 {
         return Ok(false);
     }

@@ -10,6 +10,7 @@ use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
 use etcdtool_client::base::files::{LARGE, SavedFile};
 use etcdtool_client::base::{Outcome, Unit, counted};
+use etcdtool_client::lease;
 use etcdtool_client::lease::lease_id;
 use futures_util::{StreamExt, stream};
 use schemars::JsonSchema;
@@ -182,9 +183,9 @@ pub(super) async fn revoke_lease(
     connection: &Connection,
     cx: &Context,
 ) -> Result<PbLeaseRevokeResponse> {
-    let revoked = etcdtool_client::revoke_lease(connection, id).await;
+    let revoked = lease::revoke_lease(connection, id).await;
     let find_applied = async |reading: &Connection| {
-        let lease = etcdtool_client::time_to_live(reading, id, false).await?;
+        let lease = lease::time_to_live(reading, id, false).await?;
         Ok((lease.ttl < 0).then_some(PbLeaseRevokeResponse {
             header: lease.header,
         }))

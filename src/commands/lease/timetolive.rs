@@ -7,6 +7,7 @@ use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::golang::integer::hex_form;
 use etcdtool_client::base::{Suggestion, message, printable};
+use etcdtool_client::lease;
 use etcdtool_client::lease::{hex_id, lease_id, no_such_lease};
 
 use super::output::LeaseTimetoliveOutput;
@@ -47,7 +48,7 @@ pub async fn run(args: &TimetoliveArgs, cx: &Context) -> Result<LeaseTimetoliveO
         Some(id) => id,
         None => lease_of(&key, &connection).await?,
     };
-    let lease = etcdtool_client::time_to_live(&connection, id, args.keys).await?;
+    let lease = lease::time_to_live(&connection, id, args.keys).await?;
     if lease.ttl >= 0 {
         return Ok(LeaseTimetoliveOutput::new(lease, args.keys));
     }

@@ -4,6 +4,7 @@ use std::io::{self, Write};
 
 use clap::Args;
 use etcdtool_client::base::error::Result;
+use etcdtool_client::maintenance;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -29,7 +30,7 @@ pub async fn run(_: &VersionArgs, cx: &Context) -> Result<VersionOutput> {
 
 async fn server(cx: &Context) -> Result<ServerVersion> {
     let connection = cx.connection();
-    let status = etcdtool_client::status(&connection).await?;
+    let status = maintenance::status(&connection).await?;
     Ok(ServerVersion {
         endpoint: connection.endpoint().unwrap_or_default(),
         version: status.version,

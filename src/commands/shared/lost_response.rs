@@ -7,7 +7,8 @@ use std::time::Duration;
 
 use etcd_client::proto::{PbMember, PbMemberAddResponse, PbMemberListResponse};
 use etcdtool_client::base::error::{Kind, Result, ServerError};
-use etcdtool_client::{Connection, list_members};
+use etcdtool_client::cluster::list_members;
+use etcdtool_client::{Connection, maintenance};
 
 use crate::settings::context::Context;
 
@@ -33,7 +34,7 @@ pub async fn recover<A>(
     let failed = causes.find_map(|cause| cause.endpoint.as_deref());
     // Once its cluster is known, reads from members of other clusters are refused.
     if let Some(member) = failed.and_then(|failed| connection.only(failed)) {
-        let _ = etcdtool_client::status(&member.with_capped_timeout(STATUS_TIMEOUT)).await;
+        let _ = maintenance::status(&member.with_capped_timeout(STATUS_TIMEOUT)).await;
     }
     let reading = connection.elsewhere(failed);
     let reading = if lost.is(ServerError::TimedOut) {

@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use etcdtool_client::watcher::WatchNumber;
+use etcdtool_client::watch::WatchNumber;
 use prost::Message as _;
 
 use super::output::WatchOutput;

@@ -4,10 +4,10 @@ use std::ffi::OsString;
 use std::io;
 use std::process::{ExitStatus, Stdio};
 
-use etcdtool_client::Event;
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::base::{Outcome, Reporter, process};
+use etcdtool_client::watch::Event;
 use tokio::io::AsyncWriteExt;
 use tokio::process::{Child, Command};
 

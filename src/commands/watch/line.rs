@@ -6,7 +6,7 @@ use clap::Parser;
 use etcdtool_client::base::error::{Error, Result, Stage};
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::{env, process};
-use etcdtool_client::request::WatchRequest;
+use etcdtool_client::watch::WatchRequest;
 use etcdtool_keys::txn::words;
 
 use super::OneWatchArgs;

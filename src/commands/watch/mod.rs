@@ -18,8 +18,8 @@ use etcdtool_client::Deadline;
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::golang::{duration, integer};
 use etcdtool_client::base::{Outcome, process};
-use etcdtool_client::request::{EventKind, KeyRange, WatchRequest};
-use etcdtool_client::watcher::RetryPolicy;
+use etcdtool_client::kv::KeyRange;
+use etcdtool_client::watch::{EventKind, RetryPolicy, WatchRequest};
 use etcdtool_keys::watch::{CursorFile, Tracker};
 
 use self::burst::Burst;

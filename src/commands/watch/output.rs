@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::io::{self, Write};
 
-use etcdtool_client::{DELETE, Event, PUT, WatchResponse};
+use etcdtool_client::watch::{DELETE, Event, PUT, WatchResponse};
 use etcdtool_keys::watch::Gap;
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};

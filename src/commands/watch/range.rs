@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use etcdtool_client::base::env;
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::golang::quote::quote;
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 
 use super::OneWatchArgs;
 use crate::settings::context::Context;

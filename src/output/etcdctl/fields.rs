@@ -3,8 +3,8 @@
 use std::fmt::Display;
 use std::io::{self, Write};
 
-use etcdtool_client::Pair;
 use etcdtool_client::base::golang::quote::quote;
+use etcdtool_client::kv::Pair;
 use etcdtool_client::lease::hex_id;
 
 use crate::output::{Header, Text};

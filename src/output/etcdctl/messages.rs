@@ -8,7 +8,9 @@ use etcd_client::proto::{
     PbRangeResponse, PbResponseHeader, PbResponseOp, PbStatusResponse, PbTxnOpResponse,
     PbTxnResponse,
 };
-use etcdtool_client::{AuthStatusResponse, Event, KeyValue, Pair, WatchResponse};
+use etcdtool_client::auth::AuthStatusResponse;
+use etcdtool_client::kv::{KeyValue, Pair};
+use etcdtool_client::watch::{Event, WatchResponse};
 use serde::ser::SerializeStruct;
 
 use super::json::{Always, EmptyList, GoStruct, Id, field, go_structs};

@@ -3,7 +3,7 @@
 use std::ffi::{OsStr, OsString};
 
 use clap::Args;
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 
 use super::{Candidates, bytes_of};
 

@@ -5,7 +5,7 @@ use clap::builder::{OsStringValueParser, TypedValueParser};
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::pattern::{Glob, Pattern};
 use etcdtool_client::base::printable;
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::KeyFilter;
 
 /// Options that select keys of a range as they arrive.

@@ -2,7 +2,7 @@
 
 use clap::{Args, ValueEnum};
 use etcd_client::{SortOrder, SortTarget};
-use etcdtool_client::request::Sort;
+use etcdtool_client::kv::Sort;
 
 /// The consistency of a read.
 #[derive(Args, Clone, Debug)]

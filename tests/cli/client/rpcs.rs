@@ -5,7 +5,7 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
-use etcdtool::internal::client::{KNOWN, Rpc};
+use etcdtool_client::rpc::{KNOWN, Rpc};
 use futures_util::future::join_all;
 use prost::Message;
 

@@ -7,7 +7,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use etcdtool::internal::client::{Purpose, TokenCache, TokenFile};
+use etcdtool_client::token_cache::{Purpose, TokenCache, TokenFile};
 use secrecy::{ExposeSecret, SecretString};
 
 use crate::support::{

@@ -7,12 +7,14 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use etcdtool::internal::base::{Kind, Reporter, ServerError};
-use etcdtool::internal::client::{
-    Batch, Compare, CompareOperator, CompareTarget, Connection, Deadline, GetRequest, KeyRange,
-    Write,
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::error::{Kind, ServerError};
+use etcdtool_client::kv::{
+    Batch, Compare, CompareOperator, CompareTarget, GetRequest, KeyRange, Write,
 };
-use etcdtool::internal::keys::{BulkOptions, BulkWriter, Entry, Scan, ScanOptions, WriteResult};
+use etcdtool_client::{Connection, Deadline};
+use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
+use etcdtool_keys::{Scan, ScanOptions};
 use rustix::process::Signal;
 
 use crate::support::{

@@ -7,11 +7,12 @@ use std::time::Duration;
 
 use etcd_client::CompactionOptions;
 use etcd_client::proto::PbKeyValue;
-use etcdtool::internal::base::{Kind, Reporter, Result};
-use etcdtool::internal::client::{
-    Connection, Deadline, GetRequest, KeyRange, RangeCall, RetryPolicy,
-};
-use etcdtool::internal::keys::{ReadMode, Scan, ScanOptions};
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::kv::{GetRequest, KeyRange, RangeCall};
+use etcdtool_client::watch::RetryPolicy;
+use etcdtool_client::{Connection, Deadline};
+use etcdtool_keys::{ReadMode, Scan, ScanOptions};
 use fastrand::Rng;
 use rustix::process::Signal;
 

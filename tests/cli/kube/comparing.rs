@@ -1,6 +1,6 @@
 //! `kube log`, `kube diff` and `kube encryption`.
 
-use etcdtool::internal::base::time;
+use etcdtool_client::base::time;
 use serde_json::{Value, json};
 
 use super::{KEYS, Kubernetes, assert_documented};

@@ -1,6 +1,6 @@
 //! What the commands of `kube restore` and `kube undelete` would do to disks and pods, and which deletions `kube check` accepts.
 
-use etcdtool::internal::base::time;
+use etcdtool_client::base::time;
 use serde_json::{Value, json};
 
 use super::undeleting::{SET, assert_prints};

@@ -4,8 +4,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use etcdtool::internal::base::{Progress, Reporter, Unit};
-use etcdtool::internal::keys::{CopyOptions, CopyRequest, PrefixRewrite, copy};
+use etcdtool_client::base::{Progress, Reporter, Unit};
+use etcdtool_keys::PrefixRewrite;
+use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, copy};
 use rustix::process::Signal;
 use serde_json::{Value, json};
 use tokio::sync::watch;

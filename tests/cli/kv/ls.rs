@@ -3,8 +3,8 @@
 use std::ffi::OsString;
 use std::os::unix::ffi::OsStringExt;
 
-use etcdtool::internal::client::{GetRequest, KeyRange};
-use etcdtool::internal::keys::{EntrySource, Store};
+use etcdtool_client::kv::{GetRequest, KeyRange};
+use etcdtool_keys::keyspace::{EntrySource, Store};
 use serde_json::{Value, json};
 
 use crate::support::{

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use etcdtool::internal::client::{Batch, Write};
+use etcdtool_client::kv::{Batch, Write};
 
 use crate::support::{
     Cluster, Finished, Running, Servers, block_on, connection, newest, run, tool, versions,

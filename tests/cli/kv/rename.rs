@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use etcdtool::internal::keys::{CopyRequest, PrefixRewrite, preview_rename, rename_atomically};
+use etcdtool_keys::PrefixRewrite;
+use etcdtool_keys::copy_rename::{CopyRequest, preview_rename, rename_atomically};
 
 use super::copy::{SERVERS, below, fill, hidden_progress};
 use crate::support::{

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
 
 use clap::Command;
-use etcdtool::internal::base::Mode;
 use etcdtool::internal::cli::{Parsed, parse};
+use etcdtool_client::base::mode::Mode;
 
 use super::help::all_commands;
 use crate::support::{Cluster, newest, offline, run, words};

@@ -1,7 +1,7 @@
 //! Help texts are short and have examples, and the overview lists every command in one group.
 
 use clap::Command;
-use etcdtool::internal::base::Mode;
+use etcdtool_client::base::mode::Mode;
 
 use crate::support::{Terminal, offline, words};
 

@@ -1,6 +1,6 @@
 //! `etcdtool man`
 
-use etcdtool::internal::base::Mode;
+use etcdtool_client::base::mode::Mode;
 
 use super::help::all_commands;
 use crate::support::offline;

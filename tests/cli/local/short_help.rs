@@ -2,8 +2,8 @@
 
 use std::ffi::OsString;
 
-use etcdtool::internal::base::Mode;
 use etcdtool::internal::cli::{Parsed, parse};
+use etcdtool_client::base::mode::Mode;
 
 use super::help::all_commands;
 use crate::support::words;

@@ -2,9 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
-use etcdtool::internal::base::{Environment, Mode};
 use etcdtool::internal::cli::{Parsed, parse};
 use etcdtool::internal::settings::Settings;
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::mode::Mode;
 use rustix::process::Signal;
 
 use super::search::assert_absent;

@@ -5,12 +5,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use etcd_client::{GetOptions, KvClient};
-use etcdtool::internal::base::{Environment, Mode, Reporter};
-use etcdtool::internal::client::{
-    Connection, ConnectionSettings, Deadline, Endpoint, Login, Write, grant_lease,
-};
-use etcdtool::internal::keys::{BulkOptions, BulkWriter, Entry};
 use etcdtool::internal::settings::Settings;
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::kv::Write;
+use etcdtool_client::lease::grant_lease;
+use etcdtool_client::{Connection, ConnectionSettings, Deadline, Endpoint, Login};
+use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry};
 use futures_util::{StreamExt, stream};
 
 use super::cluster::Cluster;

@@ -10,8 +10,9 @@ use std::sync::OnceLock;
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use etcdtool::internal::backups::{Bucket, StoreSettings};
-use etcdtool::internal::base::{Environment, Mode};
+use etcdtool_backups::store::{Bucket, StoreSettings};
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::mode::Mode;
 use ring::hmac;
 
 use super::{

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use etcdtool_client::Continuity;
+use etcdtool_client::cluster::Continuity;
 
 use super::{Backup, BackupName, OVERLAP};
 

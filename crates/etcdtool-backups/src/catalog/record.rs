@@ -1,8 +1,8 @@
 //! The JSON file beside a snapshot.
 
-use etcdtool_client::Position;
 use etcdtool_client::base::files::{Encoding, Form};
 use etcdtool_client::base::{time, to_hex};
+use etcdtool_client::cluster::Position;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 

@@ -75,7 +75,7 @@ fn backups_from_before_a_restore_are_told_apart() {
     let newest = timeline.last_before(None).unwrap();
     assert_eq!(newest.previous().unwrap().revision, 5);
     assert_eq!(newest.last_before_restore().unwrap().revision, 20);
-    let at = |revision| etcdtool_client::Position {
+    let at = |revision| etcdtool_client::cluster::Position {
         revision,
         ..Default::default()
     };

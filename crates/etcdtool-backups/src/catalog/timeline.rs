@@ -1,7 +1,7 @@
 //! The good backups of one cluster. etcd has no times, but each backup has a time and a revision.
 
-use etcdtool_client::Position;
 use etcdtool_client::base::error::Result;
+use etcdtool_client::cluster::Position;
 
 use super::Catalog;
 use super::backup::Backup;

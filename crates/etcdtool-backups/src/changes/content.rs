@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use etcdtool_client::Event;
 use etcdtool_client::base::error::Result;
 use etcdtool_client::base::files::{Encoder, Encoding};
+use etcdtool_client::watch::Event;
 use prost::Message;
 use prost::encoding::{WireType, encode_key, encode_varint};
 use ring::digest::{self, SHA256};

@@ -2,8 +2,8 @@
 
 use std::collections::HashSet;
 
-use etcdtool_client::Position;
 use etcdtool_client::base::time::date_and_time;
+use etcdtool_client::cluster::Position;
 
 use super::{ChangeFile, ChangeListing, Changes, Lineage, Node, Route};
 use crate::catalog::{BackupName, ClusterSpan};

@@ -6,8 +6,8 @@ use std::ops::ControlFlow;
 use etcdtool_client::base::Reporter;
 use etcdtool_client::base::error::{Kind, Result};
 use etcdtool_client::base::time::date_and_time;
-use etcdtool_client::request::KeyRange;
-use etcdtool_client::{Event, KeyValue, Pair};
+use etcdtool_client::kv::{KeyRange, KeyValue, Pair};
+use etcdtool_client::watch::Event;
 
 use super::name::RECEIVED_LATE;
 use super::{ChangeFile, ChangeFolder, Route};

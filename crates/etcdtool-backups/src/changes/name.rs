@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use etcdtool_client::Position;
 use etcdtool_client::base::files::Form;
+use etcdtool_client::cluster::Position;
 use jiff::Timestamp;
 
 use crate::catalog::BackupName;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use etcdtool_client::{Break, Continuity, Position};
+use etcdtool_client::cluster::{Break, Continuity, Position};
 
 use super::{ChangeFile, ChangeListing, Changes};
 use crate::catalog::{Backup, BackupName, Catalog, LastWrites, Predecessor, number_histories_with};

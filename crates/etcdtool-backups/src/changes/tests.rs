@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use etcdtool_client::Position;
 use etcdtool_client::base::error::{Error, Kind, Stage};
+use etcdtool_client::cluster::Position;
 use jiff::Timestamp;
 
 use super::*;

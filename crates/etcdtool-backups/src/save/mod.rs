@@ -12,10 +12,11 @@ use tonic::Streaming;
 use self::checksum::{Checksum, Damage};
 pub use self::encoded::{Check, Destination, Encoded, Stored, damaged_database, encode};
 pub use self::spool::{Spool, check_room, spooled};
+use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Result, Stage};
 use etcdtool_client::base::files::Draft;
 use etcdtool_client::base::{Progress, Reporter, Unit};
-use etcdtool_client::{Connection, SnapshotPiece};
+use etcdtool_client::maintenance::{self, SnapshotPiece};
 
 use self::writer::Writer;
 
@@ -71,7 +72,7 @@ struct Stream {
 impl Stream {
     async fn open(connection: &Connection, reporter: &Reporter) -> Result<Self> {
         Ok(Self {
-            pieces: etcdtool_client::snapshot(connection).await?,
+            pieces: maintenance::snapshot(connection).await?,
             reporter: reporter.clone(),
             progress: None,
             version: String::new(),

@@ -7,12 +7,13 @@ use etcd_client::{SortOrder, SortTarget, Txn, TxnOp};
 use tokio::time;
 
 use super::session::Session;
+use crate::Connection;
 use crate::base::error::{Error, Kind, Result, Stage};
-use crate::request::{
+use crate::kv::{
     Compare, CompareOperator, CompareTarget, GetRequest, KeyRange, Operation, PutRequest, Sort,
-    TxnRequest, WatchRequest,
+    TxnRequest,
 };
-use crate::{Connection, DELETE};
+use crate::watch::{DELETE, WatchRequest};
 
 const PAUSE: Duration = Duration::from_millis(250);
 

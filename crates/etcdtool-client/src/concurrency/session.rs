@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use tokio::time::{self, Instant};
 
+use crate::Connection;
 use crate::base::error::{Error, Kind, Result, ServerError};
 use crate::base::{Suggestion, message};
-use crate::lease::{Keeper, hex_id, new_id};
-use crate::{Connection, raw};
+use crate::lease::{self, Keeper, hex_id, new_id};
 
 /// The TTL in seconds that etcd's clients use instead of an invalid one.
 pub const DEFAULT_TTL: i64 = 60;
@@ -49,7 +49,7 @@ impl Session {
         self.state = State::Requested;
         let requested_at = Instant::now();
         let connection = self.connection.with_command_timeout();
-        let keeper = match raw::grant_lease_repeatedly(&connection, ttl, self.id).await {
+        let keeper = match lease::grant_lease_repeatedly(&connection, ttl, self.id).await {
             Ok(granted) => Keeper::granted(self.connection.clone(), granted, requested_at),
             // By an attempt whose response was lost.
             Err(error) if error.is(ServerError::LeaseExists) => {
@@ -96,12 +96,12 @@ impl Session {
             // The last grant may still be in flight, and would create the lease again.
             time::sleep(GRANT_DELAY).await;
         }
-        match time::timeout(TIMEOUT, crate::revoke_lease(&connection, id)).await {
+        match time::timeout(TIMEOUT, crate::lease::revoke_lease(&connection, id)).await {
             Ok(Ok(_)) => return Ok(true),
             Ok(Err(error)) if error.kind() == Kind::NotFound => return Ok(false),
             _ => {}
         }
-        match raw::revoke_lease_repeatedly(&connection, id).await {
+        match lease::revoke_lease_repeatedly(&connection, id).await {
             Ok(_) => Ok(true),
             // By an attempt whose response was lost.
             Err(error) if error.kind() == Kind::NotFound => Ok(true),

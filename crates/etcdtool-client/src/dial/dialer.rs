@@ -14,13 +14,13 @@ use super::socket;
 use super::stream::Stream;
 use super::trace::{Step, TlsSession, Trace};
 use crate::base::error::Stage;
-use crate::cluster_id::ExpectedCluster;
-use crate::deadline::Deadline;
-use crate::dial_error::{DialError, NOT_ETCD, root_cause};
-use crate::endpoint::Endpoint;
-use crate::first_byte::FirstByte;
-use crate::packets::Packets;
-use crate::session::Session;
+use crate::connection::cluster_id::ExpectedCluster;
+use crate::connection::deadline::Deadline;
+use crate::connection::session::Session;
+use crate::dial::endpoint::Endpoint;
+use crate::dial::error::{DialError, NOT_ETCD, root_cause};
+use crate::dial::first_byte::FirstByte;
+use crate::dial::packets::Packets;
 use crate::{Certificate, ConnectionSettings, tls};
 
 /// HTTP/2 window of a stream: enough for a fast or distant server. It also limits unread data.

@@ -8,7 +8,7 @@ use simple_dns::Name;
 use super::dns::{self, Resolver};
 use crate::base::error::{Error, Kind, Result, Stage};
 use crate::base::{Reporter, exit, no_response_within};
-use crate::endpoint::Endpoint;
+use crate::dial::endpoint::Endpoint;
 
 #[derive(Clone, Debug)]
 pub struct Discovery {

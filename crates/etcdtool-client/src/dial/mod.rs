@@ -1,11 +1,21 @@
 //! From an endpoint to a stream of bytes: discovery, host name lookup, proxies, tunnels and sockets.
 
-pub(super) mod dialer;
-pub(super) mod discovery;
-pub(super) mod dns;
-pub(super) mod proxy;
-pub(super) mod socket;
-pub(super) mod stream;
-pub(super) mod trace;
-pub(super) mod tunnel;
-pub(super) mod via;
+pub(crate) mod dialer;
+pub(crate) mod discovery;
+pub(crate) mod dns;
+pub(crate) mod endpoint;
+pub(crate) mod endpoint_map;
+pub(crate) mod error;
+pub(crate) mod first_byte;
+pub(crate) mod host_path;
+pub mod http1;
+pub(crate) mod http_socket;
+pub(crate) mod packets;
+pub(crate) mod proxy;
+pub(crate) mod read_ahead;
+pub(crate) mod silence;
+pub(crate) mod socket;
+pub(crate) mod stream;
+pub(crate) mod trace;
+pub(crate) mod tunnel;
+pub(crate) mod via;

@@ -14,7 +14,7 @@ use tokio::net::TcpStream;
 
 use super::stream::Stream;
 use crate::base::error::Stage;
-use crate::dial_error::{DialError, root_cause};
+use crate::dial::error::{DialError, root_cause};
 use crate::http1;
 
 const DEFAULT_PORT: u16 = 80;

@@ -10,10 +10,10 @@ use super::trace::{Step, Trace};
 use crate::ConnectionSettings;
 use crate::base::error::Stage;
 use crate::base::no_response_within;
-use crate::deadline::Deadline;
-use crate::dial_error::DialError;
-use crate::endpoint::{Address, Endpoint};
-use crate::read_ahead::ReadAhead;
+use crate::connection::deadline::Deadline;
+use crate::dial::endpoint::{Address, Endpoint};
+use crate::dial::error::DialError;
+use crate::dial::read_ahead::ReadAhead;
 
 const SILENT: &str = "a member that has started is silent until a majority of the members runs: start the others; otherwise it is frozen or overloaded, or this is not etcd: check its machine and its log, or add other members to --endpoints";
 const UNREACHABLE: &str = "a firewall or a route drops the packets, or the machine is down: check the address, then the network path";

@@ -1,8 +1,11 @@
-//! Leases.
+//! etcd's Lease module: granting and revoking leases, and keeping them alive.
 
+mod calls;
 mod keeper;
 mod renewals;
 
+pub use calls::{grant_lease, list_leases, revoke_lease, time_to_live};
+pub(crate) use calls::{grant_lease_repeatedly, keep_leases, revoke_lease_repeatedly};
 pub use keeper::Keeper;
 pub use renewals::{Renewals, renew};
 

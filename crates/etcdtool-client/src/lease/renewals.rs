@@ -37,7 +37,7 @@ impl Renewals {
         let (requests, ids) = mpsc::channel(1);
         let sent = requests.try_send(id);
         sent.map_err(|_| ended(id))?;
-        let answers = crate::keep_leases(connection, ids).await?;
+        let answers = crate::lease::keep_leases(connection, ids).await?;
         let mut this = Self {
             id,
             requests,

@@ -11,7 +11,7 @@ use super::certificate::{Certificate, CertificateFields, Timestamp};
 use super::{names, words_of};
 use crate::base::error::Stage;
 use crate::base::time;
-use crate::dial_error::{DialError, NOT_ETCD};
+use crate::dial::error::{DialError, NOT_ETCD};
 
 const NO_CERTIFICATE: &str = "set the client certificate with --cert and --key";
 const NOT_TRUSTED: &str = "use a certificate from the authority in the server's --trusted-ca-file";

@@ -36,9 +36,9 @@ use self::verify::Verifier;
 pub use self::verify::judge_certificate;
 use crate::base::error::{Error, Result, Stage};
 use crate::base::files::SavedFile;
-use crate::host_path::path_on_host;
-use crate::login::password_command::PasswordCommand;
-use crate::login::secret::Secret;
+use crate::connection::login::password_command::PasswordCommand;
+use crate::connection::login::secret::Secret;
+use crate::dial::host_path::path_on_host;
 
 #[derive(Clone, Debug, Default)]
 pub struct TlsSettings {

@@ -20,7 +20,7 @@ use super::adapted::{Adapted, OnOriginals};
 use super::handshake::Recorder;
 use super::issuers::{self, Unfit};
 use super::{algorithms, authorities, explain, names};
-use crate::dial_error::DialError;
+use crate::dial::error::DialError;
 
 /// Like Go, trusts not only what the authorities signed, but also the certificates in the CA file themselves.
 #[derive(Clone, Debug)]

@@ -5,6 +5,8 @@ use std::time::{Duration, Instant};
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_backups::catalog::{Catalog, Location};
 use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::kv;
+use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Connector, Endpoint, MemberId};
 use futures_util::future::join_all;
 
@@ -157,7 +159,7 @@ impl Target<'_> {
         let read = async {
             connection.connect().await?;
             let start = Instant::now();
-            etcdtool_client::read_from_majority(connection).await?;
+            kv::read_from_majority(connection).await?;
             Ok(start.elapsed().as_secs_f64())
         };
         read.await.map_err(|error: Error| Problem::from(&error))
@@ -278,7 +280,7 @@ async fn late_twins(survey: &Survey, connector: &Connector) -> Vec<Endpoint> {
         let connection = connection.with_fixed_timeout(connection.command_timeout());
         let id = match endpoint.member() {
             Some(id) => id,
-            None => MemberId::of(&etcdtool_client::status(&connection).await.ok()?)?,
+            None => MemberId::of(&maintenance::status(&connection).await.ok()?)?,
         };
         let mut voters = survey.members.iter().filter(|it| !it.member.is_learner);
         let is_voter = voters.any(|it| MemberId::new(cluster, it.member.id) == Some(id));

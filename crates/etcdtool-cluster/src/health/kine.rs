@@ -4,6 +4,7 @@ use std::time::{Duration, Instant};
 
 use etcdtool_client::Connector;
 use etcdtool_client::base::error::Error;
+use etcdtool_client::kv;
 
 use super::findings::{DATA, Finding, Level, readable};
 use super::observation::{Data, Member, Observation, Problem};
@@ -17,9 +18,9 @@ pub(super) async fn collect(compares_data: bool, connector: &Connector) -> Obser
     let connection = connector.connection_within(connector.fresh_deadline());
     let read = async {
         // The first read also recognises kine.
-        etcdtool_client::read_from_majority(&connection).await?;
+        kv::read_from_majority(&connection).await?;
         let start = Instant::now();
-        etcdtool_client::read_from_majority(&connection).await?;
+        kv::read_from_majority(&connection).await?;
         Ok(start.elapsed().as_secs_f64())
     };
     let kine = Member {

@@ -4,6 +4,8 @@ use std::time::{Duration, Instant};
 
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::kv;
+use etcdtool_client::maintenance;
 use serde::{Deserialize, Serialize};
 
 /// A CPU limit has a period of 100 ms. Fixed pauses would lock on to it, so that all requests are equally slow.
@@ -61,9 +63,9 @@ impl Timing {
         if sample.is_zero() || bounded().connect().await.is_err() {
             return Self::default();
         }
-        let check = async || etcdtool_client::check_process(&bounded()).await;
-        let read = async || etcdtool_client::read_from_majority(&bounded()).await;
-        let write = async || etcdtool_client::list_alarms(&bounded()).await.map(drop);
+        let check = async || maintenance::check_process(&bounded()).await;
+        let read = async || kv::read_from_majority(&bounded()).await;
+        let write = async || maintenance::list_alarms(&bounded()).await.map(drop);
         let (checks, reads, writes) = tokio::join!(
             times(end(true), MAX_PAUSE_MS, check),
             times(end(probes.reads), MAX_PAUSE_MS, read),

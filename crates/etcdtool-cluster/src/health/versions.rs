@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use etcdtool_client::{has_fix, version_numbers};
+use etcdtool_client::cluster::{has_fix, version_numbers};
 
 use super::findings::{Finding, Level, VERSIONS};
 use super::observation::Observation;

@@ -11,9 +11,9 @@ mod suspicion;
 mod tail;
 mod verdict;
 
-use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Result, ServerError};
-use etcdtool_client::request::GetRequest;
+use etcdtool_client::kv::{self, GetRequest};
+use etcdtool_client::{Connection, maintenance};
 use futures_util::future::try_join_all;
 
 use self::comparison::{KeyState, Reading, Readings, earlier_revision};
@@ -54,8 +54,8 @@ pub fn is_unwritten(files: &MemberFiles) -> bool {
 
 async fn compare_tail(tail: &Tail, cluster_id: &str, connection: &Connection) -> Result<History> {
     // After this read the member's status is current.
-    etcdtool_client::read_from_majority(&connection.with_command_timeout()).await?;
-    let status = etcdtool_client::status(&connection.with_command_timeout()).await?;
+    kv::read_from_majority(&connection.with_command_timeout()).await?;
+    let status = maintenance::status(&connection.with_command_timeout()).await?;
     let header = status.header.unwrap_or_default();
     if format!("{:x}", header.cluster_id) != cluster_id {
         return Err(Error::failed("the endpoints belong to several clusters"));

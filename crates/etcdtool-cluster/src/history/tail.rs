@@ -4,7 +4,7 @@ use std::collections::HashSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use etcd_files::{Action, Operation, Record, Request};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 
 /// The number of writes that are taken from the database, and from the write-ahead log. Repeated writes count once.
 const MAX_WRITES: usize = 2000;

@@ -4,6 +4,7 @@ use etcd_client::CompactionOptions;
 use etcdtool_client::Connector;
 use etcdtool_client::base::error::{Error, Result, Stage};
 use etcdtool_client::base::{message, no_response_within};
+use etcdtool_client::maintenance;
 
 use super::Load;
 
@@ -81,8 +82,7 @@ impl Cleaned {
         }
         if defrag {
             for endpoint in &connector.settings().endpoints {
-                etcdtool_client::defragment(&connector.endless_connection_to(endpoint.clone()))
-                    .await?;
+                maintenance::defragment(&connector.endless_connection_to(endpoint.clone())).await?;
                 self.defragmented.push(endpoint.as_str().to_owned());
             }
         }

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::lease;
 use etcdtool_client::lease::new_id;
 use etcdtool_client::{Connection, Connector};
 use futures_util::{TryStreamExt, stream};
@@ -33,12 +34,12 @@ impl Leases {
     pub async fn grant(&self, connection: &Connection) -> Result<i64> {
         let id = new_id()?;
         self.open.borrow_mut().insert(id);
-        etcdtool_client::grant_lease(connection, self.ttl, id).await?;
+        lease::grant_lease(connection, self.ttl, id).await?;
         Ok(id)
     }
 
     pub async fn revoke(&self, connection: &Connection, id: i64) -> Result<()> {
-        etcdtool_client::revoke_lease(connection, id).await?;
+        lease::revoke_lease(connection, id).await?;
         self.open.borrow_mut().remove(&id);
         Ok(())
     }
@@ -49,7 +50,7 @@ impl Leases {
         let left = self.open.take();
         stream::iter(left.into_iter().map(Ok))
             .try_for_each_concurrent(MAX_CONCURRENT, async |id| {
-                match step(connector, etcdtool_client::revoke_lease(&connection, id)).await {
+                match step(connector, lease::revoke_lease(&connection, id)).await {
                     Err(error) if error.kind() != Kind::NotFound => Err(error),
                     _ => Ok(()),
                 }

@@ -24,6 +24,7 @@ use etcd_client::{GetOptions, KvClient};
 use etcdtool_client::base::error::{Error, Kind, Result, Stage};
 use etcdtool_client::base::process::{Signal, Signals};
 use etcdtool_client::base::{Unit, counted};
+use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Connector};
 use futures_util::future::{LocalBoxFuture, join_all};
 use tokio::time::{self, Instant};
@@ -75,7 +76,7 @@ impl<'a> Load<'a> {
             .confirm("running a load test")
             .await?;
         let endpoints = &connector.settings().endpoints;
-        let ask = async |connection: Connection| etcdtool_client::status(&connection).await;
+        let ask = async |connection: Connection| maintenance::status(&connection).await;
         let answers = connector
             .ask_each_within(connector.deadline(), endpoints, ask)
             .await;
@@ -100,7 +101,7 @@ impl<'a> Load<'a> {
         for endpoint in alive.into_iter().cycle().take(count.min(MAX_CONNECTIONS)) {
             let connection = connector.endless_connection_to(endpoint);
             // Connects now, so that connecting is not measured.
-            etcdtool_client::status(&connection).await?;
+            maintenance::status(&connection).await?;
             let kv = connection.kv().await?;
             connections.push((connection, kv));
         }
@@ -247,7 +248,7 @@ async fn unreachable(connector: &Connector, last_answer: &Cell<Instant>) -> Erro
             .connection_within(connector.fresh_deadline())
             .kv()
             .await?;
-        kv.get(etcdtool_client::HEALTH_KEY, None).await?;
+        kv.get(etcdtool_client::kv::HEALTH_KEY, None).await?;
         Ok(())
     };
     loop {

@@ -8,9 +8,9 @@ use etcd_files::{
     Action, Alarm, Backend, FileError, LogContent, LogEntry, MappedFile, Member, Operation, Request,
 };
 use etcdtool_backups::snapshot::{Snapshot, Verify, summarize};
-use etcdtool_client::Minor;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Reporter, Suggestion, message, printable, to_hex};
+use etcdtool_client::cluster::Minor;
 use sha2::{Digest, Sha256};
 
 use super::survivor::{CHECKSUM_DIGITS, KnownAlarm, LoggedRequest, Survivor, TermStart};

@@ -2,6 +2,7 @@
 
 use etcd_client::proto::{PbMember, PbStatusResponse};
 use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::maintenance;
 use etcdtool_client::{Connector, Deadline, Endpoint, MemberId};
 use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
@@ -91,7 +92,7 @@ impl MemberStatus {
         let attempts = shared.iter().filter(|_| id.is_some()).map(async |place| {
             let endpoint = place.for_member(id);
             let connection = connector.connection_to([endpoint.clone()], limit);
-            (endpoint, etcdtool_client::status(&connection).await)
+            (endpoint, maintenance::status(&connection).await)
         });
         let mut attempts: FuturesUnordered<_> = attempts.collect();
         while self.endpoint().is_err()

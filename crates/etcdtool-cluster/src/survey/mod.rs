@@ -16,6 +16,9 @@ pub(crate) use self::twins::Twins;
 pub use self::twins::describe_copy;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::golang::integer::hex_digits;
+use etcdtool_client::cluster;
+use etcdtool_client::kv;
+use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Connector, Deadline, Endpoint, MemberId};
 
 use crate::alarms::{Alarm, alarms};
@@ -85,7 +88,7 @@ impl Survey {
         patience: Duration,
     ) -> Self {
         let endpoints = endpoints(&listed.members, connector);
-        let ask = async |connection: Connection| etcdtool_client::status(&connection).await;
+        let ask = async |connection: Connection| maintenance::status(&connection).await;
         let answers = connector.ask_each_within(Deadline::after(patience), &endpoints, ask);
         let answers = answers.await.into_iter().map(|(_, answer)| answer);
         let answers: Vec<_> = endpoints.into_iter().zip(answers).collect();
@@ -105,9 +108,9 @@ impl Survey {
 
     async fn query(connector: &Connector, deadline: Deadline, linearizable: bool) -> Result<Self> {
         let connection = connector.connection_within(deadline);
-        let listed = etcdtool_client::list_members(&connection, linearizable).await?;
-        if etcdtool_client::is_of_kine(&listed) {
-            return Err(etcdtool_client::missing_in_kine(
+        let listed = cluster::list_members(&connection, linearizable).await?;
+        if kv::is_of_kine(&listed) {
+            return Err(kv::missing_in_kine(
                 "checking the members",
                 connection.endpoint(),
             ));
@@ -115,7 +118,7 @@ impl Survey {
         let endpoints = endpoints(&listed.members, connector);
         let timeout = time_for_step(deadline);
         let ask = async |connection: Connection| {
-            etcdtool_client::status(&connection.with_fixed_timeout(timeout)).await
+            maintenance::status(&connection.with_fixed_timeout(timeout)).await
         };
         let answers = connector.ask_each_within(deadline, &endpoints, ask).await;
         let answers = answers.into_iter().map(|(_, answer)| answer);
@@ -170,8 +173,7 @@ impl Survey {
         connector: &Connector,
     ) -> Self {
         let places = places::Places::new(&listed, answers, connector);
-        let behind_proxy =
-            etcdtool_client::is_of_proxy(&listed).then(|| places.behind_proxy(lister));
+        let behind_proxy = cluster::is_of_proxy(&listed).then(|| places.behind_proxy(lister));
         let members = listed.members.iter().map(|it| places.status_of(it));
         let (members, shared) = (members.collect(), places.shared(lister));
         let status = behind_proxy.as_ref().and_then(MemberStatus::status);
@@ -289,13 +291,13 @@ impl Survey {
     /// The version of a member that lists learners as voters after an update, if there is one.
     pub fn forgets_learners(&self) -> Option<&str> {
         let mut versions = self.versions();
-        versions.find(|version| !etcdtool_client::has_fix(version, &KEEPS_LEARNERS_SINCE))
+        versions.find(|version| !cluster::has_fix(version, &KEEPS_LEARNERS_SINCE))
     }
 
     /// Whether a member adds others only while all voters are connected.
     pub(crate) fn needs_all_to_add(&self) -> bool {
         let mut versions = self.versions();
-        versions.any(|version| !etcdtool_client::has_fix(version, &ADDS_WITH_QUORUM_SINCE))
+        versions.any(|version| !cluster::has_fix(version, &ADDS_WITH_QUORUM_SINCE))
     }
 
     fn versions(&self) -> impl Iterator<Item = &str> {

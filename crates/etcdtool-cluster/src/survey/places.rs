@@ -3,6 +3,7 @@
 
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbResponseHeader, PbStatusResponse};
 use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::cluster;
 use etcdtool_client::{Connector, Endpoint, MemberId};
 
 use super::{MemberStatus, Presence, Survey};
@@ -34,7 +35,7 @@ impl<'a> Places<'a> {
 
     /// The status that the member itself has returned, or the error at its first client URL.
     pub(super) fn status_of(&self, member: &PbMember) -> MemberStatus {
-        if etcdtool_client::is_of_proxy(self.list) {
+        if cluster::is_of_proxy(self.list) {
             let error = Error::new(Kind::Unreachable, HIDDEN).hint(HIDDEN_HINT);
             return MemberStatus {
                 presence: Presence::Unknown,

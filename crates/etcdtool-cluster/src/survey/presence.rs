@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::kv;
 use etcdtool_client::{Connection, Connector, Deadline};
 use tokio::time::sleep;
 
@@ -46,12 +47,7 @@ pub(super) async fn find(
     let missing = members.iter().filter(|it| it.is_unreached());
     let ids: Vec<_> = missing.map(|it| it.member.id).collect();
     let (has_quorum, found) = tokio::join!(
-        async {
-            unseen > 0
-                && etcdtool_client::read_from_majority(&witness.connection)
-                    .await
-                    .is_ok()
-        },
+        async { unseen > 0 && kv::read_from_majority(&witness.connection).await.is_ok() },
         witness.presence_of(&ids, limit),
     );
     let without_metrics = if has_quorum {

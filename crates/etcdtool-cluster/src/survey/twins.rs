@@ -4,6 +4,7 @@
 //! The test needs no write: a number that never decreases is read at one address, at the other, and at the first again. The
 //! three values of one server are in order, however busy it is.
 
+use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Connector, Deadline, Endpoint};
 
 use super::time_for_step;
@@ -78,7 +79,7 @@ async fn is_in_order(
 }
 
 async fn log_position(connection: &Connection) -> Option<[f64; 2]> {
-    let status = etcdtool_client::status(connection).await.ok()?;
+    let status = maintenance::status(connection).await.ok()?;
     Some([status.raft_index as f64, status.header?.revision as f64])
 }
 

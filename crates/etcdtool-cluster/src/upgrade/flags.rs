@@ -1,6 +1,6 @@
 //! Settings of etcd that a later version no longer accepts.
 
-use etcdtool_client::Minor;
+use etcdtool_client::cluster::Minor;
 
 use super::settings::{EtcdSettings, Form, Setting};
 use crate::health::{Finding, Level};

@@ -1,7 +1,7 @@
 //! The conditions of an upgrade.
 
 use etcdtool_client::base::{Suggestion, message};
-use etcdtool_client::{Minor, Release, version_numbers};
+use etcdtool_client::cluster::{Minor, Release, version_numbers};
 
 use crate::health::{
     BACKUPS, Finding, Level, MEMBERS, Member, Observation, Status, VERSIONS, judge,

@@ -1,7 +1,7 @@
 //! Data of the v2 API, with which newer versions of etcd do not start.
 
 use etcd_files::V2Data;
-use etcdtool_client::Minor;
+use etcdtool_client::cluster::Minor;
 
 use super::LocalMember;
 use super::gates::{Upgrade, members};

@@ -4,7 +4,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
-use etcdtool_client::{Batch, BatchAnswer, CallError, Connection, OPERATIONS};
+use etcdtool_client::kv::{Batch, BatchAnswer, OPERATIONS};
+use etcdtool_client::{CallError, Connection};
 use tokio::time::Instant;
 
 use super::{Stop, WriteResult};

@@ -2,7 +2,8 @@
 
 use etcdtool_client::base::Progress;
 use etcdtool_client::base::error::Result;
-use etcdtool_client::{Batch, BatchAnswer, CallError, Connection};
+use etcdtool_client::kv::{Batch, BatchAnswer};
+use etcdtool_client::{CallError, Connection};
 
 use super::{CopyRequest, CopyStats, KeyCopies, KeyCopy, TargetState};
 

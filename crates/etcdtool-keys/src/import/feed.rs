@@ -6,9 +6,8 @@ use std::path::PathBuf;
 use std::thread;
 use std::time::Duration;
 
-use etcdtool_client::Pair;
 use etcdtool_client::base::error::{Error, Result, Stage};
-use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 use tokio::sync::{mpsc, oneshot};
 
 use crate::bulk::Stop;

@@ -3,9 +3,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use etcdtool_client::Connection;
 use etcdtool_client::base::Progress;
 use etcdtool_client::base::error::{Kind, Result};
-use etcdtool_client::{Connection, Pair, Write};
+use etcdtool_client::kv::{Pair, Write};
 
 use super::feed::Chunk;
 use super::inspect::valid_records;

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Result, ServerError};
+use etcdtool_client::lease;
 use etcdtool_client::lease::new_id;
 use tokio::time::{Instant, sleep};
 
@@ -60,8 +61,7 @@ impl Leases {
     async fn grant(&self, connection: &Connection, id: i64, ttl: i64) -> Result<()> {
         let start = Instant::now();
         loop {
-            let Err(error) =
-                etcdtool_client::grant_lease(&connection.with_command_timeout(), ttl, id).await
+            let Err(error) = lease::grant_lease(&connection.with_command_timeout(), ttl, id).await
             else {
                 return Ok(());
             };

@@ -4,8 +4,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use etcdtool_client::base::error::{Kind, Result};
-use etcdtool_client::watcher::RetryPolicy;
-use etcdtool_client::{Connection, Pair, Write};
+use etcdtool_client::kv::{self, Pair, Write};
+use etcdtool_client::watch::RetryPolicy;
+use etcdtool_client::{Connection, lease};
 use foldhash::HashSet;
 
 use super::stats::{ImportStats, LineProblem};
@@ -135,8 +136,8 @@ impl<C: LineChange> LineWriter<C> {
     pub(super) async fn may_have_leases(&mut self) -> bool {
         let connection = self.connection.with_command_timeout();
         let list = async {
-            etcdtool_client::read_from_majority(&connection).await?;
-            etcdtool_client::list_leases(&connection).await
+            kv::read_from_majority(&connection).await?;
+            lease::list_leases(&connection).await
         };
         let listed = unless_stopped(&mut self.stop, list).await;
         !matches!(listed, Some(Ok(listed)) if listed.leases.is_empty())

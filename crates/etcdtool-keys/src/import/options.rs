@@ -1,6 +1,6 @@
 //! Which records are written, and how.
 
-use etcdtool_client::Pair;
+use etcdtool_client::kv::Pair;
 
 use super::leases::LeaseMode;
 use super::stats::LineProblem;

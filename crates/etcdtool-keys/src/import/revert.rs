@@ -8,7 +8,8 @@ use std::time::Duration;
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::Progress;
 use etcdtool_client::base::error::Result;
-use etcdtool_client::{Connection, Pair, Write};
+use etcdtool_client::kv::{Pair, Write};
+use etcdtool_client::{Connection, lease};
 use foldhash::fast::RandomState;
 
 use super::line_writer::{Decision, LineChange, LineWriter};
@@ -181,12 +182,8 @@ impl Revert {
             return is_expired;
         }
         // After an error, the write shows whether the lease exists.
-        let found = etcdtool_client::time_to_live(
-            &self.writer.connection.with_command_timeout(),
-            lease,
-            false,
-        )
-        .await;
+        let found =
+            lease::time_to_live(&self.writer.connection.with_command_timeout(), lease, false).await;
         let is_expired = found.is_ok_and(|found| found.ttl < 0);
         self.leases.insert(lease, is_expired);
         is_expired

@@ -4,7 +4,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use etcdtool_client::base::{printable, shortened};
-use etcdtool_client::{Pair, Write};
+use etcdtool_client::kv::{Pair, Write};
 
 use crate::records::RecordError;
 use crate::{Revisions, WriteChecksum};

@@ -4,10 +4,9 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use etcd_client::proto::PbResponseHeader;
-use etcdtool_client::Pair;
 use etcdtool_client::base::Reporter;
 use etcdtool_client::base::error::Result;
-use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 
 use crate::KeyFilter;
 use crate::scan::{KeySource, Scan, ScanOptions, count_keys};

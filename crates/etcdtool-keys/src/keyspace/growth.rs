@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use etcd_client::proto::PbResponseHeader;
 use etcdtool_client::base::error::Result;
-use etcdtool_client::request::GetRequest;
+use etcdtool_client::kv::GetRequest;
 
 use super::{Levels, Usage, Used, UsedBy};
 use crate::scan::{KeySource, Scan, ScanOptions};

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use etcdtool_client::Pair;
 use etcdtool_client::base::error::Result;
+use etcdtool_client::kv::Pair;
 use proptest::prelude::*;
 
 use super::*;

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-use etcdtool_client::Pair;
+use etcdtool_client::kv::Pair;
 
 use super::Levels;
 

@@ -3,10 +3,11 @@
 use std::sync::{Arc, Mutex};
 
 use etcd_client::proto::PbKeyValue;
+use etcdtool_client::Connection;
 use etcdtool_client::base::Progress;
 use etcdtool_client::base::error::{Error, Result};
-use etcdtool_client::request::{Compare, GetRequest, KeyRange};
-use etcdtool_client::{Connection, Pair, Position, Witness, Write};
+use etcdtool_client::cluster::{Position, Witness};
+use etcdtool_client::kv::{Compare, GetRequest, KeyRange, Pair, Write};
 use schemars::JsonSchema;
 use serde::Serialize;
 

@@ -3,7 +3,7 @@
 use std::collections::{HashSet, VecDeque};
 
 use bytes::Bytes;
-use etcdtool_client::Write;
+use etcdtool_client::kv::Write;
 use tokio::time::Instant;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,7 +6,8 @@ use etcdtool_backups::changes::{ChangeListing, Changes, Selection};
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::typed_time::TypedTime;
 use etcdtool_client::base::{Reporter, Suggestion, counted, message, shell_word, time};
-use etcdtool_client::{Connection, Position};
+use etcdtool_client::cluster::{self, Position};
+use etcdtool_client::{Connection, maintenance};
 
 use super::Access;
 
@@ -320,14 +321,11 @@ impl Access<'_> {
 
 impl CurrentCluster {
     pub async fn ask(connection: &Connection) -> Result<Self> {
-        let (header, position) = match etcdtool_client::status(connection).await {
+        let (header, position) = match maintenance::status(connection).await {
             // Some versions allow the status only for root.
-            Err(error) if error.kind() == Kind::Refused => (
-                etcdtool_client::list_members(connection, false)
-                    .await?
-                    .header,
-                None,
-            ),
+            Err(error) if error.kind() == Kind::Refused => {
+                (cluster::list_members(connection, false).await?.header, None)
+            }
             status => status.map(|status| (status.header, Some(Position::from(&status))))?,
         };
         let id = header.unwrap_or_default().cluster_id;

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use etcdtool_client::base::Progress;
 use etcdtool_client::base::error::{Error, Result};
-use etcdtool_client::request::{GetRequest, KeyRange};
-use etcdtool_client::{Connection, Pair};
+use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
+use etcdtool_client::{Connection, lease};
 use futures_util::{StreamExt, TryStreamExt, stream};
 
 use super::restoration::take_unleased;
@@ -74,8 +74,7 @@ pub(crate) async fn ended_leases(
     let old = differences.filter_map(|it| it.old.as_ref());
     let leases: HashSet<_> = old.map(|kv| kv.lease).filter(|it| *it != 0).collect();
     let lookups = stream::iter(leases).map(async |lease| {
-        let found =
-            etcdtool_client::time_to_live(&cluster.with_command_timeout(), lease, false).await?;
+        let found = lease::time_to_live(&cluster.with_command_timeout(), lease, false).await?;
         Ok::<_, Error>((found.ttl < 0).then_some(lease))
     });
     let lookups = lookups.buffer_unordered(CONCURRENT_LOOKUPS);

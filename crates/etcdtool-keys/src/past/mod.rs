@@ -44,7 +44,7 @@ use etcdtool_backups::{Address, Storage};
 use etcdtool_client::Connector;
 use etcdtool_client::base::error::Result;
 use etcdtool_client::base::typed_time::TypedTime;
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 
 use self::backups::Backups;
 use self::wal::{Doubts, KeyRules, LoggedHistory};

@@ -1,6 +1,6 @@
 //! The first line of an export.
 
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use serde::ser::SerializeMap as _;
 use serde::{Deserialize, Serialize, Serializer};
 

@@ -46,7 +46,7 @@ pub use self::tree_writer::TreeSyntax;
 pub(crate) use self::tree_writer::TreeWriter;
 pub use self::writer::{RecordWriter, Written};
 pub use self::yaml_scalar::inline as yaml_inline;
-use etcdtool_client::Pair;
+use etcdtool_client::kv::Pair;
 
 /// A key in a file. Fields that the file lacks are 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

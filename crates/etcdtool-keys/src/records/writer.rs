@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use etcdtool_client::Pair;
+use etcdtool_client::kv::Pair;
 use etcdtool_client::lease::hex_id;
 use serde::ser::SerializeMap as _;
 use serde::{Serialize, Serializer};

@@ -1,8 +1,7 @@
 //! Reads a range from a file, in a thread of its own.
 
-use etcdtool_client::RangeSummary;
 use etcdtool_client::base::error::Result;
-use etcdtool_client::request::GetRequest;
+use etcdtool_client::kv::{GetRequest, RangeSummary};
 use tokio::runtime::Handle;
 
 use super::{Part, Sink};

@@ -3,7 +3,7 @@
 use etcdtool_client::base::Reporter;
 use etcdtool_client::base::error::Result;
 use etcdtool_client::base::pattern::{Glob, Pattern};
-use etcdtool_client::{Pair, Piece};
+use etcdtool_client::kv::{Pair, Piece};
 
 use super::Scan;
 use super::progress::SearchProgress;

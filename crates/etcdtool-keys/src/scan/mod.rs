@@ -20,10 +20,10 @@ pub use self::filter::KeyFilter;
 use self::progress::SearchProgress;
 use self::reader::Reader;
 pub use self::source::KeySource;
+use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Result};
-use etcdtool_client::request::GetRequest;
-use etcdtool_client::watcher::RetryPolicy;
-use etcdtool_client::{Connection, Piece, RangeSummary};
+use etcdtool_client::kv::{GetRequest, Piece, RangeSummary};
+use etcdtool_client::watch::RetryPolicy;
 
 /// The maximum number of bytes that are read ahead. The connection can hold as much again.
 const MAX_READ_AHEAD: usize = 4 << 20;

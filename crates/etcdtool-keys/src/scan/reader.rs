@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use etcdtool_client::base::error::{Error, ServerError, Stage};
-use etcdtool_client::request::{GetRequest, KeyRange};
-use etcdtool_client::{CallError, Connection, Failure, Piece, RangeCall, RangeSummary};
+use etcdtool_client::kv::{GetRequest, KeyRange, Piece, RangeCall, RangeSummary};
+use etcdtool_client::{CallError, Connection, Failure};
 use tokio::time::{Instant, sleep};
 
 use super::{Part, ReadMode, ScanOptions, Sink};

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use etcdtool_backups::Address;
 use etcdtool_client::Connection;
+use etcdtool_client::maintenance;
 
 use crate::key_file::KeyFile;
 
@@ -47,7 +48,7 @@ impl KeySource {
     pub async fn server_version(&self) -> Option<String> {
         match self {
             Self::Cluster(cluster) => {
-                let status = etcdtool_client::status(&cluster.with_command_timeout()).await;
+                let status = maintenance::status(&cluster.with_command_timeout()).await;
                 status.ok().map(|status| status.version)
             }
             Self::File(_) => None,

@@ -8,8 +8,8 @@ use etcd_client::GetOptions;
 use etcd_files::{Backend, Damage, Summary};
 use etcdtool_client::base::error::{Error, Result, ServerError};
 use etcdtool_client::base::{Message, Reporter, Suggestion, Unit, message};
-use etcdtool_client::request::{GetRequest, KeyRange};
-use etcdtool_client::{Connection, Pair};
+use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
+use etcdtool_client::{Connection, maintenance};
 
 use self::estimate::{Estimate, Misfit};
 use crate::prefixes::{KeySizes, Prefix, Prefixes};
@@ -84,7 +84,7 @@ impl KeySpace {
             progress.advance(1);
         }
         drop(progress);
-        let status = etcdtool_client::status(&connection.with_command_timeout()).await;
+        let status = maintenance::status(&connection.with_command_timeout()).await;
         let in_use = status.map_or(0, |it| it.db_size_in_use.unsigned_abs());
         let fit = estimate.fit(in_use, revision.abs_diff(since));
         if fit.reads_history

@@ -1,7 +1,7 @@
 //! The conditions of a transaction, such as `mod("key") > "0"`.
 
 use etcdtool_client::base::golang::quote::quote;
-use etcdtool_client::request::{Compare, CompareOperator, CompareTarget};
+use etcdtool_client::kv::{Compare, CompareOperator, CompareTarget};
 
 use super::parser::LineParser;
 use super::{SyntaxError, parse_decimal, parse_lease};

@@ -1,7 +1,7 @@
 //! Gives the reads and conditions of a transaction the results of `get`, where etcd's own ones differ.
 
 use etcd_client::proto::{PbTxnOpResponse, PbTxnResponse};
-use etcdtool_client::request::{GetRequest, KeyRange, Operation, TxnRequest};
+use etcdtool_client::kv::{GetRequest, KeyRange, Operation, TxnRequest};
 
 /// The server's count ignores bounds on revisions.
 fn is_counted_here(get: &GetRequest) -> bool {

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::marker::PhantomData;
 
-use etcdtool_client::request::{Compare, Operation, TxnRequest};
+use etcdtool_client::kv::{Compare, Operation, TxnRequest};
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{Deserialize, Deserializer, Error, MapAccess, Visitor};
 

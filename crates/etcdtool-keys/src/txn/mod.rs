@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
+use etcdtool_client::kv::{DeleteRequest, Operation, TxnRequest};
 use etcdtool_client::lease::lease_id as parse_lease;
-use etcdtool_client::request::{DeleteRequest, Operation, TxnRequest};
 
 pub mod compare;
 pub mod exact_reads;
@@ -74,7 +74,7 @@ pub fn duplicate_key(txn: &TxnRequest) -> Option<&[u8]> {
 
 #[cfg(test)]
 mod tests {
-    use etcdtool_client::request::{KeyRange, PutRequest};
+    use etcdtool_client::kv::{KeyRange, PutRequest};
 
     use super::*;
 

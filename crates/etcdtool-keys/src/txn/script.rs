@@ -1,6 +1,6 @@
 //! Transactions in lines: conditions, requests for success, requests for failure.
 
-use etcdtool_client::request::Compare;
+use etcdtool_client::kv::Compare;
 
 use super::{SyntaxError, compare, words};
 

@@ -13,7 +13,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::Draft;
-use etcdtool_client::{DELETE, Event, PUT};
+use etcdtool_client::watch::{DELETE, Event, PUT};
 
 /// Takes about 50 bytes a key, and the key.
 pub(super) type Keys = BTreeSet<Box<[u8]>>;
@@ -149,7 +149,7 @@ fn add_line(text: &mut Vec<u8>, sign: char, revision: i64, key: &[u8]) {
 
 #[cfg(test)]
 mod tests {
-    use etcdtool_client::KeyValue;
+    use etcdtool_client::kv::KeyValue;
 
     use super::*;
 

@@ -1,9 +1,10 @@
 //! After a compaction: reports the gap, then the changes since then as synthetic events, from a list of the keys.
 
+use etcdtool_client::Connector;
 use etcdtool_client::base::error::{Result, ServerError};
-use etcdtool_client::request::GetRequest;
-use etcdtool_client::watcher::RetryPolicy;
-use etcdtool_client::{Connector, DELETE, Event, KeyValue, WatchResponse, Witness};
+use etcdtool_client::cluster::Witness;
+use etcdtool_client::kv::{GetRequest, KeyValue};
+use etcdtool_client::watch::{DELETE, Event, RetryPolicy, WatchResponse};
 use schemars::JsonSchema;
 use serde::Serialize;
 

@@ -1,9 +1,10 @@
 //! The position of a watch with `--cursor` or `--resync`, and the keys that exist there.
 
+use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Result, ServerError, Stage};
-use etcdtool_client::request::{GetRequest, KeyRange, WatchRequest};
-use etcdtool_client::watcher::Watcher;
-use etcdtool_client::{Connection, Position, WatchResponse, Witness};
+use etcdtool_client::cluster::{Position, Witness};
+use etcdtool_client::kv::{GetRequest, KeyRange};
+use etcdtool_client::watch::{WatchRequest, WatchResponse, Watcher};
 
 use super::cursor::{Cursor, CursorFile};
 use super::known_keys::{self, Keys, KeysFile};

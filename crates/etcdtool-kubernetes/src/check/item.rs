@@ -1,7 +1,7 @@
 //! An object as the checks receive it.
 
-use etcdtool_client::Pair;
 use etcdtool_client::base::error::Result;
+use etcdtool_client::kv::Pair;
 use kube_objects::{EncryptionKeys, Envelope, Error as DecodeError, ObjectName, Refusal, validate};
 use serde_json::Value;
 

@@ -3,8 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use etcdtool_client::base::error::Result;
-use etcdtool_client::request::KeyRange;
-use etcdtool_client::{KeyValue, Pair};
+use etcdtool_client::kv::{KeyRange, KeyValue, Pair};
 use kube_objects::Resource;
 
 use super::facts::{DEFINITIONS, Facts, is_claim, is_volume};

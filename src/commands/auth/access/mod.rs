@@ -5,8 +5,9 @@ pub mod output;
 
 use clap::{Args, ValueEnum};
 use etcd_client::PermissionType;
+use etcdtool_client::auth;
 use etcdtool_client::base::error::{Error, Result};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 
 use self::grants::{Coverage, Grants};
 use self::output::{CanIOutput, UserAccess, WhoCanOutput};
@@ -97,9 +98,9 @@ impl Question {
 
 pub(super) async fn can_i(args: &CanIArgs, cx: &Context) -> Result<CanIOutput> {
     let range = args.question.range(cx)?;
-    let auth_enabled = etcdtool_client::has_authentication(&cx.silent_connection()).await?;
+    let auth_enabled = auth::has_authentication(&cx.silent_connection()).await?;
     // Without authentication, the name in the settings need not be that of a user.
-    let own = || etcdtool_client::user_name(&cx.settings().connection).filter(|_| auth_enabled);
+    let own = || auth::user_name(&cx.settings().connection).filter(|_| auth_enabled);
     let user = args.as_user.clone().or_else(own);
     let (mut is_granted, mut roles) = (false, Vec::new());
     if let Some(user) = &user {
@@ -137,7 +138,7 @@ pub(super) async fn who_can(args: &WhoCanArgs, cx: &Context) -> Result<WhoCanOut
     let users = with_roles(&names, &auth).await?;
     let grants = Grants::read(users.iter().flat_map(|(_, roles)| roles), &auth).await?;
     let mut found = WhoCanOutput {
-        auth_enabled: etcdtool_client::has_authentication(&cx.silent_connection()).await?,
+        auth_enabled: auth::has_authentication(&cx.silent_connection()).await?,
         users: Vec::new(),
         partial_users: Vec::new(),
     };

@@ -10,6 +10,7 @@ use clap::Args;
 use etcdtool_auth::change::Change;
 use etcdtool_auth::plan::{Caller, Options, Plan, plan};
 use etcdtool_auth::{AuthFile, Definitions};
+use etcdtool_client::auth;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::files::{SMALL, SavedFile};
 use etcdtool_client::base::{Outcome, Unit, counted, message};
@@ -153,7 +154,7 @@ async fn plan_for_cluster(wanted: &Definitions, args: &ApplyArgs, cx: &Context) 
     let settings = cx.connector().settings();
     let caller = match settings.identity {
         Some(Identity::Token(_)) => Caller::Token,
-        _ => etcdtool_client::user_name(settings).map_or(Caller::Anonymous, Caller::User),
+        _ => auth::user_name(settings).map_or(Caller::Anonymous, Caller::User),
     };
     let options = Options {
         prunes: args.prune,

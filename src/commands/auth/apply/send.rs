@@ -5,6 +5,7 @@ use base64::engine::general_purpose::STANDARD;
 use etcd_client::{Permission, RoleRevokePermissionOptions};
 use etcdtool_auth::change::{Change, Password, Request};
 use etcdtool_client::Connection;
+use etcdtool_client::auth;
 use etcdtool_client::base::error::{Error, Result, ServerError};
 use secrecy::SecretString;
 
@@ -68,7 +69,7 @@ async fn send(request: Request, connection: &Connection) -> Result<()> {
             change_password(&user, &password, connection).await?;
         }
         Request::SetPassword(user, Password::Hash(hash)) => {
-            etcdtool_client::set_password_hash(connection, &user, &hash).await?;
+            auth::set_password_hash(connection, &user, &hash).await?;
         }
         Request::GrantRole { user, role } => _ = auth.user_grant_role(user, role).await?,
         Request::RevokeRole { user, role } => _ = auth.user_revoke_role(user, role).await?,

@@ -7,7 +7,7 @@ use etcd_client::PermissionType;
 use etcd_client::proto::{PbAuthRoleGetResponse, PbAuthRoleListResponse};
 use etcdtool_auth::scope::Scope;
 use etcdtool_client::base::golang::quote::quote;
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use schemars::JsonSchema;
 use serde::Serialize;
 

@@ -8,7 +8,7 @@ use etcd_client::{AuthClient, Permission, PermissionType, RoleRevokePermissionOp
 use etcdtool_auth::scope::{Scope, wide_prefix_warning};
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Message, Suggestion, message, printable, shell_bytes};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 
 use super::output::key_range;
 use crate::commands::auth::{ROOT, connect};

@@ -8,7 +8,7 @@ use etcd_client::proto::{PbAuthRoleGetResponse, PbAuthUserGetResponse};
 use etcd_client::{AuthClient, Permission, PermissionType};
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Suggestion, message, printable, shell_word};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 
 use super::output::{UserDetailOutput, UserGetOutput};
 use crate::commands::auth::role::output::RoleGetOutput;

@@ -2,6 +2,7 @@
 
 use clap::Args;
 use etcd_client::{AuthClient, UserAddOptions};
+use etcdtool_client::auth;
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use secrecy::{ExposeSecret, SecretString};
@@ -91,7 +92,7 @@ async fn add_with_access(args: &AddArgs, cx: &Context) -> Result<DoneOutput> {
     create(name, password, &mut auth).await?;
     let done = account.grant_roles(&mut auth).await?;
     if cx.reporter().shows_status()
-        && let Ok(false) = etcdtool_client::has_authentication(&cx.silent_connection()).await
+        && let Ok(false) = auth::has_authentication(&cx.silent_connection()).await
     {
         let note = message!(
             "note: permissions apply only after `{}`",

@@ -8,7 +8,8 @@ use std::time::Duration;
 use clap::{Args, Subcommand};
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Outcome, Suggestion, message, printable};
-use etcdtool_client::{Connection, Minor};
+use etcdtool_client::cluster::Minor;
+use etcdtool_client::{Connection, maintenance};
 use etcdtool_cluster::downgrade::has_converted;
 use etcdtool_cluster::{MemberStatus, Survey, naming};
 use tokio::time::{Instant, sleep};
@@ -110,7 +111,7 @@ impl DowngradeCommand {
                 action = DowngradeAction::Validate;
             } else if cx.must_ask(args.guard) {
                 // Checks first: a downgrade that is refused needs no confirmation.
-                let valid = etcdtool_client::validate_downgrade(&connection, target).await?;
+                let valid = maintenance::validate_downgrade(&connection, target).await?;
                 let present = valid.version;
                 cx.agree(&format!(
                     "Downgrade the cluster from {present} to {target}?"
@@ -141,9 +142,9 @@ pub(crate) async fn request(
     connection: &Connection,
 ) -> Result<etcd_client::proto::PbDowngradeResponse> {
     match action {
-        DowngradeAction::Validate => etcdtool_client::validate_downgrade(connection, target).await,
-        DowngradeAction::Enable => etcdtool_client::enable_downgrade(connection, target).await,
-        DowngradeAction::Cancel => etcdtool_client::cancel_downgrade(connection).await,
+        DowngradeAction::Validate => maintenance::validate_downgrade(connection, target).await,
+        DowngradeAction::Enable => maintenance::enable_downgrade(connection, target).await,
+        DowngradeAction::Cancel => maintenance::cancel_downgrade(connection).await,
     }
 }
 

@@ -7,6 +7,8 @@ use etcd_client::proto::PbMemberListResponse;
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::Result;
 use etcdtool_client::base::{Outcome, Suggestion, message};
+use etcdtool_client::cluster;
+use etcdtool_client::kv;
 use etcdtool_cluster::Survey;
 
 use super::output::MemberListOutput;
@@ -37,7 +39,7 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
     printer.check::<MemberListOutput>()?;
     let linearizable = !args.consistency.is_serializable();
     let (connection, start) = (cx.connection(), Instant::now());
-    let error = match etcdtool_client::list_members(&connection, linearizable).await {
+    let error = match cluster::list_members(&connection, linearizable).await {
         Ok(listed) => return show(listed, &connection, start, cx, printer).await,
         Err(error) => error,
     };
@@ -47,7 +49,7 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
     // The command still fails: without a quorum, the list can be outdated.
     if shows_states(printer) {
         let (connection, start) = (cx.connection_after_question(), Instant::now());
-        if let Ok(listed) = etcdtool_client::list_members(&connection, false).await {
+        if let Ok(listed) = cluster::list_members(&connection, false).await {
             show(listed, &connection, start, cx, printer).await?;
             cx.reporter()
                 .status("note: this is the list of one member, which no quorum has confirmed");
@@ -70,15 +72,15 @@ async fn show(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     let mut output = MemberListOutput::from(listed.clone());
-    if wants_structure(printer.format()) && !etcdtool_client::is_of_proxy(&listed) {
+    if wants_structure(printer.format()) && !cluster::is_of_proxy(&listed) {
         let status = connection.status_of_member(cx.command_timeout() / 2).await;
         output.set_leader(status.map_or(0, |status| status.leader));
     }
     let mut note = None;
     if shows_states(printer) {
-        output.terminal_table = Some(if etcdtool_client::is_of_kine(&listed) {
+        output.terminal_table = Some(if kv::is_of_kine(&listed) {
             states::unchecked(&listed.members)
-        } else if etcdtool_client::is_of_proxy(&listed) {
+        } else if cluster::is_of_proxy(&listed) {
             note = Some("the endpoint is etcd's gRPC proxy, which hides the members".into());
             states::unchecked(&listed.members)
         } else {

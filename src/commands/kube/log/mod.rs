@@ -11,7 +11,7 @@ use etcdtool_backups::changes::Receipt;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::typed_time::TypedTime;
 use etcdtool_client::base::{Outcome, counted, time};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::past::wal::Entries;
 use etcdtool_keys::{KeySource, Purpose};
 use etcdtool_kubernetes::history::{self, History};

@@ -6,7 +6,8 @@ mod report;
 use clap::Args;
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Outcome, Suggestion, counted, message};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
+use etcdtool_client::maintenance;
 use etcdtool_keys::past::When;
 use etcdtool_keys::{KeySource, Purpose};
 use etcdtool_kubernetes::conflicts::{self, Conflicts};
@@ -197,7 +198,7 @@ async fn conflicts(
         Box::pin(conflicts.add_consequences(&cluster, objects, volumes)).await?;
         if let Some(end) = log_end {
             let connection = cx.endless_connection().with_command_timeout();
-            let status = Box::pin(etcdtool_client::status(&connection)).await;
+            let status = Box::pin(maintenance::status(&connection)).await;
             if status.is_ok_and(|it| it.raft_index > end) {
                 conflicts.warnings.push(format!(
                     "the cluster has entries after {end}, where the write-ahead log ends: later deletions and changes are not in it, so that the manifest can be outdated"

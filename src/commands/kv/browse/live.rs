@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Kind, Result};
-use etcdtool_client::request::{KeyRange, WatchRequest};
-use etcdtool_client::watcher::{self, Message, RetryPolicy, Watcher};
-use etcdtool_client::{Connection, DELETE};
+use etcdtool_client::kv::KeyRange;
+use etcdtool_client::watch::{self, DELETE, Message, RetryPolicy, WatchRequest, Watcher};
 use tokio::time::{Instant, sleep, timeout_at};
 
 use super::filter::Filter;
@@ -114,7 +114,7 @@ impl Live {
 pub(super) async fn wait_for_cluster(connection: &Connection, range: &KeyRange) {
     loop {
         sleep(RETRY_DELAY).await;
-        match watcher::now(&connection.with_command_timeout(), range).await {
+        match watch::now(&connection.with_command_timeout(), range).await {
             Err(error) if error.kind() == Kind::Unreachable => connection.leave_endpoint(),
             _ => return,
         }

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{Connection, lease};
 use futures_util::{StreamExt, stream};
 use tokio::sync::mpsc;
 use tokio::task::{JoinHandle, spawn_blocking};
@@ -221,8 +221,7 @@ impl Loads {
         let task = tokio::spawn(async move {
             loop {
                 let lease =
-                    etcdtool_client::time_to_live(&connection.with_command_timeout(), id, false)
-                        .await;
+                    lease::time_to_live(&connection.with_command_timeout(), id, false).await;
                 let seconds = lease.ok().and_then(|lease| u64::try_from(lease.ttl).ok());
                 let _ = sender.send(Message::Lease(id, seconds.map(Duration::from_secs)));
                 sleep(RETRY_DELAY).await;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use etcd_client::proto::{PbKeyValue, PbRangeResponse};
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::Result;
-use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_keys::keyspace::Levels;
 use etcdtool_keys::{KeySource, ReadMode, Scan, ScanOptions};
 use futures_util::future::join_all;

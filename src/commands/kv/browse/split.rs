@@ -1,6 +1,6 @@
 //! Splits ranges of keys into parts.
 
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 
 /// How often the parts of a range are halved in one step.
 const HALVINGS: usize = 4;

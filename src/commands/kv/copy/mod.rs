@@ -9,11 +9,10 @@ use std::ffi::OsString;
 use clap::Args;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Outcome, Suggestion, Unit, counted};
-use etcdtool_client::watcher;
+use etcdtool_client::watch;
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, CopyStats, copy};
-use tokio::sync::watch;
 
 use self::output::{CopyOutput, Relocation};
 use self::source::{check_names, select};
@@ -122,7 +121,7 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
     if asks && selection.is_ambiguous {
         cx.agree(&format!("Copy {total} keys?"))?;
     }
-    let (stopper, stop) = watch::channel(false);
+    let (stopper, stop) = tokio::sync::watch::channel(false);
     let mut confirmed_at = None;
     if !is_dry {
         request.destination.confirm("copying").await?;
@@ -175,7 +174,7 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
 /// revision of the destination before the keys were counted.
 async fn ask(request: &CopyRequest, total: u64, stop: &Stop, cx: &Context) -> Result<Option<i64>> {
     let range = request.destination_keys();
-    let before = watcher::now(&request.destination.with_command_timeout(), &range).await?;
+    let before = watch::now(&request.destination.with_command_timeout(), &range).await?;
     let (_, counts) = copy_or_count(request, false, None, true, total, stop, cx).await?;
     kubernetes::warn(&counts.broken_objects, cx);
     if counts.changed <= 1 && counts.broken_objects.count() == 0 {

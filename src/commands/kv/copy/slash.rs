@@ -3,7 +3,7 @@
 
 use etcdtool_client::base::error::Result;
 use etcdtool_client::base::{Suggestion, message, printable};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::copy_rename::CopyRequest;
 
 use super::source::{Selection, is_folder};

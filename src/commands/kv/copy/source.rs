@@ -2,7 +2,7 @@
 
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{counted, printable};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::copy_rename::CopyRequest;
 

@@ -9,7 +9,7 @@ use etcd_client::{CompareOp, TxnOp};
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{MAX_LISTED_KEYS, Outcome, counted};
-use etcdtool_client::request::{Compare, CompareTarget, DeleteRequest, GetRequest, KeyRange};
+use etcdtool_client::kv::{Compare, CompareTarget, DeleteRequest, GetRequest, KeyRange};
 use etcdtool_keys::{Scan, ScanOptions};
 
 use self::output::DelOutput;

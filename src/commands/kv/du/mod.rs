@@ -12,7 +12,7 @@ use etcdtool_backups::Address;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::typed_time::TypedTime;
-use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_keys::keyspace::{Directories, Levels, Usage, compare};
 use etcdtool_keys::past::When;
 use etcdtool_keys::{KeySource, Purpose, Scan, ScanOptions};

@@ -4,7 +4,7 @@ use etcd_client::proto::{PbKeyValue, PbResponseHeader};
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Suggestion, message, printable};
-use etcdtool_client::request::{CompareTarget, PutRequest};
+use etcdtool_client::kv::{CompareTarget, PutRequest};
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::kubernetes::is_object;
 use etcdtool_keys::syntax::Syntax;

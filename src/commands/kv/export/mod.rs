@@ -15,7 +15,7 @@ use etcdtool_client::base::files::is_stdout;
 use etcdtool_client::base::golang::humanize;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Progress, counted};
-use etcdtool_client::request::GetRequest;
+use etcdtool_client::kv::GetRequest;
 use etcdtool_keys::past::State;
 use etcdtool_keys::records::{FilePart, Header, TreeSyntax, is_yaml_name, unsupported_export_name};
 use etcdtool_keys::{Exported, KeyFilter, KeySource, Purpose, Scan, ScanOptions};

@@ -3,11 +3,10 @@
 pub mod output;
 
 use clap::Args;
-use etcdtool_client::Pair;
 use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
 use etcdtool_client::base::golang::{boolean, integer};
 use etcdtool_client::base::{Outcome, Suggestion, counted, message};
-use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 use etcdtool_keys::{Purpose, ReadMode, Scan, ScanOptions};
 
 use self::output::{GetOutput, GetStyle};

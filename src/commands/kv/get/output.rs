@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use etcd_client::proto::{PbRangeResponse, PbResponseHeader};
-use etcdtool_client::Pair;
+use etcdtool_client::kv::Pair;
 use prost::Message;
 use schemars::JsonSchema;
 use serde::Serialize;

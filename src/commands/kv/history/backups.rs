@@ -5,7 +5,7 @@ use etcdtool_backups::changes::SavedEvents;
 use etcdtool_backups::snapshot::Snapshot;
 use etcdtool_client::base::error::{Kind, Result};
 use etcdtool_client::base::{Outcome, time};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::past::backups::{BEFORE_RESTORE, Backups, warn_of_left_out};
 use etcdtool_keys::past::history::{ChosenHistory, Start};
 use etcdtool_keys::{History, SavedHistory};

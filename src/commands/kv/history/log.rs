@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use etcd_files::model::Change;
 use etcdtool_client::base::error::Result;
 use etcdtool_client::base::{Outcome, printable};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::past::wal::{Doubt, LoggedHistory, LoggedWrite, WriteOutcome};
 use etcdtool_kubernetes::KeyNames;
 use etcdtool_kubernetes::wal::entry_before;

@@ -11,7 +11,7 @@ use etcdtool_backups::Address;
 use etcdtool_client::base::error::Result;
 use etcdtool_client::base::typed_time::TypedTime;
 use etcdtool_client::base::{Outcome, Unit};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::History;
 
 use self::output::HistoryOutput;

@@ -2,6 +2,7 @@
 
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::cluster;
 use etcdtool_keys::import::{ImportOptions, WriteIf};
 use etcdtool_keys::records::Header;
 
@@ -30,6 +31,6 @@ pub(super) async fn check_cluster(
 }
 
 pub(super) async fn cluster_id(connection: &Connection) -> Result<u64> {
-    let members = etcdtool_client::list_members(connection, false).await?;
+    let members = cluster::list_members(connection, false).await?;
     Ok(members.header.map_or(0, |header| header.cluster_id))
 }

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use etcdtool_client::base::error::Result;
 use etcdtool_client::base::{MAX_LISTED_KEYS, counted};
-use etcdtool_client::request::KeyRange;
-use etcdtool_client::watcher;
+use etcdtool_client::kv::KeyRange;
+use etcdtool_client::watch;
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::import::{ImportOptions, Inspected, WriteIf};
@@ -58,7 +58,7 @@ pub(super) async fn confirm(
     };
     warn_removed_leases(&preview.removed_leases, cx);
     let key = KeyRange::single(first.key());
-    let now = watcher::now(&cx.endless_connection().with_command_timeout(), &key).await?;
+    let now = watch::now(&cx.endless_connection().with_command_timeout(), &key).await?;
     let overwritten = counted(changed, "key", "keys");
     let list = |sign: &[u8], keys: &[KeyDifference], total: usize| {
         let keys = keys.iter().take(MAX_LISTED_KEYS);

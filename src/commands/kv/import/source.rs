@@ -8,7 +8,7 @@ use etcdtool_backups::Address;
 use etcdtool_backups::snapshot::open::is_snapshot;
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Progress, Unit, counted};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::{Feed, ImportOptions, Input, Inspected, LeaseMode, inspect};
 use etcdtool_keys::records::{ReadOptions, RecordFormat, STDIN};

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use etcdtool_client::base::{ConnectionFlags, MAX_LISTED_KEYS, Suggestion, counted, printable};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::import::ImportStats;
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use etcd_client::proto::PbResponseHeader;
 use etcdtool_client::base::error::{Error, Result};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Connection, ConnectionSettings, Deadline, Identity, Password};
 use etcdtool_keys::PrefixRewrite;
 use secrecy::SecretString;

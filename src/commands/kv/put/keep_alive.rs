@@ -11,8 +11,7 @@ use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
 use etcdtool_client::base::process::{self, Signals};
 use etcdtool_client::base::{Outcome, printable};
 use etcdtool_client::concurrency::Session;
-use etcdtool_client::missing_in_kine;
-use etcdtool_client::request::{CompareTarget, PutRequest};
+use etcdtool_client::kv::{CompareTarget, PutRequest, missing_in_kine};
 use tokio::time::sleep;
 
 use super::output::PutOutput;

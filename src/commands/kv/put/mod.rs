@@ -13,8 +13,8 @@ use etcd_client::proto::{PbPutResponse, PbTxnOpResponse};
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Outcome, files, printable, process};
-use etcdtool_client::lease::lease_id;
-use etcdtool_client::request::{self, CompareTarget, PutRequest};
+use etcdtool_client::kv::{self, CompareTarget, PutRequest};
+use etcdtool_client::lease::{self, lease_id};
 use etcdtool_keys::diff::KeyDifference;
 
 use self::output::PutOutput;
@@ -113,7 +113,7 @@ impl PutArgs {
         })
     }
 
-    pub fn conditions(&self) -> Vec<request::Compare> {
+    pub fn conditions(&self) -> Vec<kv::Compare> {
         let key = bytes_of(&self.key);
         let absent = self.if_absent.then_some(CompareTarget::CreateRevision(0));
         let absent = absent.map(|target| condition::equal(&key, target));
@@ -235,11 +235,11 @@ pub(crate) async fn put(connection: &Connection, request: &PutRequest) -> Result
 async fn put_with_ttl(
     connection: &Connection,
     request: PutRequest,
-    conditions: &[request::Compare],
+    conditions: &[kv::Compare],
     fence: &FenceOptions,
     ttl: i64,
 ) -> Result<PutOutput> {
-    let lease = etcdtool_client::grant_lease(connection, ttl, 0).await?.id;
+    let lease = lease::grant_lease(connection, ttl, 0).await?.id;
     let request = PutRequest { lease, ..request };
     let put = put_if(connection, &request, conditions, fence).await;
     let is_unwritten = match &put {
@@ -249,7 +249,7 @@ async fn put_with_ttl(
     };
     if is_unwritten {
         // It expires anyway.
-        let _ = etcdtool_client::revoke_lease(connection, lease).await;
+        let _ = lease::revoke_lease(connection, lease).await;
     }
     put
 }
@@ -258,7 +258,7 @@ async fn put_with_ttl(
 pub(super) async fn put_if(
     connection: &Connection,
     request: &PutRequest,
-    conditions: &[request::Compare],
+    conditions: &[kv::Compare],
     fence: &FenceOptions,
 ) -> Result<PutOutput> {
     if conditions.is_empty() && !fence.is_given() {

@@ -4,7 +4,7 @@ use etcd_client::proto::PbKeyValue;
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Unit, printable};
-use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_keys::past::deletion::{LastDeletion, last_deletion};
 use etcdtool_keys::past::revert::{LastChange, Search, check_has_last_change};
 

@@ -7,7 +7,7 @@ pub(crate) mod restore;
 use clap::Args;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Result;
-use etcdtool_client::request::GetRequest;
+use etcdtool_client::kv::GetRequest;
 use etcdtool_keys::past::{When, revert};
 use etcdtool_keys::{Revisions, WriteChecksum};
 

@@ -8,7 +8,7 @@ use etcd_client::{Compare, TxnOp};
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::printable;
-use etcdtool_client::request::{self, CompareOperator, CompareTarget};
+use etcdtool_client::kv::{self, CompareOperator, CompareTarget};
 
 use super::fence::FenceOptions;
 use crate::settings::context::Context;
@@ -27,7 +27,7 @@ pub struct ConditionOptions {
 }
 
 impl ConditionOptions {
-    pub(crate) fn compares(&self, key: &[u8]) -> Vec<request::Compare> {
+    pub(crate) fn compares(&self, key: &[u8]) -> Vec<kv::Compare> {
         let revision = self.if_mod_rev.map(CompareTarget::ModRevision);
         let value = self.if_value.as_ref().map(bytes_of);
         let targets = [revision, value.map(CompareTarget::Value)];
@@ -47,8 +47,8 @@ impl ConditionOptions {
     }
 }
 
-pub(crate) fn equal(key: &[u8], target: CompareTarget) -> request::Compare {
-    request::Compare {
+pub(crate) fn equal(key: &[u8], target: CompareTarget) -> kv::Compare {
+    kv::Compare {
         key: key.to_vec(),
         operator: CompareOperator::Equal,
         target,
@@ -67,7 +67,7 @@ pub(crate) async fn run_if(
     connection: &Connection,
     fence: &FenceOptions,
     key: &[u8],
-    conditions: &[request::Compare],
+    conditions: &[kv::Compare],
     operation: impl Into<Option<TxnOp>>,
 ) -> Result<Conditional> {
     // Without conditions, the user needs no permission to read the key.

@@ -12,7 +12,7 @@ use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Suggestion, message, printable};
 use etcdtool_client::concurrency::lease_of_key;
-use etcdtool_client::request::{Operation, TxnRequest};
+use etcdtool_client::kv::{Operation, TxnRequest};
 
 use crate::settings::options::bytes_of;
 

@@ -3,7 +3,7 @@
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::Result;
 use etcdtool_client::base::{counted, printable};
-use etcdtool_client::request::PutRequest;
+use etcdtool_client::kv::PutRequest;
 use etcdtool_keys::kubernetes::BrokenObjects;
 
 use crate::settings::context::Context;

@@ -1,7 +1,7 @@
 //! Remarks on stderr if no key was found.
 
 use etcdtool_client::base::{counted, printable};
-use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_keys::{KeySource, count_keys};
 
 use crate::settings::context::Context;

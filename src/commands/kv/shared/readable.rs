@@ -1,10 +1,10 @@
 //! `get --readable`: the keys that the user may read.
 
 use etcd_client::{Permission, PermissionType};
-use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::printable;
-use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::kv::{GetRequest, KeyRange};
+use etcdtool_client::{Connection, auth};
 
 use crate::settings::context::Context;
 
@@ -17,7 +17,7 @@ pub(crate) async fn readable(request: &GetRequest, cx: &Context) -> Result<Vec<G
     if may_read(request, &connection).await? {
         return Ok(vec![request.clone()]);
     }
-    let Some(user) = etcdtool_client::user_name(&cx.settings().connection) else {
+    let Some(user) = auth::user_name(&cx.settings().connection) else {
         let error =
             Error::usage("--readable needs the name of the user, which a token does not show");
         return Err(error.hint("log in with --user"));

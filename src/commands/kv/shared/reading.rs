@@ -2,7 +2,7 @@
 
 use etcdtool_client::base::error::Result;
 use etcdtool_client::base::{Progress, Unit};
-use etcdtool_client::request::GetRequest;
+use etcdtool_client::kv::GetRequest;
 use etcdtool_keys::{KeySource, count_keys};
 
 use crate::settings::context::Context;

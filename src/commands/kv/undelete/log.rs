@@ -4,6 +4,8 @@ use std::sync::Arc;
 
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::cluster;
+use etcdtool_client::maintenance;
 use etcdtool_keys::past::When;
 use etcdtool_keys::past::deletion::Deletion;
 use etcdtool_keys::past::undelete::accept;
@@ -80,11 +82,11 @@ async fn find_deletion(
 async fn has_later_entries(log: &WriteAheadLog, cx: &Context) -> Result<bool> {
     let connection = cx.endless_connection().with_command_timeout();
     // Some versions allow the status only for root.
-    let status = etcdtool_client::status(&connection).await;
+    let status = maintenance::status(&connection).await;
     if status.is_ok_and(|status| status.raft_index <= log.content().last_index) {
         return Ok(false);
     }
-    match etcdtool_client::list_members(&connection, false).await {
+    match cluster::list_members(&connection, false).await {
         Ok(list) => Ok(list
             .members
             .iter()

@@ -8,7 +8,7 @@ use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable};
 use etcdtool_client::concurrency::{Session, lease_of_key};
-use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::{Connection, lease};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -65,7 +65,7 @@ pub(super) async fn renew(token: &[u8], cx: &Context) -> Result<DetachedLockOutp
 pub(super) async fn release(token: &[u8], cx: &Context) -> Result<DoneOutput> {
     let connection = cx.connection();
     let lease = held(token, &connection).await?;
-    let revoked = etcdtool_client::revoke_lease(&connection, lease).await;
+    let revoked = lease::revoke_lease(&connection, lease).await;
     let revoked = revoked.map_err(|error| explain(token, error))?;
     let message = [b"released ", token].concat();
     Ok(DoneOutput::new(revoked.header, message))

@@ -4,10 +4,10 @@ use std::io::{self, Write};
 
 use etcd_client::proto::PbKeyValue;
 use etcd_client::{SortOrder, SortTarget};
-use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::printable;
-use etcdtool_client::request::{GetRequest, KeyRange, Sort};
+use etcdtool_client::kv::{GetRequest, KeyRange, Sort};
+use etcdtool_client::{Connection, lease};
 use etcdtool_keys::{ReadMode, Scan, ScanOptions};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use schemars::JsonSchema;
@@ -61,8 +61,7 @@ async fn contender(is_holder: bool, kv: PbKeyValue, connection: &Connection) -> 
     let mut ttl = None;
     if kv.lease != 0 {
         let lease =
-            etcdtool_client::time_to_live(&connection.with_command_timeout(), kv.lease, false)
-                .await?;
+            lease::time_to_live(&connection.with_command_timeout(), kv.lease, false).await?;
         // A lease that has just expired has a negative one.
         ttl = Some(lease.ttl.max(0));
     }

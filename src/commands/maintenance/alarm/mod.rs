@@ -6,6 +6,8 @@ use clap::{Args, Subcommand, ValueEnum};
 use etcd_client::proto::{PbAlarmMember, PbAlarmResponse, PbMember};
 use etcdtool_client::base::error::Result;
 use etcdtool_client::base::{Outcome, Suggestion, message};
+use etcdtool_client::cluster;
+use etcdtool_client::maintenance;
 use etcdtool_cluster::naming;
 
 use self::output::AlarmOutput;
@@ -72,14 +74,10 @@ impl AlarmCommand {
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
         printer.check::<AlarmOutput>()?;
         let connection = cx.connection();
-        let mut response = etcdtool_client::list_alarms(&connection).await?;
+        let mut response = maintenance::list_alarms(&connection).await?;
         let selects_member = matches!(self, Self::Disarm(args) if args.member.is_some());
         let members = match response.alarms.is_empty() {
-            _ if selects_member => {
-                etcdtool_client::list_members(&connection, false)
-                    .await?
-                    .members
-            }
+            _ if selects_member => cluster::list_members(&connection, false).await?.members,
             true => Vec::new(),
             // -w has no names.
             false if matches!(printer.format(), Format::Etcdctl(_)) => Vec::new(),
@@ -90,7 +88,7 @@ impl AlarmCommand {
             // Without a header, as etcdctl prints it.
             response = PbAlarmResponse::default();
             for alarm in selected {
-                let disarmed = etcdtool_client::disarm_alarm(&connection, &alarm).await?;
+                let disarmed = maintenance::disarm_alarm(&connection, &alarm).await?;
                 response.alarms.extend(disarmed.alarms);
             }
             if response.alarms.is_empty() {
@@ -119,7 +117,7 @@ async fn warn_of_full_members(cx: &Context) {
     let Ok(endpoints) = endpoint::endpoints(true, cx).await else {
         return;
     };
-    let ask = async |connection| etcdtool_client::status(&connection).await;
+    let ask = async |connection| maintenance::status(&connection).await;
     for (endpoint, status) in cx.connector().ask_each(&endpoints, ask).await {
         let used = status
             .ok()

@@ -15,7 +15,8 @@ use etcdtool_client::base::error::{Error, Kind, Result, Stage};
 use etcdtool_client::base::files::{Draft, Encoding, Form, Target};
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Reporter, Suggestion, message, shell_word};
-use etcdtool_client::{Connection, Position};
+use etcdtool_client::cluster::Position;
+use etcdtool_client::{Connection, kv, maintenance};
 
 use super::in_thread;
 use super::output::BackupCreateOutput;
@@ -232,8 +233,8 @@ async fn back_up(
     let mut source = Source::choose(cx).await?;
     if source.status.leader == 0 {
         let connection = cx.endless_connection().with_command_timeout();
-        if etcdtool_client::status(&connection).await.is_ok() && connection.is_kine().await {
-            return Err(etcdtool_client::missing_in_kine("saving a snapshot", None));
+        if maintenance::status(&connection).await.is_ok() && connection.is_kine().await {
+            return Err(kv::missing_in_kine("saving a snapshot", None));
         }
         return Err(Error::new(Kind::Unreachable, "no healthy member was found")
             .cause(

@@ -11,6 +11,8 @@ use etcd_client::proto::PbMember;
 use etcdtool_client::Endpoint;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::cluster;
+use etcdtool_client::kv;
 
 use crate::output::Printer;
 use crate::settings::Format;
@@ -53,8 +55,8 @@ pub(super) async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> 
         return Ok(cx.settings().connection.endpoints.clone());
     }
     // A serializable read works without a majority.
-    let listed = etcdtool_client::list_members(&cx.connection(), false).await?;
-    if etcdtool_client::is_of_kine(&listed) {
+    let listed = cluster::list_members(&cx.connection(), false).await?;
+    if kv::is_of_kine(&listed) {
         // It makes up its address.
         return Ok(cx.settings().connection.endpoints.clone());
     }
@@ -63,7 +65,7 @@ pub(super) async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> 
         .iter()
         .filter(|it| it.client_ur_ls.is_empty());
     warn(silent.map(left_out), cx);
-    if etcdtool_client::is_of_proxy(&listed) {
+    if cluster::is_of_proxy(&listed) {
         let warning =
             "the endpoint is etcd's gRPC proxy, which lists itself instead of the members";
         cx.reporter().warn(warning);

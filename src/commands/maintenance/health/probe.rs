@@ -2,6 +2,7 @@
 
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::maintenance;
 use etcdtool_client::{Address, Connection, Endpoint};
 use etcdtool_cluster::alarms::alarms;
 use tokio::time::sleep;
@@ -100,13 +101,13 @@ async fn live(connection: &Connection, peer: Option<&Connection>) -> Probed {
     };
     tokio::select! {
         biased;
-        status = etcdtool_client::status(connection) => unless_refused(status).map(|_| "the server responds"),
+        status = maintenance::status(connection) => unless_refused(status).map(|_| "the server responds"),
         excuse = excuse => Ok(excuse),
     }
 }
 
 async fn ready(connection: &Connection) -> Probed {
-    let status = etcdtool_client::status(connection).await;
+    let status = maintenance::status(connection).await;
     let mut has_status = false;
     if !connection.is_kine().await
         && let Some(status) = unless_refused(status)?
@@ -125,7 +126,7 @@ async fn ready(connection: &Connection) -> Probed {
         connection
             .kv()
             .await?
-            .get(etcdtool_client::HEALTH_KEY, None)
+            .get(etcdtool_client::kv::HEALTH_KEY, None)
             .await?;
         Ok::<_, Error>(())
     };

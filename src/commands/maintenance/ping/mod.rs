@@ -8,7 +8,8 @@ use clap::Args;
 use etcd_client::proto::PbMember;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Error, Kind, Result};
-use etcdtool_client::{Connection, Endpoint, PingReport, Step};
+use etcdtool_client::maintenance::{self, PingReport};
+use etcdtool_client::{Connection, Endpoint, Step};
 use etcdtool_cluster::load::Measured;
 
 use self::output::PingOutput;
@@ -109,8 +110,7 @@ fn warn(pinged: &PingOutput, cx: &Context) {
 }
 
 async fn ping(endpoints: &[Endpoint], args: &PingArgs, cx: &Context) -> Result<PingOutput> {
-    let ping =
-        async |connection: Connection| etcdtool_client::ping(&connection, args.gateway).await;
+    let ping = async |connection: Connection| maintenance::ping(&connection, args.gateway).await;
     let pinged = cx
         .connector()
         .ask_each_within(cx.connector().fresh_deadline(), endpoints, ping)

@@ -1,6 +1,7 @@
 //! Queries endpoints, and adds the names of their members, which most responses lack.
 
 use etcd_client::proto::{PbMember, PbMemberListResponse};
+use etcdtool_client::cluster;
 use etcdtool_client::{Connection, Endpoint};
 use etcdtool_cluster::naming::Names;
 
@@ -12,7 +13,7 @@ pub(crate) async fn known(connection: &Connection) -> Vec<PbMember> {
 }
 
 async fn list(connection: &Connection) -> PbMemberListResponse {
-    let listed = etcdtool_client::list_members(connection, false).await;
+    let listed = cluster::list_members(connection, false).await;
     listed.unwrap_or_default()
 }
 

@@ -11,7 +11,7 @@ use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::is_stdout;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, counted};
-use etcdtool_client::request::{GetRequest, KeyRange};
+use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_keys::data_dir::LogCheck;
 use etcdtool_keys::{KeyFile, KeyFilter};
 use schemars::JsonSchema;

@@ -5,6 +5,9 @@ use std::time::Duration;
 
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbStatusResponse};
 use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::cluster;
+use etcdtool_client::kv;
+use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Deadline, Endpoint};
 use etcdtool_cluster::Survey;
 use etcdtool_cluster::health::{Metrics, Observation, Problem, Reading, Target};
@@ -42,21 +45,18 @@ struct Response {
 impl<'c> Members<'c> {
     /// Lists the members. Fails if none can be reached.
     pub(super) async fn find(cx: &'c Context) -> Result<Self> {
-        let listed = match etcdtool_client::list_members(&cx.connection(), false).await {
+        let listed = match cluster::list_members(&cx.connection(), false).await {
             // Some versions of etcd list the members for root only. They may still return their status.
             Err(error) if error.kind() == Kind::Refused => {
-                etcdtool_client::status(&cx.connection()).await?;
+                maintenance::status(&cx.connection()).await?;
                 PbMemberListResponse::default()
             }
-            Ok(listed) if etcdtool_client::is_of_kine(&listed) => {
-                return Err(etcdtool_client::missing_in_kine(
-                    "measuring the members",
-                    None,
-                ));
+            Ok(listed) if kv::is_of_kine(&listed) => {
+                return Err(kv::missing_in_kine("measuring the members", None));
             }
             listed => listed?,
         };
-        if etcdtool_client::is_of_proxy(&listed) {
+        if cluster::is_of_proxy(&listed) {
             let warning = "the endpoint is etcd's gRPC proxy: each interval shows one of the members behind it";
             cx.reporter().warn(warning);
         }
@@ -192,7 +192,7 @@ async fn ask(connection: Connection, endpoint: Endpoint, timeout: Duration) -> R
     let bounded = connection.with_fixed_timeout(timeout);
     // The call itself would dial again and again until the timeout.
     let status = match bounded.connect().await {
-        Ok(()) => etcdtool_client::status(&bounded).await,
+        Ok(()) => maintenance::status(&bounded).await,
         Err(error) => Err(error),
     };
     let is_lost = matches!(&status, Err(error) if error.kind() == Kind::Unreachable);
@@ -201,7 +201,7 @@ async fn ask(connection: Connection, endpoint: Endpoint, timeout: Duration) -> R
         connection.leave_endpoint();
         None
     } else {
-        etcdtool_client::list_members(&bounded, false).await.ok()
+        cluster::list_members(&bounded, false).await.ok()
     };
     Response {
         endpoint,

@@ -6,9 +6,9 @@ use std::convert::Infallible;
 use std::time::Duration;
 
 use etcdtool_client::base::error::ServerError;
-use etcdtool_client::request::{KeyRange, WatchRequest};
-use etcdtool_client::watcher::{Message, RetryPolicy, Watcher};
-use etcdtool_client::{Deadline, Endpoint, Event, denied_keys, identify, refusal};
+use etcdtool_client::kv::KeyRange;
+use etcdtool_client::watch::{Event, Message, RetryPolicy, WatchRequest, Watcher};
+use etcdtool_client::{Deadline, Endpoint, denied_keys, identify, refusal};
 use etcdtool_cluster::Survey;
 use tokio::time::Instant;
 

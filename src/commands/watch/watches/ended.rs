@@ -1,8 +1,7 @@
 //! A watch that the server has ended: it continues after a resync, or fails with the reason.
 
 use etcdtool_client::base::error::{Error, Result, ServerError, Stage};
-use etcdtool_client::request::WatchRequest;
-use etcdtool_client::watcher::{Message, WatchNumber};
+use etcdtool_client::watch::{Message, WatchNumber, WatchRequest};
 use etcdtool_client::{denied_keys, identify, refusal};
 use etcdtool_keys::watch::{Gap, Missing, Resync};
 

@@ -15,12 +15,14 @@ use futures_util::stream::FuturesUnordered;
 use tokio::time::{Interval, MissedTickBehavior, interval, sleep};
 
 pub(super) use self::timeout::not_established;
+use etcdtool_client::Deadline;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::process::Signals;
-use etcdtool_client::request::WatchRequest;
-use etcdtool_client::watcher::{Message, ProxyCare, RetryPolicy, WatchNumber, Watcher};
-use etcdtool_client::{Deadline, Pair, WatchResponse};
+use etcdtool_client::kv::Pair;
+use etcdtool_client::watch::{
+    Message, ProxyCare, RetryPolicy, WatchNumber, WatchRequest, WatchResponse, Watcher,
+};
 use etcdtool_keys::KeyFilter;
 use etcdtool_keys::watch::{Missing, Tracker};
 

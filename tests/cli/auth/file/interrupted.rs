@@ -3,8 +3,9 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use etcdtool::internal::base::Reporter;
-use etcdtool::internal::client::{AuthStatusResponse, Connection, Deadline, rpc};
+use etcdtool_client::auth::AuthStatusResponse;
+use etcdtool_client::base::Reporter;
+use etcdtool_client::{Connection, Deadline, rpc};
 
 use super::{HASH, Setup, log_in};
 use crate::support::{Action, Proxy, block_on, connection_to, newest_since, versions};

@@ -47,7 +47,7 @@ fn quick_work_shows_no_progress() {
         let start = Instant::now();
         let du = tool(server, words("du quick/")).env("TERM", "xterm");
         let (shown, code) = Terminal::start(du).end();
-        let is_quick = start.elapsed() < etcdtool::internal::base::BAR_DELAY;
+        let is_quick = start.elapsed() < etcdtool_client::base::BAR_DELAY;
         assert!(
             code == 0 && !(is_quick && shown.contains("reading")),
             "{shown}"

@@ -17,8 +17,8 @@ mod writing;
 use std::path::{Path, PathBuf};
 
 use etcd_files::{Backend, MappedFile};
-use etcdtool::internal::backups::ChangeFile;
-use etcdtool::internal::base::time;
+use etcdtool_backups::changes::ChangeFile;
+use etcdtool_client::base::time;
 use rustix::process::Signal;
 use serde_json::{Value, json};
 

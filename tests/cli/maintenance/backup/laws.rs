@@ -5,7 +5,7 @@ use std::cell::Cell;
 use std::fs::File;
 use std::os::unix::fs::FileExt;
 
-use etcdtool::internal::backups::Upload;
+use etcdtool_backups::store::Upload;
 use serde_json::Value;
 
 use super::bucket::copy;

@@ -2,7 +2,7 @@
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use etcdtool::internal::backups::Upload;
+use etcdtool_backups::store::Upload;
 
 use super::SERVERS;
 use super::bucket::program;

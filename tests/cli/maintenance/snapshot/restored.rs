@@ -506,9 +506,9 @@ fn members_on_each_machine_makes_one_cluster_or_warns_first() {
     let is_repeatable = |flags: &str| {
         let first = plan(flags);
         assert_eq!(first.stderr_text(), "");
-        let second = etcdtool::internal::base::time::now();
+        let second = etcdtool_client::base::time::now();
         wait_for("another second", || {
-            etcdtool::internal::base::time::now() > second
+            etcdtool_client::base::time::now() > second
         });
         assert_eq!(first.json(), plan(flags).json());
     };

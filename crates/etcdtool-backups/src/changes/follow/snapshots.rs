@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use etcdtool_client::Position;
+use etcdtool_client::cluster::Position;
 
 use crate::catalog::BackupName;
 

@@ -1,6 +1,6 @@
 //! Whether a new watch continues the last file. A restored cluster reuses revisions, so the events of one are compared.
 
-use etcdtool_client::Position;
+use etcdtool_client::cluster::Position;
 
 use super::FollowState;
 use crate::changes::ChangeFile;

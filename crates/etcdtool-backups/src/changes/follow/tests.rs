@@ -1,6 +1,6 @@
 //! Each rule of a follower, with the files that it gives.
 
-use etcdtool_client::KeyValue;
+use etcdtool_client::kv::KeyValue;
 use jiff::Timestamp;
 
 use super::*;
@@ -36,9 +36,9 @@ fn revision(number: i64, value: &[u8], lease: i64) -> WatchedRevision {
         number,
         ..WatchedRevision::default()
     };
-    revision.events.add(&etcdtool_client::Event {
+    revision.events.add(&etcdtool_client::watch::Event {
         kv: Some(pair),
-        ..etcdtool_client::Event::default()
+        ..etcdtool_client::watch::Event::default()
     });
     revision.leases.extend((lease != 0).then_some(lease));
     revision

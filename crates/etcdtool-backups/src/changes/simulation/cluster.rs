@@ -2,7 +2,9 @@
 
 use etcd_client::proto::{PbResponseHeader, PbStatusResponse};
 use etcd_files::{Record, Revision};
-use etcdtool_client::{Event, KeyValue, Position};
+use etcdtool_client::cluster::Position;
+use etcdtool_client::kv::KeyValue;
+use etcdtool_client::watch::Event;
 use fastrand::Rng;
 
 use crate::changes::content::EncodedEvents;

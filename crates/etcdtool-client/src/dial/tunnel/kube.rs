@@ -18,14 +18,14 @@ use super::program::{self, Daemon, RETRY_DELAY, START_TIMEOUT, Supervisor};
 use crate::base::error::Stage;
 use crate::base::process::{BoundChild, detach};
 use crate::base::{Reporter, shell_word};
-use crate::deadline::Deadline;
+use crate::connection::deadline::Deadline;
+use crate::connection::protection::Protection;
+use crate::dial::endpoint::{Address, Endpoint};
+use crate::dial::error::DialError;
+use crate::dial::read_ahead::ReadAhead;
 use crate::dial::stream::Stream;
 use crate::dial::trace::{Step, Trace};
 use crate::dial::via::KubeObject;
-use crate::dial_error::DialError;
-use crate::endpoint::{Address, Endpoint};
-use crate::protection::Protection;
-use crate::read_ahead::ReadAhead;
 use crate::tls::{self, Tls};
 
 /// Each pod needs a process. A service with more is not that of etcd.

@@ -22,10 +22,10 @@ use super::trace::{Step, Trace};
 use super::via::{Target, Via};
 use crate::base::Reporter;
 use crate::base::error::{Error, Kind, Result, Stage};
-use crate::deadline::Deadline;
-use crate::dial_error::DialError;
-use crate::endpoint::{Address, Endpoint};
-use crate::protection::Protection;
+use crate::connection::deadline::Deadline;
+use crate::connection::protection::Protection;
+use crate::dial::endpoint::{Address, Endpoint};
+use crate::dial::error::DialError;
 use crate::tls::Tls;
 
 /// All connections of a command share it. Its programs start with [`Tunnel::open`], start again after a failure, and end

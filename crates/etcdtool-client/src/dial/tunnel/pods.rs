@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 
+use crate::dial::endpoint::{Address, Endpoint};
 use crate::dial::via::KubeObject;
-use crate::endpoint::{Address, Endpoint};
 
 const CLIENT_PORT: u16 = 2379;
 

@@ -10,8 +10,8 @@ use tokio::time::sleep;
 use crate::base::error::Stage;
 use crate::base::process::{BoundChild, Log};
 use crate::base::{Reporter, no_response_within, printable};
-use crate::deadline::Deadline;
-use crate::dial_error::DialError;
+use crate::connection::deadline::Deadline;
+use crate::dial::error::DialError;
 
 /// Timeout for a program that does not prompt. It may need several log-ins, so the dial timeout is too short.
 pub(super) const START_TIMEOUT: Duration = Duration::from_secs(30);

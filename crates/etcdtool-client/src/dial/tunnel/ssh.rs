@@ -16,12 +16,12 @@ use tokio::process::Child;
 use super::program::{self, Daemon, RETRY_DELAY, START_TIMEOUT, Supervisor};
 use crate::base::process::{BoundChild, Guard, Log, detach};
 use crate::base::{Reporter, no_response_within};
-use crate::deadline::Deadline;
+use crate::connection::deadline::Deadline;
+use crate::dial::error::DialError;
+use crate::dial::read_ahead::ReadAhead;
 use crate::dial::stream::Stream;
 use crate::dial::trace::{Step, Trace};
 use crate::dial::via::SshHost;
-use crate::dial_error::DialError;
-use crate::read_ahead::ReadAhead;
 
 const SSH: &str = "ssh";
 /// Without `-N`, ForkAfterAuthentication makes it fail.

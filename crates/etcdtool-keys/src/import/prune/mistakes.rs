@@ -1,7 +1,7 @@
 //! Detects that `--prune` deletes keys that the files were probably not meant to describe.
 
 use etcdtool_client::base::{counted, printable};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 
 use super::StaleKeys;
 use crate::PrefixRewrite;

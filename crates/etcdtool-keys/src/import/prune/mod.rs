@@ -7,9 +7,9 @@ mod tests;
 
 use std::time::Duration;
 
+use etcdtool_client::Connection;
 use etcdtool_client::base::error::Result;
-use etcdtool_client::request::{GetRequest, KeyRange};
-use etcdtool_client::{Connection, Pair};
+use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 
 use super::inspect::Inspected;
 use crate::diff::KeyDifference;

@@ -1,7 +1,7 @@
 //! The content of a checkpoint.
 
 use etcdtool_client::base::golang::quote::{quote, unquote};
-use etcdtool_client::{Position, Witness};
+use etcdtool_client::cluster::{Position, Witness};
 use serde::{Deserialize, Serialize};
 
 use crate::PrefixRewrite;

@@ -13,11 +13,14 @@ use tokio::time::Instant;
 pub(crate) use self::data::is_checkpoint;
 use self::data::{CheckpointData, DestinationState};
 pub use self::file::CheckpointFile;
+use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{printable, to_hex};
-use etcdtool_client::request::{Compare, GetRequest, KeyRange};
-use etcdtool_client::watcher::RetryPolicy;
-use etcdtool_client::{Batch, Connection, NESTED_OPERATIONS, OPERATIONS, Position, Witness, Write};
+use etcdtool_client::cluster::{Position, Witness};
+use etcdtool_client::kv::{
+    Batch, Compare, GetRequest, KeyRange, NESTED_OPERATIONS, OPERATIONS, Write,
+};
+use etcdtool_client::watch::RetryPolicy;
 
 use super::{CHECKPOINT_PREFIX, SharedStats, write_error};
 use crate::retry::{can_retry, report_and_wait, retry_unreachable};

@@ -3,10 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use etcdtool_client::DELETE;
 use etcdtool_client::base::error::{Error, Result};
-use etcdtool_client::request::{KeyRange, WatchRequest};
-use etcdtool_client::watcher::{Message, ProxyCare, Watcher};
+use etcdtool_client::kv::KeyRange;
+use etcdtool_client::watch::{DELETE, Message, ProxyCare, WatchRequest, Watcher};
 use tokio::time::Instant;
 
 use super::ContinuousMirror;

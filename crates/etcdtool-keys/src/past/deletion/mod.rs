@@ -11,7 +11,7 @@ use std::collections::HashSet;
 
 pub use read::last_deletion;
 
-use etcdtool_client::OPERATIONS;
+use etcdtool_client::kv::OPERATIONS;
 
 /// The maximum number of revisions between two transactions of one command.
 const MAX_GAP: i64 = 100;

@@ -1,9 +1,10 @@
 //! Reads as much of the history as the last deletion depends on.
 
+use etcdtool_client::Connection;
 use etcdtool_client::base::Progress;
 use etcdtool_client::base::error::Result;
-use etcdtool_client::request::KeyRange;
-use etcdtool_client::{Connection, DELETE, watcher};
+use etcdtool_client::kv::KeyRange;
+use etcdtool_client::watch::{self, DELETE};
 
 use super::{Deleted, LastDeletion, find};
 use crate::past::history::History;
@@ -18,7 +19,7 @@ pub async fn last_deletion(
     range: &KeyRange,
     progress: &Progress,
 ) -> Result<LastDeletion> {
-    let now = watcher::now(&cluster.with_command_timeout(), range)
+    let now = watch::now(&cluster.with_command_timeout(), range)
         .await?
         .revision;
     let mut window = FIRST_WINDOW;

@@ -6,8 +6,8 @@ use etcd_files::{Backend, Record};
 use etcdtool_backups::snapshot::error::{cannot_read, damaged};
 use etcdtool_backups::snapshot::{check_complete, damage_of};
 use etcdtool_client::base::error::Result;
-use etcdtool_client::request::KeyRange;
-use etcdtool_client::{DELETE, Event, KeyValue, PUT};
+use etcdtool_client::kv::{KeyRange, KeyValue};
+use etcdtool_client::watch::{DELETE, Event, PUT};
 
 use crate::KeyFile;
 

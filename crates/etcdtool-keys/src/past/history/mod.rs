@@ -24,9 +24,12 @@ pub use self::file::each_change_in;
 pub use self::saved::SavedHistory;
 use etcdtool_client::base::error::{Error, Kind, Result, Stage};
 use etcdtool_client::base::no_response_within;
-use etcdtool_client::request::{GetRequest, KeyRange, Sort, WatchRequest};
-use etcdtool_client::watcher::{self, Message, RetryPolicy, WatchNumber, Watcher};
-use etcdtool_client::{Connection, Event, list_members, refusal};
+use etcdtool_client::cluster::list_members;
+use etcdtool_client::kv::{GetRequest, KeyRange, Sort};
+use etcdtool_client::watch::{
+    self, Event, Message, RetryPolicy, WatchNumber, WatchRequest, Watcher,
+};
+use etcdtool_client::{Connection, refusal};
 
 use self::silence::Silence;
 use crate::{ReadMode, Scan, ScanOptions};
@@ -71,7 +74,7 @@ impl History {
         first: i64,
         prev_kv: bool,
     ) -> Result<Self> {
-        let header = watcher::now(&connection.with_command_timeout(), &range).await?;
+        let header = watch::now(&connection.with_command_timeout(), &range).await?;
         let mut history = Self {
             watcher: new_watcher(&connection),
             connection,

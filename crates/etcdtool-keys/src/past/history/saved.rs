@@ -10,8 +10,8 @@ use bytes::Bytes;
 use etcd_files::Backend;
 use etcdtool_backups::snapshot::Snapshot;
 use etcdtool_client::base::error::Result;
-use etcdtool_client::request::KeyRange;
-use etcdtool_client::{DELETE, Event, KeyValue, PUT};
+use etcdtool_client::kv::{KeyRange, KeyValue};
+use etcdtool_client::watch::{DELETE, Event, PUT};
 
 use super::History;
 use super::file::key_value;

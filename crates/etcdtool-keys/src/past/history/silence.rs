@@ -11,9 +11,10 @@
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Result, ServerError};
-use etcdtool_client::request::{GetRequest, KeyRange, WatchRequest};
-use etcdtool_client::{Connection, OPERATIONS};
+use etcdtool_client::kv::{GetRequest, KeyRange, OPERATIONS};
+use etcdtool_client::watch::WatchRequest;
 use tokio::time::Instant;
 
 use crate::{Scan, ScanOptions};

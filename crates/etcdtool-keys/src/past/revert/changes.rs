@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, HashSet};
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Suggestion, message};
-use etcdtool_client::{DELETE, Event, Pair};
+use etcdtool_client::kv::Pair;
+use etcdtool_client::watch::{DELETE, Event};
 
 use crate::diff::KeyDifference;
 use crate::past::earlier::differs;

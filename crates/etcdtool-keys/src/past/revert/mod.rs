@@ -7,7 +7,7 @@ mod tests;
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
 use etcdtool_client::base::{Message, Suggestion, counted, message};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 
 use super::earlier::Changes;
 use super::restoration::Restoration;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use etcdtool_client::Pair;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{MAX_LISTED_KEYS, counted, printable};
+use etcdtool_client::kv::Pair;
 
 use super::{Plan, Selection, Terms, describe_keys, is_part_of};
 use crate::Notice;

@@ -4,10 +4,9 @@ pub mod log;
 #[cfg(test)]
 mod tests;
 
-use etcdtool_client::Pair;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{counted, printable};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::{KeyRange, Pair};
 
 use super::deletion::{Deletion, LastDeletion};
 use super::earlier::Changes;

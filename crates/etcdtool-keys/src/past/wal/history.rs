@@ -8,7 +8,7 @@ use etcdtool_backups::snapshot::error::{cannot_read, damaged, in_use};
 use etcdtool_backups::snapshot::{Snapshot, Verify, damage_of};
 use etcdtool_client::base::Unit;
 use etcdtool_client::base::error::{Error, Result, system_reason};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 
 use super::continuation::Position;
 use super::fit::Fit;

@@ -8,7 +8,7 @@ use etcd_files::TemporaryDatabase;
 use etcd_files::model::{Candidate, Change, Truth};
 use etcdtool_backups::snapshot::Snapshot;
 use etcdtool_client::base::error::{Error, Result};
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 
 use super::history::may_lack;
 use super::{Doubt, LoggedHistory, LoggedWrite};

@@ -3,7 +3,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use etcd_client::{SortOrder, SortTarget};
-use etcdtool_client::request::{
+use etcdtool_client::kv::{
     Compare, CompareOperator, CompareTarget, DeleteRequest, GetRequest, KeyRange, Operation,
     PutRequest, Sort,
 };

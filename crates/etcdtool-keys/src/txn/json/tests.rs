@@ -1,5 +1,5 @@
 use etcd_client::{SortOrder, SortTarget};
-use etcdtool_client::request::{
+use etcdtool_client::kv::{
     CompareOperator, CompareTarget, DeleteRequest, GetRequest, KeyRange, PutRequest, Sort,
 };
 

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use etcd_client::proto::PbMember;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Outcome, Suggestion, message, printable, process};
-use etcdtool_client::list_members;
+use etcdtool_client::cluster::list_members;
 use etcdtool_cluster::causes::safety;
 use etcdtool_cluster::in_place::{member_below, running};
 use etcdtool_cluster::join::{Facts, Join, OldData};

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use etcdtool_client::auth;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use tokio::time::{Instant, sleep, sleep_until};
@@ -197,7 +198,7 @@ impl<'c> Browser<'c> {
     /// The first request has failed. A user with few permissions sees the keys that they allow.
     fn explain(&mut self, error: Error) -> Result<()> {
         let settings = &self.cx.settings().connection;
-        match etcdtool_client::user_name(settings) {
+        match auth::user_name(settings) {
             Some(user) if error.kind() == Kind::Refused && !self.state.is_limited => {
                 let connection = self.cx.endless_connection();
                 self.loads.find_permitted(connection, user, error);

@@ -1,9 +1,9 @@
 //! Changes: questions, confirmations, the editor and the writes.
 
+use etcdtool_client::Protection;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Message, message};
-use etcdtool_client::request::KeyRange;
-use etcdtool_client::{OPERATIONS, Protection};
+use etcdtool_client::kv::{KeyRange, OPERATIONS};
 
 use super::Browser;
 use crate::commands::kv::browse::changes::{DiffText, diff_line};

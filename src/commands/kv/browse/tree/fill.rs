@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::keyspace::Levels;
 
 use super::chain::common_directory;

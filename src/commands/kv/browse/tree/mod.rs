@@ -11,7 +11,7 @@ mod row;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::keyspace::Levels;
 
 use self::row::{DIRECTORY, KEY, range_before, range_from};

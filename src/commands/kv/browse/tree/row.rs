@@ -1,6 +1,6 @@
 //! The rows of the tree, which are sorted.
 
-use etcdtool_client::request::KeyRange;
+use etcdtool_client::kv::KeyRange;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::commands::kv::browse) struct Row {

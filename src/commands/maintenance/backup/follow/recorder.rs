@@ -7,13 +7,13 @@ use etcdtool_backups::changes::follow::{
     Action, Event, FollowOptions, FollowState, Now, PROBE_INTERVAL, TimedPosition, WatchedRevision,
 };
 use etcdtool_backups::changes::{ChangeListing, Changes};
+use etcdtool_client::auth::auth_status;
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::Encoding;
-use etcdtool_client::request::KeyRange;
-use etcdtool_client::{
-    Connection, HEALTH_KEY, Position, auth_status, list_leases, missing_in_kine, time_to_live,
-    watcher,
-};
+use etcdtool_client::cluster::Position;
+use etcdtool_client::kv::{HEALTH_KEY, KeyRange, missing_in_kine};
+use etcdtool_client::lease::{list_leases, time_to_live};
+use etcdtool_client::{Connection, watch};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
 use tokio::sync::mpsc::{Receiver, Sender, UnboundedReceiver, channel};
@@ -285,7 +285,7 @@ async fn probe(cluster: &Connection, started: Instant, probes: Sender<Event>) ->
     loop {
         sleep(PROBE_INTERVAL).await;
         let (sent, key) = (started.elapsed(), KeyRange::single(HEALTH_KEY));
-        if let Ok(now) = watcher::now(&cluster.with_command_timeout(), &key).await {
+        if let Ok(now) = watch::now(&cluster.with_command_timeout(), &key).await {
             // The receiver outlives this loop.
             let _ = probes.send(Event::Probed(now.revision, sent)).await;
         }

@@ -9,6 +9,7 @@ use etcd_client::proto::PbHashKvResponse;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::golang::integer;
+use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Endpoint, MemberId};
 use etcdtool_cluster::comparison::{self, Hashes, Verdict};
 use etcdtool_cluster::{Presence, Survey, client_urls};
@@ -147,7 +148,7 @@ async fn members_to_compare(
     let (connector, given) = (cx.connector(), &cx.settings().connection.endpoints);
     let mut members: Vec<Endpoint> = Vec::new();
     if !all && given.len() > 1 {
-        let ask = async |connection: Connection| etcdtool_client::status(&connection).await;
+        let ask = async |connection: Connection| maintenance::status(&connection).await;
         let answers = connector
             .ask_each_within(connector.deadline(), given, ask)
             .await;

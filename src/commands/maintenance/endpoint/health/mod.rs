@@ -9,6 +9,7 @@ use etcd_client::proto::PbAlarmResponse;
 use etcdtool_client::Connection;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Kind, Result, ServerError};
+use etcdtool_client::maintenance;
 use etcdtool_cluster::naming::Names;
 use futures_util::future::try_join;
 
@@ -93,7 +94,7 @@ pub(crate) async fn check(connection: Connection) -> EndpointHealth {
         }
     };
     // At the same time, since each takes a round trip between the members.
-    let alarms = async { Ok(etcdtool_client::list_alarms(&connection).await) };
+    let alarms = async { Ok(maintenance::list_alarms(&connection).await) };
     let problem = match try_join(read, alarms).await {
         Ok(((), alarms)) => problem_with(alarms),
         Err(problem) => Some(problem),
@@ -114,7 +115,7 @@ async fn read(connection: &Connection) -> Result<()> {
     connection
         .kv()
         .await?
-        .get(etcdtool_client::HEALTH_KEY, None)
+        .get(etcdtool_client::kv::HEALTH_KEY, None)
         .await?;
     Ok(())
 }

@@ -5,6 +5,7 @@ pub mod output;
 use clap::Args;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Result;
+use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Deadline, Endpoint};
 use etcdtool_cluster::client_urls;
 use etcdtool_cluster::quota::{Quota, Quotas};
@@ -39,7 +40,7 @@ pub(super) async fn run(
 ) -> Result<Outcome> {
     printer.check::<EndpointStatusOutput>()?;
     let endpoints = args.endpoints(cx).await?;
-    let ask = async |connection: Connection| etcdtool_client::status(&connection).await;
+    let ask = async |connection: Connection| maintenance::status(&connection).await;
     let (answers, names) = members::ask_each(&endpoints, cx, ask).await;
     let mut statuses = EndpointStatusOutput {
         endpoints: answers,

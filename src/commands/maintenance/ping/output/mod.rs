@@ -7,8 +7,9 @@ use std::collections::BTreeMap;
 use std::io;
 
 use etcd_client::proto::{PbMember, PbResponseHeader, PbStatusResponse};
+use etcdtool_client::Step;
 use etcdtool_client::base::{ConnectionFlags, printable};
-use etcdtool_client::{PingReport, Step};
+use etcdtool_client::maintenance::PingReport;
 use schemars::JsonSchema;
 use serde::Serialize;
 

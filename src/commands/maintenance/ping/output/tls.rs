@@ -1,7 +1,8 @@
 //! TLS parameters and certificates.
 
 use etcdtool_client::base::{counted, time};
-use etcdtool_client::{Certificate, CertificateFields, TlsReport, Trust};
+use etcdtool_client::maintenance::{TlsReport, Trust};
+use etcdtool_client::{Certificate, CertificateFields};
 use schemars::JsonSchema;
 use serde::Serialize;
 

@@ -9,8 +9,9 @@ use std::time::Duration;
 use etcd_files::{Backend, MappedFile, NewCluster, Restore, Summary};
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::process::{self, Signals};
-use etcdtool_client::request::{GetRequest, KeyRange};
-use etcdtool_client::{Deadline, Minor};
+use etcdtool_client::cluster::Minor;
+use etcdtool_client::kv::{GetRequest, KeyRange};
+use etcdtool_client::{Deadline, maintenance};
 use etcdtool_cluster::playground::{Cluster, Spec};
 use etcdtool_keys::{Scan, ScanOptions};
 
@@ -104,7 +105,7 @@ async fn start_and_read(spec: &Spec, copy: &Path, revision: i64, cx: &Context) -
     let cluster = cluster.await.map_err(playground::explain)?;
     let connection =
         playground::connection_without_user(&cluster, Deadline::never(), cx.reporter())?;
-    let version = etcdtool_client::status(&connection).await?.version;
+    let version = maintenance::status(&connection).await?.version;
     // Keys whose lease expires meanwhile still exist at this revision.
     let request = GetRequest {
         revision,

@@ -3,7 +3,8 @@
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_backups::save;
 use etcdtool_client::base::error::{Error, Result};
-use etcdtool_client::{Connection, Endpoint, MemberId, Position};
+use etcdtool_client::cluster::Position;
+use etcdtool_client::{Connection, Endpoint, MemberId, maintenance};
 
 use crate::settings::context::Context;
 
@@ -20,7 +21,7 @@ impl Source {
     /// Fails if no endpoint responds, or if they are of several clusters.
     pub(in crate::commands) async fn choose(cx: &Context) -> Result<Self> {
         let (connector, endpoints) = (cx.connector(), &cx.settings().connection.endpoints);
-        let ask = async |connection: Connection| etcdtool_client::status(&connection).await;
+        let ask = async |connection: Connection| maintenance::status(&connection).await;
         let answers = connector
             .ask_each_within(connector.fresh_deadline(), endpoints, ask)
             .await;

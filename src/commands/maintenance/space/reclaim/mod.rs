@@ -8,8 +8,8 @@ use clap::Args;
 use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Suggestion, message};
-use etcdtool_client::request::CompactRequest;
-use etcdtool_client::{Connection, Endpoint};
+use etcdtool_client::kv::CompactRequest;
+use etcdtool_client::{Connection, Endpoint, cluster, maintenance};
 use etcdtool_cluster::defragmentation::{Target, Targets};
 use etcdtool_cluster::quota::{Quota, Quotas};
 use etcdtool_cluster::{Survey, naming};
@@ -198,7 +198,7 @@ async fn wait_for_compaction(target: &Target, cx: &Context) -> Result<()> {
         let connection = cx
             .connector()
             .connection_to([target.endpoint.clone()], cx.connector().fresh_deadline());
-        let status = etcdtool_client::status(&connection).await?;
+        let status = maintenance::status(&connection).await?;
         quiet = if status.db_size_in_use < in_use {
             0
         } else {
@@ -250,13 +250,11 @@ async fn compare_with_quotas(metrics: &[Endpoint], cx: &Context) -> Result<Datab
 
 /// Disarms all NOSPACE alarms; returns the names of their members.
 async fn disarm(connection: &Connection) -> Result<Vec<String>> {
-    let alarms = etcdtool_client::list_alarms(connection).await?.alarms;
-    let listed = etcdtool_client::list_members(connection, false)
-        .await?
-        .members;
+    let alarms = maintenance::list_alarms(connection).await?.alarms;
+    let listed = cluster::list_members(connection, false).await?.members;
     let mut names = Vec::new();
     for alarm in alarms.iter().filter(|alarm| alarm.alarm == NOSPACE) {
-        etcdtool_client::disarm_alarm(connection, alarm).await?;
+        maintenance::disarm_alarm(connection, alarm).await?;
         let member = listed.iter().find(|member| member.id == alarm.member_id);
         names.push(member.map_or_else(|| format!("{:x}", alarm.member_id), naming::short_name));
     }

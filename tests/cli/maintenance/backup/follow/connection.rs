@@ -5,7 +5,7 @@ use std::sync::atomic::AtomicBool;
 use std::sync::atomic::Ordering::SeqCst;
 use std::time::Duration;
 
-use etcdtool::internal::base::time;
+use etcdtool_client::base::time;
 use rustix::process::Signal;
 
 use super::Followed;

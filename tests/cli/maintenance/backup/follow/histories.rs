@@ -1,6 +1,6 @@
 //! Restores that keep the cluster ID, and the flags that select a backup or a history.
 
-use etcdtool::internal::base::time;
+use etcdtool_client::base::time;
 use rustix::process::Signal;
 
 use super::Followed;

@@ -1,6 +1,6 @@
 //! The state of a time needs only the names around it.
 
-use etcdtool::internal::base::time;
+use etcdtool_client::base::time;
 use rustix::process::Signal;
 
 use crate::support::{Cluster, Running, Store, newest, put, tool, wait_for, words};

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use etcd_client::{Client, CompactionOptions, DeleteOptions, PutOptions, Txn, TxnOp};
-use etcdtool::internal::base::time;
+use etcdtool_client::base::time;
 use fastrand::Rng;
 use rustix::process::Signal;
 

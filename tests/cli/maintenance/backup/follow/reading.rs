@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::Path;
 
-use etcdtool::internal::backups::ChangeFile;
-use etcdtool::internal::base::time;
+use etcdtool_backups::changes::ChangeFile;
+use etcdtool_client::base::time;
 use rustix::process::Signal;
 
 use super::{Followed, files_in};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use etcdtool::internal::base::time;
+use etcdtool_client::base::time;
 use rustix::process::Signal;
 
 use super::Followed;

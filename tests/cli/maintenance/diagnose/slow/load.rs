@@ -1,7 +1,8 @@
 //! Clients that overload a cluster, and a compaction.
 
-use etcdtool::internal::base::Reporter;
-use etcdtool::internal::client::{Connection, Deadline, grant_lease};
+use etcdtool_client::base::Reporter;
+use etcdtool_client::lease::grant_lease;
+use etcdtool_client::{Connection, Deadline};
 use futures_util::future::join_all;
 use rustix::process::Signal;
 

@@ -13,8 +13,9 @@ use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use etcdtool::internal::base::{Reporter, Result};
-use etcdtool::internal::client::Deadline;
+use etcdtool_client::Deadline;
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::error::Result;
 use serde_json::Value;
 
 use super::recording;

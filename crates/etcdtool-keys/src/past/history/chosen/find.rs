@@ -1,8 +1,8 @@
 //! Collects the facts for the choice of a history, and prints its warnings.
 
 use etcdtool_backups::changes::Selection;
-use etcdtool_client::Position;
 use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::cluster::Position;
 
 use super::{ChosenHistory, Connected, Start, choose_cluster};
 use crate::past::Access;

@@ -6,9 +6,9 @@ mod find;
 
 use etcdtool_backups::catalog::{KnownTime, cluster_at};
 use etcdtool_backups::changes::{ChangeFile, Lineage, Route, Target};
-use etcdtool_client::Position;
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::time::date_and_time;
+use etcdtool_client::cluster::Position;
 
 use crate::past::backups::{AllBackups, CurrentCluster, OwnBackups};
 

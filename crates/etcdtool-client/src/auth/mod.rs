@@ -1,0 +1,61 @@
+//! etcd's Auth module: users, roles and their permissions. The log-in is in `connection/login/`.
+
+pub(crate) mod denied;
+pub(crate) mod permission;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use etcd_client::proto::PbResponseHeader;
+use prost::Message;
+use secrecy::{ExposeSecret, SecretString};
+
+pub use self::denied::user_name;
+use crate::base::error::{Result, ServerError};
+use crate::connection::Connection;
+use crate::rpc;
+
+#[derive(Clone, PartialEq, Message)]
+pub struct AuthStatusResponse {
+    #[prost(message, optional, tag = "1")]
+    pub header: Option<PbResponseHeader>,
+    #[prost(bool, tag = "2")]
+    pub enabled: bool,
+    #[prost(uint64, tag = "3")]
+    pub auth_revision: u64,
+}
+
+pub async fn auth_status(connection: &Connection) -> Result<AuthStatusResponse> {
+    connection.call(rpc::AUTH_STATUS, ()).await
+}
+
+/// Whether authentication is on. Unlike the call for its status, a log-in without a name shows that on etcd 3.4, too.
+pub async fn has_authentication(connection: &Connection) -> Result<bool> {
+    match connection.try_call::<_, ()>(rpc::AUTHENTICATE, ()).await {
+        Err(error) if error.is(ServerError::AuthDisabled) => Ok(false),
+        Err(error) if !error.refuses_request() => Err(error.into()),
+        _ => Ok(true),
+    }
+}
+
+/// prost's `Debug` would show the hash.
+#[derive(Clone, PartialEq, Message)]
+#[prost(skip_debug)]
+struct PasswordHashRequest {
+    #[prost(string, tag = "1")]
+    name: String,
+    #[prost(string, tag = "3")]
+    hash_base64: String,
+}
+
+/// Sets the bcrypt hash of a user's password. Every member must have etcd 3.5 or later: 3.4 sets the empty password.
+pub async fn set_password_hash(
+    connection: &Connection,
+    user: &str,
+    hash: &SecretString,
+) -> Result<()> {
+    let request = PasswordHashRequest {
+        name: user.to_owned(),
+        hash_base64: STANDARD.encode(hash.expose_secret()),
+    };
+    connection.call(rpc::USER_CHANGE_PASSWORD, request).await
+}

@@ -1,0 +1,202 @@
+//! Adds the missing permission and the user to the error of a denied call: the server reports only that
+//! permission is denied.
+
+use etcd_client::proto::{PbAuthUserGetResponse, PbTxnOpRequest, PbTxnRequest, PbTxnRequestOp};
+use prost::Message;
+use prost::encoding::{WireType, encode_key, encode_varint};
+
+use crate::auth::denied::{Account, Denied, DeniedUser};
+use crate::base::error::ServerError;
+use crate::base::printable;
+use crate::connection::Connection;
+use crate::connection::call::call_error::{CallError, Failure};
+use crate::connection::deadline::Deadline;
+use crate::kv::KeyRange;
+use crate::rpc::{self, FRAME_HEAD, Rpc};
+
+/// Maximum number of permissions that an error lists.
+const MOST: usize = 4;
+
+impl Connection {
+    /// Adds permission and user to an error, if it is a missing permission. `body` is the framed request.
+    pub(crate) async fn explain_denial(&self, error: CallError, body: &[u8]) -> CallError {
+        let Failure::Status(status) = &error.failure else {
+            return error;
+        };
+        // An unknown caller is refused like this by calls that need the role root.
+        let is_unknown = !error.rpc.names_user() && error.is(ServerError::UserNotFound);
+        if !is_unknown && !error.is(ServerError::PermissionDenied) {
+            return error;
+        }
+        let user = self.denied_user().await;
+        if is_unknown && !user.as_ref().is_some_and(DeniedUser::is_missing) {
+            return error;
+        }
+        let denied = Denied {
+            status: status.clone(),
+            needs: needs(error.rpc, body.get(FRAME_HEAD..).unwrap_or_default()),
+            user,
+            is_destination: self.shared.settings.is_destination,
+        };
+        CallError {
+            failure: Failure::Denied(Box::new(denied)),
+            ..error
+        }
+    }
+
+    /// The user of this connection, with the roles if the member answers soon.
+    async fn denied_user(&self) -> Option<DeniedUser> {
+        let mut user = DeniedUser::of(&self.shared.settings)?;
+        if let Some(live) = self.current() {
+            let deadline = Deadline::after(self.slow_call_threshold());
+            let (name, token) = (user.name.clone(), live.token.value);
+            let account = live.session.ask(rpc::USER_GET, name, token, deadline);
+            user.account = match Box::pin(account).await {
+                Ok(PbAuthUserGetResponse { roles, .. }) => Account::Roles(roles),
+                Err(error) if error.is(ServerError::UserNotFound) => Account::Missing,
+                Err(_) => Account::Unknown,
+            };
+        }
+        Some(user)
+    }
+}
+
+const LEADER_REQUESTS: [&str; 2] = [
+    "/v3electionpb.Election/Leader",
+    "/v3electionpb.Election/Observe",
+];
+
+/// A request for the leader of an election, whose candidates have keys below its name.
+#[derive(Clone, PartialEq, Message)]
+struct LeaderRequest {
+    #[prost(bytes = "vec", tag = "1")]
+    name: Vec<u8>,
+}
+
+fn needs(rpc: Rpc, message: &[u8]) -> String {
+    let field = match rpc.path.strip_prefix("/etcdserverpb.KV/") {
+        Some("Range" | "RangeStream") => 1,
+        Some("Put") => 2,
+        Some("DeleteRange") => 3,
+        Some("Txn") => 4,
+        _ if rpc == rpc::LEASE_LEASES => return "read the keys of all leases".to_owned(),
+        _ if rpc == rpc::LEASE_TIME_TO_LIVE => {
+            return "read all keys that the lease is on".to_owned();
+        }
+        _ if rpc.path.starts_with("/etcdserverpb.Lease/") => {
+            return "write all keys that the lease is on".to_owned();
+        }
+        _ if LEADER_REQUESTS.contains(&rpc.path) => {
+            let election = LeaderRequest::decode(message).unwrap_or_default();
+            return to_read(&KeyRange::prefix([&*election.name, b"/"].concat()));
+        }
+        _ => return format!("do this: {} needs the role root", rpc.doing),
+    };
+    let mut needs = Vec::new();
+    // etcd-client has a public type only for the operations of a transaction, so the request becomes one.
+    let mut bytes = Vec::new();
+    encode_key(field, WireType::LengthDelimited, &mut bytes);
+    encode_varint(message.len() as u64, &mut bytes);
+    bytes.extend_from_slice(message);
+    if let Ok(operation) = PbTxnRequestOp::decode(bytes.as_slice()) {
+        add_operation(&operation, &mut needs);
+    }
+    needs.dedup();
+    let more = needs.len().saturating_sub(MOST);
+    needs.truncate(MOST);
+    match (needs.as_slice(), more) {
+        ([need], _) => need.clone(),
+        (needs, 0) => format!("do all of this: {}", needs.join(", ")),
+        (needs, more) => format!("do all of this: {} and {more} more", needs.join(", ")),
+    }
+}
+
+fn add_operation(operation: &PbTxnRequestOp, needs: &mut Vec<String>) {
+    match &operation.request {
+        Some(PbTxnOpRequest::RequestRange(range)) => {
+            needs.push(format!("read {}", keys(&range.key, &range.range_end)));
+        }
+        Some(PbTxnOpRequest::RequestPut(put)) => {
+            add_write(keys(&put.key, b""), put.prev_kv, needs);
+        }
+        Some(PbTxnOpRequest::RequestDeleteRange(delete)) => {
+            let keys = keys(&delete.key, &delete.range_end);
+            add_write(keys, delete.prev_kv, needs);
+        }
+        Some(PbTxnOpRequest::RequestTxn(txn)) => {
+            let PbTxnRequest {
+                compare,
+                success,
+                failure,
+            } = txn;
+            let compare = compare.iter();
+            needs.extend(compare.map(|one| format!("read {}", keys(&one.key, &one.range_end))));
+            // etcd checks both branches.
+            for operation in success.iter().chain(failure) {
+                add_operation(operation, needs);
+            }
+        }
+        None => {}
+    }
+}
+
+fn add_write(keys: String, reads_too: bool, needs: &mut Vec<String>) {
+    needs.push(format!("write {keys}"));
+    if reads_too {
+        needs.push(format!("read {keys}"));
+    }
+}
+
+pub(crate) fn to_read(range: &KeyRange) -> String {
+    format!(
+        "read {}",
+        keys(range.key(), range.end().unwrap_or_default())
+    )
+}
+
+fn keys(key: &[u8], end: &[u8]) -> String {
+    let range = KeyRange::between(key, end);
+    let (from, to) = (printable(key), printable(end));
+    if range.is_single() {
+        format!("'{from}'")
+    } else if range.is_whole_keyspace() {
+        "all keys".to_owned()
+    } else if range == KeyRange::prefix(key) {
+        format!("the keys with the prefix '{from}'")
+    } else if range == KeyRange::from_key(key) {
+        format!("the keys from '{from}' on")
+    } else {
+        format!("the keys from '{from}' up to '{to}'")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn leader_of_an_election_needs_only_its_keys() {
+        let name = b"jobs".to_vec();
+        let request = LeaderRequest { name }.encode_to_vec();
+        for path in LEADER_REQUESTS {
+            let needed = needs(rpc::of_path(path), &request);
+            assert_eq!(needed, "read the keys with the prefix 'jobs/'");
+        }
+    }
+
+    #[test]
+    fn keys_are_described() {
+        for (range, text) in [
+            (KeyRange::single("a"), "read 'a'"),
+            (KeyRange::prefix(""), "read all keys"),
+            (KeyRange::prefix("a/"), "read the keys with the prefix 'a/'"),
+            (KeyRange::from_key("a"), "read the keys from 'a' on"),
+            (
+                KeyRange::between("a", "c"),
+                "read the keys from 'a' up to 'c'",
+            ),
+        ] {
+            assert_eq!(to_read(&range), text);
+        }
+    }
+}

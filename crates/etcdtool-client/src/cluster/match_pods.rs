@@ -1,0 +1,28 @@
+//! Finds the member in each pod of `--via kube://`, so that the advertised addresses lead to the right pods.
+
+use etcd_client::proto::{PbMemberListResponse, PbStatusResponse};
+use futures_util::future::join_all;
+
+use crate::connection::Connection;
+use crate::connection::member_id::MemberId;
+use crate::dial::tunnel::Tunnel;
+use crate::rpc;
+
+impl Connection {
+    /// Every advertised address comes from a list of members, so this follows each one.
+    pub(crate) async fn match_pods(&self, tunnel: &Tunnel, list: &PbMemberListResponse) {
+        let pods = tunnel.unmatched_pods(list).await;
+        let ask = pods.iter().map(async |pod| {
+            let connection = self.with_endpoints(vec![pod.clone()], None);
+            let connection = connection.with_capped_timeout(self.dial_timeout());
+            let status = connection
+                .try_call::<_, PbStatusResponse>(rpc::STATUS, ())
+                .await;
+            let id = status.ok().as_ref().and_then(MemberId::of);
+            if let Some(id) = id.filter(|id| MemberId::listed(list, id.member) == Some(*id)) {
+                tunnel.match_pod(pod, id.member);
+            }
+        });
+        join_all(ask).await;
+    }
+}

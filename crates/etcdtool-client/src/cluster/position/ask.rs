@@ -1,0 +1,46 @@
+//! Reads the position of a cluster.
+
+use etcd_client::proto::PbStatusResponse;
+
+use super::Position;
+use crate::base::error::{Kind, Result};
+use crate::kv::{HEALTH_KEY, KeyRange};
+use crate::maintenance::status;
+use crate::{Connection, watch};
+
+const MAX_MEMBERS: usize = 9;
+
+impl Position {
+    /// Needs a majority. The member that responds has applied all writes that were confirmed before the call.
+    pub async fn ask(connection: &Connection) -> Result<Self> {
+        Self::ask_for(connection, &KeyRange::single(HEALTH_KEY)).await
+    }
+
+    /// Like [`Position::ask`], for a user who can read only this range.
+    pub async fn ask_for(connection: &Connection, range: &KeyRange) -> Result<Self> {
+        let connection = connection.with_command_timeout();
+        let before = raft_status(&connection).await?;
+        let now = watch::now(&connection, range).await?;
+        let Some(before) = before else {
+            return Ok(Self::from(&now));
+        };
+        // A proxy passes each call to another member, which can be behind.
+        for _ in 0..MAX_MEMBERS {
+            let Some(after) = raft_status(&connection).await? else {
+                break;
+            };
+            if after.header.is_some_and(|it| it.member_id == now.member_id) {
+                return Ok(Self::of_read(&before, &now, Some(&after)));
+            }
+        }
+        Ok(Self::of_read(&before, &now, None))
+    }
+}
+
+/// None if the server has no raft log, as kine, or refuses the request: some versions allow it only for root.
+async fn raft_status(connection: &Connection) -> Result<Option<PbStatusResponse>> {
+    match status(connection).await {
+        Err(error) if error.kind() == Kind::Unreachable => Err(error),
+        status => Ok(status.ok().filter(|it| it.raft_index > 0)),
+    }
+}

@@ -1,0 +1,211 @@
+//! The newest writes that a watch or a mirror has seen. A cluster that lacks one has another history, even if none of its numbers has
+//! fallen, as after the way back from a restore.
+
+use etcd_client::GetOptions;
+use serde::{Deserialize, Serialize};
+
+use crate::Connection;
+use crate::base::error::{Error, Kind, Result, ServerError};
+use crate::base::golang::quote::{quote, unquote};
+use crate::kv::{KeyRange, Pair};
+use crate::watch::{DELETE, Message};
+
+/// The number of bytes of a value that are compared.
+const COMPARED: usize = 1024;
+/// In bytes. A mirror saves the keys with each transaction.
+const MAX_KEY: usize = 1024;
+/// The last key alone is often a lock or a heartbeat, which says little.
+const KEYS: usize = 3;
+
+/// Cursors and checkpoints store it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
+pub struct Witness {
+    /// The oldest first, each with another key.
+    writes: Vec<Write>,
+    /// Their keys have not changed again up to this revision, which outlasts more compactions than theirs.
+    until: i64,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
+struct Write {
+    /// Quoted.
+    key: String,
+    revision: i64,
+    /// None for a deletion. 16 bits are enough to tell writes apart, and too few to confirm a guess of the value.
+    short_hash: Option<u16>,
+}
+
+impl Witness {
+    /// Adds a message of a watch. `whole` is its range, if the watch gets all kinds of events.
+    pub(crate) fn note_message(
+        newest: &mut Option<Self>,
+        message: &Message,
+        whole: Option<&KeyRange>,
+    ) {
+        let known = newest.get_or_insert_default();
+        let events = message.response.events.iter();
+        let events = events.filter_map(|event| Some((event.r#type, event.kv.as_ref()?)));
+        let events =
+            events.filter(|(_, pair)| pair.mod_revision > known.until && pair.key.len() <= MAX_KEY);
+        let (mut writes, mut seen) = (Vec::new(), Vec::new());
+        let most = if whole.is_some() { KEYS } else { 1 };
+        let mut earlier = events.clone();
+        while let Some((kind, pair)) = earlier.next_back().filter(|_| writes.len() < most) {
+            if seen.contains(&&pair.key) {
+                continue;
+            }
+            seen.push(&pair.key);
+            let mut same_revision = earlier
+                .clone()
+                .rev()
+                .take_while(|(_, other)| other.mod_revision == pair.mod_revision);
+            // A key that one transaction has put and deleted leaves no trace.
+            if kind != DELETE || !same_revision.any(|(_, other)| other.key == pair.key) {
+                writes.insert(0, Write::of(&pair.into(), kind == DELETE));
+            }
+        }
+        let is_watched = |write: &Write| {
+            whole
+                .zip(write.key().ok())
+                .is_some_and(|(range, key)| range.contains(&key))
+        };
+        let continues =
+            message.next_revision <= known.until + 1 && known.writes.iter().all(is_watched);
+        let until = match (whole, writes.last()) {
+            (Some(_), Some(_)) => message.next_after - 1,
+            (Some(_), None) if continues => known.until.max(message.next_after - 1),
+            (None, Some(write)) => write.revision,
+            (_, None) => return,
+        };
+        let is_untouched = |write: &Write| {
+            write
+                .key()
+                .is_ok_and(|key| !events.clone().any(|(_, pair)| pair.key == key))
+        };
+        let mut all = Vec::from_iter(
+            known
+                .writes
+                .iter()
+                .filter(|write| continues && is_untouched(write))
+                .cloned(),
+        );
+        all.append(&mut writes);
+        let writes = all.split_off(all.len().saturating_sub(most));
+        *known = Self { writes, until };
+    }
+
+    /// Keeps the write of a pair if it is among the newest ones of a read so far.
+    pub fn note_pair(newest: &mut Option<Self>, pair: &Pair<'_>) {
+        let writes = &mut newest.get_or_insert_default().writes;
+        let place = writes.partition_point(|write| write.revision < pair.mod_revision);
+        if (place > 0 || writes.len() < KEYS) && pair.key.len() <= MAX_KEY {
+            writes.insert(place, Write::of(pair, false));
+            writes.drain(..writes.len().saturating_sub(KEYS));
+        }
+    }
+
+    /// Adds the revision of the read.
+    #[must_use]
+    pub fn read_at(self, until: i64) -> Self {
+        Self { until, ..self }
+    }
+
+    /// Keeps the one that is known up to the later revision. Returns whether that is `other`.
+    pub fn note(newest: &mut Option<Self>, other: Option<&Self>) -> bool {
+        let is_newer = |other: &&Self| {
+            !other.writes.is_empty()
+                && newest
+                    .as_ref()
+                    .is_none_or(|newest| newest.until < other.until)
+        };
+        other
+            .filter(is_newer)
+            .map(|newer| *newest = Some(newer.clone()))
+            .is_some()
+    }
+
+    /// The reason for a message about a cluster that lacks a write.
+    pub fn reason(&self) -> String {
+        let revision = self
+            .writes
+            .last()
+            .map_or(self.until, |write| write.revision);
+        format!("the cluster has other keys at revision {revision} than before")
+    }
+
+    /// Fails if the cluster does not respond.
+    pub async fn is_missing_in(&self, connection: &Connection) -> Result<bool> {
+        for write in &self.writes {
+            match write.is_missing_at(self.until, connection).await {
+                Ok(true) => return Ok(true),
+                Err(error) if error.is(ServerError::FutureRevision) => return Ok(true),
+                Err(error) if error.kind() == Kind::Unreachable => return Err(error),
+                // A compaction leaves nothing to compare, and the watch itself reports a missing permission.
+                Ok(false) | Err(_) => {}
+            }
+        }
+        Ok(false)
+    }
+}
+
+impl Write {
+    fn of(pair: &Pair<'_>, is_deletion: bool) -> Self {
+        Self {
+            key: quote(pair.key),
+            revision: pair.mod_revision,
+            short_hash: (!is_deletion).then(|| short_hash(pair)),
+        }
+    }
+
+    async fn is_missing_at(&self, until: i64, connection: &Connection) -> Result<bool> {
+        let expected = self.short_hash.map(|hash| (self.revision, hash));
+        let at = |revision| self.read(GetOptions::new().with_revision(revision), connection);
+        match at(until).await {
+            // Only a key that has not changed since can still show the difference.
+            Err(error) if error.is(ServerError::Compacted) => {
+                match self
+                    .read(GetOptions::new().with_keys_only(), connection)
+                    .await?
+                {
+                    Some((revision, _)) if revision == self.revision => {
+                        let now = at(0).await?;
+                        Ok(now.is_some_and(|(revision, _)| revision == self.revision)
+                            && now != expected)
+                    }
+                    now => Ok(now.is_some_and(|(revision, _)| revision <= until)),
+                }
+            }
+            // A deleted key has existed before.
+            Ok(None) if expected.is_none() => Ok(at(self.revision - 1).await?.is_none()),
+            then => Ok(then? != expected),
+        }
+    }
+
+    fn key(&self) -> Result<Vec<u8>> {
+        let (key, _) = unquote(&self.key).map_err(|_| Error::failed("the key is not quoted"))?;
+        Ok(key)
+    }
+
+    /// The revision and the hash of the key's last write.
+    async fn read(
+        &self,
+        options: GetOptions,
+        connection: &Connection,
+    ) -> Result<Option<(i64, u16)>> {
+        let mut kv = connection.with_command_timeout().kv().await?;
+        let got = kv.get(self.key()?, Some(options)).await?.0;
+        let pair = got.kvs.first();
+        Ok(pair.map(|pair| (pair.mod_revision, short_hash(&pair.into()))))
+    }
+}
+
+/// FNV-1a. Files keep the result, so the hasher of the standard library does not serve.
+fn short_hash(pair: &Pair<'_>) -> u16 {
+    let numbers = [pair.version, pair.lease, pair.value.len() as i64].map(i64::to_be_bytes);
+    let value = pair.value.iter().take(COMPARED);
+    let bytes = numbers.as_flattened().iter().chain(value);
+    let hash = bytes.fold(0x811c_9dc5_u32, |hash, byte| {
+        (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193)
+    });
+    (hash >> 16 ^ hash) as u16
+}

@@ -1,0 +1,425 @@
+//! Decides where and when a request is sent, until the first response.
+//!
+//! A call begins at the first member that connects. After a failure, and after an interval of silence, another member
+//! joins. A member that failed is asked again, but not more often than every 25 ms. So the call ends once any member can
+//! answer it, and a member that hangs delays nothing. A write is only at one member at a time, and is sent again only if
+//! it was certainly not applied.
+
+use std::collections::{BTreeSet, VecDeque};
+use std::time::Duration;
+
+use futures_util::StreamExt;
+use futures_util::future::BoxFuture;
+use futures_util::stream::FuturesUnordered;
+use tokio::time::{Instant, sleep, sleep_until};
+
+use super::call_error::{CallError, Failure};
+use super::retry::{self, Retry};
+use crate::base::error::{Error, Kind, ServerError};
+use crate::connection::deadline::Deadline;
+use crate::rpc::Rpc;
+
+/// Minimum time between two attempts at the same member.
+const PAUSE: Duration = Duration::from_millis(25);
+
+/// Minimum time for the last attempt: a refusal explains more than the end of the time, and shows that a write was not
+/// applied. With little time, a fifth of it.
+const TIME_TO_ANSWER: Duration = Duration::from_millis(250);
+
+pub(crate) type Endpoints = BTreeSet<String>;
+
+/// The members as a call sees them. The tests simulate them.
+pub(crate) trait Members: Sync {
+    type Session: Send;
+    type Answer: Send;
+
+    /// Connects to the first of these endpoints that responds, and returns it.
+    fn connect(
+        &self,
+        endpoints: &Endpoints,
+    ) -> impl Future<Output = Result<(String, Self::Session), CallError>> + Send;
+
+    fn ask(
+        &self,
+        session: Self::Session,
+    ) -> impl Future<Output = Result<Self::Answer, CallError>> + Send;
+
+    /// Reports a failure that is followed by another attempt.
+    fn failed(&self, error: &CallError, next: &str);
+
+    fn silent(&self, endpoint: &str);
+}
+
+pub(crate) struct Rules {
+    pub(crate) rpc: Rpc,
+    /// Time without any event before another member joins.
+    pub(crate) interval: Duration,
+    /// Maximum number of further attempts.
+    pub(crate) retries: Option<u32>,
+    /// No attempt begins after it. A soft one begins again, once, when the request has waited for an election.
+    pub(crate) deadline: Deadline,
+    /// Whether several members may have the request at the same time.
+    pub(crate) is_parallel: bool,
+    /// Whether the call also waits while no member can be reached.
+    pub(crate) waits_for_members: bool,
+}
+
+enum Event<M: Members> {
+    Connected(Result<(String, M::Session), CallError>),
+    Answered(Result<M::Answer, CallError>),
+}
+
+/// An event, the endpoints of its attempt, and the start of the attempt.
+type Step<M> = (Event<M>, Endpoints, Instant);
+
+pub(crate) struct Attempts<'a, M: Members> {
+    members: &'a M,
+    rules: Rules,
+    steps: FuturesUnordered<BoxFuture<'a, Step<M>>>,
+    /// The endpoints that no attempt uses, and that may take the request.
+    free: Endpoints,
+    /// The endpoints that have the request.
+    asked: Endpoints,
+    ready: VecDeque<(String, M::Session)>,
+}
+
+impl<'a, M: Members> Attempts<'a, M> {
+    pub(crate) fn new(members: &'a M, endpoints: Endpoints, rules: Rules) -> Self {
+        let this = Self {
+            members,
+            rules,
+            steps: FuturesUnordered::new(),
+            free: Endpoints::new(),
+            asked: Endpoints::new(),
+            ready: VecDeque::new(),
+        };
+        this.connect(endpoints, Instant::now());
+        this
+    }
+
+    /// The first answer, or the most helpful error.
+    pub(crate) async fn run(mut self) -> Result<M::Answer, CallError> {
+        let mut earlier: Option<CallError> = None;
+        loop {
+            while self.may_ask()
+                && let Some((endpoint, session)) = self.ready.pop_front()
+            {
+                self.ask(endpoint, session);
+            }
+            let (event, endpoints, start) = tokio::select! {
+                biased;
+                Some(step) = self.steps.next() => step,
+                () = sleep(self.rules.interval), if self.may_ask() && !self.free.is_empty() => {
+                    let others = std::mem::take(&mut self.free);
+                    if self.retry(others, Instant::now()) {
+                        self.asked.iter().for_each(|endpoint| self.members.silent(endpoint));
+                    }
+                    continue;
+                }
+            };
+            let (error, was_asked) = match event {
+                Event::Answered(Ok(answer)) => return Ok(answer),
+                Event::Connected(Ok((endpoint, session))) => {
+                    let others = endpoints.into_iter().filter(|other| *other != endpoint);
+                    self.free.extend(others);
+                    self.ready.push_back((endpoint, session));
+                    continue;
+                }
+                Event::Answered(Err(error)) => (error, true),
+                Event::Connected(Err(error)) => (error, false),
+            };
+            if was_asked {
+                self.asked.retain(|endpoint| !endpoints.contains(endpoint));
+                let deadline = self.rules.deadline;
+                if deadline.is_soft() && error.is(ServerError::LeaderChanged) {
+                    self.rules.deadline = Deadline::after(deadline.allowed());
+                }
+            }
+            let retry = retry::after(self.rules.rpc, &error);
+            if retry == Retry::Never {
+                // The request that another member has decides about the result.
+                if was_asked || self.asked.is_empty() {
+                    return Err(most_helpful(error, earlier));
+                }
+                continue;
+            }
+            let next = self.continue_after(&error, retry, endpoints, start);
+            if self.steps.is_empty() && self.ready.is_empty() {
+                return Err(most_helpful(error, earlier));
+            }
+            self.members.failed(&error, next);
+            if !error.is_unreachable() && !earlier.as_ref().is_some_and(may_be_applied) {
+                earlier = Some(error);
+            }
+        }
+    }
+
+    /// Whether the request may be sent now.
+    fn may_ask(&self) -> bool {
+        self.rules.is_parallel || self.asked.is_empty()
+    }
+
+    /// Starts the attempts that follow a failure. Returns their description.
+    fn continue_after(
+        &mut self,
+        error: &CallError,
+        retry: Retry,
+        endpoints: Endpoints,
+        start: Instant,
+    ) -> &'static str {
+        if error.is_unreachable() {
+            self.free.extend(endpoints);
+            if self.steps.is_empty() && self.rules.waits_for_members {
+                let all = std::mem::take(&mut self.free);
+                self.retry(all, start + PAUSE);
+            }
+            return "trying again";
+        }
+        let others = std::mem::take(&mut self.free);
+        let joins = self.retry(others, Instant::now());
+        if retry == Retry::Anywhere {
+            self.retry(endpoints, start + PAUSE);
+        }
+        if joins {
+            "trying another endpoint"
+        } else {
+            "trying again"
+        }
+    }
+
+    /// Begins another attempt, if there is an endpoint, and if the number of retries and the time allow it.
+    fn retry(&mut self, endpoints: Endpoints, start: Instant) -> bool {
+        let deadline = self.rules.deadline;
+        let needed = TIME_TO_ANSWER.min(deadline.allowed() / 5);
+        let is_late = deadline.end().is_some_and(|end| start + needed >= end);
+        if endpoints.is_empty() || is_late || self.rules.retries == Some(0) {
+            self.free.extend(endpoints);
+            return false;
+        }
+        self.rules.retries = self.rules.retries.map(|left| left - 1);
+        self.connect(endpoints, start);
+        true
+    }
+
+    fn connect(&self, endpoints: Endpoints, start: Instant) {
+        let members = self.members;
+        self.steps.push(Box::pin(async move {
+            // A timer waits for up to a millisecond even if its time is over.
+            if start > Instant::now() {
+                sleep_until(start).await;
+            }
+            let start = Instant::now();
+            let connected = members.connect(&endpoints).await;
+            (Event::Connected(connected), endpoints, start)
+        }));
+    }
+
+    fn ask(&mut self, endpoint: String, session: M::Session) {
+        self.asked.insert(endpoint.clone());
+        let members = self.members;
+        self.steps.push(Box::pin(async move {
+            let start = Instant::now();
+            let answered = members.ask(session).await;
+            (Event::Answered(answered), [endpoint].into(), start)
+        }));
+    }
+}
+
+/// Whether the call may have been applied, so that no later error may hide this one.
+fn may_be_applied(error: &CallError) -> bool {
+    Error::from(error.clone()).kind() == Kind::OutcomeUnknown
+}
+
+/// The error to report after several attempts. An earlier one explains more if the last attempt was not sent or had
+/// little time, unless it only says that the member is a learner.
+fn most_helpful(error: CallError, earlier: Option<CallError>) -> CallError {
+    let is_unsent = match error.failure {
+        Failure::Deadline { sent: false, .. } => true,
+        Failure::Deadline { state: None, .. } => !may_be_applied(&error),
+        _ => error.is_unreachable(),
+    };
+    let explains = |earlier: &CallError| {
+        may_be_applied(earlier) && retry::after(error.rpc, &error) != Retry::Never
+            || is_unsent && !earlier.is(ServerError::Learner)
+    };
+    match earlier {
+        Some(earlier) if explains(&earlier) => earlier,
+        _ => error,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Mutex;
+
+    use tonic::Status;
+
+    use super::*;
+    use crate::base::error::Stage;
+    use crate::dial::error::DialError;
+    use crate::rpc;
+
+    const DIAL_TIMEOUT: Duration = Duration::from_secs(2);
+    const INTERVAL: Duration = Duration::from_millis(1250);
+    const TIMEOUT: Duration = Duration::from_secs(5);
+
+    /// A member after its cluster has lost the leader.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    enum Member {
+        /// Refuses connections.
+        Down,
+        /// Accepts connections, but sends nothing.
+        Frozen,
+        /// Freezes after the client has connected.
+        Freezing,
+        /// Is cut off from the others.
+        Isolated,
+        Learner,
+        /// Keeps reads until the election and then refuses them; works from then on.
+        Voter,
+    }
+
+    use Member::{Down, Freezing, Frozen, Isolated, Learner, Voter};
+
+    struct Simulation {
+        members: [Member; 3],
+        election: Instant,
+        /// The members that have the request.
+        at: Mutex<Vec<usize>>,
+        most_at_once: Mutex<usize>,
+    }
+
+    impl Members for Simulation {
+        type Session = usize;
+        type Answer = usize;
+
+        async fn connect(&self, endpoints: &Endpoints) -> Result<(String, usize), CallError> {
+            let numbers: Vec<usize> = endpoints.iter().map(|one| one.parse().unwrap()).collect();
+            let accepts = |number: &&usize| !matches!(self.members[**number], Down | Frozen);
+            if let Some(number) = numbers.iter().find(accepts) {
+                sleep(Duration::from_millis(1)).await;
+                return Ok((number.to_string(), *number));
+            }
+            if numbers.iter().any(|number| self.members[*number] == Frozen) {
+                sleep(DIAL_TIMEOUT).await;
+            }
+            let error = DialError::new(Stage::Connect, "unreachable");
+            Err(CallError::local(rpc::RANGE, Failure::Dial(vec![error])))
+        }
+
+        async fn ask(&self, number: usize) -> Result<usize, CallError> {
+            let at = || self.at.lock().unwrap();
+            at().push(number);
+            let most = at().len().max(*self.most_at_once.lock().unwrap());
+            *self.most_at_once.lock().unwrap() = most;
+            let refused = |message| {
+                at().retain(|one| *one != number);
+                let failure = Failure::Status(Status::unavailable(message));
+                Err(CallError::local(rpc::RANGE, failure))
+            };
+            sleep(Duration::from_millis(1)).await;
+            match self.members[number] {
+                Isolated => refused("etcdserver: no leader"),
+                Learner => refused("rpc not supported for learner"),
+                Voter if Instant::now() < self.election => {
+                    sleep_until(self.election).await;
+                    refused("etcdserver: leader changed")
+                }
+                Voter => Ok(number),
+                _ => std::future::pending().await,
+            }
+        }
+
+        fn failed(&self, _: &CallError, _: &str) {}
+
+        fn silent(&self, _: &str) {}
+    }
+
+    /// Calls the members `0`, `1` and `2`. Returns the result, its time, and how many members had the request at once.
+    async fn call(
+        members: [Member; 3],
+        election: Duration,
+        rpc: Rpc,
+    ) -> (Result<usize, CallError>, Duration, usize) {
+        let start = Instant::now();
+        let simulation = Simulation {
+            members,
+            election: start + election,
+            at: Mutex::default(),
+            most_at_once: Mutex::default(),
+        };
+        let rules = Rules {
+            rpc,
+            interval: INTERVAL,
+            retries: None,
+            deadline: Deadline::after(TIMEOUT),
+            is_parallel: rpc == rpc::RANGE,
+            waits_for_members: false,
+        };
+        let endpoints = (0..3).map(|number: usize| number.to_string()).collect();
+        let attempts = Attempts::new(&simulation, endpoints, rules);
+        let result = tokio::time::timeout(TIMEOUT * 2, attempts.run()).await;
+        let result = result.expect("the call never ends");
+        let most = *simulation.most_at_once.lock().unwrap();
+        (result, start.elapsed(), most)
+    }
+
+    fn all_members() -> impl Iterator<Item = [Member; 3]> {
+        const ALL: [Member; 6] = [Down, Frozen, Freezing, Isolated, Learner, Voter];
+        let triples = ALL
+            .into_iter()
+            .flat_map(|a| ALL.map(|b| ALL.map(|c| [a, b, c])));
+        triples.flatten().filter(|members| members.contains(&Voter))
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn read_succeeds_as_soon_as_one_member_can_answer() {
+        for members in all_members() {
+            // Each member that freezes after connecting costs an interval.
+            let freezing = members.iter().filter(|member| **member == Freezing).count();
+            for election in [0, 400, 1100, 1900, 3000].map(Duration::from_millis) {
+                let (result, took, _) = call(members, election, rpc::RANGE).await;
+                let number = result.unwrap_or_else(|error| panic!("{members:?}: {error}"));
+                assert_eq!(members[number], Voter);
+                let limit = election.max(INTERVAL * freezing as u32) + PAUSE;
+                assert!(took <= limit, "{members:?}, {election:?}: {took:?}");
+            }
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn write_is_only_at_one_member_at_a_time() {
+        for members in all_members().filter(|members| !members.contains(&Freezing)) {
+            let (result, took, most) = call(members, Duration::from_secs(1), rpc::TXN).await;
+            result.unwrap_or_else(|error| panic!("{members:?}: {error}"));
+            assert!(
+                took <= Duration::from_secs(1) + PAUSE,
+                "{members:?}: {took:?}"
+            );
+            assert_eq!(most, 1, "{members:?}");
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn first_attempt_waits_for_no_timer() {
+        // Timers end at whole milliseconds.
+        tokio::time::advance(Duration::from_micros(100)).await;
+        let (_, took, _) = call([Down; 3], Duration::ZERO, rpc::RANGE).await;
+        assert_eq!(took, Duration::ZERO);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn call_without_a_usable_member_ends() {
+        for (members, limit) in [
+            ([Down; 3], Duration::ZERO),
+            ([Down, Frozen, Down], DIAL_TIMEOUT),
+            ([Learner; 3], PAUSE),
+            ([Isolated; 3], TIMEOUT),
+            ([Isolated, Frozen, Frozen], TIMEOUT + DIAL_TIMEOUT),
+        ] {
+            let (result, took, _) = call(members, TIMEOUT * 3, rpc::RANGE).await;
+            result.unwrap_err();
+            assert!(took <= limit, "{members:?}: {took:?}");
+        }
+    }
+}

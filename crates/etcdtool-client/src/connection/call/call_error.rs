@@ -1,0 +1,200 @@
+//! Why a call failed, for the connection layer; `classify.rs` turns it into the user's error.
+
+use std::fmt;
+use std::sync::Arc;
+use std::time::Duration;
+
+use tonic::{Code, Status};
+
+use crate::auth::denied::Denied;
+use crate::base::error::{Error, ServerError};
+use crate::base::{ConnectionFlags, no_response_within, printable};
+use crate::connection::cluster_id::WrongCluster;
+use crate::connection::http_status::HttpStatus;
+use crate::connection::member_id::WrongMember;
+use crate::connection::member_state::MemberState;
+use crate::connection::refusals;
+use crate::dial::error::DialError;
+use crate::rpc::{self, Rpc};
+
+/// tonic's message for a response beyond the size limit.
+pub(crate) const TOO_LARGE: &str = "decoded message length too large";
+
+#[derive(Clone, Debug)]
+pub enum Failure {
+    Dial(Vec<DialError>),
+    Settings(Error),
+    /// A call that had to come first failed: the log-in, or the check of the member or its cluster.
+    LogIn(Box<CallError>),
+    /// The connection broke. `sent` is false only if the server certainly did not process the call.
+    Lost {
+        sent: bool,
+        message: String,
+    },
+    /// The time was up. `sent` is false only if the call was certainly not sent.
+    Deadline {
+        sent: bool,
+        allowed: Duration,
+        /// What was found out about the member while the call waited.
+        state: Option<MemberState>,
+    },
+    /// The response is too large, or not etcd's.
+    Unreadable(String),
+    WrongCluster(WrongCluster),
+    WrongMember(WrongMember),
+    Http(HttpStatus),
+    Status(Status),
+    Denied(Box<Denied>),
+}
+
+#[derive(Clone, Debug)]
+pub struct CallError {
+    pub rpc: Rpc,
+    /// As the user wrote it; `None` if no endpoint was reached.
+    pub endpoint: Option<String>,
+    pub failure: Failure,
+    /// The flags for the commands in the hint, if the call went to a second cluster.
+    pub own_flags: Option<Arc<ConnectionFlags>>,
+}
+
+impl CallError {
+    /// An error before an endpoint was reached.
+    pub(crate) fn local(rpc: Rpc, failure: Failure) -> Self {
+        Self {
+            rpc,
+            endpoint: None,
+            failure,
+            own_flags: None,
+        }
+    }
+
+    pub fn server_error(&self) -> Option<ServerError> {
+        match &self.failure {
+            Failure::Status(status) => refusals::identify(status.message()),
+            Failure::Denied(denied) => refusals::identify(denied.status.message()),
+            Failure::Settings(error) => error.server_error(),
+            Failure::Http(status) if status.is_too_large() => Some(ServerError::TooLarge),
+            _ => None,
+        }
+    }
+
+    /// Whether the server refused the call for this reason.
+    pub fn is(&self, error: ServerError) -> bool {
+        self.server_error() == Some(error)
+    }
+
+    /// Whether the server refused a transaction because of its size.
+    pub fn is_request_too_large(&self) -> bool {
+        self.server_error().is_some_and(ServerError::is_about_size)
+    }
+
+    pub fn is_response_too_large(&self) -> bool {
+        matches!(&self.failure, Failure::Unreadable(message) if message.contains(TOO_LARGE))
+    }
+
+    /// Whether the server refused the request itself, as every member would. Other refusals are about
+    /// the state of the member.
+    pub(crate) fn refuses_request(&self) -> bool {
+        match &self.failure {
+            Failure::Status(status) => refuses_request(status.code()),
+            Failure::Denied(_) => true,
+            Failure::Http(status) => !status.is_failure(),
+            _ => false,
+        }
+    }
+
+    /// Whether a member answered with an error, or with a response that cannot be read.
+    pub fn is_refusal(&self) -> bool {
+        matches!(&self.failure, Failure::Status(_) | Failure::Unreadable(_))
+            || self.refuses_request()
+            || self.is(ServerError::Kine)
+    }
+
+    /// The endpoint that failed, also if it failed in the log-in.
+    pub(crate) fn endpoint(&self) -> Option<&str> {
+        match &self.failure {
+            Failure::LogIn(error) => error.endpoint(),
+            _ => self.endpoint.as_deref(),
+        }
+    }
+
+    pub(crate) fn is_unreachable(&self) -> bool {
+        match &self.failure {
+            Failure::LogIn(error) => error.is_unreachable(),
+            failure => matches!(failure, Failure::Dial(_)),
+        }
+    }
+
+    pub(crate) fn wrong_cluster(&self) -> Option<&WrongCluster> {
+        match &self.failure {
+            Failure::LogIn(error) => error.wrong_cluster(),
+            Failure::WrongCluster(wrong) => Some(wrong),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn with_state(mut self, found: Option<MemberState>) -> Self {
+        if let Failure::Deadline { state, .. } = &mut self.failure {
+            *state = found;
+        }
+        self
+    }
+}
+
+/// Whether every member would refuse a request that was refused with this code.
+pub(crate) fn refuses_request(code: Code) -> bool {
+    matches!(
+        code,
+        Code::InvalidArgument
+            | Code::NotFound
+            | Code::AlreadyExists
+            | Code::PermissionDenied
+            | Code::Unauthenticated
+            | Code::OutOfRange
+            | Code::ResourceExhausted
+            | Code::Unimplemented
+    )
+}
+
+/// Whether the server gave up waiting for the cluster.
+pub(crate) fn is_server_timeout(status: &Status) -> bool {
+    matches!(
+        status.code(),
+        Code::DeadlineExceeded | Code::Cancelled | Code::Unavailable
+    )
+}
+
+impl fmt::Display for CallError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} failed: {}", self.rpc.doing, self.failure.reason())
+    }
+}
+
+impl Failure {
+    /// The failure of a call that has to come before the one of the command.
+    pub(crate) fn before_call(error: CallError) -> Self {
+        match error.failure {
+            failure @ Self::WrongMember(_) => failure,
+            _ => Self::LogIn(Box::new(error)),
+        }
+    }
+
+    pub(crate) fn reason(&self) -> String {
+        match self {
+            Self::Status(status) => printable(status.message().as_bytes()).into_owned(),
+            Self::Denied(denied) => printable(denied.status.message().as_bytes()).into_owned(),
+            Self::Lost { message, .. } | Self::Unreadable(message) => message.clone(),
+            Self::Dial(_) => "no endpoint could be reached".to_owned(),
+            Self::Deadline { allowed, .. } => no_response_within(*allowed),
+            Self::LogIn(error) if error.rpc == rpc::AUTHENTICATE => error.to_string(),
+            Self::LogIn(error) => error.failure.reason(),
+            Self::WrongCluster(wrong) => wrong.to_string(),
+            Self::WrongMember(wrong) => wrong.reason(),
+            Self::Http(status) => status.to_string(),
+            Self::Settings(error) => error.message().to_owned(),
+        }
+    }
+}
+
+// No `source`: tonic would return a status from the chain instead of this error.
+impl std::error::Error for CallError {}

@@ -1,0 +1,269 @@
+//! Turns a failed call into the user's error: kind, stage, cause and hint.
+
+use tonic::{Code, Status};
+
+use super::call_error::{CallError, Failure, TOO_LARGE, is_server_timeout, refuses_request};
+use crate::ConnectionSettings;
+use crate::auth::denied::{Denied, DeniedUser};
+use crate::auth::permission;
+use crate::base::error::{Error, Kind, ServerError, Stage};
+use crate::base::{Message, Suggestion, exit, message, no_response_within, printable};
+use crate::connection::member_id::WrongMember;
+use crate::connection::refusals;
+use crate::kv::KeyRange;
+use crate::rpc::{self, Access, Rpc};
+
+/// etcdctl's message for every timeout.
+const OUT_OF_TIME: &str = "context deadline exceeded";
+
+const UNREACHABLE: &str = "check --endpoints or ETCDTOOL_ENDPOINTS, and that etcd is running there";
+
+const LOST: &str = "the member has gone down, or the network has closed the connection: try again, or add other members to --endpoints";
+
+fn show_state_hint() -> Message {
+    message!(
+        "`{}` shows the state of the members",
+        Suggestion::on_cluster("endpoint status --cluster")
+    )
+}
+
+impl From<etcd_client::Error> for Error {
+    fn from(error: etcd_client::Error) -> Self {
+        match error {
+            etcd_client::Error::GRpcStatus(status) => status.into(),
+            other => Self::failed("the call failed").local_cause(other.to_string()),
+        }
+    }
+}
+
+impl From<Status> for Error {
+    fn from(status: Status) -> Self {
+        CallError::from_status(rpc::of_path(""), status).into()
+    }
+}
+
+impl From<CallError> for Error {
+    fn from(error: CallError) -> Self {
+        let CallError {
+            rpc,
+            endpoint,
+            failure,
+            own_flags,
+        } = error;
+        let failed = format!("{} failed", rpc.doing);
+        let error =
+            match failure {
+                Failure::Settings(error) => error,
+                // etcdctl logs in when it creates its client.
+                Failure::LogIn(error) if !matches!(error.failure, Failure::Settings(_)) => {
+                    Self::from(*error).etcdctl_code(exit::etcdctl::BAD_CONNECTION)
+                }
+                Failure::LogIn(error) => Self::from(*error),
+                Failure::Dial(failures) => {
+                    let mut hints = failures.iter().filter_map(|failure| failure.hint.clone());
+                    let error = Self::new(Kind::Unreachable, "no endpoint could be reached")
+                        .etcdctl_message(OUT_OF_TIME)
+                        .hint(hints.next().unwrap_or_else(|| UNREACHABLE.to_owned()));
+                    let is_accepted = failures.iter().any(|failure| failure.is_accepted);
+                    let error = if is_accepted {
+                        error
+                    } else {
+                        error.unconnected()
+                    };
+                    failures.into_iter().fold(error, |error, failure| {
+                        error.cause(failure.stage, Some(failure.endpoint), failure.message)
+                    })
+                }
+                Failure::Deadline {
+                    sent,
+                    allowed,
+                    state,
+                } => {
+                    let reason = no_response_within(allowed);
+                    let (hint, stage, reason) = match state {
+                        None => (show_state_hint(), Stage::Timeout, reason),
+                        Some(state) => {
+                            let reason = format!("{reason}: {}", state.description());
+                            (state.hint(), state.stage(), reason)
+                        }
+                    };
+                    unanswered(rpc.access_if(sent), failed, hint)
+                        .etcdctl_message(OUT_OF_TIME)
+                        .cause(stage, endpoint, reason)
+                }
+                Failure::Denied(denied) => Error::new(Kind::Refused, failed)
+                    .with_server_error(refusals::identify(denied.status.message()))
+                    .etcdctl_message(go_message(rpc, &denied.status))
+                    .cause(Stage::Authentication, endpoint, denied.reason())
+                    .hint(denied.hint()),
+                Failure::Unreadable(message) => unreadable(rpc.access, failed, endpoint, &message),
+                Failure::Lost { sent, message } => unanswered(rpc.access_if(sent), failed, LOST)
+                    .cause(Stage::Transport, endpoint, message),
+                Failure::WrongCluster(wrong) => {
+                    let hint = "use --endpoints of one cluster only";
+                    let error = unanswered(rpc.access, failed, hint);
+                    error.cause(Stage::Connect, endpoint, wrong.to_string())
+                }
+                Failure::WrongMember(wrong) => {
+                    let error = unanswered(rpc.access, failed, WrongMember::HINT);
+                    error.cause(Stage::Connect, endpoint, wrong.reason())
+                }
+                Failure::Http(status) => {
+                    let error = match rpc.access {
+                        _ if status.is_failure() => unanswered(rpc.access, failed, status.hint()),
+                        Access::Read => Error::failed(failed).hint(status.hint()),
+                        Access::Write => Error::failed(format!("{failed}: it was not applied"))
+                            .hint(status.hint()),
+                    };
+                    error
+                        .with_server_error(status.is_too_large().then_some(ServerError::TooLarge))
+                        .cause(Stage::Transport, endpoint, status.to_string())
+                }
+                Failure::Status(status) => refused(rpc, failed, endpoint, &status),
+            };
+        match (own_flags, error.hint_message()) {
+            (Some(flags), Some(hint)) => {
+                let hint = hint.render(&flags);
+                error.hint(hint)
+            }
+            _ => error,
+        }
+    }
+}
+
+/// Without a response, a write may have been applied.
+fn unanswered(access: Access, failed: String, hint: impl Into<Message>) -> Error {
+    match access {
+        Access::Read => Error::new(Kind::Unreachable, failed).hint(hint),
+        Access::Write => {
+            let message = format!("{failed}: it may or may not have been applied");
+            let first = "check the key or the state of the cluster before you try again";
+            Error::new(Kind::OutcomeUnknown, message).hint(message!("{first}; {}", hint))
+        }
+    }
+}
+
+/// There was a response, so that a write was probably applied.
+fn unreadable(access: Access, failed: String, endpoint: Option<String>, message: &str) -> Error {
+    let error = match access {
+        Access::Read => Error::failed(failed),
+        Access::Write => Error::new(
+            Kind::OutcomeUnknown,
+            format!("{failed}: it was probably applied, but the response cannot be read"),
+        ),
+    };
+    if message.contains(TOO_LARGE) {
+        return error
+            .cause(Stage::Local, endpoint, printable(message.as_bytes()))
+            .hint("increase --max-recv-bytes, or read less at once");
+    }
+    error
+        .cause(Stage::Transport, endpoint, printable(message.as_bytes()))
+        .hint("check that the endpoint is an etcd server, and that no proxy changes its responses")
+}
+
+fn known(failed: &str, endpoint: Option<&str>, message: &str, path: &str) -> Option<Error> {
+    let (kind, stage, hint) = refusals::report_of(message, path)?;
+    let endpoint = endpoint.map(str::to_owned);
+    let error = Error::new(kind, failed).cause(stage, endpoint, plain(message));
+    Some(match hint {
+        None => error,
+        Some(hint) => error.hint(hint),
+    })
+}
+
+/// The error for a message inside a stream, which has no status code.
+pub fn refusal(failed: &str, endpoint: Option<String>, message: &str) -> Error {
+    let error = known(failed, endpoint.as_deref(), message, "").unwrap_or_else(|| {
+        Error::failed(failed).cause(Stage::ServerRefusal, endpoint, plain(message))
+    });
+    error.with_server_error(refusals::identify(message))
+}
+
+/// The error for a stream that was refused for a missing permission to read its keys.
+pub fn denied_keys(
+    failed: &str,
+    endpoint: Option<String>,
+    settings: &ConnectionSettings,
+    keys: &KeyRange,
+) -> Error {
+    let denied = Denied {
+        status: Status::permission_denied(""),
+        needs: permission::to_read(keys),
+        user: DeniedUser::of(settings),
+        is_destination: settings.is_destination,
+    };
+    Error::new(Kind::Refused, failed)
+        .cause(Stage::Authentication, endpoint, denied.reason())
+        .hint(denied.hint())
+}
+
+fn refused(rpc: Rpc, failed: String, endpoint: Option<String>, status: &Status) -> Error {
+    let message = status.message();
+    let known = known(&failed, endpoint.as_deref(), message, rpc.path);
+    let error = match (known, status.code()) {
+        (Some(error), _) => error,
+        // The server gave up waiting, but the cluster may still agree.
+        (None, code) if is_server_timeout(status) || rpc.endless && !refuses_request(code) => {
+            unanswered(rpc.access, failed, show_state_hint()).cause(
+                Stage::Quorum,
+                endpoint,
+                plain(message),
+            )
+        }
+        (None, Code::Unimplemented) => unimplemented(rpc, failed, endpoint, message),
+        (None, Code::Unauthenticated | Code::PermissionDenied) => {
+            Error::new(Kind::Refused, failed).cause(Stage::Authentication, endpoint, plain(message))
+        }
+        _ => Error::failed(failed).cause(Stage::ServerRefusal, endpoint, plain(message)),
+    };
+    error
+        .with_server_error(refusals::identify(message))
+        .etcdctl_message(go_message(rpc, status))
+}
+
+/// etcdctl's message. Errors that are not etcd's own, and all errors of a snapshot, contain gRPC's code.
+fn go_message(rpc: Rpc, status: &Status) -> String {
+    let (code, message) = (status.code(), status.message());
+    let is_unknown = code == Code::Unknown && !message.starts_with("etcdserver: ");
+    if is_unknown || rpc == rpc::SNAPSHOT {
+        return format!("rpc error: code = {code:?} desc = {message}");
+    }
+    message.to_owned()
+}
+
+/// The server does not have the call, or not for this request.
+fn unimplemented(rpc: Rpc, failed: String, endpoint: Option<String>, message: &str) -> Error {
+    let error = Error::failed(failed);
+    let is_missing = ["unknown method", "unknown service"]
+        .iter()
+        .any(|text| message.starts_with(text));
+    match rpc.since_minor {
+        Some(minor) if is_missing => {
+            let cause = format!("needs etcd 3.{minor}, and the server is older");
+            error.cause(Stage::ServerRefusal, endpoint, cause)
+        }
+        None if is_missing => error
+            .cause(
+                Stage::ServerRefusal,
+                endpoint,
+                format!("this is not etcd 3.4 or later: {}", plain(message)),
+            )
+            .hint("the server speaks gRPC, but not the API of etcd: check the port"),
+        _ => error.cause(Stage::ServerRefusal, endpoint, plain(message)),
+    }
+}
+
+/// The server's message without its prefixes, safe for a terminal.
+fn plain(message: &str) -> String {
+    let message = match message.strip_prefix("rpc error: code = ") {
+        Some(rest) => rest.split_once(" desc = ").map_or(rest, |(_, desc)| desc),
+        None => message,
+    };
+    let message = message.strip_prefix("etcdserver: ").unwrap_or(message);
+    let message = message.strip_prefix("mvcc: ").unwrap_or(message);
+    if message == OUT_OF_TIME {
+        return "the cluster did not confirm the request in time".to_owned();
+    }
+    printable(message.as_bytes()).into_owned()
+}

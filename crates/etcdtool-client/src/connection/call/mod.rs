@@ -1,0 +1,323 @@
+//! Makes a call: gives `attempts.rs` the members, and sends the request to those that it chooses.
+
+pub(crate) mod attempts;
+pub(crate) mod call_error;
+pub(crate) mod classify;
+pub(crate) mod retry;
+pub(crate) mod slow_call;
+
+use std::pin::Pin;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::task::Poll;
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures_util::{StreamExt, stream};
+use http::request::Parts;
+use http::{HeaderValue, Request, Response};
+use http_body::{Body as _, Frame};
+use http_body_util::{BodyExt, BodyStream, Full, StreamBody};
+use tokio::time::Instant;
+use tonic::Status;
+use tonic::body::Body;
+use tower::Service;
+
+use self::attempts::{Attempts, Endpoints, Members, Rules};
+use self::call_error::{CallError, Failure};
+use crate::base::error::{Error, ServerError};
+use crate::base::no_response_within;
+use crate::connection::Connection;
+use crate::connection::deadline::Deadline;
+use crate::connection::member_state::MemberState;
+use crate::connection::open_session::OpenSession;
+use crate::connection::protection::Protection;
+use crate::connection::session::{self, REQUIRE_LEADER};
+use crate::rpc::{self, Access, Rpc};
+
+pub(crate) type Outcome = Result<Response<Body>, CallError>;
+
+/// tonic's encoder allocates at least this for each request.
+const ENCODER_BUFFER: usize = 8 * 1024;
+
+/// Time without a response after which a small read may be lost.
+const LOST_AFTER: Duration = Duration::from_millis(500);
+
+impl Connection {
+    pub(crate) fn service(
+        &self,
+    ) -> impl Service<Request<Body>, Response = Response<Body>, Error = CallError, Future: Send>
+    {
+        // Boxed to keep the futures of callers small.
+        tower::service_fn(|request| Box::pin(self.send(request)))
+    }
+
+    pub(crate) async fn send(&self, request: Request<Body>) -> Outcome {
+        let rpc = rpc::of_request(&request);
+        let confirmed = self.confirmed(rpc).await;
+        let confirmed =
+            confirmed.map_err(|error| CallError::local(rpc, Failure::Settings(error)))?;
+        Box::pin(confirmed.send_confirmed(request, rpc)).await
+    }
+
+    /// Requests the confirmation of a protected context before a write. If the user was prompted, the deadline
+    /// starts again, and a session that was idle meanwhile is replaced.
+    async fn confirmed(&self, rpc: Rpc) -> Result<Self, Error> {
+        let mut confirmed = self.clone();
+        let Some(protected) = &self.shared.settings.protected else {
+            return Ok(confirmed);
+        };
+        if rpc.changes() {
+            self.confirm(rpc.doing).await?;
+        }
+        if let Some(answered) = protected.found().and_then(Protection::answered) {
+            confirmed.deadline = self.deadline.restarted_at(answered);
+            self.drop_sessions(answered);
+        }
+        Ok(confirmed)
+    }
+
+    async fn send_confirmed(&self, request: Request<Body>, rpc: Rpc) -> Outcome {
+        let (head, body) = request.into_parts();
+        if rpc.endless && !rpc.in_pieces {
+            let requests = StreamRequests::new(body).await;
+            let send = self.first_answer(rpc, head, Content::Stream(requests));
+            return self.adapt_to_kine(rpc, &[], Box::pin(send)).await;
+        }
+        let body = body
+            .collect()
+            .await
+            .map_err(|_| CallError::local(rpc, Failure::Settings(session::too_large(rpc))))?;
+        let mut body = body.to_bytes();
+        if body.len() < ENCODER_BUFFER / 2 {
+            // Frees the encoder's buffer while the call waits.
+            body = Bytes::copy_from_slice(&body);
+        }
+        let mut head = head;
+        if self.is_native() && retry::needs_leader(rpc, &body) {
+            let value = HeaderValue::from_static("true");
+            head.headers.insert(REQUIRE_LEADER, value);
+        }
+        let send = self.first_answer(rpc, head, Content::Whole(body.clone()));
+        match self.adapt_to_kine(rpc, &body, Box::pin(send)).await {
+            Err(error) if self.is_native() => {
+                let mut error = self.explain_denial(error, &body).await;
+                error.own_flags.clone_from(&self.shared.settings.own_flags);
+                Err(error)
+            }
+            answer => answer,
+        }
+    }
+
+    async fn first_answer(&self, rpc: Rpc, head: Parts, content: Content) -> Outcome {
+        let is_stream = matches!(content, Content::Stream(_));
+        let rules = Rules {
+            rpc,
+            interval: self.interval(),
+            retries: self.retries(),
+            deadline: self.deadline.renewed().or(self.command_timeout()),
+            is_parallel: !is_stream && (rpc.access == Access::Read || rpc.is_repeatable),
+            // A lock must survive a restart of its only member.
+            waits_for_members: rpc.is_repeatable && self.shared.cluster.is_known(),
+        };
+        let call = Call {
+            connection: self,
+            rpc,
+            head,
+            content,
+            since: Instant::now(),
+        };
+        Attempts::new(&call, self.endpoints(), rules).run().await
+    }
+}
+
+struct Call<'a> {
+    connection: &'a Connection,
+    rpc: Rpc,
+    head: Parts,
+    content: Content,
+    since: Instant,
+}
+
+enum Content {
+    Whole(Bytes),
+    Stream(StreamRequests),
+}
+
+impl Members for Call<'_> {
+    type Session = OpenSession;
+    type Answer = Response<Body>;
+
+    async fn connect(&self, endpoints: &Endpoints) -> Result<(String, OpenSession), CallError> {
+        let live = self.connection.live(self.rpc, endpoints).await;
+        let live = live.inspect_err(|error| self.connection.warn_of(error))?;
+        Ok((live.session.endpoint().to_owned(), live))
+    }
+
+    async fn ask(&self, mut live: OpenSession) -> Outcome {
+        let (connection, rpc) = (self.connection, self.rpc);
+        let (mut log_ins, mut misses) = (0, 0);
+        let is_for_member = live.session.is_for_member() && connection.retries() != Some(0);
+        loop {
+            let error = match self.exchange(&live).await {
+                Err(error)
+                    if is_for_member && retry::pause_for_member(rpc, &error, misses).await =>
+                {
+                    misses += 1;
+                    continue;
+                }
+                Err(error) if connection.can_log_in_again(&error, log_ins) => error,
+                outcome => return outcome.inspect_err(|error| connection.warn_of(error)),
+            };
+            // The first retry is immediate, also with `--retries 0`.
+            if log_ins > 0 {
+                let is_allowed = connection.retries().is_none_or(|most| log_ins <= most);
+                if !is_allowed || !retry::pause_for_users(log_ins, connection.deadline).await {
+                    return Err(error);
+                }
+            }
+            log_ins += 1;
+            self.failed(&error, "trying again");
+            live.token = Box::pin(connection.renew_token(rpc, &live)).await?;
+        }
+    }
+
+    fn failed(&self, error: &CallError, next: &str) {
+        // `wait_for_call` only reports members that keep the call.
+        let is_slow = self.since.elapsed() > self.connection.dial_timeout() / 2;
+        if is_slow && self.connection.is_native() && error.is(ServerError::NoLeader) {
+            let reason = MemberState::NoLeader.description();
+            self.connection.report_waiting(self.rpc, &reason);
+        }
+        // The reasons of endpoints that cannot be reached were printed while dialling.
+        if !error.is_unreachable() {
+            let at = error.endpoint().map(|endpoint| format!(" at {endpoint}"));
+            let (at, reason) = (at.unwrap_or_default(), error.failure.reason());
+            let line = format!("{}{at}: {reason}; {next}", self.rpc.doing);
+            if self.connection.record_message(&line) {
+                self.connection.log(&line);
+            }
+        }
+    }
+
+    fn silent(&self, endpoint: &str) {
+        let (doing, reason) = (
+            self.rpc.doing,
+            no_response_within(self.connection.interval()),
+        );
+        let line = format!("{doing} at {endpoint}: {reason}; also trying another endpoint");
+        self.connection.log(&line);
+    }
+}
+
+impl Call<'_> {
+    async fn exchange(&self, live: &OpenSession) -> Outcome {
+        let (connection, rpc) = (self.connection, self.rpc);
+        if matches!(self.content, Content::Stream(_)) {
+            return self.exchange_once(live).await;
+        }
+        let (answer, deadline) = (self.exchange_once(live), connection.deadline.renewed());
+        let answer = connection.wait_for_call(rpc, &live.session, &live.token, deadline, answer);
+        answer.await
+    }
+
+    async fn exchange_once(&self, live: &OpenSession) -> Outcome {
+        let rpc = self.rpc;
+        // `wait_for_call` ends calls with a soft deadline.
+        let deadline = if self.connection.deadline.is_soft() {
+            Deadline::never()
+        } else {
+            self.connection.deadline
+        };
+        let send = || {
+            let body = match &self.content {
+                Content::Whole(body) => Body::new(Full::new(body.clone())),
+                Content::Stream(requests) => requests.body(),
+            };
+            let request = Request::from_parts(self.head.clone(), body);
+            live.session
+                .call(request, live.token.value.clone(), deadline)
+        };
+        if rpc.access == Access::Write || rpc.in_pieces {
+            let begun = async { begin(send().await?).await };
+            let begun = deadline.limit(begun).await;
+            return begun.unwrap_or_else(|| Err(live.session.timeout(rpc, deadline, true)));
+        }
+        if rpc.endless {
+            return begin(send().await?).await;
+        }
+        let read = || async { read_whole(send().await?).await };
+        if rpc.is_forwarded && self.connection.retries() != Some(0) {
+            retry::repeated(LOST_AFTER, read).await
+        } else {
+            read().await
+        }
+    }
+}
+
+/// Reads a whole response, so that one that breaks off can be requested elsewhere.
+async fn read_whole(answer: Response<Body>) -> Outcome {
+    let (head, mut body) = answer.into_parts();
+    let mut frames = Vec::new();
+    while !body.is_end_stream() {
+        let Some(frame) = body.frame().await else {
+            break;
+        };
+        frames.push(Ok::<Frame<Bytes>, CallError>(frame.map_err(inner_error)?));
+    }
+    // An iterator frees each frame when it has been read.
+    let body = Body::new(StreamBody::new(stream::iter(frames)));
+    Ok(Response::from_parts(head, body))
+}
+
+/// Reads the first frame of a response. Over TLS etcd sends a refusal only after the headers.
+async fn begin(answer: Response<Body>) -> Outcome {
+    let (head, mut body) = answer.into_parts();
+    let first = body.frame().await.transpose().map_err(inner_error)?;
+    let frames = stream::iter(first.map(Ok)).chain(BodyStream::new(body));
+    Ok(Response::from_parts(
+        head,
+        Body::new(StreamBody::new(frames)),
+    ))
+}
+
+fn inner_error(status: Status) -> CallError {
+    CallError::from_status(rpc::of_path(""), status)
+}
+
+/// The requests of a stream. The first one is kept, so that it can be sent to another member. Clients send the
+/// second one only after a response.
+struct StreamRequests {
+    first: Option<Bytes>,
+    /// The number of the latest attempt, and its later requests.
+    rest: Arc<Mutex<(u32, Body)>>,
+}
+
+impl StreamRequests {
+    async fn new(mut body: Body) -> Self {
+        let first = body.frame().await;
+        Self {
+            first: first.and_then(|frame| frame.ok()?.into_data().ok()),
+            rest: Arc::new(Mutex::new((0, body))),
+        }
+    }
+
+    /// The requests for the next attempt.
+    fn body(&self) -> Body {
+        let rest = Arc::clone(&self.rest);
+        let attempt = {
+            let mut rest = rest.lock().unwrap_or_else(PoisonError::into_inner);
+            rest.0 += 1;
+            rest.0
+        };
+        let later = stream::poll_fn(move |cx| {
+            let mut rest = rest.lock().unwrap_or_else(PoisonError::into_inner);
+            if rest.0 == attempt {
+                Pin::new(&mut rest.1).poll_frame(cx)
+            } else {
+                Poll::Ready(None)
+            }
+        });
+        let first = self.first.clone().map(|first| Ok(Frame::data(first)));
+        Body::new(StreamBody::new(stream::iter(first).chain(later)))
+    }
+}

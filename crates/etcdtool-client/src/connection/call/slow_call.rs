@@ -1,0 +1,205 @@
+//! Finds out why a member does not respond to a call, while the call still waits.
+//!
+//! The client requests the member's status, which needs no other member, its list of members, which needs no data, and a small read,
+//! which needs a majority. The result is printed at once and becomes part of the error. etcdctl does nothing like it.
+
+use std::pin::pin;
+use std::time::Duration;
+
+use etcd_client::proto::{PbMemberListResponse, PbRangeResponse, PbStatusResponse};
+use futures_util::future::join;
+use http::HeaderValue;
+
+use super::call_error::{CallError, Failure, is_server_timeout};
+use crate::base::error::ServerError;
+use crate::cluster::{MemberListRequest, is_of_proxy};
+use crate::connection::Connection;
+use crate::connection::deadline::Deadline;
+use crate::connection::login::Token;
+use crate::connection::member_state::MemberState;
+use crate::connection::session::Session;
+use crate::kv::RangeRequest;
+use crate::rpc::{self, Rpc};
+
+/// Interval between two requests for the state during the same call.
+const INTERVAL: Duration = Duration::from_secs(1);
+
+/// A member reports that it works, but not on which request. So a call waits for at most this many times its soft limit.
+const PATIENCE: u32 = 10;
+/// The same for a call that goes through the whole database: an hour by default.
+const LONG_PATIENCE: u32 = 720;
+
+/// The state of the member at the other end of the session; `None` if the session ends.
+pub(crate) async fn ask(
+    connection: &Connection,
+    session: &Session,
+    token: Option<HeaderValue>,
+    within: Duration,
+) -> Option<MemberState> {
+    let deadline = Deadline::after(within);
+    let ask_status = session.ask(rpc::STATUS_WITH_LEADER, (), token.clone(), deadline);
+    // The members as this one knows them: this needs neither a majority nor the store.
+    let ask_members = session.ask::<_, PbMemberListResponse>(
+        rpc::MEMBER_LIST,
+        MemberListRequest::default(),
+        token.clone(),
+        deadline,
+    );
+    let (status, members) = tokio::select! {
+        biased;
+        answers = join(ask_status, ask_members) => answers,
+        () = connection.defragmentation_at(session.endpoint()) => {
+            return Some(MemberState::Defragmenting);
+        }
+    };
+    let is_late = |error: &CallError| matches!(error.failure, Failure::Deadline { .. });
+    let is_proxy = members.as_ref().is_ok_and(is_of_proxy);
+    let state = match status {
+        Ok(status) => MemberState::of(&status),
+        Err(error) => match error.failure {
+            Failure::Status(_) if error.is(ServerError::NoLeader) => MemberState::NoLeader,
+            _ if is_proxy && !error.refuses_request() => return Some(MemberState::ProxyAlone),
+            Failure::Deadline { .. } if members.as_ref().is_err_and(|it| is_late(it)) => {
+                return Some(MemberState::Silent);
+            }
+            // A large deletion locks the store.
+            Failure::Deadline { .. } => return Some(MemberState::Busy),
+            // The member checks for a leader before it checks the user.
+            Failure::Status(_) => MemberState::Undecided {
+                behind: 0,
+                applied: 0,
+            },
+            _ => return None,
+        },
+    };
+    if matches!(state, MemberState::NoLeader | MemberState::Busy) {
+        return Some(state);
+    }
+    let request = RangeRequest::for_health_key(false);
+    let read = session.ask::<_, PbRangeResponse>(rpc::RANGE, request, token, deadline);
+    // A refusal, for example for a missing permission, also comes only after the cluster has agreed.
+    let agrees = match read.await {
+        Ok(_) => true,
+        Err(error) => {
+            matches!(&error.failure, Failure::Status(status) if !is_server_timeout(status))
+        }
+    };
+    let is_alone = members.is_ok_and(|known| {
+        let voters = known.members.iter().filter(|member| !member.is_learner);
+        voters.count() == 1 && !is_proxy
+    });
+    Some(if agrees || is_alone {
+        MemberState::Busy
+    } else {
+        state
+    })
+}
+
+impl Connection {
+    /// Waits for a call at a member. If the call takes long, asks the member for its state, again and again. A soft deadline
+    /// ends a call that makes no progress, and any other much later.
+    pub(crate) async fn wait_for_call<T>(
+        &self,
+        rpc: Rpc,
+        session: &Session,
+        token: &Token,
+        deadline: Deadline,
+        call: impl Future<Output = Result<T, CallError>>,
+    ) -> Result<T, CallError> {
+        if !self.is_native() {
+            return call.await;
+        }
+        let mut call = pin!(call);
+        let (mut pause, mut found) = (self.slow_call_threshold(), None::<MemberState>);
+        let times = if rpc.is_long { LONG_PATIENCE } else { PATIENCE };
+        let latest = Deadline::after(deadline.allowed().saturating_mul(times));
+        let mut limit = deadline;
+        loop {
+            let request = async {
+                tokio::time::sleep(pause).await;
+                // Boxed, since most calls end before this request.
+                Box::pin(ask(self, session, token.value.clone(), pause)).await
+            };
+            tokio::select! {
+                biased;
+                answer = &mut call => return answer.map_err(|error| error.with_state(found)),
+                () = limit.over(), if deadline.is_soft() => {
+                    return Err(session.timeout(rpc, limit, true).with_state(found));
+                }
+                state = request => if let Some(state) = state {
+                    limit = if state.is_progress(found, rpc.access) { latest } else { deadline };
+                    found = Some(state);
+                    self.report_waiting(rpc, &state.description());
+                }
+            }
+            pause = INTERVAL;
+        }
+    }
+
+    /// Prints why a call takes long, each reason once.
+    pub(crate) fn report_waiting(&self, rpc: Rpc, reason: &str) {
+        if self.record_message(reason) {
+            let line = format!("still {}: {reason}", rpc.doing);
+            self.shared.reporter.status(&line);
+        }
+    }
+
+    /// Time without a response before the state of the member is requested. Time is left to notice that the member is
+    /// silent.
+    pub(crate) fn slow_call_threshold(&self) -> Duration {
+        let third = self.deadline.left().map_or(Duration::MAX, |left| left / 3);
+        (self.dial_timeout() / 2).min(third)
+    }
+
+    /// Whether the connected member answers a status request within this time; `None` without a connection.
+    pub async fn is_answering(&self, within: Duration) -> Option<bool> {
+        let is_late = |error: Box<CallError>| matches!(error.failure, Failure::Deadline { .. });
+        Some(!self.ask_status(within).await?.is_err_and(is_late))
+    }
+
+    /// Whether the connected server responds in time, and does not report that it has no leader.
+    pub(crate) async fn has_leader(&self, within: Duration) -> bool {
+        match self.ask_status(within).await {
+            // kine has neither a leader nor a term.
+            Some(Ok(status)) => status.leader != 0 || status.raft_term == 0,
+            // Newer versions return the status only to some users.
+            Some(Err(error)) => error.is_refusal(),
+            None => false,
+        }
+    }
+
+    /// The status of the connected member, without a retry, a log-in or a message.
+    pub async fn status_of_member(&self, within: Duration) -> Option<PbStatusResponse> {
+        self.ask_status(within).await?.ok()
+    }
+
+    /// Whether the server is known to be no gRPC proxy, whose list of members has no header.
+    pub async fn is_member(&self, within: Duration) -> bool {
+        let list = self.ask_members(within).await;
+        list.is_some_and(|list| list.header.is_some())
+    }
+
+    /// Whether the connected server is known to be that proxy.
+    pub async fn is_proxy(&self, within: Duration) -> bool {
+        let list = self.ask_members(within).await;
+        list.is_some_and(|list| is_of_proxy(&list))
+    }
+
+    async fn ask_members(&self, within: Duration) -> Option<PbMemberListResponse> {
+        let live = self.current()?;
+        let (token, deadline) = (live.token.value, Deadline::after(within));
+        live.session
+            .ask(rpc::MEMBER_LIST, (), token, deadline)
+            .await
+            .ok()
+    }
+
+    async fn ask_status(
+        &self,
+        within: Duration,
+    ) -> Option<Result<PbStatusResponse, Box<CallError>>> {
+        let live = self.current()?;
+        let (token, deadline) = (live.token.value, Deadline::after(within));
+        Some(live.session.ask(rpc::STATUS, (), token, deadline).await)
+    }
+}

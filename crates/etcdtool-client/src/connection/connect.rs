@@ -1,0 +1,334 @@
+//! Connects: dials, logs in, and checks that the member is the expected one, and of the expected cluster.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use etcd_client::proto::PbStatusResponse;
+use futures_util::StreamExt;
+use futures_util::stream::FuturesUnordered;
+use secrecy::{ExposeSecret, SecretString};
+use tokio::time::{Instant, sleep};
+
+use crate::base::error::{Error, Result, ServerError, Stage};
+use crate::base::no_response_within;
+use crate::connection::Connection;
+use crate::connection::call::attempts::Endpoints;
+use crate::connection::call::call_error::{CallError, Failure};
+use crate::connection::call::retry::{self, Retry};
+use crate::connection::login::Token;
+use crate::connection::login::login_calls::authenticate;
+use crate::connection::open_session::OpenSession;
+use crate::connection::session::Session;
+use crate::dial::dialer::Dialer;
+use crate::dial::endpoint::Endpoint;
+use crate::dial::error::{DialError, MAX_CLOSED};
+use crate::dial::trace::Trace;
+use crate::rpc::{self, Access, Rpc};
+
+/// After this fraction of the command timeout without a response, the request is also sent to another member.
+const HEDGES: u32 = 4;
+const REDIAL_INTERVAL: Duration = Duration::from_millis(50);
+const DIAL_TOO_LONG: &str = "use a --command-timeout longer than --dial-timeout to see the reason";
+
+impl Connection {
+    /// Connects and logs in now rather than at the first call.
+    pub async fn connect(&self) -> Result<()> {
+        let live = self.live(rpc::of_path(""), &self.endpoints()).await;
+        Ok(live.map(|_| ())?)
+    }
+
+    /// The open session at one of these endpoints, or a new one at the first that responds.
+    pub(crate) async fn live(
+        &self,
+        rpc: Rpc,
+        endpoints: &Endpoints,
+    ) -> std::result::Result<OpenSession, CallError> {
+        let is_checked =
+            |live: &OpenSession| rpc.access == Access::Read || live.session.is_checked();
+        if let Some(live) = self.open_session(endpoints).filter(is_checked) {
+            return Ok(live);
+        }
+        let all = self.shared.endpoints.iter();
+        let chosen = all.filter(|one| endpoints.contains(one.as_str()));
+        let avoided = self.shared.avoided.as_deref();
+        let (last, first): (Vec<_>, Vec<_>) = chosen.partition(|one| Some(one.as_str()) == avoided);
+        // Boxed, since most calls find an open session.
+        match Box::pin(self.open_any(rpc, &first)).await {
+            Err(error) if error.is_unreachable() && !last.is_empty() => {
+                Box::pin(self.open_any(rpc, &last)).await
+            }
+            opened => opened,
+        }
+    }
+
+    /// Connects to all of these endpoints at the same time, and returns the first that is ready.
+    async fn open_any(
+        &self,
+        rpc: Rpc,
+        endpoints: &[&Endpoint],
+    ) -> std::result::Result<OpenSession, CallError> {
+        let dialer = self.dialer();
+        let dialer = dialer.map_err(|error| CallError::local(rpc, Failure::Settings(error)))?;
+        let opening = endpoints.iter().enumerate();
+        let mut opening: FuturesUnordered<_> = opening
+            .map(async |(place, endpoint)| (place, self.open(rpc, &dialer, endpoint).await))
+            .collect();
+        let (mut unreachable, mut failed) = (BTreeMap::new(), None);
+        while let Some((place, opened)) = opening.next().await {
+            match opened {
+                Ok(live) => return Ok(live),
+                Err(Failure::Dial(errors)) => {
+                    unreachable.insert(place, errors);
+                }
+                Err(failure) => {
+                    let error = CallError::local(rpc, failure);
+                    if retry::after(rpc, &error) == Retry::Never {
+                        return Err(error);
+                    }
+                    failed = Some(error);
+                }
+            }
+        }
+        let unreachable = Failure::Dial(unreachable.into_values().flatten().collect());
+        Err(failed.unwrap_or_else(|| {
+            let error = CallError::local(rpc, unreachable);
+            if self.has_user() {
+                CallError::local(rpc, Failure::LogIn(Box::new(error)))
+            } else {
+                error
+            }
+        }))
+    }
+
+    /// A session that is ready for the call. Other calls that need one at this endpoint wait, and then share it.
+    async fn open(
+        &self,
+        rpc: Rpc,
+        dialer: &Dialer,
+        endpoint: &Endpoint,
+    ) -> std::result::Result<OpenSession, Failure> {
+        let turn = self.shared.turns.get(endpoint.as_str());
+        let _turn = match turn {
+            Some(turn) => self.deadline.limit(turn.lock()).await,
+            None => None,
+        };
+        let live = match self.open_session(&[endpoint.as_str().to_owned()].into()) {
+            Some(live) => live,
+            None => {
+                let live = Box::pin(self.find_member(dialer, endpoint)).await?;
+                self.log(&format!("connected to {}", endpoint.as_str()));
+                self.add_session(live.clone());
+                live
+            }
+        };
+        if rpc.access == Access::Write {
+            self.check_cluster(&live)
+                .await
+                .map_err(Failure::before_call)?;
+        }
+        Ok(live)
+    }
+
+    pub(crate) async fn dial(
+        &self,
+        dialer: &Dialer,
+        endpoint: &Endpoint,
+    ) -> std::result::Result<Session, DialError> {
+        let waits = self.shared.settings.redials && !self.shared.cluster.is_known();
+        let mut trace = Trace::default();
+        let dial = async {
+            let (mut closed, mut renewed) = (0, None);
+            loop {
+                trace = Trace::default();
+                let dialer = renewed.as_ref().unwrap_or(dialer);
+                let dialled = dialer.dial(endpoint, &mut trace).await;
+                if let Err(error) = &dialled {
+                    let line = error.to_string();
+                    if self.record_message(&line) {
+                        self.log(&line);
+                    }
+                    closed += 1;
+                    if error.is_closed && closed < MAX_CLOSED {
+                        continue;
+                    }
+                    if waits {
+                        if self.deadline.end().is_none() {
+                            let failure = Failure::Dial(vec![error.clone()]);
+                            let error = CallError::local(rpc::of_path(""), failure);
+                            self.report_refused_credentials(&error.into());
+                        }
+                        sleep(REDIAL_INTERVAL).await;
+                        renewed = self.dialer().ok();
+                        continue;
+                    }
+                }
+                return dialled;
+            }
+        };
+        let mut deadline = if self.deadline.is_soft() {
+            self.deadline_of_step()
+        } else {
+            self.deadline
+        };
+        if waits && self.has_user() {
+            deadline = deadline.capped(self.dial_timeout());
+        }
+        let dialled = deadline.limit(dial).await.unwrap_or_else(|| {
+            let message = no_response_within(self.deadline.allowed());
+            let late = DialError::new(Stage::Timeout, message).hint(DIAL_TOO_LONG);
+            Err(late.at(endpoint))
+        });
+        dialled.map_err(|error| DialError {
+            is_accepted: (trace.address.is_some() || trace.is_tunneled) && !error.is_closed,
+            ..error
+        })
+    }
+
+    pub(crate) async fn log_in(
+        &self,
+        old: &Token,
+        session: &Session,
+    ) -> std::result::Result<Token, CallError> {
+        let login = &self.shared.login;
+        let deadline = self.deadline_of_step();
+        let token = Box::pin(login.newer_than(old, session, deadline));
+        let none = Token::default();
+        let token = self.wait_for_call(rpc::AUTHENTICATE, session, &none, deadline, token);
+        let token = token.await?;
+        if self.is_native() && login.warns_about(&token) {
+            let warning = "authentication is off in this cluster: --user has no effect";
+            self.shared.reporter.warn(warning);
+        }
+        Ok(token)
+    }
+
+    /// Logs in as any user at the member of the last call, and drops the token. Returns false if authentication is off.
+    pub async fn try_log_in(&self, name: &str, password: &SecretString) -> Result<bool> {
+        // A new session would need the command's own log-in, whose refusal looks the same.
+        let live = self
+            .current()
+            .ok_or_else(|| Error::failed("there is no connection"))?;
+        let (password, deadline) = (password.expose_secret(), self.deadline_of_step());
+        let token = authenticate(&live.session, name, password, deadline).await?;
+        Ok(token.is_some())
+    }
+
+    /// The sessions that calls share, the latest last.
+    fn sessions(&self) -> MutexGuard<'_, Vec<OpenSession>> {
+        let sessions = self.shared.sessions.lock();
+        sessions.unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// The latest open session at one of these endpoints.
+    fn open_session(&self, endpoints: &Endpoints) -> Option<OpenSession> {
+        let sessions = self.sessions();
+        let mut latest = sessions.iter().rev().filter(|live| live.session.is_open());
+        let live = latest.find(|live| endpoints.contains(live.session.endpoint()));
+        live.cloned()
+    }
+
+    /// The session that calls begin at.
+    pub(crate) fn current(&self) -> Option<OpenSession> {
+        self.sessions().last().cloned()
+    }
+
+    pub(crate) fn add_session(&self, live: OpenSession) {
+        let mut sessions = self.sessions();
+        sessions.retain(|one| one.session.endpoint() != live.session.endpoint());
+        sessions.push(live);
+    }
+
+    /// Makes the next call connect again, also if the sessions since this moment are open.
+    pub(crate) fn drop_sessions(&self, before: Instant) {
+        self.sessions().retain(|live| live.since >= before);
+    }
+
+    /// Whether a call that was refused for its token, or because users have changed, may succeed now.
+    pub(crate) fn can_log_in_again(&self, error: &CallError, retries: u32) -> bool {
+        error.is(ServerError::UsersChanged) && (retries == 0 || !self.has_fixed_token())
+            || error
+                .server_error()
+                .is_some_and(ServerError::is_about_token)
+                && self.can_replace_token()
+    }
+
+    /// Replaces the token of a refused call, unless another call has done so already.
+    pub(crate) async fn renew_token(
+        &self,
+        rpc: Rpc,
+        refused: &OpenSession,
+    ) -> std::result::Result<Token, CallError> {
+        if !self.can_replace_token() {
+            return Ok(refused.token.clone());
+        }
+        let token = self.log_in(&refused.token, &refused.session).await;
+        let token =
+            token.map_err(|error| CallError::local(rpc, Failure::LogIn(Box::new(error))))?;
+        let endpoint = refused.session.endpoint();
+        let mut sessions = self.sessions();
+        let mut same = sessions
+            .iter_mut()
+            .filter(|live| live.session.endpoint() == endpoint);
+        if let Some(live) = same.next() {
+            live.token = token.clone();
+        }
+        drop(sessions);
+        Ok(token)
+    }
+
+    /// Before a write, queries a member that has not responded yet for its cluster.
+    async fn check_cluster(&self, live: &OpenSession) -> std::result::Result<(), CallError> {
+        if live.session.is_checked() {
+            return Ok(());
+        }
+        self.request_status(live).await
+    }
+
+    pub(crate) async fn request_status(
+        &self,
+        live: &OpenSession,
+    ) -> std::result::Result<(), CallError> {
+        let session = &live.session;
+        let (token, deadline) = (live.token.value.clone(), self.deadline_of_step());
+        let status = session.ask::<_, PbStatusResponse>(rpc::STATUS, (), token, deadline);
+        match Box::pin(status).await {
+            Err(error) if !matches!(error.failure, Failure::Status(_)) => Err(*error),
+            // A refusal has no IDs: the member is trusted.
+            _ => {
+                session.set_checked();
+                Ok(())
+            }
+        }
+    }
+
+    /// Time without a response before a request is also sent to another member.
+    pub(crate) fn interval(&self) -> Duration {
+        let allowed = self.deadline_of_step().allowed();
+        self.dial_timeout().min(allowed / HEDGES)
+    }
+
+    /// Warns of a member of another cluster.
+    pub(crate) fn warn_of(&self, error: &CallError) {
+        if let Some(wrong) = error.wrong_cluster()
+            && self.is_native()
+            && self.shared.cluster.warns_first_time()
+        {
+            let endpoint = error.endpoint().unwrap_or("an endpoint");
+            let warning = format!("{endpoint} is not used: {wrong}");
+            self.shared.reporter.warn(&warning);
+        }
+    }
+
+    pub(crate) fn dialer(&self) -> Result<Dialer> {
+        let (shared, tls) = (&self.shared, &self.shared.settings.tls);
+        // An unusable file is an error even if no endpoint needs it.
+        let is_needed =
+            shared.endpoints.iter().any(Endpoint::is_tls) || tls.settings().names_files();
+        Ok(Dialer {
+            settings: Arc::clone(&shared.settings),
+            cluster: Arc::clone(&shared.cluster),
+            tls: is_needed.then(|| tls.config()).transpose()?,
+        })
+    }
+}

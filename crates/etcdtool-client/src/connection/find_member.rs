@@ -1,0 +1,98 @@
+//! Opens a session with the member that an endpoint is for: see `member_id.rs`.
+
+use etcd_client::proto::PbMemberListResponse;
+use tokio::time::Instant;
+
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::cluster::MemberListRequest;
+use crate::connection::Connection;
+use crate::connection::call::call_error::{CallError, Failure};
+use crate::connection::login::Token;
+use crate::connection::member_id::{WrongMember, search};
+use crate::connection::open_session::OpenSession;
+use crate::dial::dialer::Dialer;
+use crate::dial::endpoint::Endpoint;
+use crate::dial::error::DialError;
+use crate::rpc;
+
+/// The number of equal answers which show that a balancer does not choose a member for each request.
+const SAME_ANSWERS: usize = 16;
+
+impl Connection {
+    /// A new session with the member that the endpoint is for, or with any.
+    pub(crate) async fn find_member(
+        &self,
+        dialer: &Dialer,
+        endpoint: &Endpoint,
+    ) -> std::result::Result<OpenSession, Failure> {
+        // With one endpoint, only another connection can get past a frozen member behind a balancer.
+        let is_hedged = self.is_native() && self.shared.endpoints.len() == 1;
+        let attempt = async || {
+            let dial = || self.dial(dialer, endpoint);
+            let session = match endpoint.member() {
+                None if is_hedged => search(dial, |_| None).await,
+                _ => dial().await,
+            };
+            let session = session.map_err(|error| Failure::Dial(vec![error]))?;
+            let token = self.log_in(&Token::default(), &session).await;
+            let live = OpenSession {
+                session,
+                since: Instant::now(),
+                token: token.map_err(Failure::before_call)?,
+            };
+            if endpoint.member().is_some() {
+                self.identify(&live).await.map_err(Failure::before_call)?;
+            }
+            Ok(live)
+        };
+        if endpoint.member().is_none() {
+            return attempt().await;
+        }
+        let other = |failure: &Failure| match failure {
+            Failure::WrongMember(wrong) if wrong.is_of_same_cluster() => Some(wrong.found.member),
+            _ => None,
+        };
+        search(attempt, other)
+            .await
+            .map_err(|failure| match failure {
+                Failure::WrongMember(wrong) => {
+                    let error = DialError::new(Stage::Connect, wrong.reason());
+                    Failure::Dial(vec![error.hint(WrongMember::HINT).at(endpoint)])
+                }
+                failure => failure,
+            })
+    }
+
+    /// Gets a response with a header, which the session checks. A list of members needs neither the store nor the disk. Learners
+    /// refuse it, and that of the gRPC proxy has no header.
+    async fn identify(&self, live: &OpenSession) -> std::result::Result<(), CallError> {
+        let (session, token) = (&live.session, live.token.value.clone());
+        let request = MemberListRequest::default();
+        let listed = session.ask(rpc::MEMBER_LIST, request, token, self.deadline_of_step());
+        match listed.await {
+            Ok(PbMemberListResponse {
+                header: Some(_), ..
+            }) => Ok(()),
+            Err(error) if !matches!(error.failure, Failure::Status(_)) => Err(*error),
+            _ => self.request_status(live).await,
+        }
+    }
+
+    /// Fails if a balancer chooses a member for each request, as nginx and etcd's gRPC proxy do. For a call whose response
+    /// does not name its member.
+    pub(crate) async fn require_one_member(&self) -> Result<()> {
+        let live = self.live(rpc::STATUS, &self.endpoints()).await?;
+        for _ in 0..SAME_ANSWERS {
+            self.identify(&live).await.map_err(|error| {
+                if !matches!(error.failure, Failure::WrongMember(_)) {
+                    return Error::from(error);
+                }
+                let reason = "the balancer or proxy chooses another member for each request: use the addresses of the members";
+                Error::new(Kind::Unreachable, "the member is not reached from here")
+                    .cause(Stage::Connect, error.endpoint, reason)
+                    .hint(WrongMember::HINT)
+            })?;
+        }
+        Ok(())
+    }
+}

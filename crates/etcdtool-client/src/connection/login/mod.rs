@@ -1,0 +1,286 @@
+//! Logs in once for all connections of a command, and again when the token has expired.
+//!
+//! Checking a password costs a server as much as hundreds of reads. A token from one member is valid at all
+//! of them, but a member that has not received it yet waits for it, possibly forever if it belongs to
+//! another cluster or is cut off. So a token from another connection is tried with a small read first.
+
+pub(crate) mod login_calls;
+pub(crate) mod password_command;
+pub(crate) mod secret;
+pub mod token_cache;
+
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Mutex as Lock, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use http::HeaderValue;
+use secrecy::{ExposeSecret, SecretString};
+use tokio::sync::Mutex;
+use tokio::time::{Instant, sleep};
+use tonic::Code;
+
+use self::login_calls::{accepts_token, authenticate};
+use self::token_cache::{Purpose, TokenFile, Unusable};
+use crate::base::Reporter;
+use crate::connection::call::call_error::{CallError, Failure};
+use crate::connection::call::retry::repeated;
+use crate::connection::deadline::Deadline;
+use crate::connection::session::Session;
+use crate::dial::endpoint::Endpoint;
+use crate::{ConnectionSettings, Identity, Secret};
+
+/// Maximum time to wait for the log-in of another connection, and for a member to accept a token.
+const TIMEOUT: Duration = Duration::from_secs(1);
+
+/// Time for a password file to be written completely, after its password was refused.
+const TIME_TO_WRITE: Duration = Duration::from_secs(1);
+
+/// The log-in that the connections of a command share.
+pub struct Login {
+    identity: Option<Identity>,
+    latest: Lock<Latest>,
+    turn: Mutex<()>,
+    has_warned: AtomicBool,
+}
+
+#[derive(Default)]
+struct Latest {
+    token: Token,
+    /// `None` without a cache, and once it has failed.
+    cache: Option<(TokenFile, Reporter)>,
+    is_cache_read: bool,
+    /// Whether a member may lack the token.
+    is_outdated: bool,
+    refusal: Option<(Instant, CallError)>,
+    /// The password of the last log-in.
+    accepted: Option<SecretString>,
+}
+
+/// The result of a log-in: a token, or nothing if authentication is off.
+type Answer = Result<Option<SecretString>, CallError>;
+
+/// A token, or nothing if authentication is off in this cluster.
+#[derive(Clone, Default)]
+pub(crate) struct Token {
+    pub(crate) value: Option<HeaderValue>,
+    /// Counts the tokens of this process, from 1.
+    number: u64,
+}
+
+impl Login {
+    pub fn new(settings: &ConnectionSettings) -> Self {
+        Self {
+            identity: settings.identity.clone(),
+            latest: Lock::default(),
+            turn: Mutex::default(),
+            has_warned: AtomicBool::default(),
+        }
+    }
+
+    /// Also uses the token of an earlier command, and stores new ones, if the settings have a cache.
+    pub(crate) fn with_cache(settings: &ConnectionSettings, reporter: Reporter) -> Self {
+        let latest = Latest {
+            cache: token_file(settings).map(|file| (file, reporter)),
+            ..Latest::default()
+        };
+        Self {
+            latest: latest.into(),
+            ..Self::new(settings)
+        }
+    }
+
+    /// Makes the next connection log in. A member that has received its data as a snapshot does not have earlier tokens.
+    pub fn renew(&self) {
+        self.lock().is_outdated = true;
+    }
+
+    /// Whether there is a user with a password, so that an expired token can be replaced.
+    pub(crate) fn has_user(&self) -> bool {
+        matches!(self.identity, Some(Identity::User { .. }))
+    }
+
+    /// Whether the file of the token has changed, so that a refused token may be replaced.
+    pub(crate) fn has_renewed_token(&self) -> bool {
+        matches!(&self.identity, Some(Identity::Token(token)) if token.is_renewed())
+    }
+
+    /// Whether the cluster ignores the user, and that has not been reported yet.
+    pub(crate) fn warns_about(&self, token: &Token) -> bool {
+        let is_ignored = self.has_user() && token.value.is_none();
+        is_ignored && !self.has_warned.swap(true, Ordering::Relaxed)
+    }
+
+    /// A token that is newer than `old`: that of another connection if the member accepts it, else a new one.
+    pub(crate) async fn newer_than(
+        &self,
+        old: &Token,
+        session: &Session,
+        deadline: Deadline,
+    ) -> Result<Token, CallError> {
+        let (name, password) = match &self.identity {
+            None => return Ok(Token::default()),
+            Some(Identity::Token(token)) => {
+                let value = secret_header(&token.read());
+                return Ok(Token { value, number: 1 });
+            }
+            Some(Identity::User { name, password }) => (name, password.known()),
+        };
+        self.read_cache();
+        let start = Instant::now();
+        let turn = match self.latest_after(old) {
+            Some(_) => None,
+            None => deadline.capped(TIMEOUT).limit(self.turn.lock()).await,
+        };
+        if let Some(token) = self.latest_after(old) {
+            // Other connections need not wait while this member checks the token.
+            drop(turn);
+            let deadline = deadline.capped(TIMEOUT);
+            if accepts_token(session, token.value.clone(), deadline).await {
+                return Ok(token);
+            }
+        } else if let Some(refusal) = self.refusal_since(start) {
+            return Err(refusal);
+        }
+        let unknown = Secret::from(SecretString::default());
+        let password = password.unwrap_or(&unknown);
+        let answer = self.log_in(name, password, session, deadline).await;
+        if password.is_renewed() {
+            // The cache is encrypted with the first password.
+            self.lock().cache = None;
+        }
+        self.store(answer)
+    }
+
+    /// Logs in with the current password. A file and the cluster do not change at the same moment: after a refusal, the
+    /// password of the last log-in is tried, and then the file once more.
+    async fn log_in(
+        &self,
+        name: &str,
+        password: &Secret,
+        session: &Session,
+        deadline: Deadline,
+    ) -> Answer {
+        let current = password.read();
+        let answer = self.try_password(name, &current, session, deadline).await;
+        let accepted = self.lock().accepted.clone();
+        let Some(accepted) = accepted.filter(|_| password.has_file() && is_refused(&answer)) else {
+            return answer;
+        };
+        if accepted.expose_secret() != current.expose_secret() {
+            let answer = self.try_password(name, &accepted, session, deadline).await;
+            if !is_refused(&answer) {
+                return answer;
+            }
+        }
+        deadline.limit(sleep(TIME_TO_WRITE)).await;
+        let later = password.read();
+        if later.expose_secret() == current.expose_secret() {
+            return answer;
+        }
+        self.try_password(name, &later, session, deadline).await
+    }
+
+    async fn try_password(
+        &self,
+        name: &str,
+        password: &SecretString,
+        session: &Session,
+        deadline: Deadline,
+    ) -> Answer {
+        let log_in = || authenticate(session, name, password.expose_secret(), deadline);
+        // Checking a password takes long on a busy member.
+        let token = Box::pin(repeated(deadline.allowed() / 4, log_in)).await?;
+        self.lock().accepted = Some(password.clone());
+        Ok(token)
+    }
+
+    fn read_cache(&self) {
+        let mut latest = self.lock();
+        if std::mem::replace(&mut latest.is_cache_read, true) {
+            return;
+        }
+        let Some((file, reporter)) = &latest.cache else {
+            return;
+        };
+        match file.read() {
+            Ok(Some(token)) => {
+                reporter.detail("found the token of an earlier log-in");
+                let value = secret_header(&token);
+                latest.token = Token { value, number: 1 };
+            }
+            Ok(None) => {}
+            Err(unusable) => latest.disable_cache(&unusable),
+        }
+    }
+
+    fn latest_after(&self, old: &Token) -> Option<Token> {
+        let latest = self.lock();
+        let is_newer = latest.token.number > old.number && !latest.is_outdated;
+        is_newer.then(|| latest.token.clone())
+    }
+
+    /// Connections that waited for another one's log-in share its refusal.
+    fn refusal_since(&self, start: Instant) -> Option<CallError> {
+        let latest = self.lock();
+        let (at, refusal) = latest.refusal.as_ref()?;
+        (*at >= start).then(|| refusal.clone())
+    }
+
+    fn store(&self, answer: Answer) -> Result<Token, CallError> {
+        let mut latest = self.lock();
+        if is_refused(&answer) {
+            latest.refusal = answer.clone().err().map(|error| (Instant::now(), error));
+        }
+        let token = answer?;
+        if let (Some(token), Some((file, _))) = (&token, &latest.cache)
+            && let Err(unusable) = file.write(token)
+        {
+            latest.disable_cache(&unusable);
+        }
+        latest.is_outdated = false;
+        latest.token = Token {
+            value: token.as_ref().and_then(secret_header),
+            number: latest.token.number + 1,
+        };
+        Ok(latest.token.clone())
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Latest> {
+        self.latest.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Latest {
+    fn disable_cache(&mut self, unusable: &Unusable) {
+        if let Some((_, reporter)) = self.cache.take() {
+            reporter.warn(&format!("the token cache is not used: {unusable}"));
+        }
+    }
+}
+
+/// Whether the user or the password is wrong. Other errors are about the member.
+fn is_refused(answer: &Answer) -> bool {
+    matches!(answer, Err(CallError { failure: Failure::Status(status), .. }) if status.code() == Code::InvalidArgument)
+}
+
+fn token_file(settings: &ConnectionSettings) -> Option<TokenFile> {
+    let Some(Identity::User { name, password }) = &settings.identity else {
+        return None;
+    };
+    // The same address is another cluster behind each tunnel.
+    let via = settings.tunnel.as_ref().map(|tunnel| tunnel.place());
+    let endpoints = settings.endpoints.iter().map(Endpoint::as_str);
+    let purpose = Purpose {
+        user: name,
+        endpoints: endpoints.chain(via.as_deref()).collect(),
+        tls: settings.tls.settings().texts(),
+    };
+    let password = password.known()?.read();
+    Some(settings.token_cache.as_ref()?.file(&purpose, password))
+}
+
+fn secret_header(token: &SecretString) -> Option<HeaderValue> {
+    let mut value = HeaderValue::from_str(token.expose_secret()).ok()?;
+    value.set_sensitive(true);
+    Some(value)
+}

@@ -1,0 +1,210 @@
+//! Makes sure that a request for one member is answered by that member.
+//!
+//! An address is no member: behind a load balancer each connection can reach another one, and a member that has lost its data
+//! can found a new cluster with its old member ID. So an [`Endpoint`](crate::Endpoint) can name the member that must answer.
+//! A connection to it is dialled again until that member answers, and `session.rs` checks the header of each response.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use etcd_client::proto::{PbMemberListResponse, PbResponseHeader, PbStatusResponse};
+use futures_util::stream::FuturesUnordered;
+use futures_util::{FutureExt, StreamExt};
+use prost::encoding::{WireType, decode_key, decode_varint};
+use tokio::time::timeout;
+
+use crate::rpc::FRAME_HEAD;
+
+/// The numbers of attempts that begin together. Growing groups keep several searches from taking turns at a balancer that
+/// counts. All of them miss one of seven members that are chosen at random once in 19,000 searches.
+const GROUPS: [usize; 4] = [1, 3, 12, 48];
+/// The next group does not wait longer for an attempt, which may have reached a frozen member.
+const SLOW: Duration = Duration::from_millis(500);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MemberId {
+    pub cluster: u64,
+    pub member: u64,
+}
+
+impl MemberId {
+    /// `None` for the ID 0, which the gRPC proxy and kine make up.
+    pub fn new(cluster: u64, member: u64) -> Option<Self> {
+        (cluster != 0 && member != 0).then_some(Self { cluster, member })
+    }
+
+    /// The member that has returned this status.
+    pub fn of(status: &PbStatusResponse) -> Option<Self> {
+        let PbResponseHeader {
+            cluster_id,
+            member_id,
+            ..
+        } = status.header?;
+        Self::new(cluster_id, member_id)
+    }
+
+    /// A member of this list.
+    pub fn listed(list: &PbMemberListResponse, member: u64) -> Option<Self> {
+        Self::new(list.header?.cluster_id, member)
+    }
+
+    /// The IDs in the first bytes of a response, which begins with its header, which begins with them. The header is `depth`
+    /// messages deep. The member can be 0.
+    pub(crate) fn in_response(frame: &[u8], depth: usize) -> Option<Self> {
+        let mut rest = frame.get(FRAME_HEAD..)?;
+        let mut field = |number: u32, kind: WireType| {
+            let is_next = decode_key(&mut rest).ok()? == (number, kind);
+            is_next.then(|| decode_varint(&mut rest).ok())?
+        };
+        for _ in 0..depth {
+            field(1, WireType::LengthDelimited)?;
+        }
+        let cluster = field(1, WireType::Varint).filter(|id| *id != 0)?;
+        let member = field(2, WireType::Varint).unwrap_or(0);
+        Some(Self { cluster, member })
+    }
+}
+
+/// A response from another member than the one that the request was for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WrongMember {
+    pub(crate) wanted: MemberId,
+    pub(crate) found: MemberId,
+}
+
+impl WrongMember {
+    pub(crate) const HINT: &str = "add the member's own address to --endpoints, or map its advertised one with --endpoint-map";
+
+    /// Whether a balancer may have chosen the member.
+    pub(crate) fn is_of_same_cluster(self) -> bool {
+        self.wanted.cluster == self.found.cluster
+    }
+
+    pub fn reason(self) -> String {
+        if self.is_of_same_cluster() {
+            let wanted = self.wanted.member;
+            format!("member {wanted:x} is not reached from here: another member responds")
+        } else {
+            let cluster = self.found.cluster;
+            format!("a member of another cluster ({cluster:x}) responds")
+        }
+    }
+}
+
+/// Repeats an attempt while other members of the cluster answer it, or once if it is silent. `other` returns that member for an error. Gives up early
+/// if it is always the same one: then there is no balancer.
+pub(crate) async fn search<T, E, F: Future<Output = Result<T, E>>>(
+    attempt: impl Fn() -> F,
+    other: impl Fn(&E) -> Option<u64>,
+) -> Result<T, E> {
+    let (mut running, mut others) = (FuturesUnordered::new(), BTreeSet::new());
+    let (mut groups, mut failure) = (GROUPS.into_iter().enumerate(), None);
+    loop {
+        let is_useful = |(place, _): &(usize, usize)| {
+            let silent = usize::from(!running.is_empty());
+            match place {
+                0 => true,
+                1 => others.len() + silent > 0,
+                2 => !others.is_empty(),
+                _ => !others.is_empty() && others.len() + silent > 1,
+            }
+        };
+        match (groups.next().filter(is_useful), failure.take()) {
+            (None, Some(error)) if running.is_empty() => return Err(error),
+            (group, error) => {
+                let (place, size) = group.unwrap_or_default();
+                running.extend((0..size).map(|_| attempt().map(move |result| (place, result))));
+                failure = error;
+            }
+        }
+        while let Ok(Some((place, result))) = timeout(SLOW, running.next()).await {
+            let error = match result {
+                Ok(found) => return Ok(found),
+                Err(error) => error,
+            };
+            let member = other(&error);
+            // The later attempts have had their time, too.
+            if place == 0 && member.is_none() && others.is_empty() {
+                return Err(error);
+            }
+            // The answer of another member explains more than a failure.
+            if member.is_some() || others.is_empty() {
+                failure = Some(error);
+            }
+            others.extend(member);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::cell::Cell;
+
+    use etcd_client::proto::PbPutResponse;
+    use prost::Message;
+
+    use super::*;
+
+    #[test]
+    fn ids_are_found_in_a_response() {
+        let response = |header| {
+            let message = PbPutResponse {
+                header,
+                prev_kv: None,
+            };
+            [vec![0; FRAME_HEAD], message.encode_to_vec()].concat()
+        };
+        let header = PbResponseHeader {
+            cluster_id: u64::MAX - 1,
+            member_id: 7,
+            ..Default::default()
+        };
+        let bytes = response(Some(header));
+        let expected = MemberId::new(u64::MAX - 1, 7);
+        assert_eq!(MemberId::in_response(&bytes, 1), expected);
+        assert_eq!(MemberId::in_response(&bytes, 2), None);
+        for bytes in [response(None), vec![1; 80], vec![0; 80]] {
+            assert_eq!(MemberId::in_response(&bytes, 1), None, "{bytes:?}");
+        }
+    }
+
+    const WANTED: u64 = 1;
+    const DOWN: u64 = 100;
+    const FROZEN: u64 = 101;
+
+    /// Searches at a balancer that takes these members in turn. Returns the result and the number of attempts.
+    async fn search_among(members: &[u64]) -> (Result<(), u64>, usize) {
+        let count = Cell::new(0);
+        let attempt = || {
+            let member = members[count.replace(count.get() + 1) % members.len()];
+            async move {
+                if member == FROZEN {
+                    tokio::time::sleep(Duration::from_secs(2)).await;
+                }
+                if member == WANTED {
+                    Ok(())
+                } else {
+                    Err(member)
+                }
+            }
+        };
+        let result = search(attempt, |member| (*member < DOWN).then_some(*member)).await;
+        (result, count.get())
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn attempts_are_repeated_only_while_a_balancer_is_likely() {
+        for (members, expected) in [
+            (&[WANTED][..], (Ok(()), 1)),
+            (&[DOWN], (Err(DOWN), 1)),
+            (&[FROZEN], (Err(FROZEN), 4)),
+            (&[2], (Err(2), 16)),
+            (&[2, 3, WANTED], (Ok(()), 4)),
+            (&[FROZEN, 2, WANTED], (Ok(()), 4)),
+            (&[2, 3, 4, 5, WANTED], (Ok(()), 16)),
+            (&[2, FROZEN], (Err(2), 64)),
+        ] {
+            assert_eq!(search_among(members).await, expected, "{members:?}");
+        }
+    }
+}

@@ -1,0 +1,125 @@
+//! The state of a member that does not respond to a call.
+
+use etcd_client::proto::PbStatusResponse;
+
+use crate::base::error::Stage;
+use crate::base::{Message, Suggestion, message};
+use crate::connection::refusals;
+use crate::rpc::Access;
+
+/// Number of log entries; a smaller lag is normal.
+const FAR_BEHIND: u32 = 1000;
+
+/// The state of a member that does not respond to a call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MemberState {
+    NoLeader,
+    /// It is the leader, but a majority does not agree.
+    LeadsAlone,
+    /// It has a leader, but the cluster does not agree. `behind` counts log entries still to be applied.
+    Undecided {
+        behind: u32,
+        /// The low bits of the index of the last applied entry.
+        applied: u32,
+    },
+    /// The cluster works: the call takes long, or the member has not started it.
+    Busy,
+    /// It defragments its database.
+    Defragmenting,
+    /// It does not respond to a status request either.
+    Silent,
+    /// It is the gRPC proxy, which has no response from the members behind it.
+    ProxyAlone,
+}
+
+impl MemberState {
+    pub(crate) fn of(status: &PbStatusResponse) -> Self {
+        let member = status.header.as_ref().map(|header| header.member_id);
+        let behind = status.raft_index.saturating_sub(status.raft_applied_index);
+        let behind = u32::try_from(behind).unwrap_or(u32::MAX);
+        match status.leader {
+            0 => Self::NoLeader,
+            leader if member != Some(leader) => Self::Undecided {
+                behind,
+                applied: status.raft_applied_index as u32,
+            },
+            // A majority has confirmed these entries, so that the leader is applying them.
+            _ if behind > 0 => Self::Busy,
+            _ => Self::LeadsAlone,
+        }
+    }
+
+    /// Whether a call will be answered, although it takes long. `before` is the state at the previous request for it.
+    pub(crate) fn is_progress(self, before: Option<Self>, access: Access) -> bool {
+        match self {
+            Self::Busy => true,
+            // A read waits for the next leader, for a time that the member limits.
+            Self::Undecided { behind: 0, .. } => access == Access::Read,
+            Self::Undecided { applied, .. } => {
+                !matches!(before, Some(Self::Undecided { applied: earlier, .. }) if earlier == applied)
+            }
+            // It can take minutes, and another member can answer.
+            Self::NoLeader
+            | Self::LeadsAlone
+            | Self::Defragmenting
+            | Self::Silent
+            | Self::ProxyAlone => false,
+        }
+    }
+
+    pub(crate) fn stage(self) -> Stage {
+        match self {
+            Self::Busy | Self::Defragmenting | Self::Silent | Self::ProxyAlone => Stage::Timeout,
+            _ => Stage::Quorum,
+        }
+    }
+
+    pub(crate) fn description(self) -> String {
+        let text = match self {
+            Self::NoLeader => "the member is up, but has no leader",
+            Self::LeadsAlone => {
+                "the member is the leader, but too few members have confirmed the request"
+            }
+            Self::Undecided { behind, .. } if behind >= FAR_BEHIND => {
+                return format!("the member is up, but {behind} log entries behind");
+            }
+            Self::Undecided { .. } => {
+                "the member is up and has a leader, but the cluster has not confirmed the request"
+            }
+            Self::Busy => "the member is up, but has not responded to this request yet",
+            Self::Defragmenting => {
+                "the member is defragmenting its database, and responds when it is done: do not restart it"
+            }
+            Self::Silent => {
+                "the member does not respond to a status request either: it is frozen, unreachable, or busy with a large change"
+            }
+            Self::ProxyAlone => "etcd's gRPC proxy responds, but the members behind it do not",
+        };
+        text.to_owned()
+    }
+
+    pub(crate) fn hint(self) -> Message {
+        match self {
+            Self::NoLeader | Self::LeadsAlone => refusals::majority_hint(),
+            Self::Undecided { .. } => {
+                message!(
+                    "a disk or the network is slow, or a member has just failed: `{}` shows the members",
+                    Suggestion::on_cluster("endpoint status --cluster")
+                )
+            }
+            Self::Busy => {
+                "the request may take long, or the member is overloaded: request less at once, or increase --command-timeout".into()
+            }
+            Self::ProxyAlone => {
+                message!(
+                    "check the members: set --endpoints to their addresses, and run `{}`",
+                    Suggestion::on_cluster("health").without_endpoints()
+                )
+            }
+            Self::Defragmenting => "wait, or add the other members to --endpoints".into(),
+            Self::Silent => {
+                "add the other members to --endpoints; then check this member's machine and log".into()
+            }
+        }
+    }
+}

@@ -1,0 +1,394 @@
+//! The connection that commands use. It dials on the first call and then goes through any endpoint that is
+//! alive.
+
+pub(crate) mod call;
+pub(crate) mod cluster_id;
+pub(crate) mod connect;
+pub(crate) mod connector;
+pub(crate) mod deadline;
+pub(crate) mod find_member;
+pub(crate) mod grpc;
+pub(crate) mod http_status;
+pub(crate) mod login;
+pub(crate) mod member_id;
+pub(crate) mod member_state;
+pub(crate) mod one_cluster;
+pub(crate) mod open_session;
+pub(crate) mod protected;
+pub(crate) mod protection;
+pub(crate) mod refusals;
+pub mod rpc;
+pub(crate) mod session;
+pub(crate) mod settings;
+pub(crate) mod startup;
+pub(crate) mod waiting;
+pub(crate) mod wire;
+
+use std::collections::HashMap;
+use std::sync::{Arc, Mutex as Lock, PoisonError};
+use std::time::Duration;
+
+use tokio::sync::{Mutex, OnceCell};
+use tokio::time::Instant;
+use tower::util::BoxCloneSyncService;
+
+use crate::base::error::{Error, Result, ServerError};
+use crate::base::{ConnectionFlags, Reporter};
+use crate::connection::call::attempts::Endpoints;
+use crate::connection::cluster_id::ExpectedCluster;
+use crate::connection::deadline::Deadline;
+use crate::connection::login::Login;
+use crate::connection::open_session::OpenSession;
+use crate::dial::endpoint::Endpoint;
+use crate::tls::expiry_warnings;
+use crate::{Certificate, ConnectionSettings, Identity, MemberId, Protection, Via};
+
+const REPEAT_AFTER: Duration = Duration::from_secs(30);
+
+/// Cheap to clone.
+#[derive(Clone)]
+pub struct Connection {
+    pub(crate) shared: Arc<Shared>,
+    pub(crate) deadline: Deadline,
+}
+
+pub(crate) struct Shared {
+    pub(crate) settings: Arc<ConnectionSettings>,
+    pub(crate) endpoints: Vec<Endpoint>,
+    /// The endpoint to dial only if all others fail.
+    pub(crate) avoided: Option<String>,
+    pub(crate) login: Arc<Login>,
+    pub(crate) cluster: Arc<ExpectedCluster>,
+    pub(crate) reporter: Reporter,
+    pub(crate) sessions: Lock<Vec<OpenSession>>,
+    /// Held for an endpoint while a call connects to it.
+    pub(crate) turns: HashMap<String, Mutex<()>>,
+    /// Whether all members check permissions in nested transactions, once that is known.
+    pub(crate) checks_nested: OnceCell<bool>,
+    pub(crate) is_kine: Arc<OnceCell<bool>>,
+    messages: Arc<Lock<HashMap<String, Instant>>>,
+}
+
+impl Connection {
+    pub fn new(
+        endpoints: Vec<Endpoint>,
+        settings: Arc<ConnectionSettings>,
+        deadline: Deadline,
+        reporter: Reporter,
+    ) -> Self {
+        let login = Arc::new(Login::new(&settings));
+        let cluster = Arc::default();
+        Self::sharing(login, cluster, endpoints, settings, deadline, reporter)
+    }
+
+    /// A connection that shares its log-in and its cluster with others.
+    pub fn sharing(
+        login: Arc<Login>,
+        cluster: Arc<ExpectedCluster>,
+        endpoints: Vec<Endpoint>,
+        settings: Arc<ConnectionSettings>,
+        deadline: Deadline,
+        reporter: Reporter,
+    ) -> Self {
+        let shared = Shared {
+            settings,
+            turns: turns(&endpoints),
+            endpoints,
+            avoided: None,
+            login,
+            cluster,
+            reporter,
+            sessions: Lock::default(),
+            checks_nested: OnceCell::new(),
+            is_kine: Arc::default(),
+            messages: Arc::default(),
+        };
+        Self {
+            shared: Arc::new(shared),
+            deadline,
+        }
+    }
+
+    /// A new connection to other endpoints with the same log-in. `avoided` is dialled only if all others fail.
+    pub(crate) fn with_endpoints(&self, endpoints: Vec<Endpoint>, avoided: Option<String>) -> Self {
+        let shared = &self.shared;
+        let shared = Shared {
+            settings: Arc::clone(&shared.settings),
+            turns: turns(&endpoints),
+            endpoints,
+            avoided,
+            login: Arc::clone(&shared.login),
+            cluster: Arc::clone(&shared.cluster),
+            reporter: shared.reporter.clone(),
+            sessions: Lock::default(),
+            checks_nested: OnceCell::new(),
+            is_kine: Arc::clone(&shared.is_kine),
+            messages: Arc::clone(&shared.messages),
+        };
+        Self {
+            shared: Arc::new(shared),
+            deadline: self.deadline,
+        }
+    }
+
+    /// A new connection that dials the failed endpoint only if all others fail.
+    pub fn elsewhere(&self, failed: Option<&str>) -> Self {
+        self.with_endpoints(self.shared.endpoints.clone(), failed.map(str::to_owned))
+    }
+
+    /// A new connection to one of several endpoints, to find out its cluster; `None` if that is known.
+    pub fn only(&self, endpoint: &str) -> Option<Self> {
+        let all = &self.shared.endpoints;
+        let chosen = all.iter().find(|one| one.as_str() == endpoint)?;
+        let is_needed = all.len() > 1 && !self.shared.cluster.is_known();
+        is_needed.then(|| self.with_endpoints(vec![chosen.clone()], None))
+    }
+
+    /// An etcd-client that makes its calls through this connection.
+    pub async fn client(&self) -> Result<etcd_client::Client> {
+        let this = self.clone();
+        let service = tower::service_fn(move |request| {
+            let this = this.clone();
+            async move {
+                let answer = Box::pin(this.send(request)).await;
+                answer.map_err(tower::BoxError::from)
+            }
+        });
+        let channel = etcd_client::Channel::Custom(BoxCloneSyncService::new(service));
+        // Boxed, since the future has room for the crate's own log-in, which is never used.
+        let client = Box::pin(etcd_client::Client::from_channel(channel, None));
+        Ok(client.await?)
+    }
+
+    /// The KV client, with the size limits of the settings.
+    pub async fn kv(&self) -> Result<etcd_client::KvClient> {
+        let settings = &self.shared.settings;
+        let client = self.client().await?.kv_client();
+        Ok(client
+            .max_decoding_message_size(settings.max_recv_bytes)
+            .max_encoding_message_size(settings.max_request_bytes.unwrap_or(usize::MAX)))
+    }
+
+    /// The protection that applies to the endpoints of the settings. The first call may look up host names.
+    pub async fn protection(&self) -> Option<&Protection> {
+        let settings = &self.shared.settings;
+        settings
+            .protected
+            .as_ref()?
+            .find(&settings.endpoints, self.via())
+            .await
+    }
+
+    /// Asks for the confirmation of a protected context now, before writes with little time or measured ones.
+    pub async fn confirm(&self, doing: &str) -> Result<()> {
+        match self.protection().await {
+            Some(protection) => protection.confirm(doing, &self.shared.reporter).await,
+            None => Ok(()),
+        }
+    }
+
+    /// This connection with a new deadline, like that of a command: for each call of long work.
+    #[must_use]
+    pub fn with_command_timeout(&self) -> Self {
+        self.with_stall_timeout(self.command_timeout())
+    }
+
+    /// Like [`Connection::with_command_timeout`] with another time: for reads that may need longer.
+    #[must_use]
+    pub fn with_stall_timeout(&self, time: Duration) -> Self {
+        Self {
+            shared: Arc::clone(&self.shared),
+            deadline: self.shared.settings.deadline_after(time),
+        }
+    }
+
+    /// This connection with a new deadline that no progress extends: for measurements.
+    #[must_use]
+    pub fn with_fixed_timeout(&self, time: Duration) -> Self {
+        Self {
+            shared: Arc::clone(&self.shared),
+            deadline: Deadline::after(time),
+        }
+    }
+
+    /// Like [`Connection::with_fixed_timeout`], at most the command timeout: for a quick additional call.
+    #[must_use]
+    pub fn with_capped_timeout(&self, allowed: Duration) -> Self {
+        self.with_fixed_timeout(allowed.min(self.command_timeout()))
+    }
+
+    pub fn via(&self) -> Option<&Via> {
+        Some(self.shared.settings.tunnel.as_ref()?.via())
+    }
+
+    pub fn endpoint_list(&self) -> String {
+        let endpoints = self.shared.endpoints.iter().map(Endpoint::as_str);
+        endpoints.collect::<Vec<_>>().join(",")
+    }
+
+    /// The flags that reach this cluster if it is the destination of a command; otherwise none.
+    pub fn destination_flags(&self) -> ConnectionFlags {
+        let flags = self.shared.settings.own_flags.as_deref();
+        flags.cloned().unwrap_or_default()
+    }
+
+    pub(crate) fn first_endpoint(&self) -> Result<&Endpoint> {
+        let first = self.shared.endpoints.first();
+        first.ok_or_else(|| Error::usage("there is no endpoint"))
+    }
+
+    pub(crate) fn endpoints(&self) -> Endpoints {
+        let all = self.shared.endpoints.iter();
+        all.map(|one| one.as_str().to_owned()).collect()
+    }
+
+    /// The endpoint that calls go to, as the user wrote it; `None` before the first call.
+    pub fn endpoint(&self) -> Option<String> {
+        Some(self.current()?.session.endpoint().to_owned())
+    }
+
+    /// The member that must answer at the first endpoint.
+    pub fn member(&self) -> Option<MemberId> {
+        self.shared.endpoints.first()?.member()
+    }
+
+    /// The ID of the cluster; `None` before the first response with an ID.
+    pub fn cluster_id(&self) -> Option<u64> {
+        self.shared.cluster.id()
+    }
+
+    /// Whether the connection for the next call is open. A frozen server keeps it open for some seconds.
+    pub fn is_open(&self) -> bool {
+        self.current().is_some_and(|live| live.session.is_open())
+    }
+
+    /// Makes the next call connect again.
+    pub fn leave_endpoint(&self) {
+        self.drop_sessions(Instant::now());
+    }
+
+    /// Warnings about certificates that have expired or will soon: the client's and the connected server's.
+    pub async fn expiry_warnings(&self) -> Vec<String> {
+        let endpoint = self.endpoint().unwrap_or_default();
+        match self.certificates().await {
+            Some((server, own)) => expiry_warnings(&endpoint, Some(&server), own.as_ref()),
+            None => Vec::new(),
+        }
+    }
+
+    /// The certificate of the connected server, and the client's if there is one; `None` without TLS.
+    pub async fn certificates(&self) -> Option<(Certificate, Option<Certificate>)> {
+        let chain = self.current()?.session.certificates;
+        let own = self.shared.settings.tls.own_certificate();
+        Some((chain.first()?.into(), own))
+    }
+
+    /// The intermediate and root certificates behind that of the connected server.
+    pub fn authorities(&self) -> Vec<Certificate> {
+        let tls = &self.shared.settings.tls;
+        let of = |live: OpenSession| tls.authorities_of(&live.session.certificates);
+        self.current().map(of).unwrap_or_default()
+    }
+
+    /// Whether a new log-in may help after a stream was refused with this message.
+    pub(crate) fn may_log_in_again(&self, message: &str) -> bool {
+        refusals::identify(message).is_some_and(|error| {
+            error == ServerError::UsersChanged || error.is_about_token() && self.can_replace_token()
+        })
+    }
+
+    pub(crate) fn has_user(&self) -> bool {
+        self.shared.login.has_user()
+    }
+
+    /// Whether the server knows a user for this connection, whose permissions it checks.
+    pub(crate) fn has_identity(&self) -> bool {
+        self.shared.settings.identity.is_some() || self.shared.settings.tls.has_certificate()
+    }
+
+    /// Whether a refused token can be replaced: by a log-in, or from a file that is being renewed.
+    pub(crate) fn can_replace_token(&self) -> bool {
+        self.has_user() || self.shared.login.has_renewed_token()
+    }
+
+    /// Whether the token was set by the user, and cannot be replaced.
+    pub(crate) fn has_fixed_token(&self) -> bool {
+        matches!(self.shared.settings.identity, Some(Identity::Token(_)))
+            && !self.can_replace_token()
+    }
+
+    /// The command timeout, also for a connection without a deadline.
+    pub fn command_timeout(&self) -> Duration {
+        self.shared.settings.command_timeout
+    }
+
+    pub fn dial_timeout(&self) -> Duration {
+        self.shared.settings.dial_timeout
+    }
+
+    /// Maximum number of retries; `None` for any number until the deadline.
+    pub fn retries(&self) -> Option<u32> {
+        self.shared.settings.retries
+    }
+
+    /// The deadline for a short step, also of a connection without a fixed one.
+    pub(crate) fn deadline_of_step(&self) -> Deadline {
+        if self.deadline.is_soft() {
+            Deadline::after(self.command_timeout())
+        } else {
+            self.deadline.or(self.command_timeout())
+        }
+    }
+
+    /// A connection for one attempt, which neither logs in nor prints anything.
+    pub fn silent(settings: &ConnectionSettings) -> Self {
+        let settings = ConnectionSettings {
+            identity: None,
+            retries: Some(0),
+            ..settings.clone()
+        };
+        let reporter = Reporter::new(Box::new(std::io::sink()), "etcdtool", true, 0);
+        let endpoints = settings.endpoints.clone();
+        let deadline = Deadline::after(settings.command_timeout);
+        Self::new(endpoints, Arc::new(settings), deadline, reporter)
+    }
+
+    pub(crate) fn max_recv_bytes(&self) -> usize {
+        self.shared.settings.max_recv_bytes
+    }
+
+    /// False for the drop-in, which makes no further calls and prints no warnings.
+    pub fn is_native(&self) -> bool {
+        self.shared.settings.is_native
+    }
+
+    pub fn reporter(&self) -> &Reporter {
+        &self.shared.reporter
+    }
+
+    pub fn log(&self, message: &str) {
+        self.shared.reporter.detail(message);
+    }
+
+    /// Prints the reason for waiting, but not the same one again and again.
+    pub fn log_waiting(&self, reason: &str) {
+        if self.record_message(reason) {
+            self.shared.reporter.status(reason);
+        }
+    }
+
+    /// Returns false if the message was recorded a short time ago.
+    pub(crate) fn record_message(&self, message: &str) -> bool {
+        let messages = self.shared.messages.lock();
+        let mut messages = messages.unwrap_or_else(PoisonError::into_inner);
+        messages.retain(|_, last| last.elapsed() <= REPEAT_AFTER);
+        messages
+            .insert(message.to_owned(), Instant::now())
+            .is_none()
+    }
+}
+
+fn turns(endpoints: &[Endpoint]) -> HashMap<String, Mutex<()>> {
+    let names = endpoints.iter().map(|one| one.as_str().to_owned());
+    names.map(|name| (name, Mutex::default())).collect()
+}

@@ -1,0 +1,68 @@
+//! Checks that all endpoints belong to one cluster, before a lock is used: each cluster would have a holder of its own.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::StreamExt;
+use futures_util::stream::FuturesUnordered;
+use tokio::time::Instant;
+
+use crate::base::Reporter;
+use crate::base::error::Result;
+use crate::connection::cluster_id::check_ids;
+use crate::{Connection, ConnectionSettings, Deadline, Endpoint, maintenance, watch};
+
+/// The time for the other endpoints after the first response, in addition to twice the time of that response.
+const GRACE: Duration = Duration::from_millis(250);
+
+impl Connection {
+    /// Fails if endpoints belong to different clusters. Those that are down or much slower than the first one are not waited
+    /// for; later calls refuse them if they are of another cluster. Sends nothing if there is only one endpoint.
+    pub async fn require_one_cluster(&self) -> Result<()> {
+        if self.shared.endpoints.len() < 2 {
+            return Ok(());
+        }
+        let ids = Box::pin(self.cluster_ids()).await;
+        check_ids(ids.iter().copied())?;
+        if let Some((endpoint, id)) = ids.first() {
+            // An earlier response remains the reference.
+            let _ = self.shared.cluster.check(endpoint, *id);
+        }
+        Ok(())
+    }
+
+    /// The endpoints that respond in time, with their clusters.
+    async fn cluster_ids(&self) -> Vec<(&str, u64)> {
+        // Credentials are valid in one cluster only, and a log-in is slow.
+        let settings = Arc::new(ConnectionSettings {
+            identity: None,
+            retries: Some(0),
+            is_native: false,
+            ..(*self.shared.settings).clone()
+        });
+        let mut answers = FuturesUnordered::new();
+        for endpoint in &self.shared.endpoints {
+            answers.push(ask(endpoint, Arc::clone(&settings)));
+        }
+        // At most half of the command's time. If no endpoint responds, the command's own call reports the reason.
+        let (start, mut limit) = (Instant::now(), Deadline::after(self.interval() * 2));
+        let mut ids = Vec::new();
+        while let Some(Some(answer)) = limit.limit(answers.next()).await {
+            if ids.is_empty() && answer.is_some() {
+                limit = Deadline::after(self.interval().min(GRACE + start.elapsed() * 2));
+            }
+            ids.extend(answer);
+        }
+        ids
+    }
+}
+
+async fn ask(endpoint: &Endpoint, settings: Arc<ConnectionSettings>) -> Option<(&str, u64)> {
+    let endpoints = vec![endpoint.clone()];
+    let member = Connection::new(endpoints, settings, Deadline::never(), Reporter::silent());
+    if maintenance::status(&member).await.is_err() && member.is_open() {
+        // With authentication, the status may need a user. The refusal of a watch is a response with a header.
+        watch::open_any_watch(&member).await.ok()?;
+    }
+    Some((endpoint.as_str(), member.cluster_id()?))
+}

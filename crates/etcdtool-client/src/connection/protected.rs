@@ -1,0 +1,227 @@
+//! Finds the protected context that endpoints belong to, also if they name its servers differently.
+
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, UdpSocket};
+use std::path::PathBuf;
+use std::time::Duration;
+
+use futures_util::future::join_all;
+use tokio::sync::OnceCell;
+
+use crate::connection::deadline::Deadline;
+use crate::connection::protection::Protection;
+use crate::dial::endpoint::{Address, Endpoint};
+use crate::dial::tunnel::{is_same_host, outside_endpoints};
+use crate::dial::via::Via;
+
+/// The time for all host name lookups. The name server of a protected context may be out of reach, for example without a VPN,
+/// and must not hold up writes to other clusters.
+const LOOKUP_TIMEOUT: Duration = Duration::from_millis(200);
+/// The time for ssh to print its configuration for a context that is not in use. A `Match exec` in it can need the network.
+const CONFIG_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// The protected contexts. They are compared with the endpoints only before the first write.
+#[derive(Debug)]
+pub struct ProtectedContexts {
+    /// The name and the endpoints of each.
+    contexts: Vec<(String, Vec<Endpoint>)>,
+    /// Those with a tunnel, also with the loopback addresses of its host.
+    tunneled: Vec<(String, Vec<Endpoint>, Via)>,
+    /// `--confirm-context`.
+    confirmed: Option<String>,
+    found: OnceCell<Option<Protection>>,
+}
+
+/// An address in a form that is the same for all its spellings.
+#[derive(PartialEq, Eq)]
+enum Location {
+    Name(String, u16),
+    Ip(IpAddr, u16),
+    ThisMachine(u16),
+    Socket(PathBuf),
+}
+
+impl ProtectedContexts {
+    pub fn new(contexts: Vec<(String, Vec<Endpoint>)>, confirmed: Option<String>) -> Self {
+        Self {
+            contexts,
+            tunneled: Vec::new(),
+            confirmed,
+            found: OnceCell::new(),
+        }
+    }
+
+    #[must_use]
+    pub fn with_tunnels(self, tunneled: Vec<(String, Vec<Endpoint>, Via)>) -> Self {
+        Self { tunneled, ..self }
+    }
+
+    /// For a protected context that is in use: it applies to any endpoints.
+    pub fn in_use(protection: Protection) -> Self {
+        Self {
+            found: Some(protection).into(),
+            ..Self::new(Vec::new(), None)
+        }
+    }
+
+    /// The result of an earlier search.
+    pub fn found(&self) -> Option<&Protection> {
+        self.found.get()?.as_ref()
+    }
+
+    pub(crate) async fn find(
+        &self,
+        endpoints: &[Endpoint],
+        via: Option<&Via>,
+    ) -> Option<&Protection> {
+        let search = || {
+            Box::pin(async move {
+                match self.search_on_host(endpoints, via).await {
+                    None => self.search_by_address(endpoints, via).await,
+                    found => found,
+                }
+            })
+        };
+        self.found.get_or_init(search).await.as_ref()
+    }
+
+    /// Searches the contexts of the same SSH host. Its addresses are unknown, so loopback matches any address with that port.
+    async fn search_on_host(
+        &self,
+        endpoints: &[Endpoint],
+        via: Option<&Via>,
+    ) -> Option<Protection> {
+        let (via, mut similar) = (via?, None);
+        for (name, own, own_via) in &self.tunneled {
+            let is_own = |given: &Endpoint| own.iter().any(|own| own.address() == given.address());
+            let may_be_own = |given: &Endpoint| {
+                own.iter().any(|own| {
+                    port(own) == port(given) && (own.is_loopback() || given.is_loopback())
+                })
+            };
+            let same = endpoints.iter().find(|given| is_own(given));
+            let Some(given) = same.or_else(|| endpoints.iter().find(|given| may_be_own(given)))
+            else {
+                continue;
+            };
+            if is_same_host(via, own_via).await {
+                let endpoint = Some(format!("{} through {via}", given.as_str()));
+                let protection = Protection::new(name.clone(), endpoint, self.confirmed.clone());
+                if same.is_some() {
+                    return Some(protection);
+                }
+                similar.get_or_insert(protection);
+            }
+        }
+        similar
+    }
+
+    /// A server on loopback of an SSH host usually listens on the address of that host, too. This applies to both sides.
+    async fn search_by_address(
+        &self,
+        endpoints: &[Endpoint],
+        via: Option<&Via>,
+    ) -> Option<Protection> {
+        let (mut given, mut contexts) = (endpoints.to_vec(), self.contexts.clone());
+        if let Some(via) = via {
+            given.extend(outside_endpoints(via, endpoints).await);
+        }
+        for (name, own, own_via) in &self.tunneled {
+            // Running ssh takes time, and only the same port can match.
+            if shares_port(own, endpoints) {
+                let outside = Deadline::after(CONFIG_TIMEOUT)
+                    .limit(outside_endpoints(own_via, own))
+                    .await;
+                contexts.push((name.clone(), outside.unwrap_or_default()));
+            }
+        }
+        self.search(&contexts, &given).await
+    }
+
+    async fn search(
+        &self,
+        contexts: &[(String, Vec<Endpoint>)],
+        endpoints: &[Endpoint],
+    ) -> Option<Protection> {
+        let protection = |name: &String, endpoint: &Endpoint| {
+            let endpoint = Some(endpoint.as_str().to_owned());
+            Protection::new(name.clone(), endpoint, self.confirmed.clone())
+        };
+        let protected: Vec<_> = contexts
+            .iter()
+            .flat_map(|(name, own)| own.iter().map(move |own| (name, own)))
+            .filter(|(_, own)| endpoints.iter().any(|given| port(given) == port(own)))
+            .collect();
+        if protected.is_empty() {
+            return None;
+        }
+        // The same spelling needs no lookup, and decides between several contexts of one server.
+        for (name, own) in &protected {
+            if let Some(given) = endpoints.iter().find(|it| it.address() == own.address()) {
+                return Some(protection(name, given));
+            }
+        }
+        let limit = Deadline::after(LOOKUP_TIMEOUT);
+        let all = endpoints
+            .iter()
+            .chain(protected.iter().map(|(_, own)| *own));
+        let all: Vec<_> = all.map(|endpoint| locations(endpoint, limit)).collect();
+        let all = join_all(all).await;
+        let (given, own) = all.split_at_checked(endpoints.len())?;
+        protected.iter().zip(own).find_map(|((name, _), own)| {
+            let is_own = |given: &Vec<Location>| given.iter().any(|it| own.contains(it));
+            let place = given.iter().position(is_own)?;
+            Some(protection(name, endpoints.get(place)?))
+        })
+    }
+}
+
+fn shares_port(own: &[Endpoint], given: &[Endpoint]) -> bool {
+    own.iter()
+        .any(|own| given.iter().any(|given| port(given) == port(own)))
+}
+
+fn port(endpoint: &Endpoint) -> Option<u16> {
+    match endpoint.address() {
+        Address::Tcp(_, port) => Some(*port),
+        Address::Unix(_) => None,
+    }
+}
+
+async fn locations(endpoint: &Endpoint, limit: Deadline) -> Vec<Location> {
+    let (host, port) = match endpoint.address() {
+        Address::Tcp(host, port) => (host.as_str(), *port),
+        Address::Unix(path) => {
+            let path = path.canonicalize().unwrap_or_else(|_| path.clone());
+            return vec![Location::Socket(path)];
+        }
+    };
+    let name = host.trim_end_matches('.').to_ascii_lowercase();
+    if name == "localhost" {
+        return vec![Location::ThisMachine(port)];
+    }
+    let found = limit.limit(tokio::net::lookup_host((host, port))).await;
+    let found = found.and_then(Result::ok).into_iter().flatten();
+    let found = found.map(|address| match address.ip().to_canonical() {
+        ip if is_this_machine(ip, port) => Location::ThisMachine(port),
+        ip => Location::Ip(ip, port),
+    });
+    found.chain([Location::Name(name, port)]).collect()
+}
+
+/// Whether it is an address of this machine: a server usually listens on several of them. Further loopback addresses, such as
+/// 127.0.0.2, are used to tell local servers apart.
+fn is_this_machine(ip: IpAddr, port: u16) -> bool {
+    if ip.is_loopback() || ip.is_unspecified() {
+        return ip.is_ipv6() || ip.is_unspecified() || ip == Ipv4Addr::LOCALHOST;
+    }
+    let any: IpAddr = match ip {
+        IpAddr::V4(_) => Ipv4Addr::UNSPECIFIED.into(),
+        IpAddr::V6(_) => Ipv6Addr::UNSPECIFIED.into(),
+    };
+    // This sends nothing. The route to an own address has that address as its source.
+    let source = UdpSocket::bind((any, 0)).and_then(|socket| {
+        socket.connect((ip, port))?;
+        socket.local_addr()
+    });
+    source.is_ok_and(|source| source.ip() == ip)
+}

@@ -1,0 +1,127 @@
+//! Asks for confirmation before the first write to a protected context.
+
+use std::sync::OnceLock;
+
+use tokio::sync::Mutex;
+use tokio::time::Instant;
+
+use crate::base::Reporter;
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::prompt;
+
+#[derive(Debug)]
+pub struct Protection {
+    context: String,
+    /// The endpoint through which the context applies, if the user did not choose the context itself.
+    endpoint: Option<String>,
+    confirmed: Option<String>,
+    /// Why a write needs a confirmation, after the name of the context.
+    state: &'static str,
+    asking: Mutex<()>,
+    since: OnceLock<Instant>,
+}
+
+impl Protection {
+    pub fn new(context: String, endpoint: Option<String>, confirmed: Option<String>) -> Self {
+        Self {
+            context,
+            endpoint,
+            confirmed,
+            state: "is protected",
+            asking: Mutex::new(()),
+            since: OnceLock::new(),
+        }
+    }
+
+    /// For a context whose tunnel can lead to another cluster.
+    pub(crate) fn in_doubt(context: String, confirmed: Option<String>) -> Self {
+        Self {
+            state: "may lead to another cluster",
+            ..Self::new(context, None, confirmed)
+        }
+    }
+
+    /// When the user confirmed it at the terminal. The time at the prompt does not count towards the deadline.
+    pub(crate) fn answered(&self) -> Option<Instant> {
+        self.since.get().copied()
+    }
+
+    /// Allows a write, or prompts for the context's name first, once per command. `doing` describes the write.
+    pub(crate) async fn confirm(&self, doing: &str, reporter: &Reporter) -> Result<()> {
+        match &self.confirmed {
+            Some(confirmed) if *confirmed == self.context => return Ok(()),
+            Some(other) => {
+                let reason = format!("--confirm-context names {} instead", other.escape_debug());
+                return Err(self.refused().cause(Stage::Settings, None, reason));
+            }
+            None => {}
+        }
+        let _asking = self.asking.lock().await;
+        if self.answered().is_none() {
+            self.ask(doing, reporter).await?;
+        }
+        Ok(())
+    }
+
+    /// The name to type before the first write, for a view that fills the terminal and asks by itself.
+    pub fn wanted_name(&self) -> Option<&str> {
+        let is_open = self.confirmed.is_none() && self.answered().is_none();
+        is_open.then_some(&self.context)
+    }
+
+    /// Allows writes if the user has typed the name of the context.
+    pub fn accept(&self, typed: &str) -> Result<()> {
+        if typed.trim() != self.context {
+            let message = format!(
+                "that is not the context's name, {}: nothing was changed",
+                self.context
+            );
+            return Err(match typed.trim() {
+                "" => Error::declined(message),
+                _ => Error::new(Kind::ConditionNotMet, message),
+            });
+        }
+        let _ = self.since.set(Instant::now());
+        Ok(())
+    }
+
+    async fn ask(&self, doing: &str, reporter: &Reporter) -> Result<()> {
+        if !reporter.is_terminal() {
+            return Err(self.refused().hint(format!(
+                "--confirm-context '{}' confirms it without a terminal",
+                self.context
+            )));
+        }
+        let belongs = match &self.endpoint {
+            Some(endpoint) => format!("{endpoint} belongs to it, and "),
+            None => String::new(),
+        };
+        let question = format!(
+            "The context '{}' {}: {belongs}{doing} needs a confirmation.\nType the name of the context to continue: ",
+            self.context, self.state
+        );
+        let reporter = reporter.clone();
+        // In another thread, so that signals are handled meanwhile.
+        let prompted = tokio::task::spawn_blocking(move || {
+            prompt::line_from_terminal(|| reporter.prompt(&question))
+        });
+        let answer = prompted
+            .await
+            .map_err(|error| Error::failed("asking failed").local_cause(error.to_string()))?;
+        match answer {
+            Ok(typed) => self.accept(&typed),
+            Err(error) => Err(self.refused().because(&error)),
+        }
+    }
+
+    fn refused(&self) -> Error {
+        let Self { context, state, .. } = self;
+        let belongs = match &self.endpoint {
+            Some(endpoint) => format!(", and {endpoint} belongs to it"),
+            None => String::new(),
+        };
+        Error::usage(format!(
+            "the context {context} {state}{belongs}: confirm writes with its name"
+        ))
+    }
+}

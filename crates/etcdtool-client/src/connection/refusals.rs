@@ -1,0 +1,189 @@
+//! The words of the server's errors. No other file decides by them: code asks for the type, as in
+//! `error.is(ServerError::Compacted)`.
+
+use crate::base::error::{Kind, ServerError, Stage};
+use crate::base::{Message, Suggestion, message};
+
+/// The kind, the stage and the hint of an error.
+type Report = (Kind, Stage, Hint);
+/// A part of the server's message, its type if code asks for it, and its report.
+type Refusal = (&'static str, Option<ServerError>, Option<Report>);
+
+#[derive(Clone, Copy)]
+enum Hint {
+    Absent,
+    Text(&'static str),
+    WithCommand(fn() -> Message),
+}
+
+/// The hint for a cluster without a quorum.
+pub fn majority_hint() -> Message {
+    message!(
+        "too few members are up or connected to each other: `{}` shows which; start those that are down, or see `{}` if they are lost for good",
+        Suggestion::on_cluster("endpoint status --cluster"),
+        Suggestion::local("help lost-majority")
+    )
+}
+
+const SIZE_LIMIT: &str = "the servers' --max-request-bytes is the limit, 1.5 MiB unless set: write less at once, or raise it on every member";
+
+/// The refusal in a message of the server, also in one inside a stream.
+pub fn identify(message: &str) -> Option<ServerError> {
+    find(message)?.1
+}
+
+/// How the message is reported, if its gRPC code does not decide that. `path` is that of the call, or empty.
+pub(crate) fn report_of(message: &str, path: &str) -> Option<(Kind, Stage, Option<Message>)> {
+    let (pattern, _, report) = find(message)?;
+    let (kind, stage, hint) = (*report)?;
+    let mut hints = HINTS_OF_CALLS.iter();
+    let own = hints.find(|(of, call, _)| of == pattern && *call == path);
+    let hint = match own.map_or(hint, |(.., text)| Hint::Text(text)) {
+        Hint::Absent => None,
+        Hint::Text(text) => Some(text.into()),
+        Hint::WithCommand(hint) => Some(hint()),
+    };
+    Some((kind, stage, hint))
+}
+
+/// Pattern, call and hint, where a message has another meaning than for most calls.
+#[rustfmt::skip]
+const HINTS_OF_CALLS: &[(&str, &str, &str)] = &[
+    ("has been compacted", "/etcdserverpb.KV/Compact", "the history before this revision is gone already: only a later revision drops more"),
+    ("invalid auth management", "/etcdserverpb.Auth/RoleGrantPermission", "the end of a range must be after its key"),
+];
+
+fn find(message: &str) -> Option<&'static Refusal> {
+    REFUSALS
+        .iter()
+        .find(|(pattern, ..)| message.contains(pattern))
+}
+
+/// The first pattern that the message contains counts.
+#[rustfmt::skip]
+const REFUSALS: &[Refusal] = {
+    use Hint::{Absent, Text, WithCommand};
+    use Kind::{ConditionNotMet, Failed, NotFound, Refused, Unreachable};
+    use ServerError::*;
+    use Stage::{Authentication, Quorum, ServerRefusal};
+    &[
+        ("permission denied", Some(PermissionDenied), Some((Refused, Authentication, WithCommand(|| message!("`{}` shows what the roles of a user allow", Suggestion::on_cluster("user get --detail")))))),
+        ("given for no password user", Some(NoPassword), Some((Refused, Authentication, Text("this user has no password, and logs in with a client certificate: use --cert and --key without --user")))),
+        ("authentication failed", None, Some((Refused, Authentication, WithCommand(|| message!("etcd does not report whether the user or the password is wrong; as root, `{}` shows the users", Suggestion::on_cluster("user list").for_other_user()))))),
+        ("user name is empty", Some(NoUser), Some((Refused, Authentication, Text("authentication is on: give --user, or ETCDTOOL_USER and ETCDTOOL_PASSWORD")))),
+        ("invalid auth token", Some(InvalidToken), Some((Refused, Authentication, Text("the token has expired or belongs to another cluster: get a new one, or use --user")))),
+        ("user name not found", Some(UserNotFound), Some((NotFound, ServerRefusal, Absent))),
+        ("role name not found", None, Some((NotFound, ServerRefusal, Absent))),
+        ("role is not granted to the user", None, Some((NotFound, ServerRefusal, WithCommand(|| message!("`{}` shows the roles of a user", Suggestion::on_cluster("user get")))))),
+        ("permission is not granted to the role", None, Some((NotFound, ServerRefusal, WithCommand(|| message!("a permission is revoked with the same key or range as it was granted: `{}` shows them", Suggestion::on_cluster("role get")))))),
+        ("lease not found", Some(LeaseNotFound), Some((NotFound, ServerRefusal, WithCommand(|| message!("it has expired or was revoked: `{}` shows the leases", Suggestion::on_cluster("lease list")))))),
+        ("invalid auth management", None, Some((Failed, ServerRefusal, Text("while authentication is on, the user root must exist and have the role root")))),
+        ("member not found", None, Some((NotFound, ServerRefusal, Absent))),
+        ("key not found", None, Some((NotFound, ServerRefusal, Absent))),
+        ("election: no leader", None, Some((NotFound, ServerRefusal, Absent))),
+        ("election: not leader", None, Some((ConditionNotMet, ServerRefusal, Absent))),
+        ("has been compacted", Some(Compacted), Some((Failed, ServerRefusal, Text("revisions before the last compaction are gone: use a later one, or leave it out for the current state")))),
+        ("is a future revision", Some(FutureRevision), Some((Failed, ServerRefusal, Text("the cluster has not reached that revision yet")))),
+        ("database space exceeded", Some(NoSpace), Some((Failed, ServerRefusal, WithCommand(|| message!("the quota is used up: `{}` frees the space of old revisions; if that is not enough, delete keys first, or raise --quota-backend-bytes on every member", Suggestion::on_cluster("space reclaim")))))),
+        ("request is too large", Some(TooLarge), Some((Failed, ServerRefusal, Text(SIZE_LIMIT)))),
+        ("received message larger than max", Some(TooLarge), Some((Failed, ServerRefusal, Text(SIZE_LIMIT)))),
+        ("too many operations", Some(TooManyOperations), Some((Failed, ServerRefusal, Text("the servers' --max-txn-ops is the limit, 128 unless set: split the transaction, or raise it on every member")))),
+        ("not enough started members", None, Some((ConditionNotMet, Quorum, Text("first start the members that were added, or remove them")))),
+        ("unhealthy cluster", Some(UnhealthyCluster), Some((ConditionNotMet, Quorum, WithCommand(|| message!("every member has to be up and connected for 5 seconds first: `{}` checks them", Suggestion::on_cluster("endpoint health --cluster")))))),
+        ("in sync with leader", Some(LearnerBehind), Some((ConditionNotMet, ServerRefusal, Text("use --wait to wait until it has caught up")))),
+        ("too many learner members", None, Some((ConditionNotMet, ServerRefusal, Text("promote or remove the learner first; the servers' --max-learners is the limit")))),
+        ("rpc not supported for learner", Some(Learner), Some((Failed, ServerRefusal, Text("the endpoint is a learner, which answers few calls: use another member")))),
+        ("invalid downgrade target version", None, Some((Failed, ServerRefusal, Text("a cluster can be downgraded by one minor version at a time, such as from 3.7 to 3.6")))),
+        ("wrong downgrade target version format", None, Some((Failed, ServerRefusal, Text("use a version such as 3.6")))),
+        ("downgrade job in progress", None, Some((ConditionNotMet, ServerRefusal, WithCommand(|| message!("install the older etcd for each member; only if you no longer want that, `{}` ends it", Suggestion::on_cluster("downgrade cancel")))))),
+        ("no inflight downgrade", None, Some((ConditionNotMet, ServerRefusal, Absent))),
+        ("etcdserver: not capable", Some(NotCapable), Some((Unreachable, ServerRefusal, Text("the member has just started: try again")))),
+        ("raft proposal dropped", Some(ProposalDropped), Some((Unreachable, Quorum, Absent))),
+        ("etcdserver: no leader", Some(NoLeader), Some((Unreachable, Quorum, WithCommand(majority_hint)))),
+        // Other wordings do not show that nothing was applied.
+        ("no leader", None, Some((Unreachable, Quorum, WithCommand(majority_hint)))),
+        ("too many requests", Some(TooManyRequests), Some((Unreachable, Quorum, Text("the members cannot keep up with the requests: a disk is slow, or clients write too much; try again later")))),
+        ("revision of auth store is old", Some(UsersChanged), None),
+        // etcd 3.4.0 to 3.4.18, 3.5.0 and 3.5.1.
+        ("revision in header is old", Some(UsersChanged), None),
+        ("authentication is not enabled", Some(AuthDisabled), None),
+        ("user name already exists", Some(UserExists), None),
+        ("role name already exists", Some(RoleExists), None),
+        ("root user does not have root role", Some(RootLacksRole), None),
+        ("lease already exists", Some(LeaseExists), None),
+        ("key is not provided", Some(EmptyKey), None),
+        ("duplicate key given", Some(DuplicateKey), None),
+        ("etcdserver: not leader", Some(NotLeader), None),
+        ("leader changed", Some(LeaderChanged), None),
+        ("request timed out", Some(TimedOut), None),
+        ("watch canceled", Some(WatchCanceled), None),
+        ("not implemented", Some(Unsupported), None),
+        ("is not supported", Some(Unsupported), None),
+        ("unsupported operations", Some(Unsupported), None),
+        ("unknown method", Some(Unsupported), None),
+        ("unknown service", Some(Unsupported), None),
+    ]
+};
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// An earlier row must not hide a later one.
+    #[test]
+    fn full_messages_have_their_type() {
+        use ServerError::*;
+        #[rustfmt::skip]
+        let cases = [
+            (NotLeader, "etcdserver: not leader"),
+            (Unsupported, "sortOrder is not implemented by kine"),
+            (Unsupported, "alarm is not supported"),
+            (Unsupported, "etcdserver: unsupported operations in txn request"),
+            (Unsupported, "unknown method RangeStream for service etcdserverpb.KV"),
+            (Unsupported, "unknown service etcdserverpb.Auth"),
+            (PermissionDenied, "etcdserver: permission denied"),
+            (PermissionDenied, "rpc error: code = PermissionDenied desc = etcdserver: permission denied"),
+            (NoUser, "etcdserver: user name is empty"),
+            (InvalidToken, "etcdserver: invalid auth token"),
+            (UsersChanged, "etcdserver: revision of auth store is old"),
+            (UsersChanged, "auth: revision in header is old"),
+            (AuthDisabled, "etcdserver: authentication is not enabled"),
+            (UserNotFound, "etcdserver: user name not found"),
+            (UserExists, "etcdserver: user name already exists"),
+            (RoleExists, "etcdserver: role name already exists"),
+            (RootLacksRole, "etcdserver: root user does not have root role"),
+            (LeaseNotFound, "etcdserver: requested lease not found"),
+            (NoPassword, "auth: authentication failed, password was given for no password user"),
+            (LeaseExists, "etcdserver: lease already exists"),
+            (EmptyKey, "etcdserver: key is not provided"),
+            (DuplicateKey, "etcdserver: duplicate key given in txn request"),
+            (Compacted, "etcdserver: mvcc: required revision has been compacted"),
+            (FutureRevision, "etcdserver: mvcc: required revision is a future revision"),
+            (NoSpace, "etcdserver: mvcc: database space exceeded"),
+            (TooLarge, "etcdserver: request is too large"),
+            (TooLarge, "grpc: received message larger than max (2097153 vs. 2097152)"),
+            (TooManyOperations, "etcdserver: too many operations in txn request"),
+            (TooManyRequests, "etcdserver: too many requests"),
+            (UnhealthyCluster, "etcdserver: unhealthy cluster"),
+            (LearnerBehind, "etcdserver: can only promote a learner member which is in sync with leader"),
+            (Learner, "etcdserver: rpc not supported for learner"),
+            (NotCapable, "etcdserver: not capable"),
+            (ProposalDropped, "raft proposal dropped"),
+            (NoLeader, "etcdserver: no leader"),
+            (LeaderChanged, "etcdserver: leader changed"),
+            (TimedOut, "etcdserver: request timed out"),
+            (TimedOut, "etcdserver: request timed out, possibly due to previous leader failure"),
+            (WatchCanceled, "etcdserver: watch canceled"),
+        ];
+        for (expected, message) in cases {
+            assert_eq!(identify(message), Some(expected), "{message}");
+        }
+        for row in REFUSALS {
+            assert_eq!(find(row.0).map(|found| found.0), Some(row.0));
+            assert!(
+                row.1
+                    .is_none_or(|error| cases.iter().any(|case| case.0 == error))
+            );
+        }
+    }
+}

@@ -1,0 +1,324 @@
+//! One HTTP/2 connection to one member. It sends calls and turns every failure, also one in the middle of a
+//! response, into a [`CallError`] with the call, the endpoint, and whether the call may have been processed.
+
+use std::pin::Pin;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::task::{Context, Poll};
+use std::time::Duration;
+
+use bytes::Bytes;
+use http::uri::{PathAndQuery, Uri};
+use http::{HeaderMap, HeaderValue, Request, Response, header};
+use http_body::{Body, Frame};
+use hyper::body::Incoming;
+use hyper::client::conn::http2::SendRequest;
+use tokio::time::Sleep;
+use tokio_rustls::rustls::pki_types::CertificateDer;
+use tonic::Status;
+use tonic::body::Body as TonicBody;
+use tower::Service;
+
+use crate::base::error::{Error, Stage};
+use crate::connection::call::call_error::{CallError, Failure};
+use crate::connection::cluster_id::ExpectedCluster;
+use crate::connection::deadline::Deadline;
+use crate::connection::http_status::HttpStatus;
+use crate::connection::member_id::{MemberId, WrongMember};
+use crate::dial::endpoint::Endpoint;
+use crate::dial::error::root_cause;
+use crate::rpc::{self, Rpc};
+
+/// Headers that this module adds to a response: its RPC and its endpoint.
+pub(crate) const CALL: &str = "etcdtool-call";
+pub(crate) const ENDPOINT: &str = "etcdtool-endpoint";
+/// Makes a member without a leader refuse the call instead of keeping it.
+pub(crate) const REQUIRE_LEADER: &str = "hasleader";
+const USER_AGENT: &str = concat!("etcdtool/", env!("CARGO_PKG_VERSION"));
+const TOKEN: &str = "token";
+const GRPC_TIMEOUT: &str = "grpc-timeout";
+/// gRPC allows eight digits.
+const LONGEST_GRPC_TIMEOUT_MS: u128 = 99_999_999;
+/// The server's time limit is longer than the client's, so that the client reports the timeout.
+const GRACE: Duration = Duration::from_secs(1);
+
+#[derive(Clone)]
+pub(crate) struct Session {
+    endpoint: String,
+    origin: Uri,
+    sender: SendRequest<TonicBody>,
+    cluster: Arc<ExpectedCluster>,
+    /// The member that must answer.
+    member: Option<MemberId>,
+    is_checked: Arc<AtomicBool>,
+    /// The chain that the server has sent.
+    pub(crate) certificates: Arc<[CertificateDer<'static>]>,
+}
+
+impl Session {
+    pub(crate) fn new(
+        endpoint: &Endpoint,
+        origin: Uri,
+        sender: SendRequest<TonicBody>,
+        cluster: Arc<ExpectedCluster>,
+    ) -> Self {
+        Self {
+            endpoint: endpoint.as_str().to_owned(),
+            member: endpoint.member(),
+            origin,
+            sender,
+            cluster,
+            is_checked: Arc::default(),
+            certificates: Arc::default(),
+        }
+    }
+
+    /// Whether the member belongs to the expected cluster, or none is expected yet.
+    pub(crate) fn is_checked(&self) -> bool {
+        !self.cluster.is_known() || self.is_checked.load(Ordering::Relaxed)
+    }
+
+    pub(crate) fn is_for_member(&self) -> bool {
+        self.member.is_some()
+    }
+
+    pub(crate) fn set_checked(&self) {
+        self.is_checked.store(true, Ordering::Relaxed);
+    }
+
+    /// As the user wrote it.
+    pub(crate) fn endpoint(&self) -> &str {
+        &self.endpoint
+    }
+
+    pub(crate) fn is_open(&self) -> bool {
+        !self.sender.is_closed()
+    }
+
+    pub(crate) async fn call(
+        &self,
+        mut request: Request<TonicBody>,
+        token: Option<HeaderValue>,
+        deadline: Deadline,
+    ) -> Result<Response<TonicBody>, CallError> {
+        let rpc = rpc::of_request(&request);
+        let unlimited = |is_unlimited| {
+            if is_unlimited {
+                Deadline::never()
+            } else {
+                deadline
+            }
+        };
+        let deadline = unlimited(rpc.endless);
+        if deadline.left().is_some_and(|left| left.is_zero()) {
+            return Err(self.timeout(rpc, deadline, false));
+        }
+        // The reader of a response in pieces limits each wait by itself.
+        let whole = unlimited(rpc.endless || rpc.in_pieces);
+        self.set_origin(&mut request);
+        let headers = request.headers_mut();
+        add_headers(headers, token, whole);
+        if rpc.needs_leader {
+            headers.insert(REQUIRE_LEADER, HeaderValue::from_static("true"));
+        }
+        let mut sender = self.sender.clone();
+        let Some(sent) = deadline.limit(sender.try_send_request(request)).await else {
+            return Err(self.timeout(rpc, deadline, true));
+        };
+        let response = sent.map_err(|mut error| {
+            let is_unsent = error.take_message().is_some();
+            self.lost(rpc, error.error(), is_unsent)
+        })?;
+        self.watch(response, rpc, whole)
+    }
+
+    fn lost(&self, rpc: Rpc, error: &hyper::Error, is_unsent: bool) -> CallError {
+        let message = root_cause(error);
+        // The client resets a call only if the encoder found its request too large.
+        if message.starts_with("stream error sent by user") {
+            return self.error(rpc, Failure::Settings(too_large(rpc)));
+        }
+        let sent = !is_unsent && !is_unprocessed(error);
+        self.error(rpc, Failure::Lost { sent, message })
+    }
+
+    pub(crate) fn service(
+        &self,
+        token: Option<HeaderValue>,
+        deadline: Deadline,
+    ) -> impl Service<Request<TonicBody>, Response = Response<TonicBody>, Error = CallError, Future: Send>
+    {
+        tower::service_fn(move |request| self.call(request, token.clone(), deadline))
+    }
+
+    /// tonic sets only the path, but HTTP/2 needs the full URI.
+    fn set_origin(&self, request: &mut Request<TonicBody>) {
+        let path = request.uri().path_and_query().cloned();
+        let mut parts = self.origin.clone().into_parts();
+        parts.path_and_query = path.or_else(|| Some(PathAndQuery::from_static("/")));
+        if let Ok(uri) = Uri::from_parts(parts) {
+            *request.uri_mut() = uri;
+        }
+    }
+
+    fn watch(
+        &self,
+        mut response: Response<Incoming>,
+        rpc: Rpc,
+        deadline: Deadline,
+    ) -> Result<Response<TonicBody>, CallError> {
+        if let Some(status) = error_status(response.headers()) {
+            return Err(self.error(rpc, Failure::Status(status)));
+        }
+        if let Some(status) = HttpStatus::of(&response) {
+            return Err(self.error(rpc, Failure::Http(status)));
+        }
+        // tonic's own errors about a response contain its headers, but not the call.
+        let headers = response.headers_mut();
+        headers.insert(CALL, HeaderValue::from_static(rpc.path));
+        if let Ok(endpoint) = HeaderValue::from_str(&self.endpoint) {
+            headers.insert(ENDPOINT, endpoint);
+        }
+        let end = deadline.end();
+        Ok(response.map(|body| {
+            TonicBody::new(Answer {
+                body,
+                is_first: true,
+                rpc,
+                session: self.clone(),
+                time_up: end.map(|end| Box::pin(tokio::time::sleep_until(end))),
+                deadline,
+            })
+        }))
+    }
+
+    /// Fails unless a response is from the expected member and cluster.
+    fn check(&self, found: MemberId) -> Result<(), Failure> {
+        if let Some(wanted) = self.member.filter(|wanted| *wanted != found) {
+            return Err(Failure::WrongMember(WrongMember { wanted, found }));
+        }
+        let checked = self.cluster.check(&self.endpoint, found.cluster);
+        checked.map_err(Failure::WrongCluster)?;
+        self.set_checked();
+        Ok(())
+    }
+
+    fn error(&self, rpc: Rpc, failure: Failure) -> CallError {
+        CallError {
+            rpc,
+            endpoint: Some(self.endpoint.clone()),
+            failure,
+            own_flags: None,
+        }
+    }
+
+    pub(crate) fn timeout(&self, rpc: Rpc, deadline: Deadline, sent: bool) -> CallError {
+        let failure = Failure::Deadline {
+            sent,
+            allowed: deadline.allowed(),
+            state: None,
+        };
+        self.error(rpc, failure)
+    }
+}
+
+/// Whether the server reports that it has not processed the call. A server that shuts down refuses the
+/// call, or ends the connection at an earlier call.
+fn is_unprocessed(error: &hyper::Error) -> bool {
+    let source = std::error::Error::source(error);
+    let source = source.and_then(|source| source.downcast_ref::<h2::Error>());
+    source.is_some_and(|error| {
+        error.reason() == Some(h2::Reason::REFUSED_STREAM)
+            || error.is_go_away() && error.is_remote()
+    })
+}
+
+pub(crate) fn too_large(rpc: Rpc) -> Error {
+    let reason = "the request is larger than --max-request-bytes";
+    Error::failed(format!("{} failed", rpc.doing))
+        .cause(Stage::Settings, None, reason)
+        .hint("nothing was sent; increase --max-request-bytes, or remove it to use the server's limit")
+}
+
+fn add_headers(headers: &mut HeaderMap, token: Option<HeaderValue>, deadline: Deadline) {
+    headers.insert(header::USER_AGENT, HeaderValue::from_static(USER_AGENT));
+    if let Some(token) = token {
+        headers.insert(TOKEN, token);
+    }
+    if let Some(left) = deadline.left() {
+        let milliseconds = (left + GRACE).as_millis().clamp(1, LONGEST_GRPC_TIMEOUT_MS);
+        if let Ok(value) = HeaderValue::from_str(&format!("{milliseconds}m")) {
+            headers.insert(GRPC_TIMEOUT, value);
+        }
+    }
+}
+
+fn error_status(headers: &HeaderMap) -> Option<Status> {
+    Status::from_header_map(headers).filter(|status| status.code() != tonic::Code::Ok)
+}
+
+struct Answer {
+    body: Incoming,
+    is_first: bool,
+    rpc: Rpc,
+    session: Session,
+    time_up: Option<Pin<Box<Sleep>>>,
+    deadline: Deadline,
+}
+
+impl Answer {
+    fn check(&mut self, frame: Frame<Bytes>) -> Result<Frame<Bytes>, CallError> {
+        let session = &self.session;
+        if let Some(status) = frame.trailers_ref().and_then(error_status) {
+            return Err(session.error(self.rpc, Failure::Status(status)));
+        }
+        if let Some(bytes) = frame.data_ref()
+            && std::mem::take(&mut self.is_first)
+        {
+            let depth = if self.rpc.path == rpc::RANGE_STREAM.path {
+                2
+            } else {
+                1
+            };
+            if let Some(found) = MemberId::in_response(bytes, depth) {
+                let checked = session.check(found);
+                checked.map_err(|failure| session.error(self.rpc, failure))?;
+            }
+        }
+        Ok(frame)
+    }
+}
+
+impl Body for Answer {
+    type Data = Bytes;
+    type Error = CallError;
+
+    fn poll_frame(
+        self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+    ) -> Poll<Option<Result<Frame<Bytes>, CallError>>> {
+        let this = self.get_mut();
+        let result = match Pin::new(&mut this.body).poll_frame(cx) {
+            Poll::Ready(None) => return Poll::Ready(None),
+            Poll::Ready(Some(Ok(frame))) => this.check(frame),
+            Poll::Ready(Some(Err(error))) => {
+                let (sent, message) = (true, root_cause(&error));
+                Err(this
+                    .session
+                    .error(this.rpc, Failure::Lost { sent, message }))
+            }
+            Poll::Pending => {
+                let time_up = this.time_up.as_mut();
+                if !time_up.is_some_and(|time_up| time_up.as_mut().poll(cx).is_ready()) {
+                    return Poll::Pending;
+                }
+                Err(this.session.timeout(this.rpc, this.deadline, true))
+            }
+        };
+        Poll::Ready(Some(result))
+    }
+
+    fn is_end_stream(&self) -> bool {
+        self.body.is_end_stream()
+    }
+}

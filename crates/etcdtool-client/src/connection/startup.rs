@@ -1,0 +1,38 @@
+//! Waits for a server that is still starting.
+
+use std::time::Duration;
+
+use tokio::time::sleep;
+
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::connection::Connection;
+use crate::maintenance;
+
+const INTERVAL: Duration = Duration::from_millis(100);
+
+/// Returns once a member responds and has a leader. When the time is up, the error is that of the last attempt.
+pub async fn wait_for_server(connection: &Connection) -> Result<()> {
+    loop {
+        let error = match maintenance::status(connection).await {
+            Ok(status) if status.leader != 0 || connection.is_kine().await => return Ok(()),
+            Ok(_) => Error::new(Kind::Unreachable, "the member has no leader"),
+            Err(error) if can_pass(&error) => error,
+            // The server is running; the command itself reports this error.
+            Err(_) => return Ok(()),
+        };
+        let left = connection.deadline.left().unwrap_or_default();
+        if left <= INTERVAL {
+            return Err(error);
+        }
+        connection.log_waiting(&format!("waiting for a server: {}", error.reason()));
+        connection.leave_endpoint();
+        sleep(INTERVAL).await;
+    }
+}
+
+/// Whether the error can be that of a starting server. An untrusted certificate is not.
+pub fn can_pass(error: &Error) -> bool {
+    let causes = error.causes();
+    let is_tls = !causes.is_empty() && causes.iter().all(|cause| cause.stage == Stage::Tls);
+    error.kind() == Kind::Unreachable && !is_tls
+}

@@ -1,0 +1,93 @@
+//! Why an endpoint could not be dialled.
+
+use std::fmt;
+
+use crate::base::error::Stage;
+use crate::dial::endpoint::Endpoint;
+
+/// In `::1:2379` all colons belong to the address.
+const BRACKETS: &str = "an IPv6 address needs brackets if a port follows, as in [::1]:2379";
+
+/// A balancer closes the connection if it has chosen a dead member. The next one may reach another.
+pub(crate) const MAX_CLOSED: u32 = 10;
+
+pub(crate) const NOT_ETCD: &str =
+    "check the port: etcd serves clients on 2379; 2380 is for its members";
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DialError {
+    /// As the user wrote it.
+    pub(crate) endpoint: String,
+    pub(crate) stage: Stage,
+    pub(crate) message: String,
+    pub(crate) hint: Option<String>,
+    /// Whether the endpoint may have the wrong scheme: `http` for a port with TLS, or the reverse.
+    pub(crate) is_scheme_suspect: bool,
+    /// Whether the connection was accepted and then closed, as by a balancer that has chosen a dead member.
+    pub(crate) is_closed: bool,
+    /// Whether a server has accepted and kept the connection, so that the address is not the problem.
+    pub(crate) is_accepted: bool,
+}
+
+impl DialError {
+    pub(crate) fn new(stage: Stage, message: impl Into<String>) -> Self {
+        Self {
+            endpoint: String::new(),
+            stage,
+            message: message.into(),
+            hint: None,
+            is_scheme_suspect: false,
+            is_closed: false,
+            is_accepted: false,
+        }
+    }
+
+    pub(crate) fn closed(stage: Stage, message: impl Into<String>) -> Self {
+        Self {
+            is_closed: true,
+            ..Self::new(stage, message).hint(NOT_ETCD)
+        }
+    }
+
+    #[must_use]
+    pub(crate) fn hint(mut self, hint: &str) -> Self {
+        self.hint = Some(hint.to_owned());
+        self
+    }
+
+    /// Names the flags of the destination in the hint.
+    #[must_use]
+    pub(crate) fn of_destination(mut self) -> Self {
+        self.hint = self.hint.map(|hint| {
+            let flags = ["cacert", "cert", "key"].iter();
+            flags.fold(hint, |hint, flag| {
+                hint.replace(&format!("--{flag}"), &format!("--dest-{flag}"))
+            })
+        });
+        self
+    }
+
+    #[must_use]
+    pub(crate) fn at(mut self, endpoint: &Endpoint) -> Self {
+        endpoint.as_str().clone_into(&mut self.endpoint);
+        if endpoint.lacks_brackets() {
+            self.hint(BRACKETS)
+        } else {
+            self
+        }
+    }
+}
+
+impl fmt::Display for DialError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} at {}: {}", self.stage, self.endpoint, self.message)
+    }
+}
+
+pub fn root_cause(error: &dyn std::error::Error) -> String {
+    let mut error = error;
+    while let Some(source) = error.source() {
+        error = source;
+    }
+    error.to_string()
+}

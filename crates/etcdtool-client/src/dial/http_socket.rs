@@ -1,0 +1,66 @@
+//! Sockets to HTTP servers other than etcd, with the proxy and the TLS of this program.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use http::Uri;
+use tokio_rustls::TlsConnector;
+
+use crate::base::error::{Error, Stage};
+use crate::dial::error::root_cause;
+use crate::dial::silence::SilenceLimit;
+use crate::dial::socket;
+use crate::dial::trace::Trace;
+use crate::{Deadline, Endpoint, Proxy, Stream, Tls, tls};
+
+#[derive(Debug)]
+pub enum SocketError {
+    /// The URL has no valid address.
+    Address(Error),
+    /// The file with the authorities cannot be used.
+    Authorities(Error),
+    Unreachable(Stage, String),
+    /// The handshake of TLS has failed, and would fail again.
+    Refused(String),
+    /// The connection has broken during that handshake.
+    Lost(String),
+}
+
+/// Connects to the server of a URL. `timeout` is the limit for connecting, and for silence afterwards.
+pub async fn open_http_socket(
+    url: &Uri,
+    tls: &Tls,
+    proxy: Option<&Proxy>,
+    timeout: Duration,
+) -> Result<Box<dyn Stream>, SocketError> {
+    let is_tls = url.scheme_str() == Some("https");
+    let port = url.port_u16().unwrap_or(if is_tls { 443 } else { 80 });
+    let address = format!("{}:{port}", url.host().unwrap_or_default());
+    let endpoint = Endpoint::parse(&address, is_tls).map_err(SocketError::Address)?;
+    let (limit, mut trace) = (Deadline::after(timeout), Trace::default());
+    let socket = socket::connect(&endpoint, proxy.filter(|_| is_tls), limit, &mut trace).await;
+    let socket = socket.map_err(|error| SocketError::Unreachable(error.stage, error.message))?;
+    let socket = Box::new(SilenceLimit::new(socket, timeout));
+    if !is_tls {
+        return Ok(socket);
+    }
+    Box::pin(secure(socket, &endpoint, tls)).await
+}
+
+async fn secure(
+    socket: Box<dyn Stream>,
+    endpoint: &Endpoint,
+    tls: &Tls,
+) -> Result<Box<dyn Stream>, SocketError> {
+    let mut config = tls.config().map_err(SocketError::Authorities)?;
+    Arc::make_mut(&mut config).alpn_protocols = vec![b"http/1.1".to_vec()];
+    let invalid = || SocketError::Refused("no certificate can have this name".to_owned());
+    let name = tls::server_name(endpoint.server_name()).ok_or_else(invalid)?;
+    match TlsConnector::from(config).connect(name, socket).await {
+        Ok(stream) => Ok(Box::new(stream)),
+        Err(error) => Err(match tls::explain(&error, None) {
+            Some(explained) => SocketError::Refused(explained.message),
+            None => SocketError::Lost(root_cause(&error)),
+        }),
+    }
+}

@@ -1,0 +1,416 @@
+//! Transactions of many writes that can be split.
+
+use std::ops::Range;
+
+use etcd_client::proto::{
+    PbCompare, PbKeyValue, PbRangeResponse, PbResponseHeader, PbTxnOpResponse, PbTxnRequest,
+    PbTxnResponse,
+};
+use etcd_client::{CompareOp, PutOptions, Txn, TxnOp};
+use prost::Message;
+use prost::encoding::{WireType, encode_key, encode_varint, int64};
+
+use crate::base::error::{Error, ServerError};
+use crate::connection::Connection;
+use crate::connection::call::call_error::CallError;
+use crate::kv::{Compare, GetRequest, KeyRange};
+use crate::rpc;
+
+/// Default limit of servers on the operations of a transaction, and on its conditions. Nested transactions add
+/// up the levels.
+pub const OPERATIONS: usize = 128;
+/// Default limit on the writes of a [`Batch`] that may be nested: the first one, and 63 groups of 64.
+pub const NESTED_OPERATIONS: usize = 1 + 63 * 64;
+
+/// The fields of etcd's `RequestOp`.
+const PUT: u32 = 2;
+const DELETE_RANGE: u32 = 3;
+const NESTED_TXN: u32 = 4;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Write<'a> {
+    Put {
+        key: &'a [u8],
+        value: &'a [u8],
+        /// 0 for none.
+        lease: i64,
+    },
+    Delete {
+        key: &'a [u8],
+    },
+}
+
+impl<'a> Write<'a> {
+    pub fn key(&self) -> &'a [u8] {
+        match self {
+            Self::Put { key, .. } | Self::Delete { key } => key,
+        }
+    }
+
+    pub fn size(&self) -> usize {
+        match self {
+            Self::Put { key, value, .. } => key.len() + value.len(),
+            Self::Delete { key } => key.len(),
+        }
+    }
+
+    /// The write as etcd's `RequestOp`. etcd-client would copy the key and the value into several allocations first.
+    fn encode(&self) -> Vec<u8> {
+        let (number, key, value, lease) = match *self {
+            Self::Put { key, value, lease } => (PUT, key, value, lease),
+            Self::Delete { key } => (DELETE_RANGE, key, &[][..], 0),
+        };
+        // The key is field 1 of both requests. Empty fields are left out.
+        let fields = [(1, key), (2, value)]
+            .into_iter()
+            .filter(|(_, bytes)| !bytes.is_empty());
+        let lease = (lease != 0).then_some(lease);
+        let size = fields
+            .clone()
+            .map(|(_, bytes)| field_size(bytes.len()))
+            .sum::<usize>()
+            + lease.map_or(0, |lease| int64::encoded_len(3, &lease));
+        let mut operation = Vec::with_capacity(field_size(size));
+        begin_field(number, size, &mut operation);
+        for (number, bytes) in fields {
+            begin_field(number, bytes.len(), &mut operation);
+            operation.extend_from_slice(bytes);
+        }
+        if let Some(lease) = lease {
+            int64::encode(3, &lease, &mut operation);
+        }
+        operation
+    }
+}
+
+/// The size of a field with a number below 16 and a content of this size.
+fn field_size(content: usize) -> usize {
+    1 + prost::length_delimiter_len(content) + content
+}
+
+fn begin_field(number: u32, size: usize, out: &mut Vec<u8>) {
+    encode_key(number, WireType::LengthDelimited, out);
+    encode_varint(size as u64, out);
+}
+
+impl From<&Write<'_>> for TxnOp {
+    fn from(write: &Write<'_>) -> Self {
+        match *write {
+            Write::Put { key, value, lease } => {
+                Self::put(key, value, Some(PutOptions::new().with_lease(lease)))
+            }
+            Write::Delete { key } => Self::delete(key, None),
+        }
+    }
+}
+
+/// etcd's `TxnRequest` with encoded writes. A write is then copied as one piece, and its size is computed once.
+#[derive(Clone, PartialEq, Message)]
+struct WriteRequest {
+    #[prost(message, repeated, tag = "1")]
+    compare: Vec<PbCompare>,
+    #[prost(bytes = "vec", repeated, tag = "2")]
+    success: Vec<Vec<u8>>,
+}
+
+/// etcd's `TxnResponse` without the responses of the writes.
+#[derive(Clone, PartialEq, Message)]
+struct WriteResponse {
+    #[prost(message, optional, tag = "1")]
+    header: Option<PbResponseHeader>,
+    #[prost(bool, tag = "2")]
+    succeeded: bool,
+}
+
+/// Entries of one transaction: all are written if all conditions hold, else none.
+#[derive(Clone, Debug, Default)]
+pub struct Batch {
+    txn: WriteRequest,
+    /// Number of conditions that belong to no entry. They come first.
+    guard: usize,
+    /// Number of conditions and writes of each entry.
+    entries: Vec<(usize, usize)>,
+    bytes: usize,
+}
+
+impl Batch {
+    /// The conditions stay in both halves when the batch is split.
+    pub fn guarded(conditions: &[Compare]) -> Self {
+        let mut batch = Self::default();
+        batch.append(conditions, &[]);
+        batch.guard = conditions.len();
+        batch
+    }
+
+    /// Adds an entry. Its writes stay in one transaction when the batch is split.
+    pub fn add(&mut self, conditions: &[Compare], writes: &[Write<'_>]) {
+        self.append(conditions, writes);
+        self.entries.push((conditions.len(), writes.len()));
+    }
+
+    fn append(&mut self, conditions: &[Compare], writes: &[Write<'_>]) {
+        if !conditions.is_empty() {
+            let conditions = Vec::from_iter(conditions.iter().map(etcd_client::Compare::from));
+            let part = PbTxnRequest::from(Txn::new().when(conditions));
+            self.bytes += part.encoded_len();
+            self.txn.compare.extend(part.compare);
+        }
+        for write in writes {
+            let operation = write.encode();
+            self.bytes += field_size(operation.len());
+            self.txn.success.push(operation);
+        }
+    }
+
+    pub fn len(&self) -> usize {
+        self.entries.len()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.entries.is_empty()
+    }
+
+    pub fn bytes(&self) -> usize {
+        self.bytes
+    }
+
+    /// The number that etcd compares with its limit on operations, with these conditions and writes added.
+    pub fn operations_with(&self, conditions: usize, writes: usize) -> usize {
+        let WriteRequest { compare, success } = &self.txn;
+        (compare.len() + conditions).max(success.len() + writes)
+    }
+
+    pub fn split_off_half(&mut self) -> Self {
+        let entries = self.entries.split_off(self.len() / 2);
+        let (mut conditions, mut writes) = (self.guard, 0);
+        for (its_conditions, its_writes) in &self.entries {
+            conditions += its_conditions;
+            writes += its_writes;
+        }
+        let guard = self.txn.compare.iter().take(self.guard).cloned();
+        let mut compare: Vec<_> = guard.collect();
+        compare.extend(self.txn.compare.split_off(conditions));
+        let txn = WriteRequest {
+            compare,
+            success: self.txn.success.split_off(writes),
+        };
+        self.bytes = self.txn.encoded_len();
+        Self {
+            guard: self.guard,
+            entries,
+            bytes: txn.encoded_len(),
+            txn,
+        }
+    }
+
+    /// Whether nesting brings the writes below the servers' default limit. Conditions cannot be nested.
+    fn wants_nesting(&self) -> bool {
+        let writes = self.txn.success.len();
+        writes > OPERATIONS && self.txn.compare.len() <= writes / 2
+    }
+
+    /// The transaction with its writes in nested ones. The first write, which should be a put, is not nested: many
+    /// versions of etcd apply neither quota nor NOSPACE alarm to a transaction whose puts are all nested.
+    fn nested(&self) -> WriteRequest {
+        let mut txn = self.txn.clone();
+        let writes = txn.success.split_off(1);
+        let size = writes.len().isqrt() + 1;
+        let group = |writes: &[Vec<u8>]| {
+            let nested = WriteRequest {
+                compare: Vec::new(),
+                success: writes.to_vec(),
+            };
+            let mut operation = Vec::new();
+            prost::encoding::message::encode(NESTED_TXN, &nested, &mut operation);
+            operation
+        };
+        txn.success.extend(writes.chunks(size).map(group));
+        txn
+    }
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct BatchAnswer {
+    pub revision: i64,
+    /// Whether the conditions held; else nothing was written.
+    pub succeeded: bool,
+}
+
+impl Connection {
+    pub async fn write(&self, batch: &Batch) -> Result<BatchAnswer, CallError> {
+        self.write_txn(batch.txn.clone()).await
+    }
+
+    /// Like `write`, but nests the writes if they are more than servers allow otherwise. The first one must be a put.
+    pub async fn write_atomically(&self, batch: &Batch) -> Result<BatchAnswer, CallError> {
+        self.write_txn(self.atomic_txn(batch).await).await
+    }
+
+    /// Has the servers check the transaction of [`Self::write_atomically`] without applying it: instead of its first
+    /// condition, it has one on `key` that never holds.
+    pub async fn check_atomically(&self, batch: &Batch, key: &[u8]) -> Result<(), CallError> {
+        let mut txn = self.atomic_txn(batch).await;
+        let never = etcd_client::Compare::mod_revision(key, CompareOp::Equal, -1);
+        let never = PbTxnRequest::from(Txn::new().when([never])).compare;
+        let end = txn.compare.len().min(1);
+        txn.compare.splice(..end, never);
+        let _: PbTxnResponse = self.try_call(rpc::TXN_CHECK, txn).await?;
+        Ok(())
+    }
+
+    /// Whether the server is `etcd grpc-proxy --namespace`. A member refuses a condition on the empty key, and that proxy makes
+    /// it one on its prefix.
+    pub async fn has_namespace(&self) -> Result<bool, CallError> {
+        let condition = etcd_client::Compare::version("", CompareOp::Equal, 0);
+        let txn = PbTxnRequest::from(Txn::new().when([condition]));
+        match self
+            .try_call::<_, PbTxnResponse>(rpc::READING_TXN, txn)
+            .await
+        {
+            Err(error) if error.is(ServerError::EmptyKey) => Ok(false),
+            answer => answer.map(|_| true),
+        }
+    }
+
+    async fn atomic_txn(&self, batch: &Batch) -> WriteRequest {
+        if batch.wants_nesting() && self.may_nest().await {
+            batch.nested()
+        } else {
+            batch.txn.clone()
+        }
+    }
+
+    /// Reads keys with one transaction; none stands for a key that does not exist.
+    pub async fn get_each<'k>(
+        &self,
+        keys: impl Iterator<Item = &'k [u8]>,
+    ) -> Result<Vec<Option<PbKeyValue>>, CallError> {
+        let gets = keys.map(|key| TxnOp::get(key, None));
+        let responses = self.read_txn(gets.collect()).await?;
+        Ok(responses.map(|it| it.kvs.into_iter().next()).collect())
+    }
+
+    /// Counts the keys of a range at each of these revisions, with one transaction.
+    pub async fn count_at(
+        &self,
+        range: &KeyRange,
+        revisions: Range<i64>,
+    ) -> Result<Vec<i64>, CallError> {
+        let counts = revisions.map(|revision| {
+            let count = GetRequest {
+                revision,
+                count_only: true,
+                ..GetRequest::of(range.clone())
+            };
+            TxnOp::get(range.key(), Some(count.options()))
+        });
+        let responses = self.read_txn(counts.collect()).await?;
+        Ok(responses.map(|range| range.count).collect())
+    }
+
+    async fn read_txn(
+        &self,
+        reads: Vec<TxnOp>,
+    ) -> Result<impl Iterator<Item = PbRangeResponse>, CallError> {
+        let txn = PbTxnRequest::from(Txn::new().and_then(reads));
+        let answer: PbTxnResponse = self.try_call(rpc::READING_TXN, txn).await?;
+        let responses = answer.responses.into_iter();
+        Ok(responses.map(|answer| match answer.response {
+            Some(PbTxnOpResponse::ResponseRange(range)) => range,
+            _ => PbRangeResponse::default(),
+        }))
+    }
+
+    async fn write_txn(&self, txn: WriteRequest) -> Result<BatchAnswer, CallError> {
+        let answer: WriteResponse = self.try_call(rpc::TXN, txn).await?;
+        Ok(BatchAnswer {
+            revision: answer.header.map_or(0, |header| header.revision),
+            succeeded: answer.succeeded,
+        })
+    }
+
+    /// Sends a transaction again until it is answered. Applying it twice must be harmless.
+    pub(crate) async fn repeat_txn(&self, txn: Txn) -> Result<PbTxnResponse, Error> {
+        let txn = PbTxnRequest::from(txn);
+        Ok(self.try_call(rpc::TXN.repeatable(), txn).await?)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use etcd_client::proto::PbTxnOpRequest;
+
+    use super::*;
+
+    fn batch(guard: usize, entries: usize, conditions: usize, writes: usize) -> Batch {
+        let condition = Compare::unchanged_since(b"k", 1);
+        let put = Write::Put {
+            key: b"a",
+            value: b"1",
+            lease: -7,
+        };
+        let mut batch = Batch::guarded(&vec![condition.clone(); guard]);
+        for _ in 0..entries {
+            batch.add(&vec![condition.clone(); conditions], &vec![put; writes]);
+        }
+        batch
+    }
+
+    /// The number that etcd compares with its limit: that of the first level and of the largest nested one.
+    fn counted(txn: &PbTxnRequest) -> usize {
+        let nested = txn.success.iter().map(|write| match &write.request {
+            Some(PbTxnOpRequest::RequestTxn(txn)) => counted(txn),
+            _ => 0,
+        });
+        txn.compare.len().max(txn.success.len()) + nested.max().unwrap_or(0)
+    }
+
+    #[test]
+    fn writes_have_the_bytes_of_etcd_client() {
+        let long = [7; 20_000];
+        let parts: [&[u8]; 5] = [b"", b"a", &long[..127], &long[..128], &long];
+        let mut writes = Vec::new();
+        for (key, value) in parts
+            .iter()
+            .flat_map(|key| parts.map(|value| (*key, value)))
+        {
+            let leases = [0, 1, -1, i64::MAX];
+            writes.extend(leases.map(|lease| Write::Put { key, value, lease }));
+            writes.push(Write::Delete { key });
+        }
+        let condition = Compare::unchanged_since(b"k", 1);
+        let expected = Txn::new().when([etcd_client::Compare::from(&condition)]);
+        let expected = expected.and_then(Vec::from_iter(writes.iter().map(TxnOp::from)));
+        let expected = PbTxnRequest::from(expected).encode_to_vec();
+        let mut batch = Batch::default();
+        batch.add(&[condition], &writes);
+        assert!(batch.txn.encode_to_vec() == expected);
+        assert_eq!(batch.bytes(), expected.len());
+    }
+
+    #[test]
+    fn both_halves_keep_the_guard_and_their_entries() {
+        let mut first = batch(1, 5, 1, 2);
+        let bytes = first.bytes();
+        assert_eq!(bytes, first.txn.encoded_len());
+        let second = first.split_off_half();
+        for (half, entries) in [(&first, 2), (&second, 3)] {
+            assert_eq!(half.len(), entries);
+            assert_eq!(half.txn.compare.len(), 1 + entries);
+            assert_eq!(half.txn.success.len(), 2 * entries);
+            assert_eq!(half.bytes(), half.txn.encoded_len());
+        }
+    }
+
+    #[test]
+    fn nested_batches_stay_within_the_default_limit() {
+        for writes in [OPERATIONS + 1, 2_000, 3_969, 3_970, NESTED_OPERATIONS] {
+            let batch = batch(1, writes, 0, 1);
+            assert!(batch.wants_nesting());
+            let nested = PbTxnRequest::decode(&*batch.nested().encode_to_vec()).unwrap();
+            assert!(counted(&nested) <= OPERATIONS, "{writes}");
+            let first = nested.success.first().and_then(|it| it.request.as_ref());
+            assert!(matches!(first, Some(PbTxnOpRequest::RequestPut(_))));
+        }
+    }
+}

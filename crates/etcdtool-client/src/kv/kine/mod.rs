@@ -1,0 +1,160 @@
+//! kine, which serves a part of etcd's API from an SQL database for k3s and k0s.
+//!
+//! It answers some reads and writes wrongly, without an error. So these are answered here, with requests that it does support,
+//! and commands need not know about it. A server is asked whether it is kine only after a response without a cluster ID, or after
+//! the refusal of a feature: etcd gets no further call.
+
+mod put;
+mod range;
+
+use bytes::Bytes;
+use etcd_client::proto::{PbMemberListResponse, PbTxnRequest};
+use futures_util::stream;
+use http::{HeaderMap, HeaderValue, Response};
+use http_body::Frame;
+use http_body_util::StreamBody;
+use prost::Message;
+use tonic::body::Body;
+
+use crate::base::error::{Error, ServerError, Stage};
+use crate::cluster::MemberListRequest;
+use crate::connection::Connection;
+use crate::connection::call::call_error::{CallError, Failure};
+use crate::rpc::{self, Rpc};
+
+type Result<T> = std::result::Result<T, CallError>;
+
+/// Whether this is kine's list: it has one member with this name, and no IDs.
+pub fn is_of_kine(list: &PbMemberListResponse) -> bool {
+    matches!(&list.members[..], [member] if member.id == 0 && member.name == "kine")
+        && list.header.is_some()
+}
+
+/// The error for something that only etcd can do.
+pub fn missing_in_kine(doing: &str, endpoint: Option<String>) -> Error {
+    let reason = "the server is kine, which lacks this feature of etcd";
+    Error::failed(format!("{doing} failed"))
+        .cause(Stage::ServerRefusal, endpoint, reason)
+        .with_server_error(ServerError::Kine)
+        .hint("kine supports reads, `export`, `history`, `watch`, `kube`, `health`, and `put` with no condition but --if-mod-rev")
+}
+
+impl Connection {
+    /// Whether the connected server is kine. False before the first call, and in the drop-in.
+    pub async fn is_kine(&self) -> bool {
+        let is_open = self.is_native() && !self.shared.cluster.is_known();
+        let Some(live) = self.current().filter(|_| is_open) else {
+            return self.is_known_as_kine();
+        };
+        let ask = async || {
+            let (request, token) = (MemberListRequest::default(), live.token.value.clone());
+            let listed =
+                live.session
+                    .ask(rpc::MEMBER_LIST, request, token, self.deadline_of_step());
+            match Box::pin(listed).await {
+                Err(error) if !error.is_refusal() => Err(error),
+                listed => Ok(listed.is_ok_and(|list| is_of_kine(&list))),
+            }
+        };
+        self.shared
+            .is_kine
+            .get_or_try_init(ask)
+            .await
+            .is_ok_and(|it| *it)
+    }
+
+    fn is_known_as_kine(&self) -> bool {
+        self.shared.is_kine.get() == Some(&true)
+    }
+
+    /// The result of `send`, or the one that etcd would give if the server is kine. `body` is the framed request.
+    pub(crate) async fn adapt_to_kine(
+        &self,
+        rpc: Rpc,
+        body: &[u8],
+        send: impl Future<Output = Result<Response<Body>>>,
+    ) -> Result<Response<Body>> {
+        // kine confirms a compaction that it does not make.
+        if rpc == rpc::COMPACT && self.is_native() {
+            self.live(rpc, &self.endpoints()).await?;
+            if self.is_kine().await {
+                return Err(self.missing(rpc));
+            }
+        }
+        let is_adapted = [rpc::RANGE.path, rpc::RANGE_STREAM.path, rpc::PUT.path]
+            .contains(&rpc.path)
+            || rpc == rpc::READING_TXN;
+        let mut was_applied = false;
+        if !(is_adapted && self.is_known_as_kine()) {
+            let sent = send.await;
+            was_applied = sent.is_ok();
+            let is_refused = sent
+                .as_ref()
+                .is_err_and(|it| it.is(ServerError::Unsupported));
+            if !(is_refused || is_adapted && was_applied) || !self.is_kine().await {
+                return sent;
+            }
+        }
+        let message = body.get(rpc::FRAME_HEAD..).unwrap_or_default();
+        match Box::pin(self.answer_for_kine(rpc, message, was_applied)).await {
+            Err(error) if error.is(ServerError::Unsupported) => Err(self.missing(rpc)),
+            answer => Ok(response_of(&answer?)),
+        }
+    }
+
+    async fn answer_for_kine(
+        &self,
+        rpc: Rpc,
+        request: &[u8],
+        was_applied: bool,
+    ) -> Result<Vec<u8>> {
+        let malformed = |error: prost::DecodeError| {
+            CallError::local(rpc, Failure::Unreadable(error.to_string()))
+        };
+        Ok(if rpc.path == rpc::RANGE.path {
+            let request = Message::decode(request).map_err(malformed)?;
+            self.range_of_kine(request).await?.encode_to_vec()
+        } else if rpc == rpc::READING_TXN {
+            let request = PbTxnRequest::decode(request).map_err(malformed)?;
+            self.ranges_of_kine(request).await?.encode_to_vec()
+        } else if rpc == rpc::PUT {
+            let request = Message::decode(request).map_err(malformed)?;
+            self.put_to_kine(request, was_applied)
+                .await?
+                .encode_to_vec()
+        } else {
+            return Err(self.missing(rpc));
+        })
+    }
+
+    fn missing(&self, rpc: Rpc) -> CallError {
+        CallError::local(
+            rpc,
+            Failure::Settings(missing_in_kine(rpc.doing, self.endpoint())),
+        )
+    }
+
+    /// Makes a call as it is.
+    async fn ask_kine<Q, A>(&self, rpc: Rpc, request: Q) -> Result<A>
+    where
+        Q: Message + 'static,
+        A: Message + Default + 'static,
+    {
+        let live = self.live(rpc, &self.endpoints()).await?;
+        let answer = live
+            .session
+            .ask(rpc, request, None, self.deadline_of_step());
+        answer.await.map_err(|error| *error)
+    }
+}
+
+fn response_of(message: &[u8]) -> Response<Body> {
+    let length = u32::try_from(message.len()).unwrap_or(u32::MAX);
+    let framed = Bytes::from([&[0], &length.to_be_bytes()[..], message].concat());
+    let mut trailers = HeaderMap::new();
+    trailers.insert("grpc-status", HeaderValue::from_static("0"));
+    let frames = [Frame::data(framed), Frame::trailers(trailers)];
+    Response::new(Body::new(StreamBody::new(stream::iter(
+        frames.map(Ok::<_, CallError>),
+    ))))
+}

@@ -1,0 +1,35 @@
+//! etcd's KV module: reading, writing and deleting keys, transactions and compaction.
+
+mod batch;
+mod key_range;
+mod key_value;
+pub(crate) mod kine;
+mod nesting;
+mod range;
+mod range_request;
+mod request;
+
+pub use self::batch::{Batch, BatchAnswer, NESTED_OPERATIONS, OPERATIONS, Write};
+pub use self::key_range::KeyRange;
+pub use self::key_value::KeyValue;
+pub use self::kine::{is_of_kine, missing_in_kine};
+pub use self::range::{Pair, Piece, RangeCall, RangeSummary};
+pub use self::range_request::HEALTH_KEY;
+pub(crate) use self::range_request::RangeRequest;
+pub use self::request::{
+    CompactRequest, Compare, CompareOperator, CompareTarget, DeleteRequest, GetRequest, Operation,
+    PutRequest, Sort, TxnRequest,
+};
+use crate::base::error::{Result, ServerError};
+use crate::connection::Connection;
+use crate::rpc;
+
+/// A linearizable read, which shows that the cluster has a quorum.
+pub async fn read_from_majority(connection: &Connection) -> Result<()> {
+    let read = connection.call(rpc::RANGE, RangeRequest::for_health_key(false));
+    match read.await {
+        // A missing permission is noticed only after a majority has confirmed the read.
+        Err(error) if !error.is(ServerError::PermissionDenied) => Err(error),
+        Ok(()) | Err(_) => Ok(()),
+    }
+}

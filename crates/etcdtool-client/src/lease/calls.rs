@@ -1,0 +1,96 @@
+//! Grants, revokes, reads and renews leases.
+
+use std::convert::identity;
+
+use etcd_client::proto::{
+    PbLeaseGrantResponse, PbLeaseKeepAliveResponse, PbLeaseLeasesResponse, PbLeaseRevokeResponse,
+    PbLeaseTimeToLiveResponse,
+};
+use futures_util::stream;
+use prost::Message;
+use tokio::sync::mpsc::Receiver;
+use tonic::Streaming;
+
+use crate::base::error::Result;
+use crate::connection::Connection;
+use crate::rpc;
+
+#[derive(Clone, Copy, PartialEq, Message)]
+struct LeaseGrantRequest {
+    #[prost(int64, tag = "1")]
+    ttl: i64,
+    #[prost(int64, tag = "2")]
+    id: i64,
+}
+
+/// Grants a lease of `ttl` seconds. With ID 0 the server chooses the ID.
+pub async fn grant_lease(
+    connection: &Connection,
+    ttl: i64,
+    id: i64,
+) -> Result<PbLeaseGrantResponse> {
+    let request = LeaseGrantRequest { ttl, id };
+    connection.call(rpc::LEASE_GRANT, request).await
+}
+
+/// Grants a lease with a given ID, and repeats the call until it is answered. If an earlier attempt was
+/// applied, the server reports that the lease exists.
+pub(crate) async fn grant_lease_repeatedly(
+    connection: &Connection,
+    ttl: i64,
+    id: i64,
+) -> Result<PbLeaseGrantResponse> {
+    let request = LeaseGrantRequest { ttl, id };
+    connection
+        .call(rpc::LEASE_GRANT.repeatable(), request)
+        .await
+}
+
+pub async fn revoke_lease(connection: &Connection, id: i64) -> Result<PbLeaseRevokeResponse> {
+    connection.call(rpc::LEASE_REVOKE, id).await
+}
+
+/// Revokes a lease, and repeats the call until it is answered.
+pub(crate) async fn revoke_lease_repeatedly(
+    connection: &Connection,
+    id: i64,
+) -> Result<PbLeaseRevokeResponse> {
+    connection.call(rpc::LEASE_REVOKE.repeatable(), id).await
+}
+
+#[derive(Clone, Copy, PartialEq, Message)]
+struct LeaseTimeToLiveRequest {
+    #[prost(int64, tag = "1")]
+    id: i64,
+    #[prost(bool, tag = "2")]
+    keys: bool,
+}
+
+/// The remaining time of a lease, -1 if it does not exist, and its keys if requested.
+pub async fn time_to_live(
+    connection: &Connection,
+    id: i64,
+    keys: bool,
+) -> Result<PbLeaseTimeToLiveResponse> {
+    let request = LeaseTimeToLiveRequest { id, keys };
+    let mut left: PbLeaseTimeToLiveResponse =
+        connection.call(rpc::LEASE_TIME_TO_LIVE, request).await?;
+    // etcd's order changes from call to call.
+    left.keys.sort_unstable();
+    Ok(left)
+}
+
+/// The leases that the member has. A member that lags lacks the newest ones, unless [`read_from_majority`] has waited for it.
+pub async fn list_leases(connection: &Connection) -> Result<PbLeaseLeasesResponse> {
+    connection.call(rpc::LEASE_LEASES, ()).await
+}
+
+/// Renews each lease whose ID is received, once. The TTL in the response is 0 if the lease does not exist.
+pub(crate) async fn keep_leases(
+    connection: &Connection,
+    mut ids: Receiver<i64>,
+) -> Result<Streaming<PbLeaseKeepAliveResponse>> {
+    let requests = stream::poll_fn(move |cx| ids.poll_recv(cx));
+    let opened = connection.open_messages(rpc::LEASE_KEEP_ALIVE, requests, usize::MAX, identity);
+    Ok(opened.await?)
+}

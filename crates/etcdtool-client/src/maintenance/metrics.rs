@@ -1,0 +1,175 @@
+//! Reads a member's metrics: HTTP/1.1 on the port for clients.
+
+use std::sync::Arc;
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
+
+use bytes::Bytes;
+use http::header::{DATE, HOST};
+use http::{Method, Request, StatusCode, Uri};
+use http_body_util::{BodyExt, Empty, LengthLimitError, Limited};
+
+use crate::base::error::{Error, Kind, Result, Stage};
+use crate::connection::Connection;
+use crate::connection::member_id::{MemberId, WrongMember, search};
+use crate::dial::endpoint::Endpoint;
+use crate::dial::error::{MAX_CLOSED, root_cause};
+use crate::http1;
+
+/// Maximum size of the metrics in bytes. Those of a large cluster have less than one MiB.
+const MAX_SIZE: usize = 32 << 20;
+
+/// The line in the metrics of a member that defragments its database.
+const DEFRAGMENTS: &str = "etcd_disk_defrag_inflight 1";
+
+/// The metrics of a member.
+#[derive(Clone, Debug)]
+pub struct MetricsResponse {
+    /// In Prometheus's text format.
+    pub text: String,
+    /// Clock of the server minus that of this machine, in seconds: the lowest and the highest possible value.
+    pub clock_difference: Option<[f64; 2]>,
+}
+
+impl MetricsResponse {
+    /// The ID of the member. `None` if these are the metrics of something else.
+    pub fn member(&self) -> Option<u64> {
+        let line = self
+            .text
+            .lines()
+            .find(|it| it.starts_with("etcd_server_id{"))?;
+        u64::from_str_radix(line.split('"').nth(1)?, 16).ok()
+    }
+}
+
+impl Connection {
+    /// Ends as soon as the member at the first endpoint reports that it defragments its database, and never otherwise. Until
+    /// it is done, the member answers neither reads nor status requests.
+    pub async fn defragmentation(&self) {
+        if let Ok(endpoint) = self.first_endpoint() {
+            self.defragmentation_at(endpoint.as_str()).await;
+        }
+    }
+
+    pub(crate) async fn defragmentation_at(&self, name: &str) {
+        let mut endpoints = self.shared.endpoints.iter();
+        if let Some(endpoint) = endpoints.find(|endpoint| endpoint.as_str() == name)
+            && let Ok(metrics) = self.metrics_at(endpoint).await
+            && metrics.text.lines().any(|line| line == DEFRAGMENTS)
+        {
+            return;
+        }
+        std::future::pending().await
+    }
+
+    /// `/metrics` of the first endpoint.
+    pub async fn metrics(&self) -> Result<MetricsResponse> {
+        self.metrics_at(self.first_endpoint()?).await
+    }
+
+    /// The metrics of the member that the endpoint is for, or of any.
+    async fn metrics_at(&self, endpoint: &Endpoint) -> Result<MetricsResponse> {
+        let Some(wanted) = endpoint.member() else {
+            return self.any_metrics_at(endpoint).await;
+        };
+        let attempt = async || {
+            let mut metrics = self.any_metrics_at(endpoint).await;
+            for _ in 1..MAX_CLOSED {
+                if !metrics.as_ref().is_err_and(is_closed) {
+                    break;
+                }
+                metrics = self.any_metrics_at(endpoint).await;
+            }
+            let metrics = metrics.map_err(|error| (error, None))?;
+            let Some(member) = metrics.member().filter(|it| *it != wanted.member) else {
+                return Ok(metrics);
+            };
+            let found = MemberId { member, ..wanted };
+            let reason = WrongMember { wanted, found }.reason();
+            Err((unread(endpoint, Stage::Connect, reason), Some(member)))
+        };
+        let found = Box::pin(search(attempt, |(_, other)| *other)).await;
+        found.map_err(|(error, _)| error)
+    }
+
+    async fn any_metrics_at(&self, endpoint: &Endpoint) -> Result<MetricsResponse> {
+        let unread = |stage, reason| unread(endpoint, stage, reason);
+        let mut dialer = self.dialer()?;
+        if let Some(tls) = dialer.tls.as_mut() {
+            Arc::make_mut(tls).alpn_protocols = vec![b"http/1.1".to_vec()];
+        }
+        let socket = dialer.connect(endpoint).await;
+        let socket = socket.map_err(|it| {
+            unread(
+                if it.is_closed {
+                    Stage::Transport
+                } else {
+                    it.stage
+                },
+                it.message,
+            )
+        })?;
+        let mut sender = http1::connect(socket)
+            .await
+            .map_err(|error| unread(Stage::Connect, root_cause(&error)))?;
+        let request = request(endpoint)?;
+        let read = async {
+            let sent = SystemTime::now();
+            let answer = sender.send_request(request).await?;
+            let date = answer.headers().get(DATE);
+            let date = date.and_then(|date| httpdate::parse_http_date(date.to_str().ok()?).ok());
+            let clock_difference = date.map(|date| difference(date, sent, SystemTime::now()));
+            let status = answer.status();
+            let body = Limited::new(answer.into_body(), MAX_SIZE).collect().await;
+            Ok::<_, hyper::Error>((status, body, clock_difference))
+        };
+        match self.deadline_of_step().limit(read).await {
+            None => Err(unread(Stage::Timeout, "no response in time".to_owned())),
+            Some(Err(error)) => Err(unread(Stage::Transport, root_cause(&error))),
+            Some(Ok((StatusCode::OK, Err(error), _))) => Err(if error.is::<LengthLimitError>() {
+                unread(
+                    Stage::ServerRefusal,
+                    "they are larger than 32 MiB".to_owned(),
+                )
+            } else {
+                unread(Stage::Transport, root_cause(error.as_ref()))
+            }),
+            Some(Ok((StatusCode::OK, Ok(body), clock_difference))) => Ok(MetricsResponse {
+                text: String::from_utf8_lossy(&body.to_bytes()).into_owned(),
+                clock_difference,
+            }),
+            Some(Ok((status, ..))) => Err(unread(Stage::ServerRefusal, status.to_string())),
+        }
+    }
+}
+
+fn is_closed(error: &Error) -> bool {
+    error.causes().iter().any(|it| it.stage == Stage::Transport)
+}
+
+fn unread(endpoint: &Endpoint, stage: Stage, reason: String) -> Error {
+    let error = Error::new(Kind::Unreachable, "reading the member's metrics failed");
+    error.cause(stage, Some(endpoint.as_str().to_owned()), reason)
+}
+
+/// The server sets the date, in full seconds, between the request and the response.
+fn difference(date: SystemTime, sent: SystemTime, received: SystemTime) -> [f64; 2] {
+    let seconds = |time: SystemTime| {
+        let since = time.duration_since(UNIX_EPOCH);
+        since.unwrap_or(Duration::ZERO).as_secs_f64()
+    };
+    [
+        seconds(date) - seconds(received),
+        seconds(date) + 1.0 - seconds(sent),
+    ]
+}
+
+fn request(endpoint: &Endpoint) -> Result<Request<Empty<Bytes>>> {
+    let origin: Uri = endpoint.origin()?;
+    let host = origin.authority().map_or("", |host| host.as_str());
+    Request::builder()
+        .method(Method::GET)
+        .uri("/metrics")
+        .header(HOST, host)
+        .body(Empty::new())
+        .map_err(|error| Error::failed(error.to_string()))
+}

@@ -1,0 +1,128 @@
+//! etcd's Maintenance module: a member's status, alarms, snapshots, defragmentation and downgrades, and probes of a member.
+
+mod gateway;
+mod metrics;
+mod peer_port;
+mod ping;
+
+use std::convert::identity;
+
+use bytes::Bytes;
+use etcd_client::proto::{PbAlarmMember, PbAlarmResponse, PbDowngradeResponse, PbStatusResponse};
+use futures_util::stream;
+use prost::Message;
+use tonic::Streaming;
+
+pub use self::peer_port::PeerPort;
+pub use self::ping::{PingReport, StepOutcome, StepReport, TlsReport, Trust, ping};
+use crate::base::error::Result;
+use crate::connection::Connection;
+use crate::rpc::{self, Rpc};
+
+#[derive(Clone, PartialEq, Message)]
+pub struct SnapshotPiece {
+    /// Bytes after this piece, without the checksum.
+    #[prost(uint64, tag = "2")]
+    pub remaining_bytes: u64,
+    #[prost(bytes = "bytes", tag = "3")]
+    pub blob: Bytes,
+    /// The storage version; empty before etcd 3.6.
+    #[prost(string, tag = "4")]
+    pub version: String,
+}
+
+/// The member's database, followed by its SHA-256.
+pub async fn snapshot(connection: &Connection) -> Result<Streaming<SnapshotPiece>> {
+    let opened = connection.open_messages(rpc::SNAPSHOT, stream::iter([()]), usize::MAX, identity);
+    Ok(opened.await?)
+}
+
+/// An empty request lists all alarms.
+#[derive(Clone, Copy, PartialEq, Message)]
+struct AlarmRequest {
+    #[prost(int32, tag = "1")]
+    action: i32,
+    #[prost(uint64, tag = "2")]
+    member: u64,
+    #[prost(int32, tag = "3")]
+    alarm: i32,
+}
+
+const DEACTIVATE: i32 = 2;
+
+/// The alarms of all members. The call needs a majority.
+pub async fn list_alarms(connection: &Connection) -> Result<PbAlarmResponse> {
+    connection.call(rpc::ALARM_LIST, ()).await
+}
+
+/// Disarms an alarm. The response contains it, unless it had been disarmed before.
+pub async fn disarm_alarm(
+    connection: &Connection,
+    alarm: &PbAlarmMember,
+) -> Result<PbAlarmResponse> {
+    let request = AlarmRequest {
+        action: DEACTIVATE,
+        member: alarm.member_id,
+        alarm: alarm.alarm,
+    };
+    connection.call(rpc::ALARM, request).await
+}
+
+pub async fn status(connection: &Connection) -> Result<PbStatusResponse> {
+    connection.call(rpc::STATUS, ()).await
+}
+
+/// A call that needs neither the disk nor other members.
+pub async fn check_process(connection: &Connection) -> Result<()> {
+    match connection.try_call::<_, ()>(rpc::PROCESS_CHECK, ()).await {
+        Err(error) if !error.is_refusal() => Err(error.into()),
+        _ => Ok(()),
+    }
+}
+
+/// Defragments the database of the connected member, which serves no other request meanwhile.
+pub async fn defragment(connection: &Connection) -> Result<()> {
+    if connection.member().is_some() {
+        Box::pin(connection.require_one_member()).await?;
+    }
+    let mut maintenance = connection.client().await?.maintenance_client();
+    maintenance.defragment().await?;
+    Ok(())
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct DowngradeRequest {
+    #[prost(int32, tag = "1")]
+    action: i32,
+    #[prost(string, tag = "2")]
+    version: String,
+}
+
+pub async fn validate_downgrade(
+    connection: &Connection,
+    version: &str,
+) -> Result<PbDowngradeResponse> {
+    downgrade(connection, rpc::DOWNGRADE_VALIDATE, 0, version).await
+}
+
+pub async fn enable_downgrade(
+    connection: &Connection,
+    version: &str,
+) -> Result<PbDowngradeResponse> {
+    downgrade(connection, rpc::DOWNGRADE_ENABLE, 1, version).await
+}
+
+pub async fn cancel_downgrade(connection: &Connection) -> Result<PbDowngradeResponse> {
+    downgrade(connection, rpc::DOWNGRADE_CANCEL, 2, "").await
+}
+
+async fn downgrade(
+    connection: &Connection,
+    rpc: Rpc,
+    action: i32,
+    version: &str,
+) -> Result<PbDowngradeResponse> {
+    let version = version.to_owned();
+    let request = DowngradeRequest { action, version };
+    connection.call(rpc, request).await
+}

@@ -1,0 +1,225 @@
+//! Detects changes that a watch would miss: deletions at a compacted revision, and clusters that were restored.
+//!
+//! A deletion at the very revision that was compacted is sent since etcd 3.6. Older members leave it out without an
+//! error. So a watch that must not miss it starts one revision earlier, at one that it has seen. If a member refuses
+//! that because its history begins at the next revision, the watch continues only if the member's version sends such
+//! deletions; else it ends as after any compaction.
+//!
+//! A cluster that was restored from a snapshot has other changes under the revisions that were seen.
+
+use std::time::Duration;
+
+use etcd_client::proto::PbResponseHeader;
+use tokio::time::{Instant, timeout};
+
+use super::{Message, Watch, WatchNumber, Watcher, Witness, current_state, reconnect};
+use crate::CallError;
+use crate::base::error::{Kind, Result};
+use crate::cluster::{Break, Continuity, Position, version_numbers};
+use crate::kv::KeyRange;
+use crate::maintenance::status;
+use crate::watch::WatchResponse;
+
+/// Some patches of older versions send deletions too. Treating them as older costs a comparison of all keys. After an
+/// upgrade, a deletion that the older version left out is still missed.
+const DELETIONS_SENT_SINCE: [u32; 2] = [3, 6];
+
+const CHECK_INTERVAL: Duration = Duration::from_secs(5);
+/// Events wait during a check.
+const CHECK_TIMEOUT: Duration = Duration::from_secs(1);
+
+pub(super) struct AtCompaction {
+    pub(super) watch: WatchNumber,
+    pub(super) refusal: WatchResponse,
+}
+
+impl Watcher {
+    /// Watches end, as after any compaction, if the member may leave out a deletion. Watches that continue after a lost
+    /// connection do so anyway, except in the drop-in.
+    pub fn require_all_events(&mut self) {
+        self.needs_all_events = true;
+    }
+
+    pub(super) async fn resolve_compaction(&mut self) -> Result<()> {
+        let Some(AtCompaction { refusal, .. }) = &self.at_compaction else {
+            return Ok(());
+        };
+        let member = |header: Option<PbResponseHeader>| header.map(|header| header.member_id);
+        let sends_deletions = match status(&self.connection.with_command_timeout()).await {
+            Ok(status) => {
+                let is_same = member(status.header) == member(refusal.header);
+                is_same && version_numbers(&status.version)[..] >= DELETIONS_SENT_SINCE[..]
+            }
+            // Another member may have more history.
+            Err(error) if error.kind() == Kind::Unreachable => {
+                return self.reconnect(reconnect::ended()).await;
+            }
+            Err(_) => false,
+        };
+        let Some(AtCompaction { watch, refusal }) = self.at_compaction.take() else {
+            return Ok(());
+        };
+        match self.watch(watch) {
+            // The same stream, and so the same member.
+            Some(resumed) if sends_deletions => {
+                (resumed.is_exact, resumed.id) = (true, None);
+                self.confirmed_before = self.confirmed_before.min(watch);
+            }
+            Some(_) => self.end(watch, refusal),
+            None => {}
+        }
+        Ok(())
+    }
+
+    pub fn is_rolled_back(&self) -> bool {
+        self.is_rolled_back
+    }
+
+    /// Adds the header of a confirmation. A restore can raise the revision, which only the surplus shows.
+    pub(super) fn note_state(&mut self, header: &PbResponseHeader) {
+        let position = Position::from(header);
+        let may_be_raised = self.loss.is_some() && self.furthest.min_surplus.is_some();
+        self.is_behind |=
+            self.policy.is_native() && (may_be_raised || position.has_left(&self.furthest));
+        if !self.is_behind {
+            self.furthest.advance(&position);
+        }
+    }
+
+    /// Finds out whether the whole cluster is behind, or only this member.
+    pub(super) async fn check_rollback(&mut self) -> std::result::Result<(), CallError> {
+        let Some(watch) = self.watches.iter().flatten().next() else {
+            return Ok(());
+        };
+        let range = &watch.request.range;
+        let mut now = Position::from(&current_state(&self.connection, range).await?);
+        let has_surplus = self.furthest.min_surplus.is_some();
+        // Only the member's status shows whether a lower term is current.
+        if has_surplus || now.continues(&self.furthest) == Continuity::No(Break::Term) {
+            let exact = Box::pin(Position::ask_for(&self.connection, range)).await;
+            now = exact.map_err(|_| reconnect::ended())?;
+            // A known surplus would turn on the regular checks.
+            now.min_surplus = now.min_surplus.filter(|_| has_surplus);
+        }
+        let missing = Box::pin(self.missing_write()).await;
+        let missing = missing.map_err(|_| reconnect::ended())?;
+        self.is_behind = false;
+        self.compare(&now, missing)
+    }
+
+    /// A write that was seen, and that the cluster lacks.
+    async fn missing_write(&mut self) -> Result<Option<Witness>> {
+        for witness in self.unchecked.iter().chain(&self.witness) {
+            if witness.is_missing_in(&self.connection).await? {
+                return Ok(Some(witness.clone()));
+            }
+        }
+        self.unchecked = None;
+        Ok(None)
+    }
+
+    /// Adds writes that the caller has seen in this history.
+    pub fn expect_write(&mut self, witness: Option<&Witness>) {
+        Witness::note(&mut self.witness, witness);
+    }
+
+    /// The newest writes so far, for a caller that saves its position.
+    pub fn witness(&self) -> Option<&Witness> {
+        self.witness.as_ref()
+    }
+
+    /// Only for a watch that is checked after a lost connection.
+    pub(super) fn keep_witness(&mut self, message: &Message) {
+        if self.furthest.min_surplus.is_none() || message.response.fragment {
+            return;
+        }
+        // A proxy reconnects by itself, so a later write can be from another history already.
+        if self.is_proxy == Some(true) && self.unchecked.is_none() {
+            self.unchecked.clone_from(&self.witness);
+        }
+        let request = self
+            .watches
+            .get(message.watch)
+            .and_then(Option::as_ref)
+            .map(|watch| &watch.request);
+        let whole = request.filter(|request| request.only.is_none());
+        Witness::note_message(
+            &mut self.witness,
+            message,
+            whole.map(|request| &request.range),
+        );
+    }
+
+    /// Fails if the cluster has another history than the events so far. A restore that raises the revision can look like a
+    /// compaction, so a caller that continues after one has to ask.
+    pub async fn check_history(&mut self, range: &KeyRange) -> Result<()> {
+        Ok(self.check_briefly(range).await?)
+    }
+
+    /// The time of the next regular check. It keeps the surplus up to date, and a proxy hides a restore by reconnecting itself.
+    pub(super) fn next_check(&self) -> Option<Instant> {
+        let is_needed = self.furthest.min_surplus.is_some() || self.is_proxy == Some(true);
+        is_needed.then(|| self.checked + CHECK_INTERVAL)
+    }
+
+    pub(super) async fn check_if_due(&mut self) -> std::result::Result<(), CallError> {
+        let watch = self.watches.iter().flatten().next();
+        match watch.filter(|_| self.next_check().is_some_and(|due| due <= Instant::now())) {
+            Some(watch) => self.check_briefly(&watch.request.range.clone()).await,
+            None => Ok(()),
+        }
+    }
+
+    /// The stream itself shows whether the member has failed.
+    async fn check_briefly(&mut self, range: &KeyRange) -> std::result::Result<(), CallError> {
+        let ask = Position::ask_for(&self.connection, range);
+        let now = timeout(CHECK_TIMEOUT, Box::pin(ask)).await;
+        let mut missing = None;
+        // Without a proxy, another history needs a new connection, after which the writes are compared.
+        if self.is_proxy == Some(true) {
+            let found = timeout(CHECK_TIMEOUT, Box::pin(self.missing_write())).await;
+            missing = found.ok().and_then(Result::ok).flatten();
+        }
+        self.checked = Instant::now();
+        let now = now.ok().and_then(Result::ok);
+        now.map_or(Ok(()), |now| self.compare(&now, missing))
+    }
+
+    fn compare(
+        &mut self,
+        now: &Position,
+        missing: Option<Witness>,
+    ) -> std::result::Result<(), CallError> {
+        let has_left = now.has_left(&self.furthest);
+        self.is_rolled_back = has_left || missing.is_some();
+        if has_left {
+            return Err(reconnect::rolled_back(self.furthest.revision, now.revision));
+        }
+        if let Some(witness) = missing {
+            return Err(reconnect::other_history(witness.reason()));
+        }
+        self.furthest.advance(now);
+        Ok(())
+    }
+
+    /// The highest lower bound of the surplus so far, for a caller that saves its position.
+    pub fn min_surplus(&self) -> Option<i64> {
+        self.furthest.min_surplus
+    }
+}
+
+impl Watch {
+    /// Whether it was refused only because it started one revision earlier.
+    pub(super) fn is_at_compaction(&self, response: &WatchResponse) -> bool {
+        let is_refused = response.canceled && response.compact_revision > 0;
+        is_refused && !self.is_exact && response.compact_revision == self.resume_revision()
+    }
+
+    /// Whether to start one revision earlier. A new watch starts at the requested revision.
+    pub(super) fn starts_earlier(&self, needs_all_events: bool, is_native: bool) -> bool {
+        let has_progressed = self.was_confirmed && self.next_revision > self.request.revision;
+        self.next_revision > 1
+            && !self.is_exact
+            && (needs_all_events || is_native && has_progressed)
+    }
+}

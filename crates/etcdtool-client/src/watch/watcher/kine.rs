@@ -1,0 +1,55 @@
+//! Watches at kine, which gets a range that it supports. Before 0.16.3 it also sends the past to a watch without a revision.
+
+use super::{Watch, WatchNumber, Watcher};
+use crate::CallError;
+use crate::watch::{DELETE, WatchRequest, WatchResponse};
+
+impl Watcher {
+    /// Requests all watches again as soon as the server turns out to be kine.
+    pub(super) async fn check_for_kine(&mut self) {
+        if self.is_kine || !self.connection.is_kine().await {
+            return;
+        }
+        (self.is_kine, self.stream, self.requested) = (true, None, None);
+        self.confirmed_before = 0;
+        self.watches
+            .iter_mut()
+            .flatten()
+            .for_each(|it| it.id = None);
+    }
+
+    pub(super) async fn request_for_kine(
+        &mut self,
+        number: WatchNumber,
+        request: WatchRequest,
+    ) -> Result<WatchRequest, CallError> {
+        Ok(WatchRequest {
+            range: self.connection.range_for_kine(&request.range).await?,
+            revision: self.watch(number).map_or(0, |it| it.resume_revision()),
+            ..request
+        })
+    }
+}
+
+impl Watch {
+    /// The response that etcd would have sent; `None` if all events are left out.
+    pub(super) fn response_of_kine(&self, mut response: WatchResponse) -> Option<WatchResponse> {
+        let had_events = !response.events.is_empty();
+        response.events.retain_mut(|event| {
+            event
+                .prev_kv
+                .take_if(|kv| !self.request.prev_kv || kv.mod_revision == 0);
+            let Some(kv) = &mut event.kv else {
+                return false;
+            };
+            if event.r#type == DELETE {
+                (kv.create_revision, kv.lease) = (0, 0);
+                kv.value.clear();
+            }
+            // kine ignores filters.
+            self.request.range.contains(&kv.key)
+                && self.request.excluded_type() != Some(event.r#type)
+        });
+        (!had_events || !response.events.is_empty()).then_some(response)
+    }
+}

@@ -1,0 +1,355 @@
+//! Watches on one stream. When their member fails, they continue at another one: no event is lost, and none comes
+//! twice.
+
+mod history;
+mod kine;
+mod message;
+mod policy;
+mod progress;
+mod proxy;
+mod reconnect;
+mod response;
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+use std::sync::atomic::AtomicU64;
+
+use etcd_client::GetOptions;
+use etcd_client::proto::PbResponseHeader;
+use tokio::time::{Instant, timeout_at};
+
+use self::history::AtCompaction;
+use self::message::Fragments;
+pub use self::message::Message;
+pub use self::policy::RetryPolicy;
+use self::progress::Polling;
+pub use self::proxy::ProxyCare;
+use self::reconnect::Loss;
+use crate::auth::permission;
+use crate::base::Reporter;
+use crate::base::error::Result;
+use crate::cluster::{Position, Witness};
+use crate::kv::KeyRange;
+use crate::watch::{MAX_FRAGMENT, WatchRequest, WatchResponse, WatchStream};
+use crate::{CallError, Connection, Failure, rpc};
+
+/// The number of a watch in its [`Watcher`], from 0.
+pub type WatchNumber = usize;
+
+/// The server's ID for a refused watch, and for progress notifications to all watches.
+const NO_ID: i64 = -1;
+
+/// The size from which on a message is divided between its revisions.
+const MAX_MESSAGE: usize = 32 << 20;
+
+pub struct Watcher {
+    /// A connection to all endpoints, from which `connection` is renewed.
+    all: Connection,
+    connection: Connection,
+    cluster: Option<u64>,
+    /// The latest state of the cluster.
+    furthest: Position,
+    /// Whether the member is behind that state: it lags, or the cluster was restored from a snapshot.
+    is_behind: bool,
+    is_rolled_back: bool,
+    witness: Option<Witness>,
+    /// Behind a proxy, the first witness that was replaced since the last check.
+    unchecked: Option<Witness>,
+    /// The last regular comparison with that state.
+    checked: Instant,
+    is_kine: bool,
+    /// What to do behind etcd's gRPC proxy (`proxy.rs`).
+    proxy_care: ProxyCare,
+    /// Whether the server is that proxy; none until it was asked.
+    is_proxy: Option<bool>,
+    /// Whether watches end rather than miss a deletion (`history.rs`).
+    needs_all_events: bool,
+    at_compaction: Option<AtCompaction>,
+    reporter: Reporter,
+    policy: RetryPolicy,
+    stream: Option<WatchStream>,
+    /// `None` for watches that have ended.
+    watches: Vec<Option<Watch>>,
+    /// All watches before this one are confirmed or have ended. It saves a search through thousands of watches for
+    /// each message.
+    confirmed_before: WatchNumber,
+    /// The watch that was requested last and is not confirmed yet. There is at most one, since a confirmation does not
+    /// name its request.
+    requested: Option<WatchNumber>,
+    /// Number of progress requests to send.
+    progress_requests: usize,
+    polling: Option<Polling>,
+    ready: VecDeque<Message>,
+    loss: Option<Loss>,
+    last_response: Instant,
+    was_connected: bool,
+    /// Whether a message can end inside a revision.
+    divides_revisions: bool,
+    reconnects: Arc<AtomicU64>,
+}
+
+struct Watch {
+    request: WatchRequest,
+    /// The server's ID; `None` before the watch is confirmed.
+    id: Option<i64>,
+    /// The first revision that has not been seen; 0 for a watch of new events without any event yet.
+    next_revision: i64,
+    /// The revision at which a watch of new events began.
+    began: i64,
+    was_confirmed: bool,
+    /// Progress up to this revision may respond to a request that was sent before this watch (`progress.rs`).
+    uncovered_until: i64,
+    /// Whether the member sends all events of the next revision (`history.rs`).
+    is_exact: bool,
+    /// Whether it was refused once although the user may be allowed to watch.
+    was_denied: bool,
+    fragments: Fragments,
+    /// The number of events of the next revision that were returned, if revisions are divided.
+    returned: usize,
+    /// The number of those that a new stream has yet to repeat.
+    repeated: usize,
+}
+
+impl Watcher {
+    /// Nothing is sent before [`Watcher::next`].
+    pub fn new(connection: Connection, reporter: Reporter, policy: RetryPolicy) -> Self {
+        Self {
+            all: connection.clone(),
+            connection,
+            cluster: None,
+            furthest: Position::default(),
+            is_behind: false,
+            is_rolled_back: false,
+            witness: None,
+            unchecked: None,
+            checked: Instant::now(),
+            is_kine: false,
+            proxy_care: ProxyCare::None,
+            is_proxy: None,
+            needs_all_events: false,
+            at_compaction: None,
+            reporter,
+            policy,
+            stream: None,
+            watches: Vec::new(),
+            confirmed_before: 0,
+            requested: None,
+            progress_requests: 0,
+            polling: None,
+            ready: VecDeque::new(),
+            loss: None,
+            last_response: Instant::now(),
+            was_connected: false,
+            divides_revisions: false,
+            reconnects: Arc::default(),
+        }
+    }
+
+    pub fn add(&mut self, request: WatchRequest) -> WatchNumber {
+        self.watches.push(Some(Watch::new(request)));
+        self.watches.len() - 1
+    }
+
+    pub fn add_again(&mut self, number: WatchNumber, request: WatchRequest) {
+        if let Some(slot) = self.watches.get_mut(number) {
+            *slot = Some(Watch::new(request));
+            self.confirmed_before = self.confirmed_before.min(number);
+        }
+    }
+
+    pub fn endpoint(&self) -> Option<String> {
+        self.connection.endpoint()
+    }
+
+    /// Continues an earlier watch of a cluster with this state: the first connection is waited for like a lost one.
+    pub fn expect_cluster(&mut self, position: &Position) {
+        self.was_connected = true;
+        self.furthest.advance(position);
+    }
+
+    /// Returns revisions of any size in constant memory: all parts of a server's message but the last one have `fragment` set.
+    pub fn divide_revisions(&mut self) {
+        self.divides_revisions = true;
+    }
+
+    pub fn count_reconnects(&mut self, counter: Arc<AtomicU64>) {
+        self.reconnects = counter;
+    }
+
+    pub fn request_progress(&mut self) {
+        self.progress_requests += 1;
+    }
+
+    pub fn is_idle(&self) -> bool {
+        self.ready.is_empty() && self.watches.iter().all(Option::is_none)
+    }
+
+    /// The next message; waits forever without a watch. Cancelling the call loses no message.
+    pub async fn next(&mut self) -> Result<Message> {
+        loop {
+            if let Some(message) = self.ready.pop_front() {
+                return Ok(message);
+            }
+            if self.is_idle() {
+                std::future::pending::<()>().await;
+            }
+            if self.at_compaction.is_some() {
+                self.resolve_compaction().await?;
+                continue;
+            }
+            let error = match self.next_response().await {
+                Ok(Some(response)) => match self.handle(response) {
+                    Ok(()) => continue,
+                    Err(error) => error,
+                },
+                Ok(None) => reconnect::ended(),
+                Err(error) => error,
+            };
+            self.reconnect(error).await?;
+        }
+    }
+
+    fn watch(&mut self, number: WatchNumber) -> Option<&mut Watch> {
+        self.watches.get_mut(number)?.as_mut()
+    }
+
+    /// Sends the next request, then waits for a response.
+    async fn receive(&mut self) -> std::result::Result<Option<WatchResponse>, CallError> {
+        if self.is_behind {
+            self.check_rollback().await?;
+        }
+        if self.requested.is_none() && self.policy.is_native() {
+            self.find_start().await?;
+        }
+        self.check_for_kine().await;
+        self.check_for_proxy().await;
+        let request = match self.requested.map_or_else(|| self.unconfirmed(), |_| None) {
+            Some((number, request)) if self.is_kine => Some((
+                number,
+                Box::pin(self.request_for_kine(number, request)).await?,
+            )),
+            request => request,
+        };
+        // An unconfirmed watch would get no progress notification.
+        let may_request_progress = self.requested.is_none() && request.is_none();
+        let fragment_bytes = if self.divides_revisions {
+            Some(MAX_FRAGMENT)
+        } else {
+            // The drop-in prints each message as it was sent.
+            self.policy.is_native().then_some(MAX_MESSAGE)
+        };
+        let stream = match (&mut self.stream, request) {
+            (Some(stream), Some((number, request))) => {
+                self.requested = Some(number);
+                stream.add(&request);
+                stream
+            }
+            (Some(stream), None) => stream,
+            (None, Some((number, request))) => {
+                let opened = self.connection.watch(&request, fragment_bytes);
+                let opened = opened.await?;
+                self.requested = Some(number);
+                self.stream.insert(opened)
+            }
+            // Confirmed watches always have a stream.
+            (None, None) => return Ok(None),
+        };
+        while may_request_progress && self.progress_requests > 0 {
+            stream.ask_progress();
+            self.progress_requests -= 1;
+        }
+        self.next_of_stream().await
+    }
+
+    /// Waits for a response. Meanwhile, it requests progress and checks the history.
+    async fn next_of_stream(&mut self) -> std::result::Result<Option<WatchResponse>, CallError> {
+        loop {
+            self.check_if_due().await?;
+            let poll = self
+                .polling
+                .as_ref()
+                .filter(|_| !self.is_kine)
+                .map(|it| it.due);
+            let due = poll.into_iter().chain(self.next_check()).min();
+            let Some(stream) = &mut self.stream else {
+                return Ok(None);
+            };
+            let Some(due) = due else {
+                return stream.next().await;
+            };
+            if let Ok(response) = timeout_at(due, stream.next()).await {
+                return response;
+            }
+            if poll == Some(due) {
+                Box::pin(self.poll_progress()).await;
+            }
+        }
+    }
+
+    /// The first unconfirmed watch, and its request.
+    fn unconfirmed(&mut self) -> Option<(WatchNumber, WatchRequest)> {
+        while let Some(slot) = self.watches.get(self.confirmed_before) {
+            if let Some(watch) = slot.as_ref().filter(|watch| watch.id.is_none()) {
+                // A watch of new events requests revision 0. With the next revision, later servers would send no
+                // progress before it exists.
+                let revision = if watch.was_confirmed {
+                    watch.resume_revision()
+                } else {
+                    watch.next_revision
+                };
+                let starts_earlier =
+                    watch.starts_earlier(self.needs_all_events, self.policy.is_native());
+                let request = WatchRequest {
+                    revision: revision - i64::from(starts_earlier),
+                    progress_notify: watch.request.progress_notify
+                        || self.polling.is_some() && !self.is_kine,
+                    only: watch.request.only.filter(|_| self.is_proxy != Some(true)),
+                    ..watch.request.clone()
+                };
+                return Some((self.confirmed_before, request));
+            }
+            self.confirmed_before += 1;
+        }
+        None
+    }
+
+    /// Finds the current revision for a watch of new events, so that it gets no older event after a reconnect. The
+    /// server's confirmation has only an approximate one.
+    async fn find_start(&mut self) -> std::result::Result<(), CallError> {
+        let unconfirmed = self.unconfirmed();
+        let Some((number, request)) = unconfirmed.filter(|(_, it)| it.revision == 0) else {
+            return Ok(());
+        };
+        let now = current_state(&self.connection, &request.range).await?;
+        if let Some(watch) = self.watch(number) {
+            watch.began = now.revision + 1;
+        }
+        Ok(())
+    }
+}
+
+/// The current revision of the cluster. The call needs only the permission to watch the range.
+pub async fn now(connection: &Connection, range: &KeyRange) -> Result<PbResponseHeader> {
+    Ok(current_state(connection, range).await?)
+}
+
+async fn current_state(
+    connection: &Connection,
+    range: &KeyRange,
+) -> std::result::Result<PbResponseHeader, CallError> {
+    let mut kv = connection.kv().await.map_err(reconnect::impossible)?;
+    let options = GetOptions::new().with_count_only();
+    let got = kv.get(range.for_reading().key(), Some(options)).await;
+    let got = got.map_err(|error| {
+        let mut error = CallError::of(rpc::RANGE, error);
+        // A watch needs more than this one key.
+        if let Failure::Denied(denied) = &mut error.failure {
+            denied.needs = permission::to_read(range);
+        }
+        error
+    })?;
+    Ok(got.0.header.unwrap_or_default())
+}
+
+#[cfg(test)]
+mod tests;

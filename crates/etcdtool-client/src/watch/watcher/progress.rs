@@ -1,0 +1,110 @@
+//! Advances the position of quiet watches, so that they resume after a compaction during which they were connected.
+//!
+//! etcd's own progress notifications come every 10 minutes, and Kubernetes compacts every 5. So the watcher also requests them.
+
+use std::time::Duration;
+
+use etcd_client::proto::PbResponseHeader;
+use tokio::time::Instant;
+
+use super::{Watch, WatchNumber, Watcher};
+use crate::cluster::has_fix;
+
+/// Earlier members answer a request for progress also while events are still due.
+const ORDERED_SINCE: [[u32; 3]; 3] = [[3, 4, 31], [3, 5, 13], [3, 6, 0]];
+const INTERVAL: Duration = Duration::from_secs(5);
+/// The interval doubles up to this while requests get no response, or none can be sent.
+const MAX_INTERVAL: Duration = Duration::from_secs(300);
+/// Events wait while the status is requested.
+const STATUS_TIMEOUT: Duration = Duration::from_secs(1);
+
+/// The requests for progress on one stream.
+pub(super) struct Polling {
+    pub(super) due: Instant,
+    interval: Duration,
+    /// The ID of the stream's member, once its version is known to send progress after all events.
+    pub(super) ordered_member: Option<u64>,
+}
+
+impl Polling {
+    pub(super) fn new() -> Self {
+        Self {
+            due: Instant::now() + INTERVAL,
+            interval: INTERVAL,
+            ordered_member: None,
+        }
+    }
+}
+
+impl Watcher {
+    /// Keeps the position of watches without events up to date. That causes no messages, and rules out
+    /// [`Watcher::request_progress`], whose responses look the same.
+    pub fn follow_progress(&mut self) {
+        self.polling = Some(Polling::new());
+    }
+
+    /// Makes the next call of [`Watcher::next`] request progress at once.
+    pub fn poll_progress_now(&mut self) {
+        if let Some(polling) = &mut self.polling {
+            polling.due = Instant::now();
+        }
+    }
+
+    /// Whether a watch may still get events up to `revision`; none if the member cannot report its progress reliably.
+    pub fn is_behind(&self, revision: i64) -> Option<bool> {
+        let mut watches = self.watches.iter().flatten();
+        if self.ready.is_empty() && watches.all(|watch| watch.resume_revision() > revision) {
+            return Some(false);
+        }
+        self.polling.as_ref()?.ordered_member.map(|_| true)
+    }
+
+    /// The revision before which [`Watcher::next`] has returned all events of a watch; none while messages are waiting.
+    pub fn next_revision(&self, number: WatchNumber) -> Option<i64> {
+        let watch = self.watches.get(number)?.as_ref()?;
+        self.ready.is_empty().then_some(watch.next_revision)
+    }
+
+    pub(super) async fn poll_progress(&mut self) {
+        let Some(polling) = &mut self.polling else {
+            return;
+        };
+        polling.due = Instant::now() + polling.interval;
+        polling.interval = MAX_INTERVAL.min(polling.interval * 2);
+        // The proxy logs each request for progress as an error, and old ones crash.
+        if polling.ordered_member.is_none() && self.connection.is_member(STATUS_TIMEOUT).await {
+            let status = self.connection.status_of_member(STATUS_TIMEOUT).await;
+            let status = status.filter(|status| has_fix(&status.version, &ORDERED_SINCE));
+            polling.ordered_member = status.and_then(|status| Some(status.header?.member_id));
+        }
+        if let Some(stream) = self
+            .stream
+            .as_ref()
+            .filter(|_| polling.ordered_member.is_some())
+        {
+            stream.ask_progress();
+        }
+    }
+
+    /// Handles the response to a request for progress.
+    pub(super) fn advance_all(&mut self, header: &PbResponseHeader) {
+        let polling = self.polling.as_mut();
+        let Some(polling) = polling.filter(|it| it.ordered_member == Some(header.member_id)) else {
+            return;
+        };
+        (polling.due, polling.interval) = (Instant::now() + INTERVAL, INTERVAL);
+        for watch in self.watches.iter_mut().flatten() {
+            watch.advance_to(header.revision);
+        }
+    }
+}
+
+impl Watch {
+    fn advance_to(&mut self, revision: i64) {
+        // A confirmation can overtake the response to an earlier request, which does not cover this watch.
+        let is_covered = self.id.is_some() && revision > self.uncovered_until;
+        if is_covered && self.returned == 0 && revision >= self.resume_revision() {
+            self.next_revision = revision.saturating_add(1);
+        }
+    }
+}

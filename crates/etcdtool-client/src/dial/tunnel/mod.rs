@@ -2,8 +2,6 @@
 
 mod host_files;
 mod kube;
-mod kube_context;
-mod pods;
 mod program;
 mod ssh;
 
@@ -15,7 +13,7 @@ use etcd_client::proto::PbMemberListResponse;
 use tokio::time::sleep;
 
 use self::kube::Kube;
-pub use self::kube_context::{ApiServer, KubeRecord, api_server, current_context};
+pub use self::kube::{ApiServer, KubeRecord, api_server, current_context};
 use self::ssh::Ssh;
 use super::stream::Stream;
 use super::trace::{Step, Trace};

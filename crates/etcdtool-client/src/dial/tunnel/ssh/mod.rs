@@ -1,54 +1,38 @@
 //! Sockets through OpenSSH. One master process logs in, and each socket is an `ssh -W` that shares its connection.
 
+mod command;
+mod forward;
+mod master;
+
 use std::collections::HashMap;
-use std::io;
 use std::path::{Path, PathBuf};
-use std::pin::Pin;
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
-use std::task::{Context, Poll};
 use std::time::{Duration, Instant};
 
-use tokio::io::{AsyncBufReadExt, AsyncRead, BufReader, ReadBuf};
-use tokio::process::Child;
-
-use super::program::{self, Daemon, RETRY_DELAY, START_TIMEOUT, Supervisor};
-use crate::base::process::{BoundChild, Guard, Log, detach};
+use self::command::{SSH, destination, shown_destination, through};
+use self::forward::forward;
+use self::master::Master;
+use super::program::{self, RETRY_DELAY, Supervisor};
+use crate::base::process::Log;
 use crate::base::{Reporter, no_response_within};
 use crate::connection::deadline::Deadline;
 use crate::dial::error::DialError;
-use crate::dial::read_ahead::ReadAhead;
 use crate::dial::stream::Stream;
 use crate::dial::trace::{Step, Trace};
 use crate::dial::via::SshHost;
 
-const SSH: &str = "ssh";
 /// Without `-N`, ForkAfterAuthentication makes it fail.
 const PRINT_CONFIG: [&str; 2] = ["-G", "-N"];
 const CHECK: [&str; 2] = ["-O", "check"];
-const SOCKET: &str = "socket";
-/// Timeout for a log-in that may prompt. Servers allow less.
-const PROMPT_TIMEOUT: Duration = Duration::from_secs(600);
 /// The default dial timeout is for a member nearby. An SSH host can be distant, and starts a process before it responds.
 const MIN_CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
-/// Servers ban addresses from which many log-ins fail.
-const DELAY_AFTER_REFUSAL: Duration = Duration::from_secs(60);
 /// Three unanswered requests end a connection, so a silent one ends after about 8 seconds.
 const ALIVE_INTERVAL: Duration = Duration::from_secs(2);
 const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
 /// Nothing listens there, so the SSH host refuses it at once.
 const PROBE_ADDRESS: &str = "127.0.0.1:1";
-/// Ends the ssh of a jump host at its first prompt for a password. Without an answer, it would send three empty ones.
-const NO_PASSWORD: &str = r#"#!/bin/sh
-case $SSH_ASKPASS_PROMPT:$1 in
-    [!:]* | *assphrase* | *PIN* | *yes/no*) ;;
-    *) echo "Permission denied: the jump host prompts" >&2; kill $PPID ;;
-esac
-exit 1
-"#;
-/// The debug messages for a socket that the host has opened, with a master and without. ssh reports that in no other way.
-const OPENED: [&str; 2] = ["master session id", "open confirm"];
 const UNREACHED: &str = "the SSH host cannot connect to this address: check the address, that etcd runs there, and AllowTcpForwarding of sshd";
 
 pub(super) struct Ssh {
@@ -63,12 +47,6 @@ pub(super) struct Ssh {
     user: OnceLock<String>,
     /// Held while a command runs on the host, because sshd's `MaxSessions` can be as low as 1 or 2.
     session: tokio::sync::Mutex<()>,
-}
-
-struct Master {
-    host: SshHost,
-    options: Vec<String>,
-    can_prompt: AtomicBool,
 }
 
 impl Ssh {
@@ -289,64 +267,6 @@ impl Ssh {
     }
 }
 
-impl Master {
-    fn can_prompt(&self) -> bool {
-        self.can_prompt.load(Ordering::Relaxed)
-    }
-}
-
-impl Daemon for Master {
-    type Address = PathBuf;
-    const NAME: &'static str = SSH;
-
-    fn start(&self) -> io::Result<(BoundChild, Duration)> {
-        let folder = socket_folder()?;
-        // A view that fills the terminal reads the keyboard itself.
-        let is_in_view = crossterm::terminal::is_raw_mode_enabled().unwrap_or(false);
-        let (mut command, allowed) = if self.can_prompt() && !is_in_view {
-            (with_prompts(), PROMPT_TIMEOUT)
-        } else {
-            let (mut command, script) = (without_prompts(), folder.path().join("no-password"));
-            write_script(&script, NO_PASSWORD)?;
-            command.env("SSH_ASKPASS", script);
-            (command, START_TIMEOUT)
-        };
-        // These options do not reach a jump host: its master keeps running if the user's config sets `ControlPersist`.
-        command.args(["-N", "-oControlMaster=yes", "-oControlPersist=no"]);
-        command.args(["-oClearAllForwardings=yes", "-oLogLevel=INFO"]);
-        command
-            .args(&self.options)
-            .arg("-S")
-            .arg(folder.path().join(SOCKET));
-        command.args(destination(&self.host));
-        Ok((BoundChild::spawn(command, Some(folder))?, allowed))
-    }
-
-    /// ssh creates the socket after the log-in.
-    fn address(child: &BoundChild) -> Option<PathBuf> {
-        Some(child.folder()?.path().join(SOCKET)).filter(|socket| socket.exists())
-    }
-
-    /// A cleaner of temporary files may have removed the socket.
-    fn is_broken(child: &BoundChild) -> bool {
-        Self::address(child).is_none()
-    }
-
-    fn remedy(&self, message: &str) -> (String, Duration) {
-        let check = format!("check that `ssh {}` logs in", shown_destination(&self.host));
-        if !program::is_refusal(message) {
-            (check, RETRY_DELAY)
-        } else if self.can_prompt() {
-            (check, DELAY_AFTER_REFUSAL)
-        } else {
-            let hint = format!(
-                "{check} without a prompt: a script needs a known host, and a key in ssh-agent or without a passphrase"
-            );
-            (hint, DELAY_AFTER_REFUSAL)
-        }
-    }
-}
-
 /// The output of an ssh that does not connect.
 async fn ask(host: &SshHost, words: &[&str]) -> Result<String, DialError> {
     let mut command = Command::new(SSH);
@@ -364,156 +284,10 @@ pub(super) async fn host_name(host: &SshHost) -> Option<String> {
     name.map(str::to_owned)
 }
 
-/// An ssh that uses the master with this socket, or else the user's configuration.
-fn through(socket: Option<&Path>) -> Command {
-    let mut command = without_prompts();
-    match socket {
-        // If the master has just ended, this process must not log in by itself.
-        Some(socket) => command
-            .args(["-F/dev/null", "-oProxyCommand=false", "-S"])
-            .arg(socket),
-        None => command.arg("-oControlMaster=no"),
-    };
-    command
-}
-
 /// A refusal is a response, too.
 async fn responds(probe: Command) -> bool {
     Deadline::after(PROBE_TIMEOUT)
         .limit(forward(probe, true))
         .await
         .is_some()
-}
-
-fn write_script(path: &Path, text: &str) -> io::Result<()> {
-    let mut options = std::fs::File::options();
-    #[cfg(unix)]
-    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o700);
-    io::Write::write_all(
-        &mut options.write(true).create_new(true).open(path)?,
-        text.as_bytes(),
-    )
-}
-
-fn shown_destination(host: &SshHost) -> String {
-    let words = destination(host).into_iter().filter(|word| word != "--");
-    Vec::from_iter(words).join(" ")
-}
-
-/// The last arguments of each ssh.
-fn destination(SshHost { user, host, port }: &SshHost) -> Vec<String> {
-    let user = user.iter().flat_map(|user| ["-l".to_owned(), user.clone()]);
-    let port = port
-        .iter()
-        .flat_map(|port| ["-p".to_owned(), port.to_string()]);
-    user.chain(port)
-        .chain(["--".to_owned(), host.clone()])
-        .collect()
-}
-
-/// ssh in the terminal's process group. It ignores Ctrl-C, after which a command may have to release a lock.
-fn with_prompts() -> Command {
-    let mut command = Command::new("sh");
-    command.args(["-c", r#"trap '' INT; exec "$0" "$@""#, SSH]);
-    command
-}
-
-fn without_prompts() -> Command {
-    let mut command = Command::new(SSH);
-    command.arg("-oBatchMode=yes");
-    // The ssh for a jump host inherits the variables, but not the option.
-    command
-        .env("SSH_ASKPASS", "false")
-        .env("SSH_ASKPASS_REQUIRE", "force");
-    detach(&mut command);
-    command
-}
-
-/// A private folder. The path of a socket has at most 104 bytes, and ssh expands some characters in it.
-fn socket_folder() -> io::Result<tempfile::TempDir> {
-    let is_plain = |path: &str| path.len() < 56 && !path.contains(['%', '$', '~']);
-    let parent = Some(std::env::temp_dir()).filter(|path| path.to_str().is_some_and(is_plain));
-    let mut builder = tempfile::Builder::new();
-    #[cfg(unix)]
-    builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
-    builder
-        .prefix("etcdtool-ssh-")
-        .tempdir_in(parent.unwrap_or_else(|| "/tmp".into()))
-}
-
-/// Starts an `ssh -W`, and waits until the host has connected.
-async fn forward(
-    mut command: Command,
-    ends_with_master: bool,
-) -> Result<Box<dyn Stream>, DialError> {
-    command.stdin(Stdio::piped()).stderr(Stdio::piped());
-    let mut command = tokio::process::Command::from(command);
-    command.kill_on_drop(true);
-    let started = spawn_with_output(command);
-    let (mut child, stdout) = started.map_err(|error| program::not_started(SSH, &error))?;
-    let id = child.id().filter(|_| !ends_with_master);
-    let guard = id.and_then(|id| Guard::start(id, None));
-    let (Some(stdin), Some(stderr)) = (child.stdin.take(), child.stderr.take()) else {
-        return Err(program::failure(SSH, ["it has no pipes"]));
-    };
-    let (mut lines, mut messages) = (BufReader::new(stderr).split(b'\n'), Vec::new());
-    while let Ok(Some(line)) = lines.next_segment().await {
-        let line = String::from_utf8_lossy(&line).into_owned();
-        if !line.starts_with("debug") && !line.starts_with("OpenSSH") {
-            messages.push(line);
-        } else if OPENED.iter().any(|text| line.contains(text)) {
-            tokio::spawn(async move { while let Ok(Some(_)) = lines.next_segment().await {} });
-            let output = Output {
-                stdout,
-                _guard: guard,
-                _child: child,
-            };
-            return Ok(Box::new(ReadAhead::new(tokio::io::join(output, stdin))));
-        }
-    }
-    // The master's message is read by another thread.
-    tokio::time::sleep(Duration::from_millis(10)).await;
-    Err(program::failure(SSH, messages))
-}
-
-#[cfg(unix)]
-type Stdout = tokio::net::UnixStream;
-#[cfg(not(unix))]
-type Stdout = tokio::process::ChildStdout;
-
-/// Uses a socket with a large buffer. With the 64 KiB of a pipe, ssh and this program would wait for each other.
-#[cfg(unix)]
-fn spawn_with_output(mut command: tokio::process::Command) -> io::Result<(Child, Stdout)> {
-    use std::os::fd::OwnedFd;
-    let (ours, theirs) = std::os::unix::net::UnixStream::pair()?;
-    let theirs = OwnedFd::from(theirs);
-    // Only this type has the option, which applies to any socket.
-    let options = tokio::net::TcpSocket::from_std_stream(theirs.try_clone()?.into());
-    let _ = options.set_send_buffer_size(2 << 20);
-    ours.set_nonblocking(true)?;
-    Ok((command.stdout(theirs).spawn()?, Stdout::from_std(ours)?))
-}
-
-#[cfg(not(unix))]
-fn spawn_with_output(mut command: tokio::process::Command) -> io::Result<(Child, Stdout)> {
-    let mut child = command.stdout(Stdio::piped()).spawn()?;
-    let stdout = child.stdout.take().ok_or(io::ErrorKind::BrokenPipe)?;
-    Ok((child, stdout))
-}
-
-/// The standard output of a process that is killed with it. At a frozen member, closing the pipes would not end it.
-struct Output {
-    stdout: Stdout,
-    _guard: Option<Guard>,
-    _child: Child,
-}
-
-impl AsyncRead for Output {
-    fn poll_read(
-        mut self: Pin<&mut Self>,
-        cx: &mut Context<'_>,
-        buffer: &mut ReadBuf<'_>,
-    ) -> Poll<io::Result<()>> {
-        Pin::new(&mut self.stdout).poll_read(cx, buffer)
-    }
 }

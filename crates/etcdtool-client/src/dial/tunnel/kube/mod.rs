@@ -1,7 +1,12 @@
 //! Sockets through `kubectl port-forward`: one process for each pod and port.
 
+mod certificate_name;
+mod context;
+mod find_pods;
+mod pods;
+mod port_forward;
+
 use std::collections::HashMap;
-use std::io;
 use std::net::Ipv4Addr;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
@@ -9,15 +14,15 @@ use std::time::{Duration, Instant};
 use etcd_client::proto::PbMemberListResponse;
 use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
-use serde_json::Value;
 use tokio::net::TcpStream;
 
-use super::kube_context::{Choice, KUBECTL, KubeRecord, kubectl};
-use super::pods::{self, Advertised, Pod, Slot};
-use super::program::{self, Daemon, RETRY_DELAY, START_TIMEOUT, Supervisor};
+pub use self::context::{ApiServer, KubeRecord, api_server, current_context};
+use self::context::{Choice, KUBECTL};
+use self::pods::{Advertised, Pod, Slot};
+use self::port_forward::PortForward;
+use super::program::{self, START_TIMEOUT, Supervisor};
+use crate::base::Reporter;
 use crate::base::error::Stage;
-use crate::base::process::{BoundChild, detach};
-use crate::base::{Reporter, shell_word};
 use crate::connection::deadline::Deadline;
 use crate::connection::protection::Protection;
 use crate::dial::endpoint::{Address, Endpoint};
@@ -26,10 +31,8 @@ use crate::dial::read_ahead::ReadAhead;
 use crate::dial::stream::Stream;
 use crate::dial::trace::{Step, Trace};
 use crate::dial::via::KubeObject;
-use crate::tls::{self, Tls};
+use crate::tls::Tls;
 
-/// Each pod needs a process. A service with more is not that of etcd.
-const MAX_PODS: usize = 32;
 /// Minimum time between two lists of the pods, and between two searches for the pod of a member.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(3);
 
@@ -57,13 +60,6 @@ struct State {
     failure: Option<DialError>,
     listed: Option<Instant>,
     searched: Option<Instant>,
-}
-
-struct PortForward {
-    /// The namespace and the context.
-    flags: Vec<String>,
-    pod: String,
-    port: u16,
 }
 
 impl Kube {
@@ -166,34 +162,6 @@ impl Kube {
             .collect()
     }
 
-    fn flag_words(&self) -> String {
-        shell_words(&self.flags())
-    }
-
-    async fn get(
-        &self,
-        kind: &str,
-        argument: &str,
-        reporter: Option<&Reporter>,
-    ) -> Result<Value, DialError> {
-        let command = kubectl(&self.flags(), &["get", kind, argument, "--output=json"]);
-        let output = program::output(KUBECTL, command, reporter)
-            .await
-            .map_err(|mut error| {
-                let check = || {
-                    format!(
-                        "check that `kubectl get {kind} {}` works",
-                        self.flag_words()
-                    )
-                };
-                error.hint.get_or_insert_with(check);
-                error
-            })?;
-        serde_json::from_slice(&output).map_err(|error| {
-            program::failure(KUBECTL, [format!("its output is not JSON: {error}")])
-        })
-    }
-
     /// Updates the pods, unless they were listed a short time ago.
     async fn list(&self, reporter: Option<&Reporter>) -> Result<(), DialError> {
         if is_due(&mut self.state().listed) {
@@ -220,46 +188,6 @@ impl Kube {
             kube.list(None).await.is_ok()
         });
         task.await.unwrap_or(false)
-    }
-
-    /// Includes the pods that are not ready, as all are in a cluster without a quorum.
-    async fn find_pods(&self, reporter: Option<&Reporter>) -> Result<Vec<Pod>, DialError> {
-        let object = &self.object;
-        let KubeObject {
-            namespace, name, ..
-        } = object;
-        let failed = |problem: &str| {
-            let kind = if object.is_pod { "pod" } else { "service" };
-            DialError::new(Stage::Connect, format!("the {kind} {name} {problem}"))
-                .hint(&format!("`kubectl get services,pods {}` lists them; name one pod with kube://{namespace}/pod/NAME", self.flag_words()))
-        };
-        if object.is_pod {
-            let pod = Pod::parse(
-                &self.get("pod", name, reporter).await?,
-                object.port.map(Value::from).as_ref(),
-                object,
-            );
-            return Ok(vec![pod.ok_or_else(|| failed("has ended"))?]);
-        }
-        let service = self.get("service", name, reporter).await?;
-        let selector = pods::selector(&service).ok_or_else(|| failed("has no selector"))?;
-        let target = pods::target_port(&service, object.port).ok_or_else(|| {
-            failed("has several ports").hint(&format!(
-                "name the port for clients: kube://{namespace}/{name}:PORT"
-            ))
-        })?;
-        let list = self
-            .get("pods", &format!("--selector={selector}"), reporter)
-            .await?;
-        let pods = pods::items(&list, "/items").iter();
-        let pods: Vec<_> = pods
-            .filter_map(|pod| Pod::parse(pod, Some(&target), object))
-            .collect();
-        match pods.len() {
-            0 => Err(failed("has no pods")),
-            1..=MAX_PODS => Ok(pods),
-            count => Err(failed(&format!("has {count} pods, too many for etcd"))),
-        }
     }
 
     fn forward(&self, pod: &str, port: u16) -> Arc<Supervisor<PortForward>> {
@@ -302,46 +230,6 @@ impl Kube {
         let state = self.state();
         let mut of_pods = state.slots.iter().filter_map(|slot| state.endpoint(slot));
         of_pods.find(|pod| pod.is_same_place(endpoint))
-    }
-
-    fn unnamed(&self) -> MutexGuard<'_, Option<Tls>> {
-        self.unnamed.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    async fn name_certificates(&self) {
-        let Some(tls) = self.unnamed().clone() else {
-            return;
-        };
-        if let Some(position) = self.find_certificate_name(&tls).await {
-            self.state().certificate_name = Some(position);
-            *self.unnamed() = None;
-        }
-    }
-
-    /// Chooses among the names that Kubernetes gives to a pod. This sends nothing but the start of a handshake, and each
-    /// connection then verifies the certificate for the chosen name.
-    async fn find_certificate_name(&self, tls: &Tls) -> Option<usize> {
-        let probes = self.pods().into_iter().map(async |pod| {
-            let (port, _) = self.forward(&pod.name, pod.port).ready().await.ok()?;
-            let socket = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await.ok()?;
-            // With an address, the handshake has no name.
-            let chain = tls
-                .presented_by(Box::new(socket), tls::server_name("127.0.0.1")?)
-                .await;
-            let names = &chain.first()?.contents.as_ref().ok()?.names;
-            Some(pod.name_among(names))
-        });
-        let mut probes = FuturesUnordered::from_iter(probes);
-        // A certificate with none of the names ends the search, too.
-        let mut fallback = None;
-        while let Some(shown) = probes.next().await {
-            match shown {
-                Some(Some(position)) => return Some(position),
-                Some(None) => fallback = Some(0),
-                None => {}
-            }
-        }
-        fallback
     }
 
     pub(super) async fn unmatched(self: &Arc<Self>, list: &PbMemberListResponse) -> Vec<Endpoint> {
@@ -444,60 +332,6 @@ impl State {
     }
 }
 
-impl Daemon for PortForward {
-    /// On loopback.
-    type Address = u16;
-    const NAME: &'static str = KUBECTL;
-
-    fn start(&self) -> io::Result<(BoundChild, Duration)> {
-        let (pod, ports) = (format!("pod/{}", self.pod), format!(":{}", self.port));
-        let mut command = kubectl(
-            &self.flags,
-            &["port-forward", "--address=127.0.0.1", &pod, &ports],
-        );
-        detach(&mut command);
-        Ok((BoundChild::spawn(command, None)?, START_TIMEOUT))
-    }
-
-    fn address(child: &BoundChild) -> Option<u16> {
-        child.log().lines().iter().find_map(|line| {
-            let rest = line.strip_prefix("Forwarding from 127.0.0.1:")?;
-            rest.split(' ').next()?.parse().ok()
-        })
-    }
-
-    /// kubectl keeps running after it has lost the API server, and before 1.23 also after it has lost the pod.
-    fn is_broken(child: &BoundChild) -> bool {
-        child.log().lines().iter().any(|line| is_loss(line))
-    }
-
-    fn remedy(&self, _: &str) -> (String, Duration) {
-        let (flags, Self { pod, port, .. }) = (shell_words(&self.flags), self);
-        (
-            format!("check that `kubectl port-forward {flags} pod/{pod} :{port}` works"),
-            RETRY_DELAY,
-        )
-    }
-}
-
-/// Whether the line reports a lost API server or pod. A credential plugin writes to the same stderr.
-fn is_loss(line: &str) -> bool {
-    // Newer versions begin these messages with a capital letter.
-    let line = line.to_ascii_lowercase();
-    let is_of_stream = [
-        "error creating error stream",
-        "error creating forwarding stream",
-    ];
-    is_of_stream.iter().any(|sign| line.contains(sign))
-        || line
-            .split_once("an error occurred forwarding")
-            .is_some_and(|(_, reason)| reason.contains("sandbox"))
-}
-
-fn shell_words(flags: &[String]) -> String {
-    Vec::from_iter(flags.iter().map(|flag| shell_word(flag))).join(" ")
-}
-
 /// Returns true at most once in [`REFRESH_INTERVAL`].
 fn is_due(last: &mut Option<Instant>) -> bool {
     let is_due = last.is_none_or(|last| last.elapsed() >= REFRESH_INTERVAL);
@@ -522,27 +356,4 @@ fn advertised(list: &PbMemberListResponse) -> Vec<Advertised> {
         }
     }
     all
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_errors_of_the_forwarding_count_as_a_loss() {
-        assert!(is_loss(
-            "portforward.go:347] error creating error stream for port 1 -> 2379: EOF"
-        ));
-        assert!(is_loss(
-            "an error occurred forwarding 1 -> 2379: failed to find sandbox \"ab\" in store"
-        ));
-        assert!(!is_loss(
-            "an error occurred forwarding 1 -> 2379: connection refused"
-        ));
-        assert!(is_loss(
-            r#"portforward.go:476] "Error creating error stream" err="Timeout occurred""#
-        ));
-        assert!(!is_loss("Using profile sandbox"));
-        assert!(!is_loss("error creating the cache directory"));
-    }
 }

@@ -5,8 +5,8 @@ use std::process::Command;
 use ring::digest::{SHA256, digest};
 use serde_json::Value;
 
-use super::program;
 use crate::base::{Message, Suggestion, message, to_hex};
+use crate::dial::tunnel::program;
 
 pub(super) const KUBECTL: &str = "kubectl";
 

@@ -1,0 +1,93 @@
+//! The `kubectl port-forward` process for one port of a pod.
+
+use std::io;
+use std::time::Duration;
+
+use super::context::{KUBECTL, kubectl};
+use crate::base::process::{BoundChild, detach};
+use crate::base::shell_word;
+use crate::dial::tunnel::program::{Daemon, RETRY_DELAY, START_TIMEOUT};
+
+pub(super) struct PortForward {
+    /// The namespace and the context.
+    pub(super) flags: Vec<String>,
+    pub(super) pod: String,
+    pub(super) port: u16,
+}
+
+impl Daemon for PortForward {
+    /// On loopback.
+    type Address = u16;
+    const NAME: &'static str = KUBECTL;
+
+    fn start(&self) -> io::Result<(BoundChild, Duration)> {
+        let (pod, ports) = (format!("pod/{}", self.pod), format!(":{}", self.port));
+        let mut command = kubectl(
+            &self.flags,
+            &["port-forward", "--address=127.0.0.1", &pod, &ports],
+        );
+        detach(&mut command);
+        Ok((BoundChild::spawn(command, None)?, START_TIMEOUT))
+    }
+
+    fn address(child: &BoundChild) -> Option<u16> {
+        child.log().lines().iter().find_map(|line| {
+            let rest = line.strip_prefix("Forwarding from 127.0.0.1:")?;
+            rest.split(' ').next()?.parse().ok()
+        })
+    }
+
+    /// kubectl keeps running after it has lost the API server, and before 1.23 also after it has lost the pod.
+    fn is_broken(child: &BoundChild) -> bool {
+        child.log().lines().iter().any(|line| is_loss(line))
+    }
+
+    fn remedy(&self, _: &str) -> (String, Duration) {
+        let (flags, Self { pod, port, .. }) = (shell_words(&self.flags), self);
+        (
+            format!("check that `kubectl port-forward {flags} pod/{pod} :{port}` works"),
+            RETRY_DELAY,
+        )
+    }
+}
+
+/// Whether the line reports a lost API server or pod. A credential plugin writes to the same stderr.
+fn is_loss(line: &str) -> bool {
+    // Newer versions begin these messages with a capital letter.
+    let line = line.to_ascii_lowercase();
+    let is_of_stream = [
+        "error creating error stream",
+        "error creating forwarding stream",
+    ];
+    is_of_stream.iter().any(|sign| line.contains(sign))
+        || line
+            .split_once("an error occurred forwarding")
+            .is_some_and(|(_, reason)| reason.contains("sandbox"))
+}
+
+pub(super) fn shell_words(flags: &[String]) -> String {
+    Vec::from_iter(flags.iter().map(|flag| shell_word(flag))).join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_errors_of_the_forwarding_count_as_a_loss() {
+        assert!(is_loss(
+            "portforward.go:347] error creating error stream for port 1 -> 2379: EOF"
+        ));
+        assert!(is_loss(
+            "an error occurred forwarding 1 -> 2379: failed to find sandbox \"ab\" in store"
+        ));
+        assert!(!is_loss(
+            "an error occurred forwarding 1 -> 2379: connection refused"
+        ));
+        assert!(is_loss(
+            r#"portforward.go:476] "Error creating error stream" err="Timeout occurred""#
+        ));
+        assert!(!is_loss("Using profile sandbox"));
+        assert!(!is_loss("error creating the cache directory"));
+    }
+}

@@ -1,0 +1,56 @@
+//! Builds the command lines of ssh.
+
+use std::path::Path;
+use std::process::Command;
+
+use crate::base::process::detach;
+use crate::dial::via::SshHost;
+
+pub(super) const SSH: &str = "ssh";
+
+/// An ssh that uses the master with this socket, or else the user's configuration.
+pub(super) fn through(socket: Option<&Path>) -> Command {
+    let mut command = without_prompts();
+    match socket {
+        // If the master has just ended, this process must not log in by itself.
+        Some(socket) => command
+            .args(["-F/dev/null", "-oProxyCommand=false", "-S"])
+            .arg(socket),
+        None => command.arg("-oControlMaster=no"),
+    };
+    command
+}
+
+pub(super) fn shown_destination(host: &SshHost) -> String {
+    let words = destination(host).into_iter().filter(|word| word != "--");
+    Vec::from_iter(words).join(" ")
+}
+
+/// The last arguments of each ssh.
+pub(super) fn destination(SshHost { user, host, port }: &SshHost) -> Vec<String> {
+    let user = user.iter().flat_map(|user| ["-l".to_owned(), user.clone()]);
+    let port = port
+        .iter()
+        .flat_map(|port| ["-p".to_owned(), port.to_string()]);
+    user.chain(port)
+        .chain(["--".to_owned(), host.clone()])
+        .collect()
+}
+
+/// ssh in the terminal's process group. It ignores Ctrl-C, after which a command may have to release a lock.
+pub(super) fn with_prompts() -> Command {
+    let mut command = Command::new("sh");
+    command.args(["-c", r#"trap '' INT; exec "$0" "$@""#, SSH]);
+    command
+}
+
+pub(super) fn without_prompts() -> Command {
+    let mut command = Command::new(SSH);
+    command.arg("-oBatchMode=yes");
+    // The ssh for a jump host inherits the variables, but not the option.
+    command
+        .env("SSH_ASKPASS", "false")
+        .env("SSH_ASKPASS_REQUIRE", "force");
+    detach(&mut command);
+    command
+}

@@ -1,0 +1,97 @@
+//! One socket through the SSH host: the standard input and output of an `ssh -W`.
+
+use std::io;
+use std::pin::Pin;
+use std::process::{Command, Stdio};
+use std::task::{Context, Poll};
+use std::time::Duration;
+
+use tokio::io::{AsyncBufReadExt, AsyncRead, BufReader, ReadBuf};
+use tokio::process::Child;
+
+use super::command::SSH;
+use crate::base::process::Guard;
+use crate::dial::error::DialError;
+use crate::dial::read_ahead::ReadAhead;
+use crate::dial::stream::Stream;
+use crate::dial::tunnel::program;
+
+/// The debug messages for a socket that the host has opened, with a master and without. ssh reports that in no other way.
+const OPENED: [&str; 2] = ["master session id", "open confirm"];
+
+/// Starts an `ssh -W`, and waits until the host has connected.
+pub(super) async fn forward(
+    mut command: Command,
+    ends_with_master: bool,
+) -> Result<Box<dyn Stream>, DialError> {
+    command.stdin(Stdio::piped()).stderr(Stdio::piped());
+    let mut command = tokio::process::Command::from(command);
+    command.kill_on_drop(true);
+    let started = spawn_with_output(command);
+    let (mut child, stdout) = started.map_err(|error| program::not_started(SSH, &error))?;
+    let id = child.id().filter(|_| !ends_with_master);
+    let guard = id.and_then(|id| Guard::start(id, None));
+    let (Some(stdin), Some(stderr)) = (child.stdin.take(), child.stderr.take()) else {
+        return Err(program::failure(SSH, ["it has no pipes"]));
+    };
+    let (mut lines, mut messages) = (BufReader::new(stderr).split(b'\n'), Vec::new());
+    while let Ok(Some(line)) = lines.next_segment().await {
+        let line = String::from_utf8_lossy(&line).into_owned();
+        if !line.starts_with("debug") && !line.starts_with("OpenSSH") {
+            messages.push(line);
+        } else if OPENED.iter().any(|text| line.contains(text)) {
+            tokio::spawn(async move { while let Ok(Some(_)) = lines.next_segment().await {} });
+            let output = Output {
+                stdout,
+                _guard: guard,
+                _child: child,
+            };
+            return Ok(Box::new(ReadAhead::new(tokio::io::join(output, stdin))));
+        }
+    }
+    // The master's message is read by another thread.
+    tokio::time::sleep(Duration::from_millis(10)).await;
+    Err(program::failure(SSH, messages))
+}
+
+#[cfg(unix)]
+type Stdout = tokio::net::UnixStream;
+#[cfg(not(unix))]
+type Stdout = tokio::process::ChildStdout;
+
+/// Uses a socket with a large buffer. With the 64 KiB of a pipe, ssh and this program would wait for each other.
+#[cfg(unix)]
+fn spawn_with_output(mut command: tokio::process::Command) -> io::Result<(Child, Stdout)> {
+    use std::os::fd::OwnedFd;
+    let (ours, theirs) = std::os::unix::net::UnixStream::pair()?;
+    let theirs = OwnedFd::from(theirs);
+    // Only this type has the option, which applies to any socket.
+    let options = tokio::net::TcpSocket::from_std_stream(theirs.try_clone()?.into());
+    let _ = options.set_send_buffer_size(2 << 20);
+    ours.set_nonblocking(true)?;
+    Ok((command.stdout(theirs).spawn()?, Stdout::from_std(ours)?))
+}
+
+#[cfg(not(unix))]
+fn spawn_with_output(mut command: tokio::process::Command) -> io::Result<(Child, Stdout)> {
+    let mut child = command.stdout(Stdio::piped()).spawn()?;
+    let stdout = child.stdout.take().ok_or(io::ErrorKind::BrokenPipe)?;
+    Ok((child, stdout))
+}
+
+/// The standard output of a process that is killed with it. At a frozen member, closing the pipes would not end it.
+struct Output {
+    stdout: Stdout,
+    _guard: Option<Guard>,
+    _child: Child,
+}
+
+impl AsyncRead for Output {
+    fn poll_read(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+        buffer: &mut ReadBuf<'_>,
+    ) -> Poll<io::Result<()>> {
+        Pin::new(&mut self.stdout).poll_read(cx, buffer)
+    }
+}

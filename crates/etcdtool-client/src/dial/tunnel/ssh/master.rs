@@ -1,0 +1,111 @@
+//! The ssh process that logs in, and whose connection all sockets share.
+
+use std::io;
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use super::command::{SSH, destination, shown_destination, with_prompts, without_prompts};
+use crate::base::process::BoundChild;
+use crate::dial::tunnel::program::{self, Daemon, RETRY_DELAY, START_TIMEOUT};
+use crate::dial::via::SshHost;
+
+const SOCKET: &str = "socket";
+/// Timeout for a log-in that may prompt. Servers allow less.
+const PROMPT_TIMEOUT: Duration = Duration::from_secs(600);
+/// Servers ban addresses from which many log-ins fail.
+const DELAY_AFTER_REFUSAL: Duration = Duration::from_secs(60);
+/// Ends the ssh of a jump host at its first prompt for a password. Without an answer, it would send three empty ones.
+const NO_PASSWORD: &str = r#"#!/bin/sh
+case $SSH_ASKPASS_PROMPT:$1 in
+    [!:]* | *assphrase* | *PIN* | *yes/no*) ;;
+    *) echo "Permission denied: the jump host prompts" >&2; kill $PPID ;;
+esac
+exit 1
+"#;
+
+pub(super) struct Master {
+    pub(super) host: SshHost,
+    pub(super) options: Vec<String>,
+    pub(super) can_prompt: AtomicBool,
+}
+
+impl Master {
+    fn can_prompt(&self) -> bool {
+        self.can_prompt.load(Ordering::Relaxed)
+    }
+}
+
+impl Daemon for Master {
+    type Address = PathBuf;
+    const NAME: &'static str = SSH;
+
+    fn start(&self) -> io::Result<(BoundChild, Duration)> {
+        let folder = socket_folder()?;
+        // A view that fills the terminal reads the keyboard itself.
+        let is_in_view = crossterm::terminal::is_raw_mode_enabled().unwrap_or(false);
+        let (mut command, allowed) = if self.can_prompt() && !is_in_view {
+            (with_prompts(), PROMPT_TIMEOUT)
+        } else {
+            let (mut command, script) = (without_prompts(), folder.path().join("no-password"));
+            write_script(&script, NO_PASSWORD)?;
+            command.env("SSH_ASKPASS", script);
+            (command, START_TIMEOUT)
+        };
+        // These options do not reach a jump host: its master keeps running if the user's config sets `ControlPersist`.
+        command.args(["-N", "-oControlMaster=yes", "-oControlPersist=no"]);
+        command.args(["-oClearAllForwardings=yes", "-oLogLevel=INFO"]);
+        command
+            .args(&self.options)
+            .arg("-S")
+            .arg(folder.path().join(SOCKET));
+        command.args(destination(&self.host));
+        Ok((BoundChild::spawn(command, Some(folder))?, allowed))
+    }
+
+    /// ssh creates the socket after the log-in.
+    fn address(child: &BoundChild) -> Option<PathBuf> {
+        Some(child.folder()?.path().join(SOCKET)).filter(|socket| socket.exists())
+    }
+
+    /// A cleaner of temporary files may have removed the socket.
+    fn is_broken(child: &BoundChild) -> bool {
+        Self::address(child).is_none()
+    }
+
+    fn remedy(&self, message: &str) -> (String, Duration) {
+        let check = format!("check that `ssh {}` logs in", shown_destination(&self.host));
+        if !program::is_refusal(message) {
+            (check, RETRY_DELAY)
+        } else if self.can_prompt() {
+            (check, DELAY_AFTER_REFUSAL)
+        } else {
+            let hint = format!(
+                "{check} without a prompt: a script needs a known host, and a key in ssh-agent or without a passphrase"
+            );
+            (hint, DELAY_AFTER_REFUSAL)
+        }
+    }
+}
+
+fn write_script(path: &Path, text: &str) -> io::Result<()> {
+    let mut options = std::fs::File::options();
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o700);
+    io::Write::write_all(
+        &mut options.write(true).create_new(true).open(path)?,
+        text.as_bytes(),
+    )
+}
+
+/// A private folder. The path of a socket has at most 104 bytes, and ssh expands some characters in it.
+fn socket_folder() -> io::Result<tempfile::TempDir> {
+    let is_plain = |path: &str| path.len() < 56 && !path.contains(['%', '$', '~']);
+    let parent = Some(std::env::temp_dir()).filter(|path| path.to_str().is_some_and(is_plain));
+    let mut builder = tempfile::Builder::new();
+    #[cfg(unix)]
+    builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
+    builder
+        .prefix("etcdtool-ssh-")
+        .tempdir_in(parent.unwrap_or_else(|| "/tmp".into()))
+}

@@ -1,0 +1,264 @@
+//! The flags that describe the new cluster of a restore, and their checks.
+
+use std::collections::BTreeSet;
+use std::ffi::OsStr;
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+use etcd_files::{Member, NewCluster};
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::base::files::shown_name;
+use etcdtool_client::base::{Reporter, Suggestion, message, shell_bytes};
+use etcdtool_cluster::in_place::InPlace;
+use etcdtool_cluster::new_members;
+
+use super::bump::{Bump, BumpKind};
+use super::output::SnapshotRestoreOutput;
+use super::write::check_empty;
+use crate::output::Printer;
+
+/// The new cluster, and where its data is written.
+#[derive(Args, Clone, Debug)]
+pub struct RestoreOptions {
+    /// Data directory to create [default: NAME.etcd]
+    #[arg(long, value_name = "DIR", conflicts_with = "into")]
+    data_dir: Option<PathBuf>,
+    /// Directory for the write-ahead log, if etcd runs with --wal-dir
+    #[arg(long, value_name = "DIR", conflicts_with = "into")]
+    pub(super) wal_dir: Option<PathBuf>,
+    /// Replace the data in --data-dir, and keep the old data in member.old
+    ///
+    /// etcd must be stopped. The new files get the old owner. A single member keeps its name and its peer URLs, unless flags
+    /// name others. After an interruption, etcd has its old data or refuses to start: repeat the command.
+    #[arg(long, requires = "data_dir", conflicts_with = "into")]
+    pub(super) in_place: bool,
+    /// Name of the member
+    #[arg(long, value_name = "NAME", default_value = DEFAULT_NAME)]
+    pub(super) name: String,
+    /// All members of the new cluster, as NAME=URL,… [default: only this one]
+    #[arg(long, value_name = "MEMBERS")]
+    initial_cluster: Option<String>,
+    /// Text that makes the new cluster's ID unique [default: from the snapshot]
+    #[arg(long, value_name = "TOKEN")]
+    initial_cluster_token: Option<String>,
+    /// Peer URLs of the member [default: those in --initial-cluster]
+    #[arg(long, value_name = "URLS", value_delimiter = ',')]
+    initial_advertise_peer_urls: Vec<String>,
+    /// Show how to restore all these members, as NAME=URL,…
+    #[arg(long, value_name = "MEMBERS", conflicts_with_all = ["name", "initial_cluster", "initial_advertise_peer_urls"])]
+    pub(super) members: Option<String>,
+    /// Write the data directory of each of the --members below DIR
+    #[arg(long, value_name = "DIR", requires = "members")]
+    pub(super) into: Option<PathBuf>,
+    /// Accept a file with a wrong checksum or without one
+    #[arg(long)]
+    pub(super) skip_hash_check: bool,
+    /// Raise the revision by N and mark it as compacted
+    ///
+    /// By default, only a snapshot with objects of Kubernetes is raised: to 10,000 for each second since 2020. It is raised by
+    /// 1,000,000,000 instead if it is above that number, or if --initial-cluster has several members.
+    #[arg(long, value_name = "N")]
+    pub(super) bump_revision: Option<u64>,
+    /// Accepted as in etcdutl: a raised revision is always marked
+    #[arg(long, requires = "bump_revision")]
+    mark_compacted: bool,
+}
+
+pub(super) const DEFAULT_NAME: &str = "default";
+const DEFAULT_URL: &str = "http://localhost:2380";
+const TOKEN_START: &str = "restored-";
+
+/// The same command on each machine would make separate clusters, and on one machine a second cluster beside the old one.
+fn one_of_several(members: &[Member]) -> Error {
+    let urls = members.iter().filter(|it| !it.name.is_empty());
+    let urls = urls.flat_map(|it| it.peer_urls.iter().map(|url| format!("{}={url}", it.name)));
+    let mut urls = Vec::from_iter(urls);
+    urls.sort();
+    let message = format!(
+        "the old cluster has {} members; nothing was changed",
+        members.len()
+    );
+    Error::usage(message).hint(message!(
+        "stop them all, and add --members {} for the commands of each; with --name and --initial-cluster, the new cluster can have other members. If only this member is lost, use `{}`",
+        shell_bytes(urls.join(",").as_bytes()),
+        Suggestion::on_cluster("member replace")
+    ))
+}
+
+impl RestoreOptions {
+    /// Finds mistakes in the flags before a source is built, which can take a while.
+    pub(in crate::commands) fn check_early(
+        &self,
+        reporter: &Reporter,
+        printer: &mut Printer,
+    ) -> Result<()> {
+        printer.check::<SnapshotRestoreOutput>()?;
+        self.members()?;
+        if self.members.is_none() || self.into.is_some() {
+            self.check_directories(reporter)?;
+        }
+        Ok(())
+    }
+
+    /// The options with the name and the peer URLs of the replaced member, unless they name another one.
+    pub(super) fn with_defaults_of(&self, old: Option<&Member>) -> Self {
+        let mut options = self.clone();
+        if let Some(old) = old
+            && self.initial_cluster.is_none()
+            && [DEFAULT_NAME, &old.name].contains(&self.name.as_str())
+            && !old.name.is_empty()
+        {
+            options.name.clone_from(&old.name);
+            if self.initial_advertise_peer_urls.is_empty() {
+                options
+                    .initial_advertise_peer_urls
+                    .clone_from(&old.peer_urls);
+            }
+        }
+        options
+    }
+
+    /// The text on which the ID of the new cluster depends. `hash` is that of the backup.
+    pub(super) fn token(&self, hash: u32, bump: Bump, reporter: &Reporter) -> String {
+        // The same on each machine, and another one than that of the old cluster.
+        let own = format!("{TOKEN_START}{hash:08x}");
+        let Some(token) = &self.initial_cluster_token else {
+            // Members with different revisions must not form one cluster.
+            return match (&self.members, bump.kind) {
+                (Some(_), BumpKind::Rising) => format!("{own}-{:08x}", bump.revisions),
+                _ => own,
+            };
+        };
+        match suffix_of_plan(token) {
+            // Members from different backups would form one cluster with different data.
+            Some(suffix) if !token.starts_with(&own) => {
+                reporter.warn_always("this command was written for another backup: the member can join only members that are restored from this one");
+                format!("{own}{suffix}")
+            }
+            _ => token.clone(),
+        }
+    }
+
+    /// Names and peer URLs of all members of the new cluster.
+    pub(super) fn members(&self) -> Result<Vec<(String, Vec<String>)>> {
+        if let Some(list) = &self.members {
+            return new_members::parse("--members", list);
+        }
+        if self.name.is_empty() {
+            return Err(Error::usage("--name is empty"));
+        }
+        let own = self.initial_advertise_peer_urls.iter();
+        let own: Vec<_> = own.map(|url| format!("{}={url}", self.name)).collect();
+        let own = if own.is_empty() {
+            None
+        } else {
+            Some(new_members::parse(
+                "--initial-advertise-peer-urls",
+                &own.join(","),
+            )?)
+        };
+        let Some(list) = &self.initial_cluster else {
+            let default = || vec![(self.name.clone(), vec![DEFAULT_URL.to_owned()])];
+            return Ok(own.unwrap_or_else(default));
+        };
+        let members = new_members::parse("--initial-cluster", list)?;
+        let Some((_, urls)) = members.iter().find(|(name, _)| *name == self.name) else {
+            let message = format!("--initial-cluster does not contain --name '{}'", self.name);
+            return Err(Error::usage(message));
+        };
+        if own
+            .iter()
+            .flatten()
+            .all(|(_, own)| BTreeSet::from_iter(own) == BTreeSet::from_iter(urls))
+        {
+            Ok(members)
+        } else {
+            Err(Error::usage(
+                "--initial-advertise-peer-urls differs from the URLs in --initial-cluster",
+            ))
+        }
+    }
+
+    /// Refuses existing data before the backup is read, which can take a while. Returns the directory for the new data.
+    pub(super) fn check_directories(
+        &self,
+        reporter: &Reporter,
+    ) -> Result<(PathBuf, Option<InPlace>)> {
+        let data_dir = match &self.into {
+            Some(into) => into.clone(),
+            None => self.data_dir_of(&self.name)?,
+        };
+        if self.in_place {
+            let in_place = InPlace::open(&data_dir, self.wal_dir.as_deref(), reporter)?;
+            if in_place.members.len() > 1 && self.initial_cluster.is_none() {
+                return Err(one_of_several(&in_place.members));
+            }
+            return Ok((data_dir, Some(in_place)));
+        }
+        check_empty(&data_dir)?;
+        self.wal_dir.as_deref().map_or(Ok(()), check_empty)?;
+        Ok((data_dir, None))
+    }
+
+    pub(super) fn data_dir_of(&self, name: &str) -> Result<PathBuf> {
+        Ok(match (&self.into, &self.data_dir) {
+            (Some(_), _) if Path::new(name).file_name() != Some(OsStr::new(name)) => {
+                let message = format!("'{name}' can't be the name of a directory");
+                return Err(Error::usage(message));
+            }
+            (Some(into), _) => into.join(name),
+            (None, Some(data_dir)) => data_dir.clone(),
+            (None, None) => format!("{name}.etcd").into(),
+        })
+    }
+
+    /// The command that restores the member on its own machine.
+    pub(super) fn restore_command(
+        &self,
+        (arguments, identity): (&[String], Option<&Path>),
+        cluster: &NewCluster,
+        token: &str,
+        member: &Member,
+        bump: Bump,
+    ) -> Vec<String> {
+        let bump = self
+            .bump_revision
+            .or(Some(bump.revisions))
+            .filter(|bump| self.bump_revision.is_some() || *bump > 0);
+        let urls = cluster.members().iter().flat_map(|member| {
+            let urls = member.peer_urls.iter();
+            urls.map(|url| format!("{}={url}", member.name))
+        });
+        let urls = urls.collect::<Vec<_>>().join(",");
+        let path = |path: &Path| path.display().to_string();
+        let flags = [
+            ("identity", identity.map(|it| shown_name(it).into_owned())),
+            ("name", Some(member.name.clone())),
+            ("data-dir", self.data_dir.as_deref().map(path)),
+            ("wal-dir", self.wal_dir.as_deref().map(path)),
+            ("initial-cluster", Some(urls)),
+            ("initial-cluster-token", Some(token.to_owned())),
+            ("bump-revision", bump.map(|bump| bump.to_string())),
+        ];
+        let mut command = vec!["etcdtool".to_owned()];
+        command.extend_from_slice(arguments);
+        for (name, value) in flags {
+            command.extend(
+                value
+                    .into_iter()
+                    .flat_map(|value| [format!("--{name}"), value]),
+            );
+        }
+        command.extend(self.in_place.then(|| "--in-place".to_owned()));
+        command.extend(self.skip_hash_check.then(|| "--skip-hash-check".to_owned()));
+        command
+    }
+}
+
+/// The part after the backup's hash, if `--members` has made the token.
+fn suffix_of_plan(token: &str) -> Option<&str> {
+    let (hash, suffix) = token.strip_prefix(TOKEN_START)?.split_at_checked(8)?;
+    let is_hex = |text: &str| text.len() >= 8 && text.bytes().all(|it| it.is_ascii_hexdigit());
+    let is_suffix = suffix.is_empty() || suffix.strip_prefix('-').is_some_and(is_hex);
+    (is_hex(hash) && is_suffix).then_some(suffix)
+}

@@ -16,7 +16,7 @@ use crate::settings::context::Context;
 const ROOT: &str = "root";
 
 pub async fn enable(cx: &Context) -> Result<DoneTextOutput> {
-    let mut auth = cx.connection().client().await?.auth_client();
+    let mut auth = cx.connection().auth().await?;
     let response = enable_with_root(&mut auth).await?;
     let done = DoneOutput::new(response.0.header, "Authentication Enabled");
     Ok(DoneTextOutput(done))

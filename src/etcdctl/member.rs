@@ -75,7 +75,7 @@ pub async fn promote(args: &PromoteArgs, cx: &Context, printer: &mut Printer) ->
 }
 
 async fn client(cx: &Context) -> Result<ClusterClient> {
-    Ok(cx.connection().client().await?.cluster_client())
+    Ok(cx.connection().cluster().await?)
 }
 
 fn id_of(member: &str) -> Result<u64> {

@@ -72,7 +72,7 @@ impl Hashes {
 
 /// The hash of the connected member's keys up to a revision, 0 for the current one.
 pub async fn hash(connection: &Connection, rev: i64) -> Result<PbHashKvResponse, Error> {
-    let mut maintenance = connection.client().await?.maintenance_client();
+    let mut maintenance = connection.maintenance().await?;
     Ok(maintenance.hash_kv(rev).await?.0)
 }
 

@@ -59,11 +59,11 @@ pub(super) async fn names(
             members.iter().map(|it| member(it, by_name)).collect()
         }
         Candidates::Users => {
-            let users = connection.client().await?.auth_client().user_list().await?;
+            let users = connection.auth().await?.user_list().await?;
             users.users().iter().map(CompletionCandidate::new).collect()
         }
         Candidates::Roles => {
-            let roles = connection.client().await?.auth_client().role_list().await?;
+            let roles = connection.auth().await?.role_list().await?;
             roles.roles().iter().map(CompletionCandidate::new).collect()
         }
     })

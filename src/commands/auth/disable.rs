@@ -46,7 +46,7 @@ pub(super) async fn disable(
         )?;
         connection = cx.connection_after_question();
     }
-    let mut auth = connection.client().await?.auth_client();
+    let mut auth = connection.auth().await?;
     let response = auth.auth_disable().await?;
     let done = DoneOutput::new(response.0.header, "Authentication Disabled");
     printer.print(&DoneTextOutput(done))?;

@@ -64,7 +64,7 @@ impl AuthCommand {
 }
 
 async fn connect(cx: &Context) -> Result<AuthClient> {
-    Ok(cx.connection().client().await?.auth_client())
+    cx.connection().auth().await
 }
 
 /// The response about a user or a role; `None` if that does not exist.

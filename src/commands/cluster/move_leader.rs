@@ -144,7 +144,7 @@ pub(crate) async fn move_leader(
     connection: &Connection,
     target: u64,
 ) -> Result<PbMoveLeaderResponse> {
-    let mut maintenance = connection.client().await?.maintenance_client();
+    let mut maintenance = connection.maintenance().await?;
     Ok(maintenance.move_leader(target).await?.0)
 }
 

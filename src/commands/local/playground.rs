@@ -78,7 +78,7 @@ async fn start(spec: &Spec, cx: &Context) -> anyhow::Result<Cluster> {
     if spec.auth {
         let connection =
             connection_without_user(&cluster, cx.connector().deadline(), cx.reporter())?;
-        cluster.enable_auth(&mut connection.client().await?).await?;
+        cluster.enable_auth(&mut connection.auth().await?).await?;
     }
     Ok(cluster)
 }

@@ -14,6 +14,13 @@ use crate::base::error::{Result, ServerError};
 use crate::connection::Connection;
 use crate::rpc;
 
+impl Connection {
+    /// etcd-client's Auth client: manages users and roles, and turns authentication on and off.
+    pub async fn auth(&self) -> Result<etcd_client::AuthClient> {
+        Ok(self.client().await?.auth_client())
+    }
+}
+
 #[derive(Clone, PartialEq, Message)]
 pub struct AuthStatusResponse {
     #[prost(message, optional, tag = "1")]
@@ -25,11 +32,13 @@ pub struct AuthStatusResponse {
 }
 
 pub async fn auth_status(connection: &Connection) -> Result<AuthStatusResponse> {
+    // etcd-client lacks this call.
     connection.call(rpc::AUTH_STATUS, ()).await
 }
 
 /// Whether authentication is on. Unlike the call for its status, a log-in without a name shows that on etcd 3.4, too.
 pub async fn has_authentication(connection: &Connection) -> Result<bool> {
+    // Bypasses etcd-client, because only the connection's own error tells a refusal from a failure.
     match connection.try_call::<_, ()>(rpc::AUTHENTICATE, ()).await {
         Err(error) if error.is(ServerError::AuthDisabled) => Ok(false),
         Err(error) if !error.refuses_request() => Err(error.into()),
@@ -53,6 +62,7 @@ pub async fn set_password_hash(
     user: &str,
     hash: &SecretString,
 ) -> Result<()> {
+    // Bypasses etcd-client, which cannot send a hash instead of a password.
     let request = PasswordHashRequest {
         name: user.to_owned(),
         hash_base64: STANDARD.encode(hash.expose_secret()),

@@ -15,6 +15,13 @@ use crate::base::error::Result;
 use crate::connection::Connection;
 use crate::rpc;
 
+impl Connection {
+    /// etcd-client's Cluster client: adds, promotes, updates and removes members.
+    pub async fn cluster(&self) -> Result<etcd_client::ClusterClient> {
+        Ok(self.client().await?.cluster_client())
+    }
+}
+
 #[derive(Clone, Copy, PartialEq, Message)]
 pub(crate) struct MemberListRequest {
     #[prost(bool, tag = "1")]
@@ -26,6 +33,7 @@ pub async fn list_members(
     connection: &Connection,
     linearizable: bool,
 ) -> Result<PbMemberListResponse> {
+    // Bypasses etcd-client, which never asks for a linearizable list.
     let request = MemberListRequest { linearizable };
     let list = connection.call(rpc::MEMBER_LIST, request).await?;
     if let Some(tunnel) = &connection.shared.settings.tunnel {

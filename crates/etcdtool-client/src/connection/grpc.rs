@@ -1,4 +1,10 @@
 //! Sends gRPC calls without etcd-client. Responses keep the received bytes where possible.
+//!
+//! The modules give the reason at each use. The connection's own probes (log-in, `ping`, finding a member) use it because they need
+//! one particular session, or the [`CallError`] itself.
+//!
+//! prost encodes a plain value like a message with that value in field 1, and `()` like an empty message, so most requests need
+//! no type of their own.
 
 use std::marker::PhantomData;
 

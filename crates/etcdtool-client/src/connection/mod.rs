@@ -1,5 +1,12 @@
-//! The connection that commands use. It dials on the first call and then goes through any endpoint that is
-//! alive.
+//! The connection that commands use. It dials on the first call, and then uses any endpoint that responds.
+//!
+//! 1. `call/` sends a call. Its `attempts.rs` decides where and when, and its `retry.rs` which failures are retried.
+//! 2. `connect.rs` provides the session: `dial/` dials the endpoints, and `login/` logs in.
+//! 3. `session.rs` sends the call over HTTP/2, and checks that the response is from the expected cluster and member.
+//! 4. `call/classify.rs` turns a failure into the error for the user. `call/slow_call.rs` and `auth/permission.rs` add why a call
+//!    is not answered or not allowed.
+//!
+//! `rpc.rs` lists the properties of each RPC that these steps need.
 
 pub(crate) mod call;
 pub(crate) mod cluster_id;
@@ -144,8 +151,8 @@ impl Connection {
         is_needed.then(|| self.with_endpoints(vec![chosen.clone()], None))
     }
 
-    /// An etcd-client that makes its calls through this connection.
-    pub async fn client(&self) -> Result<etcd_client::Client> {
+    /// An etcd-client that makes its calls through this connection. Each module has a method that returns its part of this client.
+    pub(crate) async fn client(&self) -> Result<etcd_client::Client> {
         let this = self.clone();
         let service = tower::service_fn(move |request| {
             let this = this.clone();
@@ -158,15 +165,6 @@ impl Connection {
         // Boxed, since the future has room for the crate's own log-in, which is never used.
         let client = Box::pin(etcd_client::Client::from_channel(channel, None));
         Ok(client.await?)
-    }
-
-    /// The KV client, with the size limits of the settings.
-    pub async fn kv(&self) -> Result<etcd_client::KvClient> {
-        let settings = &self.shared.settings;
-        let client = self.client().await?.kv_client();
-        Ok(client
-            .max_decoding_message_size(settings.max_recv_bytes)
-            .max_encoding_message_size(settings.max_request_bytes.unwrap_or(usize::MAX)))
     }
 
     /// The protection that applies to the endpoints of the settings. The first call may look up host names.

@@ -1,4 +1,8 @@
 //! etcd's KV module: reading, writing and deleting keys, transactions and compaction.
+//!
+//! A single request goes through [`Connection::kv`]. Two types bypass etcd-client, for work on many keys: [`RangeCall`] decodes a
+//! response while it arrives, so that its size does not matter, and [`Batch`] encodes writes once, so that a transaction that is too
+//! large can be split.
 
 mod batch;
 mod key_range;
@@ -24,8 +28,20 @@ use crate::base::error::{Result, ServerError};
 use crate::connection::Connection;
 use crate::rpc;
 
+impl Connection {
+    /// etcd-client's KV client, with the size limits of the settings.
+    pub async fn kv(&self) -> Result<etcd_client::KvClient> {
+        let settings = &self.shared.settings;
+        let client = self.client().await?.kv_client();
+        Ok(client
+            .max_decoding_message_size(settings.max_recv_bytes)
+            .max_encoding_message_size(settings.max_request_bytes.unwrap_or(usize::MAX)))
+    }
+}
+
 /// A linearizable read, which shows that the cluster has a quorum.
 pub async fn read_from_majority(connection: &Connection) -> Result<()> {
+    // Bypasses etcd-client, because the user's size limits must not apply to this check.
     let read = connection.call(rpc::RANGE, RangeRequest::for_health_key(false));
     match read.await {
         // A missing permission is noticed only after a majority has confirmed the read.

@@ -2,6 +2,7 @@
 
 use std::convert::identity;
 
+use etcd_client::LeaseGrantOptions;
 use etcd_client::proto::{
     PbLeaseGrantResponse, PbLeaseKeepAliveResponse, PbLeaseLeasesResponse, PbLeaseRevokeResponse,
     PbLeaseTimeToLiveResponse,
@@ -15,12 +16,11 @@ use crate::base::error::Result;
 use crate::connection::Connection;
 use crate::rpc;
 
-#[derive(Clone, Copy, PartialEq, Message)]
-struct LeaseGrantRequest {
-    #[prost(int64, tag = "1")]
-    ttl: i64,
-    #[prost(int64, tag = "2")]
-    id: i64,
+impl Connection {
+    /// etcd-client's Lease client.
+    async fn lease(&self) -> Result<etcd_client::LeaseClient> {
+        Ok(self.client().await?.lease_client())
+    }
 }
 
 /// Grants a lease of `ttl` seconds. With ID 0 the server chooses the ID.
@@ -29,8 +29,19 @@ pub async fn grant_lease(
     ttl: i64,
     id: i64,
 ) -> Result<PbLeaseGrantResponse> {
-    let request = LeaseGrantRequest { ttl, id };
-    connection.call(rpc::LEASE_GRANT, request).await
+    let (mut client, options) = (
+        connection.lease().await?,
+        LeaseGrantOptions::new().with_id(id),
+    );
+    Ok(Box::pin(client.grant(ttl, Some(options))).await?.0)
+}
+
+#[derive(Clone, Copy, PartialEq, Message)]
+struct LeaseGrantRequest {
+    #[prost(int64, tag = "1")]
+    ttl: i64,
+    #[prost(int64, tag = "2")]
+    id: i64,
 }
 
 /// Grants a lease with a given ID, and repeats the call until it is answered. If an earlier attempt was
@@ -40,6 +51,7 @@ pub(crate) async fn grant_lease_repeatedly(
     ttl: i64,
     id: i64,
 ) -> Result<PbLeaseGrantResponse> {
+    // Bypasses etcd-client, which cannot mark a write as safe to repeat.
     let request = LeaseGrantRequest { ttl, id };
     connection
         .call(rpc::LEASE_GRANT.repeatable(), request)
@@ -47,7 +59,8 @@ pub(crate) async fn grant_lease_repeatedly(
 }
 
 pub async fn revoke_lease(connection: &Connection, id: i64) -> Result<PbLeaseRevokeResponse> {
-    connection.call(rpc::LEASE_REVOKE, id).await
+    let mut client = connection.lease().await?;
+    Ok(Box::pin(client.revoke(id)).await?.0)
 }
 
 /// Revokes a lease, and repeats the call until it is answered.
@@ -55,6 +68,7 @@ pub(crate) async fn revoke_lease_repeatedly(
     connection: &Connection,
     id: i64,
 ) -> Result<PbLeaseRevokeResponse> {
+    // Bypasses etcd-client, which cannot mark a write as safe to repeat.
     connection.call(rpc::LEASE_REVOKE.repeatable(), id).await
 }
 
@@ -72,6 +86,7 @@ pub async fn time_to_live(
     id: i64,
     keys: bool,
 ) -> Result<PbLeaseTimeToLiveResponse> {
+    // Bypasses etcd-client, whose limit of 4 MiB for a response is too low for a lease with many keys.
     let request = LeaseTimeToLiveRequest { id, keys };
     let mut left: PbLeaseTimeToLiveResponse =
         connection.call(rpc::LEASE_TIME_TO_LIVE, request).await?;
@@ -80,8 +95,9 @@ pub async fn time_to_live(
     Ok(left)
 }
 
-/// The leases that the member has. A member that lags lacks the newest ones, unless [`read_from_majority`] has waited for it.
+/// The leases that the member has. A member that lags lacks the newest ones, unless [`read_from_majority`](crate::kv::read_from_majority) has waited for it.
 pub async fn list_leases(connection: &Connection) -> Result<PbLeaseLeasesResponse> {
+    // Bypasses etcd-client, whose limit of 4 MiB for a response is too low for many leases.
     connection.call(rpc::LEASE_LEASES, ()).await
 }
 
@@ -90,6 +106,7 @@ pub(crate) async fn keep_leases(
     connection: &Connection,
     mut ids: Receiver<i64>,
 ) -> Result<Streaming<PbLeaseKeepAliveResponse>> {
+    // Bypasses etcd-client, which keeps the first response to itself, and turns a TTL of 0 in it into an error.
     let requests = stream::poll_fn(move |cx| ids.poll_recv(cx));
     let opened = connection.open_messages(rpc::LEASE_KEEP_ALIVE, requests, usize::MAX, identity);
     Ok(opened.await?)

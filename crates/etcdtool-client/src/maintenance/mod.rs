@@ -19,6 +19,13 @@ use crate::base::error::Result;
 use crate::connection::Connection;
 use crate::rpc::{self, Rpc};
 
+impl Connection {
+    /// etcd-client's Maintenance client: hashes a member's data, and moves the leadership.
+    pub async fn maintenance(&self) -> Result<etcd_client::MaintenanceClient> {
+        Ok(self.client().await?.maintenance_client())
+    }
+}
+
 #[derive(Clone, PartialEq, Message)]
 pub struct SnapshotPiece {
     /// Bytes after this piece, without the checksum.
@@ -33,6 +40,7 @@ pub struct SnapshotPiece {
 
 /// The member's database, followed by its SHA-256.
 pub async fn snapshot(connection: &Connection) -> Result<Streaming<SnapshotPiece>> {
+    // Bypasses etcd-client, which would copy each chunk of the database.
     let opened = connection.open_messages(rpc::SNAPSHOT, stream::iter([()]), usize::MAX, identity);
     Ok(opened.await?)
 }
@@ -52,6 +60,7 @@ const DEACTIVATE: i32 = 2;
 
 /// The alarms of all members. The call needs a majority.
 pub async fn list_alarms(connection: &Connection) -> Result<PbAlarmResponse> {
+    // Bypasses etcd-client, because one RPC lists and changes alarms, so the list would count as a write and not be retried.
     connection.call(rpc::ALARM_LIST, ()).await
 }
 
@@ -60,6 +69,7 @@ pub async fn disarm_alarm(
     connection: &Connection,
     alarm: &PbAlarmMember,
 ) -> Result<PbAlarmResponse> {
+    // Bypasses etcd-client, whose enum cannot name a type of alarm that a later etcd adds.
     let request = AlarmRequest {
         action: DEACTIVATE,
         member: alarm.member_id,
@@ -69,11 +79,13 @@ pub async fn disarm_alarm(
 }
 
 pub async fn status(connection: &Connection) -> Result<PbStatusResponse> {
-    connection.call(rpc::STATUS, ()).await
+    let mut client = connection.maintenance().await?;
+    Ok(Box::pin(client.status()).await?.0)
 }
 
 /// A call that needs neither the disk nor other members.
 pub async fn check_process(connection: &Connection) -> Result<()> {
+    // etcd-client lacks this call, which belongs to gRPC's health service.
     match connection.try_call::<_, ()>(rpc::PROCESS_CHECK, ()).await {
         Err(error) if !error.is_refusal() => Err(error.into()),
         _ => Ok(()),
@@ -85,7 +97,7 @@ pub async fn defragment(connection: &Connection) -> Result<()> {
     if connection.member().is_some() {
         Box::pin(connection.require_one_member()).await?;
     }
-    let mut maintenance = connection.client().await?.maintenance_client();
+    let mut maintenance = connection.maintenance().await?;
     maintenance.defragment().await?;
     Ok(())
 }
@@ -116,6 +128,7 @@ pub async fn cancel_downgrade(connection: &Connection) -> Result<PbDowngradeResp
     downgrade(connection, rpc::DOWNGRADE_CANCEL, 2, "").await
 }
 
+/// Bypasses etcd-client, because the three actions share one RPC, so a validation would count as a write and not be retried.
 async fn downgrade(
     connection: &Connection,
     rpc: Rpc,

@@ -6,7 +6,7 @@ use std::{fs, io};
 use anyhow::Context;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use etcd_client::{Client, Error};
+use etcd_client::{AuthClient, Error};
 use etcdtool_client::base::error::ServerError;
 use etcdtool_client::identify;
 use secrecy::{ExposeSecret, SecretString};
@@ -35,7 +35,7 @@ pub(super) fn provide_password(root: &Path) -> anyhow::Result<SecretString> {
 }
 
 /// Turns authentication on, unless an earlier start has done that.
-pub(super) async fn enable(client: &mut Client, password: &SecretString) -> Result<(), Error> {
+pub(super) async fn enable(client: &mut AuthClient, password: &SecretString) -> Result<(), Error> {
     let password = password.expose_secret();
     match client.user_add(USER, password, None).await {
         Ok(_) => {}

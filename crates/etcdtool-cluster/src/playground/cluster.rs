@@ -177,7 +177,7 @@ impl Cluster {
 
     /// Turns authentication on if the spec requires it, and waits until every member has applied that. `client` must not
     /// log in.
-    pub async fn enable_auth(&mut self, client: &mut etcd_client::Client) -> Result<()> {
+    pub async fn enable_auth(&mut self, client: &mut etcd_client::AuthClient) -> Result<()> {
         if let Some(password) = &self.password {
             let enabled = auth::enable(client, password).await;
             enabled.context("cannot turn authentication on")?;

@@ -144,7 +144,7 @@ fn read(args: &ApplyArgs, cx: &Context) -> Result<Definitions> {
 
 async fn plan_for_cluster(wanted: &Definitions, args: &ApplyArgs, cx: &Context) -> Result<Plan> {
     let connection = cx.connection();
-    let current = read_definitions(&mut connection.client().await?.auth_client()).await?;
+    let current = read_definitions(&mut connection.auth().await?).await?;
     let passwords = Passwords {
         folder: args.file().parent().unwrap_or(Path::new("")),
         updates: args.update_passwords,
@@ -189,7 +189,7 @@ async fn make(changes: &[Change], wanted: &Definitions, prunes: bool, cx: &Conte
 
 /// Fails if the cluster still differs from the file: another client can make changes after the plan.
 async fn check_result(wanted: &Definitions, prunes: bool, connection: &Connection) -> Result<()> {
-    let current = read_definitions(&mut connection.client().await?.auth_client()).await?;
+    let current = read_definitions(&mut connection.auth().await?).await?;
     let options = Options {
         prunes,
         ..Options::default()

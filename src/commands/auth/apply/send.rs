@@ -25,7 +25,7 @@ pub(super) async fn make_change(change: &Change, connection: &Connection) -> Res
     let Some(reduction) = change.reduction() else {
         return Ok(());
     };
-    let auth = &mut connection.client().await?.auth_client();
+    let auth = &mut connection.auth().await?;
     let stored = read_permissions(reduction.role, auth).await?;
     if reduction.is_complete(&stored.unwrap_or_default()) {
         return Ok(());
@@ -42,7 +42,7 @@ async fn send_all(requests: Vec<Request>, connection: &Connection) -> Result<()>
 }
 
 async fn send(request: Request, connection: &Connection) -> Result<()> {
-    let auth = &mut connection.client().await?.auth_client();
+    let auth = &mut connection.auth().await?;
     match request {
         Request::AddRole(role) => _ = auth.role_add(role).await?,
         Request::EnsureRole(role) => match auth.role_add(role).await.map_err(Error::from) {

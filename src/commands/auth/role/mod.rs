@@ -119,7 +119,7 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
     let mut auth = connect(cx).await?;
     if cx.must_ask(args.guard) {
         cx.agree(&question(role, &holders(role, &mut auth).await?.users))?;
-        auth = cx.connection_after_question().client().await?.auth_client();
+        auth = cx.connection_after_question().auth().await?;
     }
     let response = auth.role_delete(role).await?;
     let message = format!("Role {role} deleted");

@@ -155,7 +155,7 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
         };
         let question = format!("Delete the user {name}, who has {roles}?");
         cx.agree(&printable(question.as_bytes()))?;
-        auth = cx.connection_after_question().client().await?.auth_client();
+        auth = cx.connection_after_question().auth().await?;
     }
     let response = auth.user_delete(name).await?;
     let message = format!("User {name} deleted");
@@ -212,7 +212,7 @@ pub(crate) async fn change_password(
     password: &SecretString,
     connection: &Connection,
 ) -> Result<DoneOutput> {
-    let mut auth = connection.client().await?.auth_client();
+    let mut auth = connection.auth().await?;
     let response = auth
         .user_change_password(name, password.expose_secret())
         .await?;

@@ -221,7 +221,7 @@ pub(super) async fn add(
     if is_learner {
         options = options.with_is_learner();
     }
-    let mut cluster = connection.client().await?.cluster_client();
+    let mut cluster = connection.cluster().await?;
     let answer = cluster.member_add(urls.to_vec(), Some(options)).await;
     let answer = answer.map(|answer| answer.0).map_err(Error::from);
     let look =

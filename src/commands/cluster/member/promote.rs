@@ -222,7 +222,7 @@ fn with_leader_hint(error: Error, survey: &Survey) -> Error {
 }
 
 async fn promote(id: u64, connection: &Connection) -> Result<PbMemberListResponse> {
-    let mut cluster = connection.client().await?.cluster_client();
+    let mut cluster = connection.cluster().await?;
     let answer = cluster.member_promote(id).await?.0;
     Ok(PbMemberListResponse {
         header: answer.header,

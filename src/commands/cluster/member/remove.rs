@@ -65,7 +65,7 @@ pub(super) async fn remove(
     connection: &Connection,
     cx: &Context,
 ) -> Result<PbMemberListResponse> {
-    let mut cluster = connection.client().await?.cluster_client();
+    let mut cluster = connection.cluster().await?;
     let answer = cluster.member_remove(id).await.map_err(Error::from);
     let answer = answer.map(|answer| PbMemberListResponse {
         header: answer.0.header,

@@ -52,7 +52,7 @@ pub(super) async fn run(args: &UpdateArgs, cx: &Context, printer: &mut Printer) 
     let Some(Confirmed { id, connection, .. }) = confirmed.await? else {
         return Ok(Outcome::DONE);
     };
-    let mut cluster = connection.client().await?.cluster_client();
+    let mut cluster = connection.cluster().await?;
     let answer = cluster.member_update(id, urls.clone()).await;
     let answer = answer.map_err(Error::from);
     let answer = answer.map(|answer| PbMemberListResponse {

@@ -46,7 +46,7 @@ pub(crate) async fn permitted_ranges(
     user: &str,
     connection: &Connection,
 ) -> Result<Option<Vec<KeyRange>>> {
-    let mut auth = connection.client().await?.auth_client();
+    let mut auth = connection.auth().await?;
     let mut ranges = Vec::new();
     for role in auth.user_get(user).await?.roles() {
         if role == ROOT {

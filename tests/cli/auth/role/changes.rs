@@ -16,7 +16,7 @@ fn while_roles_change(server: &Cluster, calls: u32, work: impl FnOnce()) {
     std::thread::scope(|scope| {
         scope.spawn(|| {
             block_on(async {
-                let mut auth = connection.client().await.unwrap().auth_client();
+                let mut auth = connection.auth().await.unwrap();
                 while !is_done.load(Ordering::Relaxed) {
                     let start = Instant::now();
                     auth.role_add("passing").await.unwrap();

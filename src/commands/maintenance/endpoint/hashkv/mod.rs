@@ -247,7 +247,7 @@ async fn hash_each(endpoints: &[Endpoint], rev: i64, cx: &Context) -> Hashes {
 
 /// Hashes the whole backend, at its current revision.
 async fn backend(connection: Connection) -> Result<PbHashKvResponse> {
-    let mut maintenance = connection.client().await?.maintenance_client();
+    let mut maintenance = connection.maintenance().await?;
     let answer = maintenance.hash().await?.0;
     Ok(PbHashKvResponse {
         header: answer.header,

@@ -1,5 +1,6 @@
 //! Runs a command line and returns its exit code.
 
+use std::io::Write;
 use std::time::Duration;
 
 use etcdtool_client::base::env::Environment;
@@ -133,14 +134,9 @@ fn resolve_and_run(
             return finish(Err(error), mode, style, &reporter);
         }
     };
-    let shown = settings.output.clone();
-    let color = |terminal: bool| match shown.color {
-        ColorChoice::Always => true,
-        ColorChoice::Never => false,
-        ColorChoice::Auto => terminal && mode.is_native(),
-    };
+    let shown = &settings.output;
     style.structured = wants_structure(shown.format);
-    style.color = color(terminals.stderr);
+    style.color = has_color(shown.color, terminals.stderr, mode);
     // etcdctl has no messages beside its output and errors.
     let is_quiet = shown.quiet || cli.mode.is_drop_in() && shown.verbose == 0;
     let reporter = Reporter::new(process.stderr, mode.program(), is_quiet, shown.verbose)
@@ -148,55 +144,21 @@ fn resolve_and_run(
         .on_terminal(terminals.stderr)
         .structured(style.structured);
     warn_of_line(style, &reporter);
-    if cli.command.needs_cluster() {
-        print_warnings(&settings, &reporter);
-        if mode.is_drop_in()
-            && terminals.stderr
-            && let Some(name) = process.environment.name_of_tunnel()
-        {
-            reporter.warn_always(&format!(
-                "{name} is ignored: under the name etcdctl, the program connects directly"
-            ));
-        }
-        if let Err(error) = discover(&cli.command, &mut settings, &reporter) {
-            return finish(Err(error), mode, style, &reporter);
-        }
-    } else if !cli.command.is_local()
-        && !matches!(cli.command, Command::Config(_))
-        && settings.connection.tunnel.is_some()
-    {
-        // `version` and `member recover` succeed without a server.
-        let opened = block_on(settings.connection.open_tunnel(Duration::ZERO, &reporter));
-        if let (Err(error), Command::Member(_)) = (opened, &cli.command) {
-            reporter.warn_always(&format!(
-                "it is unknown whether the old members run: {error}"
-            ));
-        }
+    if let Err(error) = reach_cluster(
+        &cli.command,
+        mode,
+        &mut settings,
+        &process.environment,
+        &reporter,
+    ) {
+        return finish(Err(error), mode, style, &reporter);
     }
     let stdout = if terminals.stdout && terminals.stderr {
         reporter.beside_bar(process.stdout)
     } else {
         process.stdout
     };
-    let mut printer = Printer::new(
-        stdout,
-        shown.format,
-        shown.hex,
-        color(terminals.stdout),
-        terminals.stdout,
-    );
-    if mode.is_drop_in() {
-        printer = printer.checking_late();
-        printer.allow_controls();
-    }
-    if mode.is_native() && shown.format_rank < Rank::Flag {
-        printer = printer.or(OutputChoice::Auto);
-    }
-    // etcdctl ignores the format of a completion script.
-    let is_ignored = matches!(cli.command, Command::Completion(_));
-    if mode.is_drop_in() && (shown.format_rank == Rank::Default || is_ignored) {
-        printer = printer.or(OutputChoice::Plain);
-    }
+    let mut printer = printer(stdout, terminals.stdout, &cli.command, mode, &settings);
     let context = Context::new(
         settings,
         process.environment,
@@ -211,22 +173,112 @@ fn resolve_and_run(
     {
         return finish(Err(error), mode, style, &reporter);
     }
-    let identified = if mode.is_drop_in() && super::etcdctl::asks_first(&cli.command) {
-        Ok(())
-    } else {
-        context.identify()
-    };
-    let ready = identified.and_then(|()| wait_for_server(cli, &context));
     if cli.mode.is_drop_in() {
-        let ended = ready
-            .map_err(Failure::from)
-            .and_then(|()| block_on(super::etcdctl::run(&cli.command, &context, &mut printer)));
-        return etcdctl::finish(ended, &reporter);
+        return etcdctl::finish(run_as_etcdctl(cli, mode, &context, &mut printer), &reporter);
     }
-    let outcome = ready.and_then(|()| block_on(cli.command.run(&context, &mut printer)));
-    let outcome =
-        outcome.map_err(|error| other_members::add_hint(for_failure(cli, error), &context));
-    finish(outcome, mode, style, &reporter)
+    finish(
+        run_command(cli, mode, &context, &mut printer),
+        mode,
+        style,
+        &reporter,
+    )
+}
+
+fn run_command(cli: &Cli, mode: Mode, context: &Context, printer: &mut Printer) -> Result<Outcome> {
+    let ready = get_ready(cli, mode, context);
+    let outcome = ready.and_then(|()| block_on(cli.command.run(context, printer)));
+    outcome.map_err(|error| other_members::add_hint(for_failure(cli, error), context))
+}
+
+fn run_as_etcdctl(
+    cli: &Cli,
+    mode: Mode,
+    context: &Context,
+    printer: &mut Printer,
+) -> std::result::Result<Outcome, Failure> {
+    get_ready(cli, mode, context)?;
+    block_on(super::etcdctl::run(&cli.command, context, printer))
+}
+
+/// Gets the password, and waits for a server that is starting.
+fn get_ready(cli: &Cli, mode: Mode, context: &Context) -> Result<()> {
+    if !(mode.is_drop_in() && super::etcdctl::asks_first(&cli.command)) {
+        context.identify()?;
+    }
+    wait_for_server(cli, context)
+}
+
+fn has_color(choice: ColorChoice, is_terminal: bool, mode: Mode) -> bool {
+    match choice {
+        ColorChoice::Always => true,
+        ColorChoice::Never => false,
+        ColorChoice::Auto => is_terminal && mode.is_native(),
+    }
+}
+
+fn printer(
+    stdout: Box<dyn Write + Send>,
+    is_terminal: bool,
+    command: &Command,
+    mode: Mode,
+    settings: &Settings,
+) -> Printer {
+    let shown = &settings.output;
+    let color = has_color(shown.color, is_terminal, mode);
+    let printer = Printer::new(stdout, shown.format, shown.hex, color, is_terminal);
+    if mode.is_drop_in() {
+        printer_of_etcdctl(printer, command, shown.format_rank)
+    } else if shown.format_rank < Rank::Flag {
+        printer.or(OutputChoice::Auto)
+    } else {
+        printer
+    }
+}
+
+fn printer_of_etcdctl(printer: Printer, command: &Command, format_rank: Rank) -> Printer {
+    let mut printer = printer.checking_late();
+    printer.allow_controls();
+    // etcdctl ignores the format of a completion script.
+    if format_rank == Rank::Default || matches!(command, Command::Completion(_)) {
+        printer.or(OutputChoice::Plain)
+    } else {
+        printer
+    }
+}
+
+/// Prints the warnings about the connection's settings, finds the endpoints and opens the tunnel, if the command can use a cluster.
+fn reach_cluster(
+    command: &Command,
+    mode: Mode,
+    settings: &mut Settings,
+    environment: &Environment,
+    reporter: &Reporter,
+) -> Result<()> {
+    if command.needs_cluster() {
+        print_warnings(settings, reporter);
+        if mode.is_drop_in()
+            && reporter.is_terminal()
+            && let Some(name) = environment.name_of_tunnel()
+        {
+            reporter.warn_always(&format!(
+                "{name} is ignored: under the name etcdctl, the program connects directly"
+            ));
+        }
+        return discover(command, settings, reporter);
+    }
+    if !command.is_local()
+        && !matches!(command, Command::Config(_))
+        && settings.connection.tunnel.is_some()
+    {
+        // `version` and `member recover` succeed without a server.
+        let opened = block_on(settings.connection.open_tunnel(Duration::ZERO, reporter));
+        if let (Err(error), Command::Member(_)) = (opened, command) {
+            reporter.warn_always(&format!(
+                "it is unknown whether the old members run: {error}"
+            ));
+        }
+    }
+    Ok(())
 }
 
 /// Finds the endpoints and opens the tunnel, before any deadline begins.

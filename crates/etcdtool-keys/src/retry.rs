@@ -29,14 +29,39 @@ pub(super) async fn report_and_wait(connection: &Connection, error: &Error) {
 pub async fn retry_unreachable<T>(
     connection: &Connection,
     retry_policy: RetryPolicy,
+    call: impl AsyncFnMut() -> Result<T>,
+) -> Result<T> {
+    let should_retry = |error: &Error, elapsed| {
+        let should_retry = can_retry(error, false) && retry_policy.allows(elapsed);
+        if should_retry {
+            connection.report_wait(error);
+        }
+        should_retry
+    };
+    retry_while(should_retry, call).await
+}
+
+/// Repeats a write that is safe to apply twice, without a message, until a member has answered or `timeout` has passed.
+pub(crate) async fn retry_repeatable<T>(
+    timeout: Duration,
+    call: impl AsyncFnMut() -> Result<T>,
+) -> Result<T> {
+    retry_while(
+        |error, elapsed| can_retry(error, true) && elapsed < timeout,
+        call,
+    )
+    .await
+}
+
+/// `should_retry` receives each error, and the time since the first attempt.
+async fn retry_while<T>(
+    should_retry: impl Fn(&Error, Duration) -> bool,
     mut call: impl AsyncFnMut() -> Result<T>,
 ) -> Result<T> {
     let start = Instant::now();
     loop {
         match call().await {
-            Err(error) if can_retry(&error, false) && retry_policy.allows(start.elapsed()) => {
-                report_and_wait(connection, &error).await;
-            }
+            Err(error) if should_retry(&error, start.elapsed()) => sleep(RETRY_DELAY).await,
             result => return result,
         }
     }

@@ -5,11 +5,9 @@ use std::time::Duration;
 
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Result, ServerError};
-use etcdtool_client::lease;
-use etcdtool_client::lease::new_id;
-use tokio::time::{Instant, sleep};
+use etcdtool_client::lease::{self, new_id};
 
-use crate::retry::{RETRY_DELAY, can_retry};
+use crate::retry::retry_repeatable;
 
 /// What happens to the leases in a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,19 +57,12 @@ impl Leases {
 
     /// Grants the lease unless it exists, so that a grant with a lost response can be repeated.
     async fn grant(&self, connection: &Connection, id: i64, ttl: i64) -> Result<()> {
-        let start = Instant::now();
-        loop {
-            let Err(error) = lease::grant_lease(&connection.with_command_timeout(), ttl, id).await
-            else {
-                return Ok(());
-            };
-            if error.is(ServerError::LeaseExists) {
-                return Ok(());
-            }
-            if !can_retry(&error, true) || start.elapsed() >= self.timeout {
-                return Err(error);
-            }
-            sleep(RETRY_DELAY).await;
+        let connection = connection.clone();
+        let grant =
+            async move || lease::grant_lease(&connection.with_command_timeout(), ttl, id).await;
+        match retry_repeatable(self.timeout, grant).await {
+            Err(error) if !error.is(ServerError::LeaseExists) => Err(error),
+            _ => Ok(()),
         }
     }
 }

@@ -57,14 +57,20 @@ pub struct KubeCheckArgs {
     timeout: Option<Duration>,
 }
 
-/// Whether to wait, and for how long at most.
-type Wait = Option<Option<Duration>>;
+/// The value of `--wait`.
+#[derive(Clone, Copy, Debug)]
+enum Wait {
+    No,
+    UntilReady,
+    AtMost(Duration),
+}
 
 /// Like a switch, the flag also takes `true` and `false`.
 fn wait(text: &str) -> std::result::Result<Wait, String> {
     match boolean::parse(text) {
-        Some(is_on) => Ok(is_on.then_some(None)),
-        None => duration::argument(text).map(|limit| Some(Some(limit))),
+        Some(false) => Ok(Wait::No),
+        Some(true) => Ok(Wait::UntilReady),
+        None => duration::argument(text).map(Wait::AtMost),
     }
 }
 
@@ -95,8 +101,10 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
         .reader
         .open(source, args.source.is_serializable(), cx)
         .await?;
-    if let Some(limit) = args.wait.flatten() {
-        Box::pin(renewal::wait(&reader, limit.or(args.timeout), cx)).await?;
+    match args.wait {
+        None | Some(Wait::No) => {}
+        Some(Wait::UntilReady) => Box::pin(renewal::wait(&reader, args.timeout, cx)).await?,
+        Some(Wait::AtMost(limit)) => Box::pin(renewal::wait(&reader, Some(limit), cx)).await?,
     }
     let reader = reader.at_current_revision().await?;
     let is_backup = args.source.file().is_some();

@@ -5,24 +5,21 @@ pub(in crate::commands) mod bump;
 mod options;
 pub mod output;
 pub(in crate::commands) mod quota;
+mod target;
 mod write;
 
-use std::path::absolute;
-
 use clap::Args;
-use etcd_files::{NewCluster, RestoreError};
 use etcdtool_backups::catalog::Location;
 use etcdtool_backups::snapshot::Snapshot;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::{Kind, Result};
 use etcdtool_client::base::{Outcome, Suggestion, message};
-use etcdtool_cluster::new_members;
 use etcdtool_keys::data_dir::LogCheck;
 
-use self::backup::{Backup, RUN_ONCE, notes};
-use self::bump::{Bump, BumpKind};
+use self::backup::{Backup, notes};
 use self::options::DEFAULT_NAME;
-use self::output::{RestoredMember, SnapshotRestoreOutput};
-use self::write::{Job, unwritten};
+use self::output::SnapshotRestoreOutput;
+use self::target::Target;
+use self::write::Job;
 use super::file::FileArg;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -68,7 +65,6 @@ pub struct RestoreArgs {
 
 const NO_OLD_DATA: &str = "the directory had no data of a member: check that etcd has it as --data-dir or ETCD_DATA_DIR, because etcd starts an empty cluster in another one. If etcd runs with --wal-dir, repeat the command with it";
 const NO_OLD_NAME: &str = "the old files do not show the name of the member, so it has the default one: --name and --initial-advertise-peer-urls set others";
-const NOT_RAISED: &str = "note: the revision is not raised, so the watch of a client that has seen a later one misses writes without an error: restart all clients, or add --bump-revision 1000000000";
 
 pub(super) async fn run(
     args: &RestoreArgs,
@@ -106,9 +102,8 @@ pub(in crate::commands) async fn restore(
 ) -> Result<Outcome> {
     printer.check::<SnapshotRestoreOutput>()?;
     args.members()?;
-    let (reporter, storage) = (cx.reporter(), cx.storage());
-    let is_plan = args.members.is_some() && args.into.is_none();
-    let (directory, in_place) = if is_plan {
+    let reporter = cx.reporter();
+    let (directory, in_place) = if args.is_plan() {
         (None, None)
     } else {
         let (directory, in_place) = args.check_directories(reporter)?;
@@ -119,101 +114,37 @@ pub(in crate::commands) async fn restore(
     let file = source.path().to_owned();
     let skip_hash_check = args.skip_hash_check || built_by.is_some();
     let (mut backup, snapshot) = Backup::read(source, directory.as_deref(), skip_hash_check)?;
-    let own = ["snapshot", "restore", &file.display().to_string()].map(str::to_owned);
-    let arguments = built_by.unwrap_or(&own);
     LogCheck::warn_of_loss(&file, reporter);
-    let bump = match args.bump_revision {
-        Some(revisions) => Bump::of(revisions),
-        None if !backup.is_kubernetes => Bump::NONE,
-        // The other members are restored at another time.
-        None if args.members.is_none() && members.len() > 1 => Bump::fixed(),
-        None => Bump::rising(backup.summary.revision),
-    };
-    let token = args.token(backup.summary.hash, bump, reporter);
-    let cluster = NewCluster::new(members, &token);
-    let cluster = cluster.ok_or_else(|| Error::usage("a peer URL is listed twice"))?;
-    if bump.kind == BumpKind::Rising && cluster.members().len() > 1 {
-        reporter.warn_always(RUN_ONCE);
-    }
-    if bump.revisions == 0 {
-        reporter.status(NOT_RAISED);
-    }
-    let revision = backup.summary.revision;
-    let revision = revision.checked_add_unsigned(bump.revisions);
-    let revision = revision.ok_or_else(|| explain(RestoreError::RevisionTooHigh, &file))?;
-    let mut restored = Vec::new();
-    for member in cluster.members() {
-        if args.members.is_none() && member.name != args.name {
-            continue;
-        }
-        let (mut data_dir, mut wal_dir) = (args.data_dir_of(&member.name)?, args.wal_dir.clone());
-        if !is_plan {
-            // The paths of a plan are those on other machines.
-            for directory in [&mut data_dir].into_iter().chain(&mut wal_dir) {
-                *directory = absolute(&*directory).map_err(|error| unwritten(directory, &error))?;
-            }
-        }
-        let old = &backup.members;
-        restored.push(RestoredMember {
-            restore: is_plan.then(|| {
-                args.restore_command(
-                    (arguments, storage.identity_file()),
-                    &cluster,
-                    &token,
-                    member,
-                    bump,
-                )
-            }),
-            start: new_members::start_command(
-                member,
-                cluster.members(),
-                old,
-                &data_dir,
-                wal_dir.as_deref(),
-            ),
-            member: member.clone(),
-            old: None,
-            data_dir,
-            wal_dir,
-        });
-    }
+    let target = Target::new(args, members, &backup, &file, reporter)?;
+    let own = ["snapshot", "restore", &file.display().to_string()].map(str::to_owned);
+    let storage = cx.storage();
+    let source_arguments = (built_by.unwrap_or(&own), storage.identity_file());
+    let members = target.members(args, &backup.members, source_arguments)?;
     // Only plain text on a terminal says this itself.
-    if is_plan && printer.shows_fields() {
+    if args.is_plan() && printer.shows_fields() {
         reporter.status("note: not restored yet; `-o plain` prints the commands for each machine");
-    } else if is_plan && !printer.is_for_people() {
+    } else if args.is_plan() && !printer.is_for_people() {
         reporter.status("note: not restored yet; the output has the commands for each machine");
     }
-    restored.sort_by(|a, b| a.member.name.cmp(&b.member.name));
     let is_file = built_by.is_none() && !source.address().is_object();
     let mut restored = SnapshotRestoreOutput {
-        notes: notes(is_file, &backup, bump, &cluster, &restored)
+        notes: notes(is_file, &backup, target.bump, &target.cluster, &members)
             .iter()
             .chain(&quota::note(&backup.summary, &snapshot, built_by.is_some()))
             .map(|note| note.render(cx.connection_flags()))
             .collect(),
-        revision,
+        revision: target.revision,
         keys: backup.summary.latest.len(),
-        cluster_id: cluster.id(),
-        members: restored,
+        cluster_id: target.cluster.id(),
+        members,
         file,
-        token,
+        token: target.token.clone(),
     };
-    if !is_plan {
-        let is_unnamed = args.in_place
-            && args.name == DEFAULT_NAME
-            && in_place.as_ref().is_some_and(|it| it.member.is_none());
+    if !args.is_plan() {
         if let Some(in_place) = &in_place {
-            let note = in_place.check_new(&cluster, &args.name)?;
-            restored.notes.extend(note.map(str::to_owned));
-            restored.notes.extend(in_place.doubt.clone());
-            if let Some(old) = in_place
-                .old_revision()
-                .filter(|old| bump.revisions > 0 && *old > revision)
-            {
-                restored.notes.push(format!(
-                    "the old data had reached revision {old}, so watches can still miss writes: restart all clients, or restore all members again with a --bump-revision above that"
-                ));
-            }
+            restored
+                .notes
+                .extend(target.check_old_data(in_place, &args.name)?);
         }
         let job = Job {
             snapshot,
@@ -222,27 +153,38 @@ pub(in crate::commands) async fn restore(
             members: restored.members.clone(),
             into: args.into.clone(),
             in_place,
-            cluster,
-            // The files count it from their last record.
-            bump: match bump.revisions {
+            cluster: target.cluster,
+            // The files count the bump from their last record, so it must include the revisions that have left no record.
+            bump: match target.bump.revisions {
                 0 => 0,
                 revisions => revisions.saturating_add(backup.compacted_revisions),
             },
         };
-        let old = cancellable(move |is_cancelled| job.run(is_cancelled)).await?;
-        if args.in_place && old.is_none() {
-            restored.notes.push(NO_OLD_DATA.to_owned());
-        } else if is_unnamed {
-            restored.notes.push(NO_OLD_NAME.to_owned());
-        }
-        let written = restored.members.first().filter(|_| old.is_none());
-        restored
-            .notes
-            .extend(written.and_then(|it| owner_note(&it.data_dir)));
-        if let Some(member) = restored.members.first_mut() {
-            member.old = old;
-        }
+        write_directories(job, args, &mut restored).await?;
     }
     printer.print(&restored)?;
     Ok(Outcome::DONE)
+}
+
+/// Runs the job, and adds to the output where the old data is, and what to check before starting etcd.
+async fn write_directories(
+    job: Job,
+    args: &RestoreOptions,
+    restored: &mut SnapshotRestoreOutput,
+) -> Result<()> {
+    let is_unnamed =
+        args.name == DEFAULT_NAME && job.in_place.as_ref().is_some_and(|it| it.member.is_none());
+    let old = cancellable(move |is_cancelled| job.run(is_cancelled)).await?;
+    if args.in_place && old.is_none() {
+        restored.notes.push(NO_OLD_DATA.to_owned());
+    } else if is_unnamed {
+        restored.notes.push(NO_OLD_NAME.to_owned());
+    }
+    if let Some(member) = restored.members.first_mut() {
+        if old.is_none() {
+            restored.notes.extend(owner_note(&member.data_dir));
+        }
+        member.old = old;
+    }
+    Ok(())
 }

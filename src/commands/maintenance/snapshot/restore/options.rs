@@ -86,6 +86,11 @@ fn one_of_several(members: &[Member]) -> Error {
 }
 
 impl RestoreOptions {
+    /// Whether the command writes nothing, and only prints the commands for each machine.
+    pub(super) fn is_plan(&self) -> bool {
+        self.members.is_some() && self.into.is_none()
+    }
+
     /// Finds mistakes in the flags before a source is built, which can take a while.
     pub(in crate::commands) fn check_early(
         &self,
@@ -94,7 +99,7 @@ impl RestoreOptions {
     ) -> Result<()> {
         printer.check::<SnapshotRestoreOutput>()?;
         self.members()?;
-        if self.members.is_none() || self.into.is_some() {
+        if !self.is_plan() {
             self.check_directories(reporter)?;
         }
         Ok(())

@@ -1,0 +1,112 @@
+//! The cluster that a restore creates: its identity, its first revision, and the directories of its members.
+
+use std::path::{Path, absolute};
+
+use etcd_files::{Member, NewCluster, RestoreError};
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::error::{Error, Result};
+use etcdtool_cluster::in_place::InPlace;
+use etcdtool_cluster::new_members::start_command;
+
+use super::backup::{Backup, RUN_ONCE};
+use super::bump::{Bump, BumpKind};
+use super::options::RestoreOptions;
+use super::output::RestoredMember;
+use super::write::{explain, unwritten};
+
+const NOT_RAISED: &str = "note: the revision is not raised, so the watch of a client that has seen a later one misses writes without an error: restart all clients, or add --bump-revision 1000000000";
+
+pub(super) struct Target {
+    pub(super) cluster: NewCluster,
+    pub(super) token: String,
+    pub(super) bump: Bump,
+    /// The backup's revision plus the bump.
+    pub(super) revision: i64,
+}
+
+impl Target {
+    /// `members` are the names and peer URLs of the new cluster, and `file` is the backup's path.
+    pub(super) fn new(
+        args: &RestoreOptions,
+        members: Vec<(String, Vec<String>)>,
+        backup: &Backup,
+        file: &Path,
+        reporter: &Reporter,
+    ) -> Result<Self> {
+        let bump = match args.bump_revision {
+            Some(revisions) => Bump::of(revisions),
+            None if !backup.is_kubernetes => Bump::NONE,
+            // The other members are restored at another time, so the bump must not depend on the clock.
+            None if args.members.is_none() && members.len() > 1 => Bump::fixed(),
+            None => Bump::rising(backup.summary.revision),
+        };
+        let token = args.token(backup.summary.hash, bump, reporter);
+        let cluster = NewCluster::new(members, &token);
+        let cluster = cluster.ok_or_else(|| Error::usage("a peer URL is listed twice"))?;
+        if bump.kind == BumpKind::Rising && cluster.members().len() > 1 {
+            reporter.warn_always(RUN_ONCE);
+        }
+        if bump.revisions == 0 {
+            reporter.status(NOT_RAISED);
+        }
+        let revision = backup.summary.revision.checked_add_unsigned(bump.revisions);
+        let revision = revision.ok_or_else(|| explain(RestoreError::RevisionTooHigh, file))?;
+        Ok(Self {
+            cluster,
+            token,
+            bump,
+            revision,
+        })
+    }
+
+    /// The members that this run restores or plans, sorted by name. `old` are the members in the backup. `source` has the
+    /// arguments and the identity file with which another machine reads the backup.
+    pub(super) fn members(
+        &self,
+        args: &RestoreOptions,
+        old: &[Member],
+        source: (&[String], Option<&Path>),
+    ) -> Result<Vec<RestoredMember>> {
+        let (all, mut restored) = (self.cluster.members(), Vec::new());
+        for member in all {
+            if args.members.is_none() && member.name != args.name {
+                continue;
+            }
+            let (mut data_dir, mut wal_dir) =
+                (args.data_dir_of(&member.name)?, args.wal_dir.clone());
+            // A plan's paths are for other machines, so make paths absolute only for a local restore.
+            if !args.is_plan() {
+                for directory in [&mut data_dir].into_iter().chain(&mut wal_dir) {
+                    *directory =
+                        absolute(&*directory).map_err(|error| unwritten(directory, &error))?;
+                }
+            }
+            let command =
+                || args.restore_command(source, &self.cluster, &self.token, member, self.bump);
+            restored.push(RestoredMember {
+                restore: args.is_plan().then(command),
+                start: start_command(member, all, old, &data_dir, wal_dir.as_deref()),
+                member: member.clone(),
+                old: None,
+                data_dir,
+                wal_dir,
+            });
+        }
+        restored.sort_by(|a, b| a.member.name.cmp(&b.member.name));
+        Ok(restored)
+    }
+
+    /// Checks the member `name` of this cluster against the data that it replaces, and returns notes for the user.
+    pub(super) fn check_old_data(&self, in_place: &InPlace, name: &str) -> Result<Vec<String>> {
+        let note = in_place.check_new(&self.cluster, name)?;
+        let mut notes = Vec::from_iter(note.map(str::to_owned));
+        notes.extend(in_place.doubt.clone());
+        let is_ahead = |old: &i64| self.bump.revisions > 0 && *old > self.revision;
+        if let Some(old) = in_place.old_revision().filter(is_ahead) {
+            notes.push(format!(
+                "the old data had reached revision {old}, so watches can still miss writes: restart all clients, or restore all members again with a --bump-revision above that"
+            ));
+        }
+        Ok(notes)
+    }
+}

@@ -26,7 +26,7 @@ pub(super) fn add_hint(error: Error, cx: &Context) -> Error {
     });
     if error.kind() != Kind::Unreachable
         || !is_own_failure
-        || !own.is_loopback()
+        || !own.is_local()
         || tunnel.via().names_cluster()
     {
         return error;

@@ -155,7 +155,7 @@ impl Contexts {
                 (Some(own), _) => {
                     on_hosts.push((name.clone(), endpoints.clone(), own.clone()));
                     // These mean the host of the tunnel.
-                    endpoints.retain(|endpoint| !endpoint.is_loopback());
+                    endpoints.retain(|endpoint| !endpoint.is_local());
                 }
                 (None, _) => {}
             }
@@ -250,7 +250,7 @@ fn is_elsewhere(
     let mut own = own_endpoints(context);
     if context.get("via").is_some() {
         // Outside the context, such an address means this machine.
-        own.retain(|endpoint| !endpoint.is_loopback());
+        own.retain(|endpoint| !endpoint.is_local());
     }
     let is_own = |text: &String| {
         let parsed = Endpoint::parse(text.trim(), own.iter().any(Endpoint::is_tls));

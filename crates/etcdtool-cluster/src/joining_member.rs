@@ -7,7 +7,8 @@ use etcdtool_client::base::error::Result;
 use etcdtool_client::base::files::SavedFile;
 use etcdtool_client::base::unix_word;
 
-use crate::new_members::{is_loopback, listen_urls, split};
+use crate::member_url::{MemberUrl, is_loopback};
+use crate::new_members::listen_urls;
 
 const NAME: &str = "ETCD_NAME";
 /// etcd warns of an unknown variable with its prefix, and a comment would break `env $(cat FILE)`.
@@ -95,9 +96,11 @@ impl JoiningMember {
     /// A member whose client URLs have the hosts of its peer URLs, and the scheme and port of `model`, the client URL of
     /// another member.
     pub fn like(model: &str, name: &str, peer_urls: &[String]) -> Self {
-        let (scheme, _, port) = split(model).unwrap_or(("http", "", "2379"));
-        let hosts = peer_urls.iter().filter_map(|url| split(url));
-        let client_urls = hosts.map(|(_, host, _)| format!("{scheme}://{host}:{port}"));
+        let (is_tls, port) =
+            MemberUrl::parse(model).map_or((false, 2379), |it| (it.is_tls, it.port));
+        let parsed = peer_urls.iter().filter_map(|url| MemberUrl::parse(url));
+        let client_urls =
+            parsed.map(|MemberUrl { host, .. }| MemberUrl { is_tls, host, port }.to_string());
         Self {
             name: name.to_owned(),
             peer_urls: peer_urls.to_vec(),

@@ -18,6 +18,7 @@ pub mod joining_member;
 pub mod load;
 pub mod logs;
 pub mod member_files;
+pub mod member_url;
 pub mod metrics;
 pub mod naming;
 pub mod new_members;

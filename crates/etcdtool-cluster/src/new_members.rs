@@ -1,16 +1,16 @@
 //! The members of a cluster that is made from a snapshot, and the commands that start them.
 
-use std::net::IpAddr;
 use std::path::Path;
 
 use etcd_files::Member;
 use etcdtool_client::base::error::{Error, Result};
 
+use crate::member_url::MemberUrl;
 use crate::peer_urls;
 
-const CLIENT_PORT: usize = 2379;
+const CLIENT_PORT: u16 = 2379;
 /// Between the client ports of members on the same host.
-const PORT_DISTANCE: usize = 10;
+const PORT_DISTANCE: u16 = 10;
 
 /// Parses `NAME=URL,…`. A member with several URLs has its name before each.
 pub fn parse(flag: &str, list: &str) -> Result<Vec<(String, Vec<String>)>> {
@@ -66,31 +66,32 @@ pub(super) fn client_urls(member: &Member, members: &[Member], old: &[Member]) -
     if let Some(same) = same.filter(|same| !same.client_urls.is_empty()) {
         return same.client_urls.clone();
     }
-    let host_of = |member: &Member| {
-        let (_, host, _) = split(member.peer_urls.first()?)?;
-        Some(host.to_owned())
-    };
+    let host_of = |member: &Member| Some(MemberUrl::parse(member.peer_urls.first()?)?.host);
     let earlier = members.iter().filter(|it| it.name < member.name);
-    let on_host = earlier.filter(|it| host_of(it) == host_of(member)).count();
-    let port = CLIENT_PORT + PORT_DISTANCE * on_host;
-    let urls = member.peer_urls.iter().map(|url| match split(url) {
-        Some((scheme, host, _)) => format!("{scheme}://{host}:{port}"),
-        None => format!("http://localhost:{CLIENT_PORT}"),
-    });
+    let on_host = earlier.filter(|it| host_of(it) == host_of(member));
+    let port = on_host.fold(CLIENT_PORT, |port, _| port.saturating_add(PORT_DISTANCE));
+    let urls = member
+        .peer_urls
+        .iter()
+        .map(|url| match MemberUrl::parse(url) {
+            Some(url) => MemberUrl { port, ..url }.to_string(),
+            None => format!("http://localhost:{CLIENT_PORT}"),
+        });
     urls.collect()
 }
 
 /// etcd listens on addresses, not on names.
 pub(super) fn listen_urls(urls: &[String]) -> String {
-    let urls = urls.iter().map(|url| match split(url) {
-        Some((scheme, host, port)) if !is_address(host) => format!("{scheme}://0.0.0.0:{port}"),
+    let on_all_addresses = |url: MemberUrl| url.with_host("0.0.0.0").to_string();
+    let urls = urls.iter().map(|url| match MemberUrl::parse(url) {
+        Some(url) if url.host != "localhost" && url.ip().is_none() => on_all_addresses(url),
         _ => url.clone(),
     });
     let urls: Vec<_> = urls.collect();
     // etcd does not start if it listens twice on a port.
     let address = |url: &str| url.replace("://localhost:", "://127.0.0.1:");
     let is_covered = |place: usize, url: &String| {
-        let all = split(url).map(|(scheme, _, port)| format!("{scheme}://0.0.0.0:{port}"));
+        let all = MemberUrl::parse(url).map(on_all_addresses);
         urls.iter()
             .take(place)
             .any(|it| address(it) == address(url))
@@ -104,25 +105,6 @@ pub(super) fn listen_urls(urls: &[String]) -> String {
         .map(|(_, url)| url.as_str())
         .collect::<Vec<_>>()
         .join(",")
-}
-
-fn is_address(host: &str) -> bool {
-    let address = host.trim_start_matches('[').trim_end_matches(']');
-    host == "localhost" || address.parse::<IpAddr>().is_ok()
-}
-
-pub fn is_loopback(url: &str) -> bool {
-    split(url).is_some_and(|(_, host, _)| {
-        let address = host.trim_matches(['[', ']']).parse::<IpAddr>();
-        host == "localhost" || address.is_ok_and(|it| it.is_loopback())
-    })
-}
-
-/// Scheme, host and port of a URL; none for a Unix socket.
-pub(super) fn split(url: &str) -> Option<(&str, &str, &str)> {
-    let (scheme, rest) = url.split_once("://")?;
-    let (host, port) = rest.rsplit_once(':')?;
-    scheme.starts_with("http").then_some((scheme, host, port))
 }
 
 #[cfg(test)]

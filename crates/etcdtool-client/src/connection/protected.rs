@@ -94,9 +94,8 @@ impl ProtectedContexts {
         for (name, own, own_via) in &self.tunneled {
             let is_own = |given: &Endpoint| own.iter().any(|own| own.address() == given.address());
             let may_be_own = |given: &Endpoint| {
-                own.iter().any(|own| {
-                    port(own) == port(given) && (own.is_loopback() || given.is_loopback())
-                })
+                own.iter()
+                    .any(|own| port(own) == port(given) && (own.is_local() || given.is_local()))
             };
             let same = endpoints.iter().find(|given| is_own(given));
             let Some(given) = same.or_else(|| endpoints.iter().find(|given| may_be_own(given)))

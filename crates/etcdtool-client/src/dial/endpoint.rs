@@ -1,6 +1,7 @@
 //! An address of a cluster member, such as `https://host:2379`.
 
 use std::fmt;
+use std::net::IpAddr;
 use std::path::PathBuf;
 
 use http::Uri;
@@ -17,6 +18,17 @@ pub enum Address {
     /// A host name or an IP address without brackets, and the port.
     Tcp(String, u16),
     Unix(PathBuf),
+}
+
+impl Address {
+    /// Whether this is `localhost` or a loopback IP address.
+    pub fn is_loopback(&self) -> bool {
+        let Self::Tcp(host, _) = self else {
+            return false;
+        };
+        host.eq_ignore_ascii_case("localhost")
+            || host.parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback())
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -80,12 +92,11 @@ impl Endpoint {
     }
 
     /// Whether the address leads to another server on each machine.
-    pub fn is_loopback(&self) -> bool {
+    pub fn is_local(&self) -> bool {
         let Address::Tcp(host, _) = &self.address else {
             return true;
         };
-        let is_local = |ip: std::net::IpAddr| ip.is_loopback() || ip.is_unspecified();
-        host.eq_ignore_ascii_case("localhost") || host.parse().is_ok_and(is_local)
+        self.address.is_loopback() || host.parse::<IpAddr>().is_ok_and(|ip| ip.is_unspecified())
     }
 
     #[must_use]

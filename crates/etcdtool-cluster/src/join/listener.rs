@@ -8,7 +8,8 @@ use std::net::IpAddr;
 use etcdtool_client::base::printable;
 
 use super::Settings;
-use crate::new_members::{is_loopback, listen_urls, split};
+use crate::member_url::{MemberUrl, is_loopback};
+use crate::new_members::listen_urls;
 
 const FLAG: &str = "listen-peer-urls";
 
@@ -29,8 +30,8 @@ impl ClosedPeerPort<'_> {
         let is_only_local =
             is_default || configured.is_some_and(|it| it.split(',').all(is_loopback));
         let is_closed = |url: &String| {
-            let host = split(url).map_or("", |(_, host, _)| host.trim_matches(['[', ']']));
-            is_only_local && !is_loopback(url) || host.parse().is_ok_and(&is_own)
+            let ip = MemberUrl::parse(url).and_then(|url| url.ip());
+            is_only_local && !is_loopback(url) || ip.is_some_and(&is_own)
         };
         let setting = self.settings.name_of(FLAG);
         self.urls.iter().all(is_closed).then(|| match configured {

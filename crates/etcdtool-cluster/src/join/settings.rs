@@ -9,7 +9,7 @@ use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{printable, unix_word, yaml};
 use regex::Regex;
 
-use crate::new_members::split;
+use crate::member_url::MemberUrl;
 
 const MEMBERS: &str = "initial-cluster";
 const STATE: &str = "initial-cluster-state";
@@ -317,7 +317,7 @@ impl Settings {
             .members()
             .filter(|(_, url)| !own.iter().any(|it| it == url));
         others
-            .filter_map(|(_, url)| Some(split(url)?.1.to_owned()))
+            .filter_map(|(_, url)| Some(MemberUrl::parse(url)?.host_in_url()))
             .collect()
     }
 

@@ -8,7 +8,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::machine::Owner;
-use crate::new_members::{client_urls, is_loopback, split, start_command};
+use crate::member_url::{MemberUrl, is_loopback};
+use crate::new_members::{client_urls, start_command};
 
 /// One command.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -218,9 +219,10 @@ fn with_directories(command: Suggestion, data_dir: &Path, wal_dir: Option<&Path>
 
 /// A member can advertise `0.0.0.0`, which leads to the machine of the client. The host of a peer URL leads to the member.
 fn with_known_host(url: &str, peer_urls: &[String]) -> String {
-    match (split(url), peer_urls.iter().find_map(|url| split(url))) {
-        (Some((scheme, "0.0.0.0" | "[::]", port)), Some((_, host, _))) => {
-            format!("{scheme}://{host}:{port}")
+    let peer = peer_urls.iter().find_map(|url| MemberUrl::parse(url));
+    match (MemberUrl::parse(url), peer) {
+        (Some(url), Some(peer)) if url.ip().is_some_and(|ip| ip.is_unspecified()) => {
+            url.with_host(&peer.host).to_string()
         }
         _ => url.to_owned(),
     }

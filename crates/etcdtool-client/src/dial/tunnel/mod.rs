@@ -224,7 +224,7 @@ pub(crate) async fn outside_endpoints(via: &Via, endpoints: &[Endpoint]) -> Vec<
     let mut ports = Vec::new();
     for endpoint in endpoints {
         if let Address::Tcp(_, port) = endpoint.address()
-            && endpoint.is_loopback()
+            && endpoint.is_local()
         {
             ports.push(*port);
         }

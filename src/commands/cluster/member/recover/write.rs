@@ -10,7 +10,7 @@ use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Message, Reporter, Suggestion, message, printable};
 use etcdtool_cluster::in_place::InPlace;
-use etcdtool_cluster::new_members::is_loopback;
+use etcdtool_cluster::member_url::is_loopback;
 use etcdtool_cluster::playground::Spec;
 use etcdtool_cluster::recovery::{self, Directories, Owner, Site, SurvivorFiles};
 

@@ -1,6 +1,12 @@
 //! etcdtool as a library. Only [`run`] and [`Process`] are stable.
 //!
-//! ARCHITECTURE.md describes the crates, their folders, and which of them may use which.
+//! Start reading at `cli/run.rs`, which parses the command line, merges the `settings/` and calls a command. `commands/` has one
+//! file or folder per command, grouped by etcd's modules: `cluster/`, `kv/`, `lease/`, `watch/`, `auth/` and `maintenance/`, plus
+//! `kube/` and `local/`. A command returns its result to `output/`, which prints it as text, a table, JSON or YAML.
+//!
+//! The *drop-in* is this program under the name `etcdctl` or `etcdutl`; the folders with those names have what differs there.
+//!
+//! The rules and the client are in the crates `etcdtool-*`. ARCHITECTURE.md describes them, and which of them may use which.
 
 // The proof that a task is `Send` goes through the nested futures of the lower crates.
 #![recursion_limit = "256"]

@@ -1,4 +1,13 @@
-//! The users and roles of a cluster, a backup or a file, and the plan of `auth apply`.
+//! Users and roles as a file: what `auth export` writes, and how `auth apply` brings a cluster to that state.
+//!
+//! Start reading at [`Definitions`]: the users and roles of a cluster, of a backup, or of an [`AuthFile`]. [`plan`] compares two of
+//! them, and returns the [`change`]s that turn one into the other. etcd has no transaction for users and roles, so `order.rs` orders
+//! the changes such that no user loses access that the file keeps, and a second run completes an interrupted one.
+//!
+//! A *temporary role* has the prefix `__etcdtool/apply/`, and exists only while `auth apply` runs or after it was interrupted.
+//! `simulation/` checks these rules against a model of etcd's store of users.
+//!
+//! This crate is internal to etcdtool: nothing in it is stable.
 
 #![warn(unreachable_pub)]
 

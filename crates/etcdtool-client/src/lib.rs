@@ -1,26 +1,16 @@
-//! The connection to the cluster, and everything that is sent through it.
+//! The etcd client of etcdtool, with etcd's six modules: [`cluster`], [`kv`], [`lease`], [`watch`], [`auth`] and [`maintenance`].
 //!
-//! A command holds a [`Connection`] and makes its calls through etcd-client or `raw/`. On the way of a call:
+//! Start reading at [`Connection`]. A method such as [`Connection::kv`] or [`Connection::auth`] returns etcd-client's own client
+//! for that module, whose calls get our retries, deadlines and log-in. A module has a function for a call only if the call needs
+//! more than that, or is made in many places. A comment gives the reason wherever a function bypasses etcd-client.
 //!
-//! 1. `call/` sends the call. Its `attempts.rs` decides where and when, and its `retry.rs` after which failures again.
-//! 2. `connect.rs` provides the session: `dial/` dials the endpoints, `login/` logs in.
-//! 3. `session.rs` sends the call over HTTP/2 and checks that the response is from the expected cluster and member.
-//! 4. `call/classify.rs` turns a [`CallError`] into the error for the user. `call/slow_call.rs` and `permission.rs` add
-//!    why a call is not answered or not allowed.
+//! [`concurrency`] builds locks and elections on leases and watches. `connection/` has sessions, retries and the log-in. `dial/` and
+//! `tls/` get the bytes to a member. [`base`] has what all crates use: errors, files, processes and messages on stderr.
 //!
-//! `rpc.rs` lists the properties of each RPC that these steps need. `watcher/`, `lease/` and `concurrency/` are built on
-//! top: watches that survive a lost member, leases that are kept alive, locks and elections.
+//! A *session* is one HTTP/2 connection to one member. A [`Connector`] makes the connections of a command; give it an [`Endpoint`]
+//! with a [`MemberId`] for a request that one particular member must answer.
 //!
-//! There are three ways to call the server, all through a [`Connection`]:
-//!
-//! | way | right for | example |
-//! |---|---|---|
-//! | etcd-client, from `connection.kv()` or `.client()` | one request with a small response | `put`, `txn`, users, roles, changes of members |
-//! | `raw/` | what etcd-client cannot do: fields that its types lack, responses of any size, calls that are repeated until they are answered, streams | `status`, `list_members`, leases, snapshots, watches |
-//! | `Scan` and `BulkWriter` of `keys/`, which are built on `raw/` | any number of keys, in constant memory, continuing at another member | `get`, `export`, `import` |
-//!
-//! For a request to one member, pass an endpoint of `Survey` or `cluster::endpoints_of_members` to the [`Connector`]. Such an
-//! endpoint names the member that must answer; `member_id.rs` has the reason.
+//! This crate is internal to etcdtool: nothing in it is stable.
 
 #![warn(unreachable_pub)]
 

@@ -49,6 +49,8 @@ pub struct Backup {
     pub predecessor: Option<Predecessor>,
     /// The previous backup, if only other files show that this one has the same history.
     pub confirmed_predecessor: Option<BackupName>,
+    /// Whether it continues the previous backup's history only probably: a rollback of a restore would look the same.
+    pub may_follow_rollback: bool,
     /// Size of the snapshot's file in bytes.
     pub size: Option<u64>,
     pub etcd_version: Option<String>,
@@ -248,6 +250,7 @@ impl Backup {
             last_writes: record.last_writes.clone(),
             predecessor: record.predecessor.clone(),
             confirmed_predecessor: None,
+            may_follow_rollback: false,
             size: Some(record.file_size()),
             etcd_version: Some(record.etcd_version),
             history: record.history,

@@ -36,13 +36,14 @@ pub(crate) fn number_histories_with(
         let past = clusters.entry(backup.name.cluster).or_default();
         past.number = past.number.max(backup.recorded_history);
         if let Some(last) = past.last.as_ref().filter(|_| backup.shows_history()) {
-            let is_in_doubt = looks_rolled_back(backup, last, &past.ends)
-                && !is_recorded_as_next(backup, last, &past.ends);
+            let is_suspect = looks_rolled_back(backup, last, &past.ends);
+            let is_in_doubt = is_suspect && !is_recorded_as_next(backup, last, &past.ends);
+            let confirmed = confirmed_predecessor(backup.name).filter(|name| *name == last.name);
             // Retention records this evidence, so it is kept only where it decides.
-            backup.confirmed_predecessor =
-                confirmed_predecessor(backup.name).filter(|name| is_in_doubt && *name == last.name);
-            let is_new = begins_history(backup, last)
-                || is_in_doubt && backup.confirmed_predecessor.is_none();
+            backup.confirmed_predecessor = confirmed.filter(|_| is_in_doubt);
+            let is_new = begins_history(backup, last) || is_in_doubt && confirmed.is_none();
+            // A client can make the same writes in two histories, so a recorded predecessor is no proof.
+            backup.may_follow_rollback = is_suspect && !is_new && confirmed.is_none();
             past.number = past.number.max(last.history.saturating_add(is_new.into()));
             past.ends.extend(is_new.then(|| last.clone()));
         }
@@ -67,9 +68,15 @@ fn begins_history(backup: &Backup, last: &Backup) -> bool {
 /// ahead of the restored cluster in all numbers, and its start needs an election.
 fn looks_rolled_back(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
     let (now, before) = (backup.position(), last.position());
+    // The old data would still have the writes of the backup that ended its history.
+    let has_other_writes = |end: &Backup| {
+        let compared = backup.last_writes.as_ref().zip(end.last_writes.as_ref());
+        compared.is_some_and(|(own, old)| own.contradicts(old))
+    };
     // Builds before 1.0.0 did not record the raft log.
     let mut ends = ends
         .iter()
+        .filter(|end| !has_other_writes(end))
         .map(Backup::position)
         .filter(|end| end.term.is_some() || end.max_surplus.is_some());
     ends.any(|end| {

@@ -97,6 +97,13 @@ impl LastWrites {
         shared.count() >= MIN_MATCHES
     }
 
+    /// Whether the two have different writes under one revision, which proves that they have different histories.
+    pub(crate) fn contradicts(&self, other: &Self) -> bool {
+        let others = Vec::from_iter(other.first_writes());
+        self.first_writes()
+            .any(|own| others.iter().any(|it| it.0 == own.0 && it.1 != own.1))
+    }
+
     /// The revisions whose first write is hashed with its value, each with that hash. Known updates are left out, because a
     /// heartbeat can be the same in two histories.
     fn first_writes(&self) -> impl Iterator<Item = (i64, &str)> {
@@ -162,6 +169,13 @@ mod tests {
             });
         }
         writes
+    }
+
+    #[test]
+    fn only_another_write_under_the_same_revision_is_a_contradiction() {
+        let saved = writes(&[(99, "a", "1"), (100, "b", "1")]);
+        assert!(saved.contradicts(&writes(&[(100, "b", "2")])));
+        assert!(!saved.contradicts(&writes(&[(98, "c", "1"), (100, "b", "1")])));
     }
 
     #[test]

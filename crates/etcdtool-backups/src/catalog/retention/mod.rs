@@ -63,6 +63,7 @@ impl RetentionPolicy {
         all.sort_by_key(|(series, it)| (*series, it.backup.name));
         for series in all.chunk_by_mut(|(a, _), (b, _)| a == b) {
             let mut series = Vec::from_iter(series.iter_mut().rev().map(|(_, it)| it));
+            keep_before_possible_rollback(&mut series);
             let good = series.iter_mut().filter(|it| it.backup.problem.is_none());
             let mut good = Vec::from_iter(good.map(|it| &mut **it));
             self.explain(&mut good);
@@ -143,6 +144,19 @@ impl RetentionPolicy {
                 reasons.push(format!("within {}", go_duration(within)));
             }
         }
+    }
+}
+
+/// If the cluster was rolled back after all, the backup before that is the last one with the restored cluster's writes. The series
+/// begins with the newest backup.
+fn keep_before_possible_rollback(series: &mut [&mut Kept]) {
+    let mut is_needed = false;
+    for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
+        if is_needed && backup.problem.is_none() {
+            reasons.push("a rollback may have followed".to_owned());
+            is_needed = false;
+        }
+        is_needed |= backup.may_follow_rollback;
     }
 }
 

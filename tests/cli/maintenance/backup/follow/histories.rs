@@ -288,6 +288,34 @@ fn restored_cluster_that_overtakes_the_old_one_is_restored_only_once() {
 }
 
 #[test]
+fn retention_keeps_the_backup_before_a_rollback_to_data_with_the_same_writes() {
+    let mut it = Followed::start();
+    let work = |it: &Followed, order| {
+        it.write(&format!("put order {order}"));
+        for key in ["a", "b", "c"] {
+            it.write(&format!("put {key} ready"));
+        }
+    };
+    (0..10).for_each(|_| drop(it.run("lease grant 1000").expect(0)));
+    it.back_up("--keep-last 1");
+    work(&it, "open");
+    let cancelled = it.write("put order cancelled");
+    it.run(&format!("compact {cancelled} --yes")).expect(0);
+    let old = it.folder.path("old");
+    it.member.exchange_data(&old);
+    it.back_up("--keep-last 1");
+    work(&it, "paid");
+    it.back_up("--keep-last 1");
+    it.member.exchange_data(&old);
+    for _ in 0..2 {
+        it.write("put later 1");
+        it.back_up("--keep-last 1");
+        let history = it.run("history order --backups b").expect(0);
+        assert!(history.stdout_text().contains("paid"), "{history}");
+    }
+}
+
+#[test]
 #[ignore = "slow: runs three followers"]
 fn follower_begins_a_new_chain_after_a_rollback_to_compacted_data() {
     let mut it = Followed::start();

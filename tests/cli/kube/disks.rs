@@ -96,6 +96,10 @@ fn both_commands_name_the_old_volume_of_a_recreated_claim() {
     for finished in [restore(), kubernetes.undelete("sts/db --dry-run")] {
         assert_says(&finished, &["will start on a new and empty disk", old]);
     }
+    assert_says(
+        &restore(),
+        &["restore persistentvolumeclaim/data-db-0, too"],
+    );
     kubernetes.store_replica(0, "new");
     for finished in [restore(), kubernetes.undelete("pvc/data-db-0")] {
         assert_says(&finished, &["run on a new and probably empty disk", old]);
@@ -105,10 +109,16 @@ fn both_commands_name_the_old_volume_of_a_recreated_claim() {
     let steps = [
         "run `kubectl patch pv new --type json",
         r#""whenScaled":"Retain""#,
-        "&& kubectl delete persistentvolumeclaim/data-db-0 -n shop && kubectl patch pv old",
-        "kubectl scale statefulset.apps/db -n shop --replicas 1",
+        "&& kubectl patch pv old",
+        "&& kubectl delete persistentvolumeclaim/data-db-0 -n shop`",
+        r#""whenScaled":"Delete"},"replicas":1}"#,
     ];
     assert_says(&claim, &steps);
+    // After these steps, the released volume is the empty one.
+    kubernetes.store_replica(0, "old");
+    let repaired = kubernetes.undelete("pvc/data-db-0");
+    assert!(!repaired.stderr_text().contains("empty disk"), "{repaired}");
+    kubernetes.store_replica(0, "new");
     run(&kubernetes.server, "del /registry/persistentvolumes/old").expect(0);
     let lost = kubernetes.undelete("pvc/data-db-0");
     assert_says(&lost, &["the old persistentvolume/old is gone"]);
@@ -129,7 +139,7 @@ fn restore_warns_of_a_claim_that_ends_with_its_stopping_pod() {
     kubernetes.store(key, PVC, claim);
     let restore = kubernetes.kube("restore sts/db -n shop --from monday.db");
     let warnings = [
-        "will start on a new and empty disk",
+        "may start on a new and empty disk",
         "persistentvolumeclaim/data-db-0 -n shop` cancels its deletion",
     ];
     assert_says(&restore, &warnings);

@@ -33,6 +33,10 @@ pub(super) struct Object {
     pub(super) owners: Vec<Reference>,
     /// The volume of a claim, or the claim of a volume.
     pub(super) partner: Option<Reference>,
+    /// Whether Kubernetes has chosen the volume of this claim, as it does for a claim that a StatefulSet creates.
+    pub(super) is_bound_by_controller: bool,
+    /// The revision at which the key was created.
+    pub(super) created: i64,
     /// The reclaim policy of a volume, if it destroys the data.
     pub(super) destructive_policy: Option<String>,
     /// Whether `kube restore` leaves it out, for example because a controller makes it again.

@@ -169,6 +169,7 @@ async fn new_disks(
             );
         }
     }
+    old.retain(|(claim, volume), _| !facts.was_moved_back(claim, volume));
     warnings.extend(old.into_iter().filter_map(|((claim, volume), revision)| {
         let warning = facts.new_disk_warning(&claim, &volume)?;
         Some(if facts.has_lost_claim(&volume) {

@@ -12,27 +12,39 @@ impl Facts {
     pub(super) fn released_volumes(&self) -> BTreeMap<&str, Vec<&str>> {
         let mut released = BTreeMap::<_, Vec<_>>::new();
         for (key, volume) in self.0.iter().filter(|(key, _)| is_volume(key)) {
-            if let Some(claim) = volume.partner.as_ref().filter(|_| self.is_released(volume)) {
+            if let Some(claim) = volume.partner.as_ref().filter(|_| self.is_released(volume))
+                && !self.was_moved_back(&claim.key, key)
+            {
                 released.entry(&*claim.key).or_default().push(&**key);
             }
         }
         released
     }
 
+    /// Whether a person has bound the claim to a volume that is older than the `released` one, as the steps of
+    /// [`Facts::steps_to_old_disk`] do. The released volume is then the empty one, so it must not be called the old data.
+    pub(super) fn was_moved_back(&self, claim: &str, released: &str) -> bool {
+        let current = self.0.get(claim).filter(|it| !it.is_bound_by_controller);
+        let volume = current.and_then(|it| self.0.get(&it.partner.as_ref()?.key));
+        let both = volume.zip(self.0.get(released));
+        both.is_some_and(|(volume, released)| volume.created < released.created)
+    }
+
     /// A warning if a claim has, or is about to get, another volume than its `old` one. Both are given by their keys.
     pub(super) fn new_disk_warning(&self, claim: &str, old: &str) -> Option<String> {
         let name = |key| arguments(&self.name(key));
-        let will_start = |state| {
+        let on_new_disk = |verb, state| {
             let (set, claim) = (name(self.set_that_needs(claim)?.set), name(claim));
             Some(format!(
-                "{set} will start on a new and empty disk, because {claim} {state}"
+                "{set} {verb} start on a new and empty disk, because {claim} {state}"
             ))
         };
         let state = match self.0.get(claim) {
-            None => will_start("is gone")?,
+            None => on_new_disk("will", "is gone")?,
             Some(current) if current.name.is_none() => return None,
             Some(current) if current.partner.as_ref().is_some_and(|it| it.key == old) => {
-                will_start("is about to be deleted").filter(|_| self.is_ending(claim))?
+                // A scale-up keeps the claim if it comes before the end of the pod.
+                on_new_disk("may", "is about to be deleted").filter(|_| self.is_ending(claim))?
             }
             Some(_) => format!(
                 "{} was replaced by a new PVC, so its pods run on a new and probably empty disk",
@@ -52,43 +64,41 @@ impl Facts {
     pub(super) fn steps_to_old_disk(&self, claim: &str, old: &str) -> Option<String> {
         let old_volume = self.0.get(old).filter(|it| self.is_released(it))?;
         let reference = old_volume.partner.as_ref().filter(|it| it.key == claim)?;
-        let mut commands = Vec::new();
         // This fails once the current claim is gone, so that pasting the commands again cannot delete the restored one.
-        let current = self.name(self.partner(claim)?).name;
-        commands.push(policy_command_if_bound(&current, "Retain"));
-        let set = self.set_that_needs(claim);
-        if let Some(SetPlace {
+        let retain = policy_command_if_bound(&self.name(self.partner(claim)?).name, "Retain");
+        let free = free_command(&self.name(old).name, &reference.uid);
+        // The deletion comes last: it waits for the pod, so it is the command that gets interrupted, and it finishes anyway.
+        let replace = format!("{free} && kubectl delete {}", arguments(&self.name(claim)));
+        let create = "pass this manifest to `kubectl create -f`";
+        let Some(SetPlace {
             set,
             scale,
             ordinal,
             ..
-        }) = &set
-        {
-            // A StatefulSet recreates the claim of a wanted pod at once. Without Retain, the scale-down would delete further claims.
-            let replicas = ordinal.saturating_sub(scale.ordinals.start);
+        }) = self.set_that_needs(claim)
+        else {
+            return Some(format!(
+                "stop its pods, run `{retain} && {replace}`, and then {create}"
+            ));
+        };
+        // A StatefulSet recreates the claim of a wanted pod at once. Without Retain, the scale-down would delete further claims.
+        let set = arguments(&self.name(set));
+        let scale_to = |end: i64, policy| {
+            let replicas = end.saturating_sub(scale.ordinals.start);
             let spec = if scale.deletes_claims {
-                json!({"replicas": replicas, "persistentVolumeClaimRetentionPolicy": {"whenScaled": "Retain"}})
+                json!({"replicas": replicas, "persistentVolumeClaimRetentionPolicy": {"whenScaled": policy}})
             } else {
                 json!({"replicas": replicas})
             };
-            let (set, patch) = (
-                arguments(&self.name(set)),
-                word(&json!({"spec": spec}).to_string()),
-            );
-            commands.push(format!("kubectl patch {set} --type merge -p {patch}"));
-        }
-        commands.push(format!("kubectl delete {}", arguments(&self.name(claim))));
-        commands.push(free_command(&self.name(old).name, &reference.uid));
-        let commands = commands.join(" && ");
-        Some(match set {
-            Some(SetPlace { set, scale, .. }) => format!(
-                "run `{commands}`, then `kubectl create` this manifest, and then run `kubectl scale {} --replicas {}`",
-                arguments(&self.name(set)),
-                scale.ordinals.end.saturating_sub(scale.ordinals.start)
-            ),
-            None => {
-                format!("stop its pods, run `{commands}`, and then `kubectl create` this manifest")
-            }
-        })
+            let patch = word(&json!({"spec": spec}).to_string());
+            format!("kubectl patch {set} --type merge -p {patch}")
+        };
+        let (down, up) = (
+            scale_to(ordinal, "Retain"),
+            scale_to(scale.ordinals.end, "Delete"),
+        );
+        Some(format!(
+            "run `{retain} && {down} && {replace}`, which stops the pods from number {ordinal} upwards; then {create}; and then run `{up}`"
+        ))
     }
 }

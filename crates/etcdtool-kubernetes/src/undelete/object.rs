@@ -57,6 +57,10 @@ impl Kinds {
             parents,
             owners: owners.map(|it| self.owner(it, namespace, facts)).collect(),
             partner: partner(key, json),
+            is_bound_by_controller: json
+                .pointer("/metadata/annotations/pv.kubernetes.io~1bound-by-controller")
+                .is_some(),
+            created: 0,
             destructive_policy: destructive_policy(json)
                 .filter(|_| is_volume(key))
                 .map(str::to_owned),

@@ -242,6 +242,7 @@ impl Reading {
             deletions.peek().is_some() && deletions.all(|start| *start >= Some(stored.revision));
         // A mark is a write, and no object is created with one.
         object.is_untouched = is_older || stored.writes == 1;
+        object.created = pair.create_revision;
         let is_deleting = object.is_deleting;
         if is_deleting || object.destructive_policy.is_some() || object.lacks_finalizer {
             self.values.insert(stored.key.clone(), (*pair).into());

@@ -114,6 +114,12 @@ impl Facts {
             let steps = self.steps_to_old_disk(claim, volume);
             Some(match steps.filter(|_| has_manifest) {
                 Some(steps) => format!("{warning}. To bring the old PVC back, {steps}"),
+                None if !self.0.contains_key(*claim) && self.has_lost_claim(volume) => {
+                    format!(
+                        "{warning}. To start on that disk, restore {}, too",
+                        self.name(claim)
+                    )
+                }
                 None => warning,
             })
         });

@@ -5,32 +5,65 @@ use std::time::Duration;
 
 use etcdtool_client::base::error::{Error, Kind, Stage};
 use etcdtool_client::base::runtime::block_on;
-use etcdtool_client::base::{Suggestion, message, printable};
+use etcdtool_client::base::{Message, Suggestion, message, printable, shell_word};
+use etcdtool_client::maintenance::status;
 use etcdtool_client::{Deadline, Endpoint, Tunnel, path_on_host};
 use etcdtool_cluster::join::Settings;
 use etcdtool_kubernetes::etcd_access::settings_of_etcd;
 
+use crate::cli::Command;
 use crate::settings::context::Context;
 
 /// The error must not wait long for its hint.
 const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Adds the way to the other members to an error for a member that the SSH host cannot connect to.
-pub(super) fn add_hint(error: Error, cx: &Context) -> Error {
+pub(super) fn add_hint(error: Error, command: &Command, cx: &Context) -> Error {
     let connection = &cx.settings().connection;
     let (Some(tunnel), [own]) = (&connection.tunnel, connection.endpoints.as_slice()) else {
         return error;
     };
-    let is_own_failure = error.causes().iter().any(|cause| {
-        cause.stage == Stage::Connect && cause.endpoint.as_deref() == Some(own.as_str())
-    });
-    if error.kind() != Kind::Unreachable
-        || !is_own_failure
+    // These defragment the members at their endpoints, so the hint would make them block the members that keep the quorum.
+    let defragments = matches!(command, Command::Defrag(_) | Command::Space(_));
+    let is_failure = matches!(error.kind(), Kind::Unreachable | Kind::Unhealthy);
+    if defragments
+        || !is_failure
+        || !command.needs_cluster()
         || !own.is_local()
         || tunnel.via().names_cluster()
     {
         return error;
     }
+    if !error.is_silent() {
+        return if is_refused_by(own, &error) {
+            error.add_hint(hint(tunnel, own, cx))
+        } else {
+            error
+        };
+    }
+    // A check such as `health` has printed its verdict and returns no cause, so the member has to be asked again.
+    let deadline = Deadline::after(TIMEOUT);
+    let is_down = deadline.limit(async {
+        let connection = cx.connection().with_capped_timeout(TIMEOUT);
+        let status = status(&connection).await;
+        status.is_err_and(|it| is_refused_by(own, &it)) && tunnel.run_on_host("true").await.is_ok()
+    });
+    if block_on(async { Ok::<_, Error>(Box::pin(is_down).await) }).is_ok_and(|it| it == Some(true))
+    {
+        cx.reporter().status(&hint(tunnel, own, cx));
+    }
+    error
+}
+
+fn is_refused_by(own: &Endpoint, error: &Error) -> bool {
+    let mut causes = error.causes().iter();
+    error.kind() == Kind::Unreachable
+        && causes
+            .any(|it| it.stage == Stage::Connect && it.endpoint.as_deref() == Some(own.as_str()))
+}
+
+fn hint(tunnel: &Tunnel, own: &Endpoint, cx: &Context) -> Message {
+    let connection = &cx.settings().connection;
     let cacert = connection.tls.settings().cacert.as_deref();
     let deadline = Deadline::after(TIMEOUT);
     let search = deadline.limit(find(tunnel, cacert, own));
@@ -42,19 +75,23 @@ pub(super) fn add_hint(error: Error, cx: &Context) -> Error {
     let context = settings
         .find(|it| it.setting == "context")
         .and_then(|it| it.value.as_deref());
-    let shown = printable(endpoints.as_bytes());
-    error.add_hint(match context {
+    let shown = shell_word(endpoints);
+    match context {
         Some(name) if found.is_some() => message!(
             "if only this node's member is down, reach the other members through the node: add --context {} --endpoints {shown}, or save them with `{}`",
             printable(name.as_bytes()),
-            Suggestion::on_config("config set").arg(name).arg(format!("endpoints={},{endpoints}", own.as_str()))
+            Suggestion::on_config("config set")
+                .arg(name)
+                .arg(format!("endpoints={},{endpoints}", own.as_str()))
         ),
         Some(name) => message!(
             "if only this node's member is down, reach the other members through the node: add --context {} --endpoints with their client URLs",
             printable(name.as_bytes())
         ),
-        None => message!("if only this node's member is down, reach the other members through the node: add --endpoints {shown}"),
-    })
+        None => message!(
+            "if only this node's member is down, reach the other members through the node: add --endpoints {shown}"
+        ),
+    }
 }
 
 /// The client URLs of the other members in the settings of the node's etcd, assuming the scheme and the port of its `own` one.

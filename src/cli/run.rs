@@ -187,7 +187,7 @@ fn resolve_and_run(
 fn run_command(cli: &Cli, mode: Mode, context: &Context, printer: &mut Printer) -> Result<Outcome> {
     let ready = get_ready(cli, mode, context);
     let outcome = ready.and_then(|()| block_on(cli.command.run(context, printer)));
-    outcome.map_err(|error| other_members::add_hint(for_failure(cli, error), context))
+    outcome.map_err(|error| other_members::add_hint(for_failure(cli, error), &cli.command, context))
 }
 
 fn run_as_etcdctl(

@@ -14,6 +14,7 @@ use super::options::ReaderOptions;
 use crate::commands::kv::diff::{Compared, connect, of_context, source};
 use crate::commands::kv::shared::reading;
 use crate::output::Printer;
+use crate::settings::Rank;
 use crate::settings::context::Context;
 
 const EXAMPLES: &str = "\
@@ -59,7 +60,7 @@ impl KubeDiffArgs {
         self.old.is_file() && self.new_source().is_file()
     }
 
-    /// Opens one side. A file is read with the Kubernetes settings of the `other` side's context, if that has any.
+    /// Opens one side. Without `--context`, a file is read with the Kubernetes settings of the `other` side's context, if that has any.
     async fn open(
         &self,
         source: &Compared,
@@ -81,8 +82,13 @@ impl KubeDiffArgs {
             )
         } else {
             let keys = source.open(Vec::new(), cx).await?;
+            let mut explained = cx.settings().explained.iter();
+            let has_context =
+                explained.any(|it| it.setting == "context" && it.origin.rank() == Rank::Flag);
             let settings = match other {
-                Compared::Context(name) if source.is_file() => Some(of_context(name, cx)?),
+                Compared::Context(name) if source.is_file() && !has_context => {
+                    Some(of_context(name, cx)?)
+                }
                 _ => None,
             };
             let reader = match settings
@@ -181,7 +187,7 @@ pub(super) async fn run(
     if undecoded > 0 {
         let objects = counted(undecoded, "object is", "objects are");
         cx.reporter().warn(&format!(
-            "{objects} shown as changed without being decoded, because the stored bytes differ: set encryption-config in each context, or pass --encryption-config"
+            "{objects} shown as changed without being decoded, because the stored bytes differ: check that each side has its encryption keys, in the encryption-config of its context or in --encryption-config"
         ));
     }
     if stats.equal + stats.different() == 0 {

@@ -14,9 +14,9 @@ pub(in crate::commands) fn warn(cx: &Context) {
     let context = settings
         .find(|it| it.setting == "context")
         .and_then(|it| it.value.as_ref());
-    let context = context.map(|name| format!(", which etcdtool calls {name}"));
+    let context = context.map(|name| format!(" (etcdtool's context {name})"));
     let warning = format!(
-        "before you run these commands, check that kubectl's current context selects the cluster that stores its objects in the etcd behind {}{}",
+        "before you run kubectl, check that kubectl's current context selects the cluster whose etcd is behind {}{}",
         tunnel.via(),
         context.unwrap_or_default()
     );

@@ -238,6 +238,8 @@ fn each_context_of_a_diff_has_its_own_prefix_and_keys() {
             .stdout_text(),
         ""
     );
+    one.save();
+    with_config(&format!("kube diff {} @other --context one", one.backup())).expect(0);
     let endpoints = one.server.endpoint_list();
     with_config(&format!(
         "config set lost endpoints={endpoints} encryption-config={file}"

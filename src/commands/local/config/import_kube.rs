@@ -5,8 +5,9 @@ use std::time::Duration;
 
 use clap::Args;
 use etcdtool_client::base::error::{Error, Kind, Result};
-use etcdtool_client::base::{Outcome, Suggestion, message};
-use etcdtool_client::{Connector, Tunnel, file_on_host};
+use etcdtool_client::base::{Message, Outcome, Suggestion, message};
+use etcdtool_client::maintenance::status;
+use etcdtool_client::{Connection, Connector, Tunnel, file_on_host};
 use etcdtool_keys::KeySource;
 use etcdtool_kubernetes::etcd_access::{EtcdAccess, find, find_on_host};
 use etcdtool_kubernetes::{KeyRing, ObjectReader};
@@ -89,14 +90,15 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
         ));
     }
     if let Err(error) = Box::pin(try_context(name, cx)).await {
-        let kine = if tunnel.is_some() && error.kind() == Kind::Unreachable {
-            ". If the cluster is only down, the context works again later. A cluster on kine, such as k3s with SQLite, has only a Unix socket, which no tunnel reaches"
-        } else {
-            ""
-        };
-        cx.reporter().warn_always(&format!(
-            "the context is saved, but does not work now: {error}{kine}"
-        ));
+        let mut warning = message!("the context is saved, but does not work now: {error}");
+        if let Some(hint) = error.hint_message() {
+            warning = Message::join([warning, hint.clone()], "; ");
+        }
+        cx.reporter().warn_always(&warning);
+        // k3s has no process of an API server whose flags would show that it uses kine.
+        if tunnel.is_some() && error.kind() == Kind::Unreachable && !access.is_of_server {
+            cx.reporter().warn_always("a cluster on kine, such as k3s with SQLite, has only a Unix socket, which no tunnel reaches");
+        }
     }
     printer.print(&ConfigChangeOutput {
         file: FilePath(path),
@@ -109,7 +111,7 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
     Ok(Outcome::DONE)
 }
 
-/// Reads the cluster with the saved context. Fails if that is impossible, and warns if only the encryption keys are unusable.
+/// Reads the cluster with the saved context. Fails if that is impossible, and warns of each part that does not work.
 async fn try_context(name: &str, cx: &Context) -> Result<()> {
     let mut settings = of_context(&format!("@{name}"), cx)?;
     // One log-in serves both.
@@ -127,7 +129,8 @@ async fn try_context(name: &str, cx: &Context) -> Result<()> {
             .warn(&format!("encrypted objects cannot be read: {error}"));
     }
     settings.connection.discover(cx.reporter()).await?;
-    let connection = Connector::new(settings.connection, cx.reporter().clone()).connection();
+    let connector = Connector::new(settings.connection, cx.reporter().clone());
+    let connection = connector.connection();
     let (source, prefix) = (
         KeySource::Cluster(connection),
         settings.etcd_prefix.as_deref(),
@@ -142,8 +145,22 @@ async fn try_context(name: &str, cx: &Context) -> Result<()> {
     )
     .await?;
     if reader.is_empty().await? {
-        let message = format!("etcd has no Kubernetes objects below {}", reader.prefix());
-        return Err(Error::new(Kind::NotFound, message));
+        cx.reporter().warn_always(&format!(
+            "the context is saved, but etcd has no Kubernetes objects below {}",
+            reader.prefix()
+        ));
+    }
+    if let endpoints @ [_, _, ..] = connector.settings().endpoints.as_slice() {
+        let ask = async |connection: Connection| status(&connection).await;
+        let answers = connector.ask_each_within(connector.fresh_deadline(), endpoints, ask);
+        for (endpoint, answer) in answers.await {
+            if let Err(error) = answer {
+                let reason = error.reason();
+                cx.reporter().warn_always(&format!(
+                    "the endpoint {endpoint} does not work now: {reason}"
+                ));
+            }
+        }
     }
     Ok(())
 }
@@ -198,9 +215,9 @@ async fn settings_on_host(
             Err(error) if error.kind() == Kind::Usage && !access.is_of_server => {
                 cx.reporter().detail(&error.reason())
             }
-            Err(error) => cx
-                .reporter()
-                .warn(&format!("encrypted objects cannot be read: {error}")),
+            Err(error) => cx.reporter().warn(&format!(
+                "encryption-config is left out, so encrypted objects cannot be read: {error}"
+            )),
         }
     }
     Ok(settings)

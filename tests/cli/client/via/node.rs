@@ -175,7 +175,7 @@ fn context_of_a_node_explains_what_does_not_work() {
     };
     let imported = stderr_of(tool("config import-kube prod --via ssh://bastion"), 0);
     assert!(
-        imported.contains("does not work now: etcd has no Kubernetes objects"),
+        imported.contains("saved, but etcd has no Kubernetes objects"),
         "{imported}"
     );
 
@@ -205,6 +205,14 @@ fn context_of_a_node_explains_what_does_not_work() {
         down.contains("--context second --endpoints") && !down.contains("config set"),
         "{down}"
     );
+
+    let hint = "reach the other members through the node";
+    for (line, code) in [("health", 6), ("ping", 3)] {
+        let checked = stderr_of(tool(&format!("{line} --context second")), code);
+        assert!(checked.contains(hint), "{checked}");
+    }
+    let defrag = stderr_of(tool("defrag --context second"), 3);
+    assert!(!defrag.contains(hint), "{defrag}");
 
     let off = format!(
         "health --context prod --via ssh://{}",

@@ -118,7 +118,7 @@ pub(super) async fn check_peer_urls(
         ""
     };
     Err(error.hint(format!(
-        "set {} where etcd gets its settings, {reload}restart etcd, and run the same command again. --force promotes the member anyway, but the cluster then tolerates fewer failures",
+        "set {} where etcd gets its settings, {reload}and restart etcd (--force promotes the member anyway, but the cluster then tolerates fewer failures)",
         closed().correction()
     )))
 }

@@ -64,7 +64,10 @@ mod tests {
                 }
             }
         }
-        assert!(parsed("rm k", Mode::Etcdctl).contains("rm"));
+        assert_ne!(
+            parsed("rm k", Mode::Etcdctl),
+            parsed("del k", Mode::Etcdctl)
+        );
         assert_ne!(
             parsed("user ls", Mode::Etcdctl),
             parsed("user list", Mode::Etcdctl)

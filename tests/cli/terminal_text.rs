@@ -48,6 +48,7 @@ fn errors_wrap_between_words_and_outside_commands() {
         assert!(shown.lines().count() > piped.stderr_text().lines().count());
     }
     let shown = screen(offline(line), 20);
+    assert!(shown.lines().count() > 1, "{shown}");
     assert!(
         shown.lines().skip(1).all(|it| it.starts_with(' ')),
         "{shown}"
@@ -100,6 +101,7 @@ fn findings_wrap_only_on_a_terminal() {
         let shown = screen(program(), 40);
         let is_step = |line: &&str| line.get(6..).is_some_and(|it| it.starts_with("etcdtool "));
         let sentences = Vec::from_iter(shown.lines().filter(|line| !is_step(line)));
+        assert!(!sentences.is_empty(), "{shown}");
         assert_wrapped(&sentences.join("\n"), 40);
         for step in piped.lines().filter(is_step) {
             assert!(shown.contains(step), "{step}:\n{shown}");

@@ -129,6 +129,7 @@ fn ping_reports_its_steps_up_to_the_proxy() {
     let line = format!("ping -c 1 --endpoints {ENDPOINT} -o json");
     let report = run_through(&proxy, offline_line(&line)).expect(0).json();
     let steps = report[0]["endpoints"][0]["steps"].as_array().unwrap();
+    assert!(steps.len() >= 2, "{report}");
     let details = ["127.0.0.1", &proxy.address];
     for ((step, name), detail) in steps.iter().zip(["dns", "connect"]).zip(details) {
         assert_eq!(

@@ -255,7 +255,9 @@ fn write_waits_for_the_next_leader_and_is_applied_once() {
     assert!(done >= 9, "{done} of 10 succeeded");
     let line = ["get", "once/", "--prefix", "-o", "json"];
     let got = tool(&cluster, line).run().expect(0).json();
-    for kv in got["kvs"].as_array().unwrap() {
+    let kvs = got["kvs"].as_array().unwrap();
+    assert!(kvs.len() >= done, "{got}");
+    for kv in kvs {
         assert_eq!(kv["version"], 1, "{kv}");
     }
 }

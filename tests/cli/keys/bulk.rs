@@ -257,7 +257,7 @@ fn refused_bulk_entry_does_not_affect_others() {
             assert_eq!(unmet, [2]);
             assert_eq!(refused.len(), 3, "{refused:?}");
             assert!(refused[&333].contains("larger than"), "{refused:?}");
-            assert!(refused[&500].contains("key"), "{refused:?}");
+            assert!(refused[&500].contains("key is not provided"), "{refused:?}");
             assert!(refused[&666].contains("lease"), "{refused:?}");
             assert_eq!(all_keys(&connection).await.len(), 997);
         });

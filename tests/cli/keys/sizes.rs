@@ -233,7 +233,7 @@ fn large_values_are_copied_in_little_memory() {
     let nothing = held("copy none/ to/ --dry-run");
     let most = held("copy from/ to/");
     let output = std::fs::read_to_string(&shown).unwrap();
-    assert!(output.contains("70"), "{output}");
+    assert_eq!(output, format!("copied: 0 new, {LARGE} changed, 0 equal\n"));
     assert!(
         most < nothing + COPY_MEMORY,
         "{most} B, {nothing} B without keys"

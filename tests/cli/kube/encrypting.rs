@@ -76,7 +76,9 @@ fn values_that_the_configuration_refuses_are_named_and_never_removed() {
         let found = kubernetes.with_config("kube check", &config).expect(6);
         assert_has(&found, expected);
         let found = kubernetes.with_config("kube check -o json", &config).json();
-        for problem in found["problems"].as_array().unwrap() {
+        let problems = found["problems"].as_array().unwrap();
+        assert!(!problems.is_empty(), "{found}");
+        for problem in problems {
             assert_eq!(problem["problem"], "no_key");
             assert!(problem["command"].as_str().unwrap().starts_with("# "));
         }

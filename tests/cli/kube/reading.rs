@@ -230,6 +230,7 @@ fn encrypted_objects_need_the_keys_of_the_api_server() {
     let passwords = ["b2xkLWtleS0x", "bmV3LWtleS0x", "Ym94ZWQ=", "cGxhaW4="];
     let expect_passwords = |line: &str| {
         let found = run(&kubernetes.server, line).expect(0);
+        assert_eq!(found.stdout_text().lines().count(), 4, "{found}");
         for (object, password) in found.stdout_text().lines().zip(passwords) {
             assert!(object.contains(password), "{object}");
         }

@@ -173,7 +173,9 @@ fn endpoint_health_lists_the_same_alarm_once() {
         stdout_of(&cluster, "alarm list -o plain").lines().count() == 3
     });
     let unhealthy = run(&cluster, "endpoint health -o json").expect(6).json();
-    for endpoint in unhealthy["endpoints"].as_array().unwrap() {
+    let endpoints = unhealthy["endpoints"].as_array().unwrap();
+    assert_eq!(endpoints.len(), 3, "{unhealthy}");
+    for endpoint in endpoints {
         assert_eq!(endpoint["problem"], "alarm raised: NOSPACE");
     }
 }

@@ -84,12 +84,13 @@ fn databases_and_prefixes_are_shown() {
             of_file["keys"]["old_bytes"].as_u64() >= Some(100_034),
             "{of_file}"
         );
-        for format in ["plain", "table", "yaml"] {
+        for (format, quota) in [
+            ("plain", "2.1 GB"),
+            ("table", "2.1 GB"),
+            ("yaml", "quota: 2147483648\n"),
+        ] {
             let shown = run(server, &format!("space --keys -o {format}")).expect(0);
-            assert!(
-                shown.stdout_text().contains("2.1 GB") || format == "yaml",
-                "{shown}"
-            );
+            assert!(shown.stdout_text().contains(quota), "{shown}");
         }
     });
 }
@@ -115,6 +116,7 @@ fn full_cluster_is_writable_after_reclaim() {
         let done = reclaim(&cluster, "--yes -o json").expect(0).json();
         check("space-reclaim", &done);
         assert!(!done["disarmed"].as_array().unwrap().is_empty(), "{done}");
+        assert!(!done["members"].as_array().unwrap().is_empty(), "{done}");
         for member in done["members"].as_array().unwrap() {
             assert!(member["db_size_after"].as_u64() < Some(QUOTA / 4), "{done}");
         }

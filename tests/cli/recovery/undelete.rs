@@ -122,7 +122,7 @@ fn keys_whose_lease_has_ended_are_skipped_or_renewed() {
             .run()
             .expect(0);
         let shown = logged.run(&format!("lease timetolive {}", lease().as_str().unwrap()));
-        assert!(shown.stdout_text().contains("600"), "{shown}");
+        assert!(shown.stdout_text().contains("TTL(600s)"), "{shown}");
     }
     let mut terminal = Terminal::start(undelete("--from old.db"));
     terminal.wait_for("never to expire? [y/N]");

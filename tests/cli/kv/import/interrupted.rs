@@ -25,6 +25,7 @@ fn killed_import_can_be_repeated() {
     };
     import_text(&server, &lines("old"), "").expect(0);
     let before = state(&server, "");
+    assert_eq!(before.len(), 3_000);
     std::fs::write(&file, lines("new")).unwrap();
     let words = [
         "import",

@@ -88,6 +88,7 @@ fn too_large_revision_is_split() {
     write(&source, "cut/", 1_500);
     wait_for("the keys", || count(&destination, "cut/") == 1_500);
     let sizes = transaction_sizes(&destination, "cut/");
+    assert_eq!(sizes.iter().sum::<usize>(), 1_500, "{sizes:?}");
     // The checkpoint is the tenth operation.
     assert!(sizes.iter().all(|size| *size <= 9), "{sizes:?}");
 }

@@ -187,7 +187,7 @@ fn lost_and_damaged_files_are_named_and_bypassed() {
     bytes[9000] ^= 1;
     fs::write(&snapshot, bytes).unwrap();
     let history = it.run("history k --backups b --diff");
-    assert!(history.expect(0).stdout_text().contains("12"));
+    assert!(history.expect(0).stdout_text().contains(" +12\n"));
     assert_eq!(it.restored("k", ""), "12");
     assert_ends(it.run("backup status b"), 0, &["has a problem"]);
 }

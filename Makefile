@@ -29,6 +29,7 @@ demo: ## Show etcdtool on a local cluster of three members
 test: tools ## Run the quick tests, on the newest etcd
 	scripts/get-etcd $(or $(ETCD_VERSIONS),newest)
 	scripts/test quick
+	cargo test --quiet --workspace --doc
 
 test-slow: test servers ## After make test: the other versions of etcd, and the slow tests
 	scripts/test slow
@@ -46,9 +47,10 @@ test-packages: ## Build the packages, and run each on a cluster
 test-windows: tools ## Run the program for Windows with Wine on a cluster
 	scripts/test-windows
 
-lint: tools ## Check format, lints and dependencies
+lint: tools ## Check format, lints, documentation and dependencies
 	cargo fmt --check
 	cargo clippy --quiet --all-targets -- -D warnings
+	RUSTDOCFLAGS="-D warnings" cargo doc --quiet --workspace --no-deps
 	scripts/deny
 
 check-oldest-rust: tools ## Check that the code compiles with the oldest supported Rust

@@ -1,6 +1,8 @@
 //! The sources keep to ARCHITECTURE.md: a folder uses only the folders below it in the page's table.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+mod loops;
+
+use std::collections::{BTreeSet, HashSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -17,7 +19,7 @@ fn documented_folders() -> Vec<String> {
         .skip_while(|line| !line.starts_with("| folder |"))
         .skip(2)
         .take_while(|line| line.starts_with('|'));
-    rows.map(|row| row.split(['`', '/']).nth(1).unwrap().to_owned())
+    rows.map(|row| row.split(['`', '/']).nth(2).unwrap().to_owned())
         .collect()
 }
 
@@ -39,7 +41,8 @@ fn source_folders_use_only_those_below_them() {
     let documented = documented_folders();
     let (mut found, mut wrong) = (BTreeSet::new(), Vec::new());
     for file in source_files() {
-        let Some((folder, _)) = file.name.split_once('/') else {
+        let below = file.name.strip_prefix("src/");
+        let Some((folder, _)) = below.and_then(|name| name.split_once('/')) else {
             continue;
         };
         found.insert(folder.to_owned());
@@ -95,7 +98,7 @@ fn commands_are_in_the_folder_of_their_group() {
 
 #[test]
 fn only_one_file_decides_by_the_words_of_the_server() {
-    let rows = source_file("client/refusals.rs").text;
+    let rows = source_file("crates/etcdtool-client/src/connection/refusals.rs").text;
     let texts = rows
         .lines()
         .filter_map(|row| row.trim().strip_prefix("(\""));
@@ -119,40 +122,35 @@ fn only_one_file_decides_by_the_words_of_the_server() {
 }
 
 /// Files outside `cli/`, `etcdctl/` and `etcdutl/` that ask for the name of the program, and why.
+#[rustfmt::skip]
 const NAME_IS_NEEDED: &[(&str, &str)] = &[
-    ("base/env.rs", "each program has variables of its own"),
-    ("base/mode.rs", "defines the names"),
-    ("base/reporter.rs", "etcdctl prints control characters"),
-    (
-        "client/",
-        "etcdctl makes no further calls, and its watches have other rules",
-    ),
-    ("keys/scan/reader.rs", "etcdctl does not count the keys"),
-    (
-        "commands/kv/txn/mod.rs",
-        "requests are parsed as command lines",
-    ),
-    (
-        "commands/shared/line/",
-        "one grammar with a parameter for both programs",
-    ),
-    ("commands/local/playground.rs", "the settings of a member"),
-    (
-        "commands/watch/line.rs",
-        "lines are parsed as command lines",
-    ),
-    (
-        "settings/",
-        "one merge of flags, variables and files; only etcdctl's ranks differ",
-    ),
+    ("crates/etcdtool-client/src/", "etcdctl has its own variables, prints control characters, makes no further calls, and has other rules for watches"),
+    ("crates/etcdtool-keys/src/scan/reader.rs", "etcdctl does not count the keys"),
+    ("src/commands/kv/txn/mod.rs", "requests are parsed as command lines"),
+    ("src/commands/shared/line/", "one grammar with a parameter for both programs"),
+    ("src/commands/local/playground.rs", "the settings of a member"),
+    ("src/commands/watch/line.rs", "lines are parsed as command lines"),
+    ("src/settings/", "one merge of flags, variables and files; only etcdctl's ranks differ"),
 ];
+
+/// Every other folder of the client may use `base/`, so a use in the other direction would be a loop.
+#[test]
+fn base_uses_no_other_folder_of_the_client() {
+    let files = files_below(&repository().join("crates/etcdtool-client/src/base"));
+    assert!(files.len() > 30);
+    for file in files {
+        let mut used = used_folders(&file);
+        used.retain(|folder| !["base", "message"].contains(folder));
+        assert!(used.is_empty(), "{} uses {used:?}", file.name);
+    }
+}
 
 #[test]
 fn commands_describe_one_program() {
     let mut found = Vec::new();
     for file in source_files() {
         let (name, code) = (&file.name, file.code());
-        let folders = ["cli/", "etcdctl/", "etcdutl/"];
+        let folders = ["src/cli/", "src/etcdctl/", "src/etcdutl/"];
         if folders.iter().any(|it| name.starts_with(it)) || name.ends_with("tests.rs") {
             continue;
         }
@@ -185,9 +183,13 @@ fn documented_rules() -> Vec<String> {
         .lines()
         .skip_while(|line| !line.starts_with("| rule |"));
     let rows = rows.skip(2).take_while(|line| line.starts_with('|'));
-    let cells = rows.map(|row| row.split('|').nth(2).unwrap());
-    let paths = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2));
-    paths.map(str::to_owned).collect()
+    let paths = rows.flat_map(|row| {
+        let cells = Vec::from_iter(row.split('|'));
+        let folder = cells[2].trim_matches([' ', '`']);
+        let files = cells[3].split('`').skip(1).step_by(2);
+        files.map(move |file| format!("{folder}{file}"))
+    });
+    paths.collect()
 }
 
 #[test]
@@ -200,7 +202,7 @@ fn rules_that_can_lose_data_need_no_server_and_no_clock() {
     assert!(rules.len() >= 7, "{rules:?}");
     let files = source_files();
     for rule in rules {
-        assert!(!rule.starts_with("commands/"), "{rule}");
+        assert!(rule.starts_with("crates/"), "{rule}");
         let files = Vec::from_iter(files.iter().filter(|file| file.name.starts_with(&rule)));
         assert!(!files.is_empty(), "{rule} does not exist");
         for file in files.iter().filter(|file| !file.name.ends_with("tests.rs")) {
@@ -210,141 +212,6 @@ fn rules_that_can_lose_data_need_no_server_and_no_clock() {
             }
         }
     }
-}
-
-/// What the `use` statements of a file import: the paths, and whether they are exported again.
-fn imports(file: &SourceFile) -> Vec<(bool, Vec<String>)> {
-    let code = Vec::from_iter(file.code_lines()).join(" ");
-    let mut found = Vec::new();
-    for statement in code.split(';') {
-        let Some((before, tree)) = statement.rsplit_once("use ") else {
-            continue;
-        };
-        let is_public = before.trim_end().ends_with("pub") || before.trim_end().ends_with(')');
-        let paths = expand(&tree.replace(' ', ""));
-        found.extend(paths.into_iter().map(|path| {
-            let segments = path.split("::").map(str::to_owned);
-            (is_public, segments.filter(|it| it != "self").collect())
-        }));
-    }
-    found
-}
-
-/// The paths of a tree such as `a::{b, c::{d, e}}`.
-fn expand(tree: &str) -> Vec<String> {
-    let Some((prefix, rest)) = tree.split_once('{') else {
-        return vec![tree.to_owned()];
-    };
-    let Some(inside) = rest.strip_suffix('}') else {
-        return Vec::new();
-    };
-    let (mut depth, mut start, mut parts) = (0, 0, Vec::new());
-    for (place, c) in inside.char_indices() {
-        match c {
-            '{' => depth += 1,
-            '}' => depth -= 1,
-            ',' if depth == 0 => {
-                parts.push(&inside[start..place]);
-                start = place + 1;
-            }
-            _ => {}
-        }
-    }
-    parts.push(&inside[start..]);
-    let parts = parts.into_iter().filter(|part| !part.is_empty());
-    let below = parts.flat_map(expand);
-    below.map(|path| format!("{prefix}{path}")).collect()
-}
-
-/// The modules of a crate by their paths, with what they import as paths from the root.
-type Modules = BTreeMap<Vec<String>, Vec<(bool, Vec<String>)>>;
-
-fn modules(root: &Path) -> Modules {
-    let mut modules = Modules::new();
-    for file in files_below(root) {
-        let name = file.name.strip_suffix(".rs");
-        let Some(name) = name.filter(|name| !name.ends_with("tests") && *name != "main") else {
-            continue;
-        };
-        let mut module = Vec::from_iter(name.split('/').map(str::to_owned));
-        module.pop_if(|last| last == "mod" || last == "lib");
-        modules.insert(module, imports(&file));
-    }
-    let known = Vec::from_iter(modules.keys().cloned());
-    for (module, imports) in &mut modules {
-        for (_, path) in imports {
-            let levels = path.iter().take_while(|it| *it == "super").count();
-            if path[0] == "crate" {
-                path.remove(0);
-            } else if levels > 0 {
-                let base = &module[..module.len().saturating_sub(levels)];
-                *path = [base, &path[levels..]].concat();
-            } else if known.contains(&[&**module, &path[..1]].concat()) {
-                *path = [&**module, path].concat();
-            }
-        }
-    }
-    modules
-}
-
-/// The module that defines the item, behind all `pub use`.
-fn defining<'a>(modules: &'a Modules, path: &[String]) -> Option<&'a Vec<String>> {
-    let length = (1..=path.len()).rfind(|&length| modules.contains_key(&path[..length]))?;
-    let (module, imports) = modules.get_key_value(&path[..length])?;
-    let exported = imports.iter().find(|(is_public, from)| {
-        *is_public && path.get(length).is_some() && from.last() == path.get(length)
-    });
-    match exported {
-        Some((_, from)) if from != path => defining(modules, from),
-        _ => Some(module),
-    }
-}
-
-/// A file and the `mod.rs` of its folder count as one: the folder's files share what `mod.rs` defines.
-#[test]
-fn files_do_not_import_each_other_in_a_loop() {
-    let libraries = ["crates/etcd-files/src", "crates/kube-objects/src"];
-    let libraries = libraries.map(|folder| repository().join(folder));
-    for root in source_roots().iter().chain(&libraries) {
-        assert_no_loops(&modules(root));
-    }
-}
-
-fn assert_no_loops(modules: &Modules) {
-    let mut edges = BTreeMap::new();
-    for (module, imports) in modules {
-        let imported = imports.iter().filter(|(is_public, _)| !is_public);
-        let imported = imported.filter_map(|(_, path)| defining(modules, path));
-        let is_other = |it: &&Vec<String>| *it != module && !module.starts_with(it);
-        edges.insert(module, BTreeSet::from_iter(imported.filter(is_other)));
-    }
-    // Removes files without imports until there are none: the others are in a loop, or lead to one.
-    loop {
-        let ends = edges.iter().filter(|(_, imported)| imported.is_empty());
-        let ends = BTreeSet::from_iter(ends.map(|(module, _)| *module));
-        if ends.is_empty() {
-            break;
-        }
-        edges.retain(|module, _| !ends.contains(module));
-        let all = edges.values_mut();
-        all.for_each(|imported| imported.retain(|it| !ends.contains(it)));
-    }
-    // The same from the other side leaves only the loops.
-    loop {
-        let imported = BTreeSet::from_iter(edges.values().flatten().copied());
-        let count = edges.len();
-        edges.retain(|module, _| imported.contains(module));
-        if edges.len() == count {
-            break;
-        }
-    }
-    let name = |module: &Vec<String>| module.join("/");
-    let lines = edges.iter().map(|(module, imported)| {
-        let imported = Vec::from_iter(imported.iter().map(|it| name(it)));
-        format!("{} imports {}", name(module), imported.join(", "))
-    });
-    let lines = Vec::from_iter(lines);
-    assert!(lines.is_empty(), "{}", lines.join("\n"));
 }
 
 /// The compiler reports an unused function only if its crate does not export it.
@@ -435,19 +302,19 @@ fn tests_add_no_features_to_the_program() {
 /// Files outside `base/files/` that read a whole file themselves, and what they read.
 #[rustfmt::skip]
 const READS_NO_SAVED_TEXT: &[(&str, &str)] = &[
-    ("backups/", "snapshots, and the files that this program writes beside them"),
-    ("base/process/", "/proc, and the output of a child"),
-    ("client/dial/dns.rs", "the resolver's settings"),
-    ("client/login/token_cache/", "its own files"),
-    ("cluster/member_files.rs", "a write-ahead log"),
-    ("cluster/recovery/machine.rs", "the system's users and groups"),
-    ("cluster/upgrade/processes.rs", "/proc"),
-    ("commands/kv/edit/", "a value, which keeps its bytes"),
-    ("commands/kv/put/mod.rs", "a value, which keeps its bytes"),
-    ("keys/import/", "the first bytes of a stream, which keys/records decodes"),
-    ("kubernetes/api_server.rs", "/proc"),
-    ("playground/", "its own files"),
-    ("settings/context.rs", "standard input as bytes"),
+    ("crates/etcdtool-backups/src/", "snapshots, and the files that this program writes beside them"),
+    ("crates/etcdtool-client/src/base/process/", "/proc, and the output of a child"),
+    ("crates/etcdtool-client/src/dial/dns.rs", "the resolver's settings"),
+    ("crates/etcdtool-client/src/connection/login/token_cache/", "its own files"),
+    ("crates/etcdtool-cluster/src/member_files.rs", "a write-ahead log"),
+    ("crates/etcdtool-cluster/src/recovery/machine.rs", "the system's users and groups"),
+    ("crates/etcdtool-cluster/src/upgrade/processes.rs", "/proc"),
+    ("src/commands/kv/edit/", "a value, which keeps its bytes"),
+    ("src/commands/kv/put/mod.rs", "a value, which keeps its bytes"),
+    ("crates/etcdtool-keys/src/import/", "the first bytes of a stream, which keys/records decodes"),
+    ("crates/etcdtool-kubernetes/src/api_server.rs", "/proc"),
+    ("crates/etcdtool-cluster/src/playground/", "its own files"),
+    ("src/settings/context.rs", "standard input as bytes"),
 ];
 
 #[test]
@@ -461,13 +328,16 @@ fn one_type_reads_the_text_that_people_save() {
     let mut unused = BTreeSet::from_iter(READS_NO_SAVED_TEXT.iter().map(|it| it.0));
     for file in source_files() {
         let (name, code) = (&file.name, file.code());
-        let is_exempt = name.starts_with("base/files/") || name.contains("tests");
+        let is_exempt =
+            name.starts_with("crates/etcdtool-client/src/base/files/") || name.contains("tests");
         if is_exempt || !readers.iter().any(|reader| code.contains(reader)) {
             continue;
         }
         let mut known = READS_NO_SAVED_TEXT.iter().map(|it| it.0);
         // The settings of object stores are saved by people.
-        let known = known.find(|it| name.starts_with(it) && !name.starts_with("backups/store/"));
+        let known = known.find(|it| {
+            name.starts_with(it) && !name.starts_with("crates/etcdtool-backups/src/store/")
+        });
         unused.remove(known.unwrap_or_else(|| panic!("{name}: use SavedFile")));
     }
     assert!(unused.is_empty(), "{unused:?} need no exception");

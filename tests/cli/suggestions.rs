@@ -198,9 +198,12 @@ fn command_without_a_cluster_gets_no_flags_of_one() {
 
 /// Files that spell out a command of this program outside the help of a command, and why.
 const SPELLED_OUT: &[(&str, &str)] = &[
-    ("cli/hints/", "a line that cannot be parsed has no flags"),
-    ("commands/local/help/markdown.rs", "links of the manual"),
-    ("commands/local/help/topics.rs", "links of the manual"),
+    (
+        "src/cli/hints/",
+        "a line that cannot be parsed has no flags",
+    ),
+    ("src/commands/local/help/markdown.rs", "links of the manual"),
+    ("src/commands/local/help/topics.rs", "links of the manual"),
 ];
 
 /// The lines of code, without comments, unit tests and the constants that hold the help of a command.

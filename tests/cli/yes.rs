@@ -24,5 +24,11 @@ fn only_the_context_and_protected_contexts_read_answers() {
     });
     let mut names = Vec::from_iter(files.iter().map(|file| file.name.as_str()));
     names.sort_unstable();
-    assert_eq!(names, ["client/protection.rs", "settings/context.rs"]);
+    assert_eq!(
+        names,
+        [
+            "crates/etcdtool-client/src/connection/protection.rs",
+            "src/settings/context.rs"
+        ]
+    );
 }

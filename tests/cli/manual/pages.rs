@@ -95,7 +95,7 @@ fn each_cause_in_the_manual_is_in_the_code_and_each_recorded_one_in_the_manual()
         assert!(code.contains(&format!("\"{id}\"")), "{id}");
     }
     let recorded = Regex::new(r#"&\["([a-z-]+) m\d""#).unwrap();
-    let tests = source_file("cluster/causes/tests/mod.rs").text;
+    let tests = source_file("crates/etcdtool-cluster/src/causes/tests/mod.rs").text;
     let recorded = Vec::from_iter(recorded.captures_iter(&tests));
     assert!(recorded.len() > 20);
     for found in recorded {

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 pub(crate) struct SourceFile {
-    /// The path below the `src/` of its crate, such as `client/refusals.rs`. No two crates have a folder of the same name.
+    /// The path from the root of the repository, such as `src/cli/run.rs`.
     pub(crate) name: String,
     pub(crate) text: String,
 }
@@ -55,7 +55,7 @@ pub(crate) fn files_below(root: &Path) -> Vec<SourceFile> {
         if path.is_dir() {
             paths.extend(entries(&path));
         } else {
-            let name = path.strip_prefix(root).unwrap().to_str().unwrap();
+            let name = path.strip_prefix(repository()).unwrap().to_str().unwrap();
             files.push(SourceFile {
                 name: name.to_owned(),
                 text: String::from_utf8_lossy(&fs::read(&path).unwrap()).into_owned(),

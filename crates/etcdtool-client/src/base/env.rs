@@ -92,7 +92,7 @@ pub const LOCK_REV: &str = "ETCD_LOCK_REV";
 const HTTPS_PROXY: [&str; 2] = ["HTTPS_PROXY", "https_proxy"];
 const NO_PROXY: [&str; 2] = ["NO_PROXY", "no_proxy"];
 
-/// Prefixes of the variables for object stores, which the files of `backups/store/` list.
+/// Prefixes of the variables for object stores, which `store/` of etcdtool-backups lists.
 const OF_STORES: [&str; 2] = ["AWS_", "AZURE_"];
 
 /// Any value turns colour off (no-color.org).

@@ -1,4 +1,4 @@
-//! The refusals of a server that commands react to. `client/refusals.rs` has their words.
+//! The refusals of a server that commands react to. `connection/refusals.rs` has their words.
 
 /// Why the server refused a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,14 +6,14 @@
 //!
 //! | type | in | is |
 //! |---|---|---|
-//! | `WhenOptions`, `WalOptions` | `settings/options/when.rs` | the flags `--rev`, `--from`, `--at`, `--backups`, `--wal`, `--wal-dir`, `--base` and `--until-index` |
+//! | `WhenOptions`, `WalOptions` | `settings/options/when.rs` of etcdtool | the flags `--rev`, `--from`, `--at`, `--backups`, `--wal`, `--wal-dir`, `--base` and `--until-index` |
 //! | [`When`] | here | what the flags mean, with a variant for each source. `open` returns a `State`: a `KeySource`, and the revision to ask it for |
 //! | `LoggedHistory` | `wal/` | a write-ahead log with its start. `model/` of etcd-files applies its requests; the `State` then has `Doubts`, and `KeyRules` add what Kubernetes shows about a key |
-//! | `Purpose` | `keys/key_file.rs` | whether the keys are shown, compared in a history or written to a cluster, which decides whether a checksum is verified |
-//! | `Address` | `backups/address.rs` | a file, standard input or an object; made once from an argument |
-//! | `Snapshot` | `backups/snapshot/` | the database at an address. `read` fails for damage; `inspect` returns the damage |
-//! | `Catalog`, `Timeline` | `backups/catalog/` | the backups of a location, and the rules that choose one |
-//! | `Changes`, `Route` | `backups/changes/` | the files of `backup follow` with their links. `route` finds the snapshot and the files for a time or a revision, or names the gap; `Route::open` builds the database |
+//! | `Purpose` | `key_file.rs` | whether the keys are shown, compared in a history or written to a cluster, which decides whether a checksum is verified |
+//! | `Address` | `address.rs` of etcdtool-backups | a file, standard input or an object; made once from an argument |
+//! | `Snapshot` | `snapshot/` of etcdtool-backups | the database at an address. `read` fails for damage; `inspect` returns the damage |
+//! | `Catalog`, `Timeline` | `catalog/` of etcdtool-backups | the backups of a location, and the rules that choose one |
+//! | `Changes`, `Route` | `changes/` of etcdtool-backups | the files of `backup follow` with their links. `route` finds the snapshot and the files for a time or a revision, or names the gap; `Route::open` builds the database |
 //!
 //! Defaults stay with their commands: `undelete` finds the last deletion, `revert` the last change, and each then makes a `When`.
 //! `history` and `kube log` show changes instead of a state, so they use `ChosenHistory`.

@@ -129,7 +129,7 @@ fn keys_of_a_node_are_read_with_sudo_and_stay_there() {
     assert_eq!(site.bastion.log_ins(), log_ins + 1);
     let log = fs::read_to_string(node.join("sudo.log")).unwrap();
     assert!(
-        log.lines().all(|line| line.ends_with("client.key")),
+        !log.is_empty() && log.lines().all(|line| line.ends_with("client.key")),
         "{log}"
     );
     let secrets = tool("kube get secrets -n shop --context prod -o yaml")

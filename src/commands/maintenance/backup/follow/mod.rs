@@ -1,7 +1,7 @@
 //! `backup follow`: saves snapshots and all changes between them.
 //!
 //! Three loops run side by side, so that neither a snapshot nor a slow store delays the watch: `recorder.rs` passes the events to
-//! the rules of `backups/changes/follow/`, `outbox.rs` stores the files, and `jobs.rs` saves snapshots and applies
+//! the rules of `etcdtool_backups::changes::follow`, `outbox.rs` stores the files, and `jobs.rs` saves snapshots and applies
 //! the retention.
 
 mod jobs;

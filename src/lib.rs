@@ -8,7 +8,7 @@
 //!
 //! The rules and the client are in the crates `etcdtool-*`. ARCHITECTURE.md describes them, and which of them may use which.
 
-// The proof that a task is `Send` goes through the nested futures of the lower crates.
+// Raised because proving that a task is `Send` recurses through the nested futures of the lower crates.
 #![recursion_limit = "256"]
 
 mod cli;

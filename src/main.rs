@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-/// musl's own allocator takes half of the time of a short command.
+/// Replaces musl's allocator, which would take half of a short command's run time.
 #[cfg(target_env = "musl")]
 #[global_allocator]
 static ALLOCATOR: dlmalloc::GlobalDlmalloc = dlmalloc::GlobalDlmalloc;

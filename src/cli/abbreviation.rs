@@ -1,4 +1,4 @@
-//! Guards commands that make changes against abbreviations: `rev KEY` is `revert`, and not a request for a revision.
+//! Guards against running a modifying command by an abbreviation: `rev KEY` runs `revert`, but looks like a revision query.
 
 use std::ffi::OsString;
 
@@ -8,7 +8,7 @@ use etcdtool_client::base::error::Result;
 use crate::commands::shared::likely_mistake;
 use crate::settings::context::Context;
 
-/// Commands that change nothing unless a further word or key asks for it. Any other command is guarded, also a new one.
+/// Commands that are read-only by default, so their abbreviations need no confirmation. All others, including new ones, do.
 #[rustfmt::skip]
 pub(super) const READING: &[&str] = &[
     "get", "ls", "tree", "browse", "count", "du", "history", "export", "diff", "watch", "wait",
@@ -21,16 +21,17 @@ pub(super) const READING: &[&str] = &[
     "config get-contexts", "config view", "config explain", "completion", "options", "version", "help",
 ];
 
-/// A command that makes changes, and whose name is not written in full.
+/// A modifying command whose name was abbreviated on the command line.
 #[derive(Debug)]
 pub(super) struct Abbreviation {
     command: String,
-    /// The first line of its help.
+    /// The first line of the command's help.
     about: String,
 }
 
 impl Abbreviation {
-    /// Returns none for a line with `--yes` or `--dry-run`, which shows that it is meant to make changes.
+    /// Detects an abbreviated modifying command. Returns `None` with `--yes` or `--dry-run`, which show that a change is
+    /// intended.
     pub(super) fn find(root: &Grammar, line: &ArgMatches, words: &[OsString]) -> Option<Self> {
         let (mut command, mut matches, mut path) = (root, line, Vec::new());
         while let Some((name, below)) = matches.subcommand() {
@@ -50,7 +51,7 @@ impl Abbreviation {
         })
     }
 
-    /// Asks on a terminal, and warns elsewhere.
+    /// Asks for confirmation on a terminal; without one, only prints a warning.
     pub(super) fn confirm(&self, cx: &Context) -> Result<()> {
         let Self { command, about } = self;
         let warning = format!("the command is an abbreviation of '{command}': {about}");
@@ -58,7 +59,7 @@ impl Abbreviation {
     }
 }
 
-/// Whether one of the words is a full name of the command. Hidden aliases that begin its name are abbreviations.
+/// Whether one of the words is the command's full name or an alias. A hidden alias that is a prefix of the name does not count.
 fn is_in_full(command: &Grammar, words: &[OsString]) -> bool {
     let name = command.get_name();
     let hidden = command.get_aliases().filter(|it| !name.starts_with(it));

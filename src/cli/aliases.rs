@@ -1,11 +1,11 @@
-//! The names that docker, gh and shells have for commands. They are no part of the grammar, so that they make no abbreviation
-//! ambiguous, and have no line in the help.
+//! Command aliases known from docker, gh and shells. They are kept out of the grammar, so that they neither make an abbreviation
+//! ambiguous nor appear in the help.
 
 use std::ffi::OsString;
 
 use clap::Command;
 
-/// The parent, the aliases and the command.
+/// Each row has the parent command, the aliases separated by spaces, and the real command name.
 #[rustfmt::skip]
 const ALIASES: &[(&str, &str, &str)] = &[
     ("etcdtool", "list",                 "ls"),

@@ -116,7 +116,7 @@ pub enum Command {
 type Running<'a> = Pin<Box<dyn Future<Output = Result<Outcome>> + 'a>>;
 
 impl Command {
-    /// Whether the command needs a cluster of the user.
+    /// Whether the command has to connect to the user's cluster.
     pub fn needs_cluster(&self) -> bool {
         let is_ours = !matches!(
             self,
@@ -125,7 +125,7 @@ impl Command {
         !self.is_local() && is_ours
     }
 
-    /// Whether the command never connects to a cluster of the user. Variables for one are ignored then.
+    /// Whether the command never connects to the user's cluster, so that connection variables are ignored.
     pub fn is_local(&self) -> bool {
         match self {
             Self::Config(command) => command.is_local(),
@@ -191,7 +191,8 @@ impl Command {
         }
     }
 
-    /// Each command is a future of its own on the heap, so that the others cost neither stack nor time.
+    /// Starts the command. Each command's future is boxed separately, so that the other commands cost neither stack space nor
+    /// time.
     pub fn run<'a>(&'a self, cx: &'a Context, printer: &'a mut Printer) -> Running<'a> {
         match self {
             Self::Get(args) => Box::pin(get::run(args, cx, printer)),

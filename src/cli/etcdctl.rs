@@ -22,7 +22,7 @@ use crate::etcdctl::{
 use crate::output::Printer;
 use crate::settings::context::Context;
 
-/// Runs the command. Those without a line here work as in etcdtool.
+/// Runs the command as etcdctl does. Commands that are not listed here use the native implementation.
 pub(super) fn run<'a>(
     command: &'a Command,
     cx: &'a Context,
@@ -90,7 +90,7 @@ pub(super) fn run<'a>(
 }
 
 /// Whether the command waits for a server without a timeout.
-pub(super) fn is_endless(command: &Command) -> bool {
+pub(super) fn has_no_timeout(command: &Command) -> bool {
     match command {
         Command::Lock(_) | Command::Elect(_) | Command::User(_) | Command::Role(_) => true,
         Command::Snapshot(_) | Command::Check(_) => true,
@@ -108,7 +108,7 @@ pub(super) fn asks_first(command: &Command) -> bool {
     matches!(command, Command::User(command) if is_user(command))
 }
 
-/// An unknown command is no failure here.
+/// Reports an unknown help topic. As in etcdctl, the exit code is still 0.
 fn unknown_topic(command: &[String], cx: &Context) -> etcdctl::Result {
     let words = Vec::from_iter(command.iter().map(|word| format!("`{word}`"))).join(" ");
     cx.reporter().line(&format!("Unknown help topic [{words}]"));

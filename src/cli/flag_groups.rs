@@ -4,7 +4,7 @@
 use clap::Arg;
 
 const TABLE: &str = include_str!("flag_groups.txt");
-/// The name of the line with the flags of `-h`.
+/// The label of the table line that lists the flags for `-h`.
 const COMMON: &str = "-h";
 const OTHERS: &str = "Other options";
 
@@ -36,7 +36,7 @@ pub(super) fn grouped(command: &str, arguments: Vec<Arg>) -> Vec<Arg> {
     sorted
 }
 
-/// Name and flags of each line in the block of a command.
+/// Returns the label and the flags of each line in the command's block of the table.
 fn lines(command: &str) -> impl Iterator<Item = (&'static str, &'static str)> + use<> {
     let mut blocks = TABLE.split("\n\n").filter_map(|it| it.split_once('\n'));
     let block = blocks.find(|(commands, _)| commands.split(", ").any(|it| it == command));

@@ -1,5 +1,5 @@
-//! Builds the grammar for clap. For most command lines it has only the command in them, because building all commands takes
-//! longer than the rest of a short command.
+//! Builds the clap grammar. Usually it contains only the command being run, because building all commands takes longer than
+//! running a short one.
 
 use std::ffi::OsString;
 
@@ -20,7 +20,7 @@ pub(super) fn whole(mode: Mode) -> Grammar {
     root(mode).subcommands(entries(mode).map(|entry| build(entry, mode)))
 }
 
-/// The grammar for a command line: with the command in it, or with all commands if none is found.
+/// The grammar with only the command that the line names, or with all commands if it names none.
 pub(super) fn grammar_for(words: &[OsString], mode: Mode) -> Grammar {
     let root = root(mode);
     match command_in(words, &root, mode) {
@@ -29,9 +29,8 @@ pub(super) fn grammar_for(words: &[OsString], mode: Mode) -> Grammar {
     }
 }
 
-/// The grammar that is enough for a valid line: with the command in it, and with only those settings and subcommands that the
-/// line may name. clap copies the flags of all settings into each subcommand, which takes longer than the rest of a short
-/// command.
+/// The smallest grammar that can parse a valid line: its command, and only the settings and subcommands that the line may name.
+/// clap copies every setting's flag into each subcommand, which takes longer than running a short command.
 pub(super) fn shortest_for(words: &[OsString], mode: Mode) -> Option<Grammar> {
     let root = root_with(|setting| setting.may_be_in(words), mode);
     let entry = command_in(words, &root, mode)?;
@@ -87,7 +86,7 @@ fn entries(mode: Mode) -> impl Iterator<Item = &'static Entry> + Clone {
         .filter(move |entry| is_available(entry, mode))
 }
 
-/// Whether there is this command under this name of the program.
+/// Whether the command exists in this mode.
 fn is_available((_, origin, _): &Entry, mode: Mode) -> bool {
     mode.is_native() || *origin != Origin::Ours
 }
@@ -95,7 +94,7 @@ fn is_available((_, origin, _): &Entry, mode: Mode) -> bool {
 /// The grammar of one command.
 pub(super) fn build(&(name, _, augment): &Entry, mode: Mode) -> Grammar {
     let command = with_yes(augment(Grammar::new(name)), name, mode);
-    // Such a command can run without a subcommand.
+    // A command whose arguments conflict with its subcommands can run without a subcommand.
     let is_runnable = command.is_args_conflicts_with_subcommands_set();
     if !command.has_subcommands() || is_runnable {
         return command;
@@ -106,7 +105,7 @@ pub(super) fn build(&(name, _, augment): &Entry, mode: Mode) -> Grammar {
     if mode.is_native() {
         return command;
     }
-    // clap cannot remove a subcommand. The name makes it unusable, so that prefixes of other commands stay unambiguous.
+    // clap cannot remove a subcommand, so give it a name that cannot be typed. Abbreviations of the others then stay unambiguous.
     let remove = |command: Grammar, ours: &str| {
         command.mut_subcommand(ours, |it| it.name(format!("\0{ours}")).hide(true))
     };
@@ -114,12 +113,12 @@ pub(super) fn build(&(name, _, augment): &Entry, mode: Mode) -> Grammar {
     ours.fold(command, |command, (_, ours)| remove(command, ours))
 }
 
-/// The command in a line, which may be abbreviated. Only flags of the program itself may precede it.
+/// Finds the command that a line names, possibly abbreviated. Only top-level flags may precede it.
 fn command_in(words: &[OsString], root: &Grammar, mode: Mode) -> Option<&'static Entry> {
     let words = words.get(1..)?;
     let index = first_argument(words, |flag| find(root, flag).map(takes_value))?;
     let (before, rest) = words.split_at_checked(index)?;
-    // clap would take an empty word as an abbreviation of the only command.
+    // Give up on an empty word, because clap would treat it as an abbreviation of the only command in the grammar.
     if before.iter().any(|word| word.is_empty()) {
         return None;
     }

@@ -34,7 +34,7 @@ use crate::commands::watch::{self, wait};
 pub(super) enum Origin {
     Both,
     Ours,
-    /// Ours, but it has always run under the name etcdctl, whose help leaves it out.
+    /// Not in etcdctl, but the drop-in has always accepted it. The drop-in's help leaves it out.
     Tolerated,
 }
 
@@ -125,7 +125,7 @@ pub(super) const UNLISTED: &[Entry] = &[
     ),
 ];
 
-/// Subcommands that etcdctl doesn't have, of commands that it has.
+/// The subcommands that etcdtool adds to etcdctl's commands, as (parent, subcommand).
 pub(super) const OURS_BELOW: &[(&str, &str)] = &[
     ("auth", "apply"),
     ("auth", "can-i"),

@@ -14,9 +14,9 @@ use crate::commands::local::help::topics;
 use crate::commands::local::version::version_of_original;
 use crate::output::wrap;
 
-/// The options that the drop-in's `-h` shows; its `--help` shows all of them, as that of etcdctl does.
+/// The options in the drop-in's `-h`. Like etcdctl's, its `--help` shows all options.
 const MOST_USED: &[&str] = &["endpoints", "output", "version"];
-/// What `etcdtool` alone and `-h` show. With the prompts before and after it, it fits 24 lines.
+/// The help for `etcdtool` without arguments and for `-h`. It fits 24 lines, including the shell prompts before and after it.
 const FIRST_SCREEN: &str = "\
 One tool for etcd: keys, watches, leases, members, users, maintenance
 
@@ -41,14 +41,15 @@ More:
   etcdtool options                    Flags for TLS, log-in and output
 ";
 const WIDTH: usize = 80;
-/// `-h` has as many examples as fit into these lines, and at least one.
+/// The line budget of a command's `-h`. It shows as many examples as fit, but at least one.
 const HEIGHT: usize = 22;
-/// Where the explanations of options begin.
+/// The column at which option descriptions begin.
 const COLUMN: usize = 28;
 /// The minimum width of the names in a list of commands.
 const NAME_WIDTH: usize = 12;
 
-/// The grammar for completion scripts. They offer hidden flags and commands, too, which the drop-in would refuse.
+/// The grammar for completion scripts. Scripts also offer hidden flags and commands, so remove those for the drop-in, which would
+/// refuse them.
 pub fn completed(mode: Mode) -> Command {
     if mode.is_drop_in() {
         without_hidden(&whole(mode))
@@ -77,7 +78,7 @@ pub(super) fn version(mode: Mode) -> String {
     version_of_original(mode.program())
 }
 
-/// The help for a line with `-h` or `--help`: of the command with whose name the line begins, or of the program.
+/// The help for a line with `-h` or `--help`: the help of the line's command, or the program's help if it names none.
 pub(super) fn help_for(line: &[OsString], mode: Mode, color: bool) -> String {
     let is_long = line.iter().any(|word| word == "--help");
     let text = help_of_command(line, mode, is_long).unwrap_or_else(|| match mode {
@@ -98,8 +99,8 @@ pub fn help_of(words: &[String], mode: Mode, color: bool) -> Option<String> {
     }
 }
 
-/// The help of a command: its own options and examples. `-h` has the common options, on one screen; as etcdctl, it only
-/// leaves out the details below the summary.
+/// The help of a command, with its own options and examples. The native `-h` shows only the common options, on one screen; the
+/// drop-in's `-h` omits only the details below the summary.
 fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<StyledStr> {
     let mut names = line.iter().skip(1);
     let is_flag = |word: &OsString| word.as_encoded_bytes().starts_with(b"-");
@@ -108,7 +109,7 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
         return None;
     }
     let mut root = grammar_for(line, mode);
-    // Completes the arguments, which can't be printed before.
+    // clap can only print arguments after the command has been built.
     root.build();
     let mut command = subcommand(&root, names.next()?)?;
     let mut path = command.get_name().to_owned();
@@ -137,7 +138,7 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
         text += "\n";
     }
     let styles = command.get_styles();
-    // `endpoint` has a flag for all its subcommands, which `options` does not show.
+    // Keep global flags without a heading: `endpoint` has one for its subcommands, and `options` does not show it.
     let is_of_program = |flag: &Arg| flag.is_global_set() && flag.get_help_heading().is_some();
     let own = command.get_arguments().filter(|it| !is_of_program(it));
     let mut own = Vec::from_iter(own.filter(|it| it.get_id() != "help").cloned());
@@ -209,7 +210,7 @@ fn first_screen() -> StyledStr {
 
 /// The help of the program with all commands.
 fn overview(mode: Mode, is_long: bool) -> StyledStr {
-    // The usage ends with <COMMAND> only if there is one.
+    // Add a dummy subcommand, because clap otherwise omits `<COMMAND>` from the usage line.
     let mut root = root(mode).subcommand(Command::new("command"));
     root.build();
     let (program, styles) = (mode.program(), root.get_styles());
@@ -233,7 +234,7 @@ fn overview(mode: Mode, is_long: bool) -> StyledStr {
     with_text(root, text).render_help()
 }
 
-/// Everything below the usage, whose lines are short enough already.
+/// Sets the text below the usage line. It is already wrapped, so clap's wrapping is turned off.
 fn with_text(command: Command, text: String) -> Command {
     command
         .term_width(usize::MAX)
@@ -241,8 +242,7 @@ fn with_text(command: Command, text: String) -> Command {
         .after_help(text)
 }
 
-/// Name and summary of each command, generated from the help. To list the commands, none of them is built: that would take
-/// longer than the rest.
+/// Each command's name and summary, generated from the help. Building all commands just to list them would be too slow.
 const SUMMARIES: &str = include_str!("summaries.txt");
 
 fn summary(name: &str) -> &'static str {
@@ -251,7 +251,7 @@ fn summary(name: &str) -> &'static str {
     summary.unwrap_or_default()
 }
 
-/// The subcommands in groups, which clap doesn't support.
+/// Lists the commands under group headings, which clap doesn't support.
 fn groups(mode: Mode, styles: &Styles) -> String {
     let heading = styles.get_header();
     let mut list = String::new();
@@ -279,7 +279,7 @@ fn help_flag() -> Arg {
     help.action(ArgAction::HelpShort).num_args(0)
 }
 
-/// Arguments and options by their headings. Unlike in clap's list most take one line.
+/// Lists arguments and options under their headings. Unlike in clap's layout, most take only one line.
 fn arguments(listed: impl IntoIterator<Item = Arg>, styles: &Styles) -> String {
     let (heading, literal) = (styles.get_header(), styles.get_literal());
     let mut sections: Vec<(String, String)> = Vec::new();
@@ -334,7 +334,7 @@ fn explanation(option: &Arg) -> Vec<String> {
     lines
 }
 
-/// The examples and the text below them. A command with subcommands has the first example of each.
+/// Returns the examples and the text below them. A command without its own gets the first example of each subcommand.
 pub(super) fn examples(command: &Command) -> String {
     let Some(text) = command.get_after_help().map(ToString::to_string) else {
         let subcommands = command.get_subcommands().filter(|it| !it.is_hide_set());

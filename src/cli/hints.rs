@@ -9,7 +9,7 @@ use etcdtool_client::base::error::{Error, Kind, ServerError};
 use super::{Cli, Command};
 use crate::commands::auth::user::UserCommand;
 
-/// Names the flag of this command that avoids the failure.
+/// Adds a hint that depends on the failed command, usually a flag that avoids the failure.
 pub(super) fn for_failure(cli: &Cli, error: Error) -> Error {
     let command = &cli.command;
     if let Some(hint) = for_new_password(cli).filter(|_| error.kind() == Kind::Usage) {
@@ -35,7 +35,7 @@ pub(super) fn for_wrong_setting(cli: &Cli) -> Option<&'static str> {
     for_output_file(cli).or_else(|| for_new_password(cli))
 }
 
-/// The hint for `user add --password-file`, which names the password for the log-in.
+/// The hint for `user add --password-file`: that flag gives the caller's own password, not the new user's.
 fn for_new_password(cli: &Cli) -> Option<&'static str> {
     let Command::User(UserCommand::Add(_) | UserCommand::Passwd(_)) = &cli.command else {
         return None;
@@ -52,7 +52,7 @@ fn for_new_password(cli: &Cli) -> Option<&'static str> {
 /// The hint for `-o FILE`, with which many programs write a file.
 fn for_output_file(cli: &Cli) -> Option<&'static str> {
     let value = cli.options.settings.get("output")?;
-    // kubectl's formats have templates.
+    // A value with `=` is not a file name but one of kubectl's template formats.
     let is_file = value.contains(['.', '/']) && !value.contains('=');
     is_file.then_some(match cli.command {
         Command::Export(_) => "-o selects a format; the file is an argument, as in 'export FILE'",

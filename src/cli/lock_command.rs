@@ -1,4 +1,5 @@
-//! Warns if `lock` takes words of its COMMAND for its own flags: `lock deploy ./job --context staging` runs `./job` alone.
+//! Warns if `lock` consumes flags that were meant for its COMMAND: `lock deploy ./job --context staging` runs `./job` without
+//! them.
 
 use std::ffi::OsString;
 
@@ -51,7 +52,7 @@ struct Line {
 /// A word after the program of COMMAND.
 struct Argument {
     text: String,
-    /// Whether it is a flag or a `--` that the program does not get.
+    /// Whether this is a flag or `--` that `lock` consumes, so that the program does not receive it.
     is_own_flag: bool,
 }
 
@@ -67,7 +68,7 @@ impl Line {
         for ((index, word), text) in words.iter().enumerate().skip(start + 1).zip(shown) {
             let is_first = left.len() == passed.len();
             let is_passed = left.next_if_eq(&word).is_some();
-            // Before all arguments or before a flag, `--` was typed for lock, and not for the program.
+            // A `--` before the first argument or before a flag was meant for lock, not for the program.
             let is_separator =
                 word == "--" && (is_first || words.get(index + 1).is_some_and(is_flag));
             if is_passed || !is_separator {
@@ -82,8 +83,8 @@ impl Line {
         })
     }
 
-    /// The line with `--` before COMMAND. It ends before the first argument that may be a secret, because the warning can end up
-    /// in a log. A shell fails on the placeholder, so a pasted line does not run without the rest.
+    /// The corrected line, with `--` before COMMAND. The warning can end up in a log, so a placeholder replaces everything from
+    /// the first possible secret. The placeholder is a shell error, so a pasted line cannot run with arguments missing.
     fn with_separator(&self) -> String {
         let mut line = format!("{} -- {}", self.before.join(" "), self.program);
         let mut follows_other_flag = false;
@@ -108,7 +109,7 @@ impl Argument {
         }
     }
 
-    /// Whether it is very short or consists of lowercase words, as hardly any password does.
+    /// Whether the argument is safe to print: it is very short or consists of lowercase words, unlike almost any password.
     fn is_plain(&self) -> bool {
         let is_plain = |part: &str| part.len() <= 3 || is_in_words(&format!("--{part}"));
         match self.text.strip_prefix("--") {
@@ -127,8 +128,8 @@ fn job_of(command: &Command) -> Option<&[OsString]> {
     }
 }
 
-/// The index of the word with which COMMAND begins, unless `--` precedes it. The name of the lock or the value of a flag can be
-/// the same word, so the parser decides.
+/// The index of COMMAND's first word, or `None` if `--` precedes it. The lock name or a flag value can be the same word, so each
+/// match is checked with the parser.
 fn start_of(program: &OsString, words: &[OsString], mode: Mode) -> Option<usize> {
     let ends_with_job = |index: usize| {
         let line = words.iter().take(index + 1).cloned().collect();

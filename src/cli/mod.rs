@@ -35,7 +35,7 @@ pub use parse::{Parsed, parse};
 pub struct Cli {
     pub options: GlobalOptions,
     pub command: Command,
-    /// How the command works: natively, or as etcdctl's.
+    /// Whether the command runs natively or imitates etcdctl.
     pub mode: Mode,
     abbreviation: Option<abbreviation::Abbreviation>,
     /// Whether the line has `--yes`.

@@ -14,16 +14,16 @@ use etcdtool_kubernetes::etcd_access::settings_of_etcd;
 use crate::cli::Command;
 use crate::settings::context::Context;
 
-/// The error must not wait long for its hint.
+/// The timeout for each lookup behind the hint. It is short because it delays the error.
 const TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Adds the way to the other members to an error for a member that the SSH host cannot connect to.
+/// If the SSH host cannot connect to its own member, adds a hint on how to reach the other members.
 pub(super) fn add_hint(error: Error, command: &Command, cx: &Context) -> Error {
     let connection = &cx.settings().connection;
     let (Some(tunnel), [own]) = (&connection.tunnel, connection.endpoints.as_slice()) else {
         return error;
     };
-    // These defragment the members at their endpoints, so the hint would make them block the members that keep the quorum.
+    // No hint for commands that defragment: following it would block the very members that keep the quorum.
     let defragments = matches!(command, Command::Defrag(_) | Command::Space(_));
     let is_failure = matches!(error.kind(), Kind::Unreachable | Kind::Unhealthy);
     if defragments
@@ -94,7 +94,7 @@ fn hint(tunnel: &Tunnel, own: &Endpoint, cx: &Context) -> Message {
     }
 }
 
-/// The client URLs of the other members in the settings of the node's etcd, assuming the scheme and the port of its `own` one.
+/// Derives the other members' client URLs from the node's etcd settings, assuming the same scheme and port as `own`.
 async fn find(tunnel: &Tunnel, cacert: Option<&Path>, own: &Endpoint) -> Option<String> {
     let file = settings_of_etcd(path_on_host(cacert?)?)?;
     let text = tunnel.read_on_host(file, &[]).await.ok()?;

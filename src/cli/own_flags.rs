@@ -6,10 +6,10 @@ use clap::{Arg, ArgMatches, Command};
 
 const ETCDCTL_FLAGS: &str = include_str!("etcdctl_flags.txt");
 
-/// Flags that only skip a check. etcdctl makes none, so they take effect there, too.
+/// Flags that only skip a safety check. etcdctl makes no such checks, so these flags do not switch to the native command.
 const SKIP_CHECKS: [&str; 3] = ["all", "force", "yes"];
 
-/// Whether the line has a flag that etcdctl's command lacks. The flags of settings work under every name.
+/// Whether the line has a flag that etcdctl's command lacks. Global flags do not count, because they work in every mode.
 pub(super) fn has_own_flag(root: &Command, line: &ArgMatches) -> bool {
     let (mut command, mut matches, mut path) = (root, line, Vec::new());
     while let Some((name, below)) = matches.subcommand()

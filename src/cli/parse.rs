@@ -32,7 +32,7 @@ pub enum Parsed {
 pub fn parse(words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
     // In `put`, `--` starts a command only with --keep-alive, which the grammar cannot express.
     let separator = words.iter().position(|word| word == "--");
-    let parts = separator.and_then(|place| words.split_at_checked(place));
+    let parts = separator.and_then(|index| words.split_at_checked(index));
     let is_flag = |word: &OsString| word.as_encoded_bytes().starts_with(b"--keep-alive");
     let Some((line, [_, command @ ..])) = parts.filter(|(line, _)| line.iter().any(is_flag)) else {
         return parse_line(words, mode, color);
@@ -45,7 +45,7 @@ pub fn parse(words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
         put.command = command.to_vec();
         return before;
     }
-    // The word can also be the value of another flag.
+    // This is not `put --keep-alive`: the word may be another flag's value, so parse the whole line.
     let mut whole = parse_line(words, mode, color);
     let is_valid = matches!(whole, Parsed::Run(_)) && put_with_keep_alive(&mut whole).is_none();
     if is_valid || matches!(before, Parsed::Run(_)) {
@@ -66,7 +66,7 @@ fn put_with_keep_alive(parsed: &mut Parsed) -> Option<&mut PutArgs> {
 }
 
 fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
-    // These lines need no parser, whose start takes longer than the answer.
+    // Answer these lines without clap, because starting the parser takes longer than printing the answer.
     match words.get(1..) {
         None | Some([]) => return Parsed::Text(help_for(&words, mode, color)),
         Some([flag]) if flag == "-h" || flag == "--help" => {
@@ -84,7 +84,7 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
         return checked(cli, &words);
     }
     let is_plain = |word: &OsString| !matches!(word.as_encoded_bytes(), [] | [b'-', ..]);
-    // Without flags and aliases, sorting changes nothing.
+    // Without flags and aliases, moving the command to the front changes nothing.
     let mut is_sorted = mode.is_drop_in() && words.iter().all(is_plain);
     let mut ignores = false;
     loop {
@@ -96,7 +96,7 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
             Ok(cli) => return checked(cli, &words),
             Err(error) => error,
         };
-        // Most lines begin with the command, and need no sorting.
+        // Move the command to the front only after a failure, because most lines already begin with it.
         if !std::mem::replace(&mut is_sorted, true) {
             let sorted = command_first(&grammar_for(&words, mode), &words, mode);
             if sorted != words {
@@ -176,7 +176,7 @@ fn read(grammar: Grammar, words: &[OsString], mode: Mode) -> Result<Cli, clap::E
         .map_err(|error| error.format(&mut grammar))
 }
 
-/// Keeps clap from writing the help, which `help_for` does.
+/// Stops clap from rendering the help, because `help_for` renders it instead.
 fn without_help(command: Grammar) -> Grammar {
     command.help_template("").mut_subcommands(without_help)
 }
@@ -199,7 +199,7 @@ fn unknown_subcommand(error: &clap::Error, words: &[OsString], mode: Mode) -> Op
     words.get(1..index)?.iter().any(is_parent).then_some(index)
 }
 
-/// The error for a flag that the parent of an unknown subcommand does not have, which is reported instead of its help.
+/// Checks the flags of a line with an unknown subcommand. An error in them is reported instead of the parent's help.
 fn flag_error(words: &[OsString], mode: Mode) -> Option<clap::Error> {
     let childless = |parent: Grammar| {
         if !parent.has_subcommands() {
@@ -224,7 +224,7 @@ fn checked(cli: Cli, words: &[OsString]) -> Parsed {
     }
 }
 
-/// clap drops a separator at the end, but `watch` needs a command after it.
+/// Rejects a `watch` line that ends in `--` without a command. clap would silently drop the trailing `--`.
 fn missing_command(cli: &Cli, words: &[OsString]) -> Option<Error> {
     let open = matches!(cli.command, Command::Watch(_)) && words.last()? == "--";
     open.then(nothing_after_separator)

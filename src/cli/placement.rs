@@ -7,8 +7,8 @@ use etcdtool_client::base::mode::Mode;
 
 use super::aliases::aliased;
 
-/// The line with the names of the command directly after the program's, and all flags after them. Like cobra, it gives
-/// every flag to the subcommand, wherever the flag stands. Aliases become the names of their commands.
+/// Reorders the line so that the command names come right after the program name, followed by all flags. As in cobra, a flag
+/// belongs to the subcommand wherever it appears. Aliases are replaced with the real names.
 pub(super) fn command_first(root: &Command, line: &[OsString], mode: Mode) -> Vec<OsString> {
     let Some((program, rest)) = line.split_first() else {
         return Vec::new();
@@ -46,7 +46,7 @@ fn next_name_for_cobra(path: &[&Command], words: &[OsString]) -> Option<usize> {
     })
 }
 
-/// The index of the next subcommand's name: the first subcommand that has all flags before it.
+/// The index of the next subcommand's name: the first one that accepts all the flags before it.
 fn next_name(
     path: &[&Command],
     words: &[OsString],
@@ -80,19 +80,19 @@ pub(super) fn first_argument(
         if !word.starts_with('-') && !word.is_empty() {
             return Some(index);
         }
-        // Combined letters are switches, or end with a value.
+        // Combined short flags are switches or include their value, so they never consume the next word.
         let is_single = word.starts_with("--") || word.chars().count() == 2;
         let has_value = is_single && !word.contains('=') && takes_next_word(&word)?;
         index += if has_value { 2 } else { 1 };
     }
 }
 
-/// clap adds the help flags only when it parses.
+/// Whether this is a help flag. `find` cannot see those, because clap adds them only when it parses.
 fn is_help(flag: &str) -> bool {
     matches!(flag, "--help" | "-h")
 }
 
-/// The flag of that command, by its name with dashes.
+/// Looks up one of the command's flags by its name, including the dashes.
 pub(super) fn find<'a>(command: &'a Command, flag: &str) -> Option<&'a Arg> {
     let is_it = |argument: &&Arg| match flag.strip_prefix("--") {
         Some(long) => {
@@ -104,7 +104,7 @@ pub(super) fn find<'a>(command: &'a Command, flag: &str) -> Option<&'a Arg> {
     command.get_arguments().find(is_it)
 }
 
-/// The flag of that command or of the subcommands that `words` contains.
+/// Looks up a flag in the command, or in any of its subcommands that `words` names.
 fn find_below<'a>(command: &'a Command, flag: &str, words: &[OsString]) -> Option<&'a Arg> {
     let mut below = words
         .iter()

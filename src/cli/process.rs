@@ -1,4 +1,4 @@
-//! What the program takes from its process.
+//! The arguments, environment and standard streams of the process.
 
 use std::ffi::OsString;
 use std::io::{self, IsTerminal, Write};
@@ -33,7 +33,7 @@ impl Process {
         };
         #[cfg(windows)]
         if terminals.stdout || terminals.stderr {
-            // Until then, a console prints the codes of colours.
+            // Turn on ANSI support, because a Windows console otherwise prints colour codes literally.
             crossterm::ansi_support::supports_ansi();
         }
         Self {
@@ -58,7 +58,7 @@ fn stdout() -> Box<dyn Write + Send> {
     }
 }
 
-/// The same, except that only the standard library can write Unicode to a console.
+/// Standard output without the line buffer, except on a console, where only the standard library can write Unicode.
 #[cfg(windows)]
 fn stdout() -> Box<dyn Write + Send> {
     use std::os::windows::io::AsHandle;
@@ -75,7 +75,7 @@ pub(super) fn mode(words: &[OsString]) -> Mode {
 }
 
 pub(super) fn show_text(mut printer: Box<dyn Write + Send>, text: &str) -> u8 {
-    // A closed pipe is no failure here.
+    // Ignore write errors, so that a closed pipe does not make the command fail.
     let _ = printer
         .write_all(text.as_bytes())
         .and_then(|()| printer.flush());

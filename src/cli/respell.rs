@@ -1,5 +1,5 @@
-//! Other readings of a refused line, so that a flag can be written in the same ways in every command. A line that the grammar
-//! accepts is never changed.
+//! Rewrites a line that does not parse into the forms that may be meant, so that a flag can be spelled the same way in every
+//! command. A valid line is never changed.
 
 use std::ffi::OsString;
 
@@ -13,9 +13,9 @@ pub(super) fn readings(words: &[OsString]) -> impl Iterator<Item = Line> {
     rules.into_iter().filter_map(|rule| rule(words.to_vec()))
 }
 
-/// `export shop/ --prefix`. Without the slash, the word may be a file, and the prefix a variable that is not set.
+/// Accepts `export shop/ --prefix`. The slash is required: otherwise the word may be a file, and the prefix an unset variable.
 fn prefix_first(mut words: Line) -> Option<Line> {
-    let flag = place("--prefix", &words)?;
+    let flag = flag_index("--prefix", &words)?;
     let before = flag.checked_sub(1)?;
     let is_prefix = words.get(before)?.as_encoded_bytes().ends_with(b"/");
     let is_flag = |word: &OsString| word.as_encoded_bytes().starts_with(b"-");
@@ -24,9 +24,9 @@ fn prefix_first(mut words: Line) -> Option<Line> {
     (is_prefix && lacks_value).then_some(words)
 }
 
-/// `member promote m4 --wait 2m`: there the member can follow the flag, so that the grammar needs an equals sign.
+/// Accepts `member promote m4 --wait 2m`. The grammar needs `--wait=2m` there, because the member can also follow the flag.
 fn wait_joined(mut words: Line) -> Option<Line> {
-    let flag = place("--wait", &words)?;
+    let flag = flag_index("--wait", &words)?;
     let limit = words.get(flag + 1)?.to_str()?;
     duration::parse(limit).ok()?;
     let joined = format!("--wait={limit}");
@@ -34,22 +34,22 @@ fn wait_joined(mut words: Line) -> Option<Line> {
     Some(words)
 }
 
-/// `history KEY --wal DATA_DIR`, as in `snapshot replay`.
+/// Accepts `history KEY --wal DATA_DIR`, the spelling of `snapshot replay`.
 fn wal_as_switch(mut words: Line) -> Option<Line> {
-    let flag = place("--wal", &words).filter(|_| place("--from", &words).is_none())?;
+    let flag = flag_index("--wal", &words).filter(|_| flag_index("--from", &words).is_none())?;
     words.insert(flag + 1, "--from".into());
     Some(words)
 }
 
-/// `snapshot replay OLD NEW --from DATA_DIR --wal`, as in `history`.
+/// Accepts `snapshot replay OLD NEW --from DATA_DIR --wal`, the spelling of `history`.
 fn wal_with_value(mut words: Line) -> Option<Line> {
-    let flag = words.remove(place("--wal", &words)?);
-    let from = place("--from", &words)?;
+    let flag = words.remove(flag_index("--wal", &words)?);
+    let from = flag_index("--from", &words)?;
     words.splice(from..=from, [flag]);
     Some(words)
 }
 
-fn place(flag: &str, words: &[OsString]) -> Option<usize> {
+fn flag_index(flag: &str, words: &[OsString]) -> Option<usize> {
     let mut options = words.iter().take_while(|word| *word != "--");
     options.position(|word| word == flag)
 }

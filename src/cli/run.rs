@@ -104,7 +104,7 @@ fn resolve_and_run(
     let terminals = process.terminals;
     let warn_of_line = |style, reporter: &Reporter| {
         warn_of_name(resembled, style, reporter);
-        // Also with --quiet, which may be one of the flags that were meant for the command.
+        // Warn even with --quiet, because that flag may itself have been meant for lock's COMMAND.
         if let Some(warning) = lock_command::warning(&cli.command, &process.words, mode) {
             reporter
                 .clone()
@@ -137,7 +137,7 @@ fn resolve_and_run(
     let shown = &settings.output;
     style.structured = wants_structure(shown.format);
     style.color = has_color(shown.color, terminals.stderr, mode);
-    // etcdctl has no messages beside its output and errors.
+    // The drop-in is quiet by default, because etcdctl prints nothing but its output and errors.
     let is_quiet = shown.quiet || cli.mode.is_drop_in() && shown.verbose == 0;
     let reporter = Reporter::new(process.stderr, mode.program(), is_quiet, shown.verbose)
         .with_connection_flags(settings.connection_flags())
@@ -290,20 +290,20 @@ fn discover(command: &Command, settings: &mut Settings, reporter: &Reporter) -> 
     if connection.tunnel.is_none() {
         return Ok(());
     }
-    let patience = match command {
+    let timeout = match command {
         Command::Health(args) => args.patience().max(connection.wait_for_server),
         _ => connection.wait_for_server,
     };
-    let opened = block_on(connection.open_tunnel(patience, reporter));
+    let opened = block_on(connection.open_tunnel(timeout, reporter));
     let is_closed = opened
         .as_ref()
         .is_err_and(|it| it.kind() == Kind::Unreachable);
     match command {
-        // A monitor needs a verdict, because it would otherwise keep showing the last one.
+        // Let `health` run and report the outage, because a monitor would otherwise keep showing the last verdict.
         Command::Health(args) if is_closed && !args.is_probe() => Ok(()),
-        // Without its certificates, no command can connect.
+        // The certificates are on the tunnel's host, so no command can connect without the tunnel.
         _ if !connection.tls.settings().paths_on_host().is_empty() => opened,
-        // These report a failed connection in their output.
+        // These commands report a failed connection in their output, so let them run.
         Command::Ping(_) | Command::Health(_) | Command::Diagnose(_) => Ok(()),
         _ => opened,
     }
@@ -314,10 +314,10 @@ fn wait_for_server(cli: &Cli, context: &Context) -> Result<()> {
     let settings = &context.settings().connection;
     if cli.command.needs_cluster() && !settings.wait_for_server.is_zero() {
         return match &cli.command {
-            // A member without a leader is live.
+            // A probe does not wait, because a member without a leader still counts as live.
             Command::Health(args) if args.is_probe() => Ok(()),
             Command::Health(_) | Command::Diagnose(_) => {
-                // The command reports the state of a cluster that is down.
+                // Ignore a failed wait, because these commands also report on a cluster that is down.
                 let _ = block_on(context.wait_for_server());
                 Ok(())
             }
@@ -325,11 +325,11 @@ fn wait_for_server(cli: &Cli, context: &Context) -> Result<()> {
         };
     }
     // etcdctl logs in within --dial-timeout, even if the command itself has no timeout.
-    let has_end = settings.identity.is_some()
+    let has_timeout = settings.identity.is_some()
         || settings.long_timeout.is_some()
-        || !super::etcdctl::is_endless(&cli.command);
-    if settings.redials && !has_end {
-        // The command reports any other error.
+        || !super::etcdctl::has_no_timeout(&cli.command);
+    if settings.redials && !has_timeout {
+        // Ignore an error here, because the command itself will report it.
         let _ = block_on(context.dial_without_end());
     }
     Ok(())
@@ -348,8 +348,8 @@ fn settings(cli: &Cli, mode: Mode, environment: &Environment) -> Result<Settings
     if !mode.is_drop_in() || cli.command.needs_cluster() {
         return Settings::resolve(&cli.options, environment, mode);
     }
-    // etcdctl checks most settings when it connects. Before that only flags are errors whose type is wrong; endpoints
-    // are any text then.
+    // etcdctl validates most settings only when it connects. Until then, the only error is a flag value of the wrong type, and
+    // any text is a valid endpoint.
     let nothing = Environment::new(mode, []);
     let mut options = cli.options.clone();
     options.settings.remove("endpoints");

@@ -92,7 +92,7 @@ use crate::commands::watch::wait::WaitOutput;
 use crate::output::DoneOutput;
 use crate::output::diff::DiffDocument;
 
-/// The schema of each answer by its command's name.
+/// The schema of each output, named after its command.
 pub fn schemas() -> Vec<(&'static str, Schema)> {
     vec![
         ("put", of::<PutOutput>()),
@@ -201,7 +201,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
 }
 
 fn of<T: JsonSchema>() -> Schema {
-    // For serialization, which makes a field required if it is always written.
+    // Generate the schema for serialization, so that every field that is always written is marked as required.
     let settings = schemars::generate::SchemaSettings::draft2020_12().for_serialize();
     settings.into_generator().into_root_schema_for::<T>()
 }

@@ -14,9 +14,9 @@ use crate::etcdctl;
 use crate::etcdutl::{self, Line};
 use crate::settings::options::GlobalOptions;
 
-/// The words of such a line, the names of the commands first; `None` for another line.
+/// If the line runs one of these two commands, returns its words with the command names first.
 pub(super) fn find(words: &[OsString]) -> Option<Vec<OsString>> {
-    // `s` and `sa` are `save`.
+    // Require two letters, because `s`, like `sa`, abbreviates `save`.
     let is_one = |word: &OsString| {
         let word = word.to_str().filter(|word| word.len() > 1);
         word.is_some_and(|word| ["status", "restore"].iter().any(|it| it.starts_with(word)))

@@ -1,5 +1,5 @@
-//! Gives every command `--yes`. Most commands can ask for confirmation, if only because their name was abbreviated, and a script
-//! with a terminal must be able to skip that. `Context` honours the flag in all its prompts.
+//! Adds `--yes` to every command. Most commands can prompt, if only because their name was abbreviated, and a script that runs on
+//! a terminal must be able to skip that. `Context` honours the flag in all its prompts.
 
 use clap::{Arg, ArgAction, ArgMatches, Command as Grammar};
 use etcdtool_client::base::mode::Mode;

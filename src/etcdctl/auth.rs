@@ -22,7 +22,7 @@ pub async fn enable(cx: &Context) -> Result<DoneTextOutput> {
     Ok(DoneTextOutput(done))
 }
 
-/// Grants the role root to the user root if only that is missing.
+/// Enables authentication, first granting the role root to the user root if etcd refuses for that reason.
 async fn enable_with_root(auth: &mut AuthClient) -> Result<AuthEnableResponse> {
     loop {
         match auth.auth_enable().await.map_err(Error::from) {
@@ -35,7 +35,7 @@ async fn enable_with_root(auth: &mut AuthClient) -> Result<AuthEnableResponse> {
     }
 }
 
-/// The password may be empty, except at a prompt.
+/// `user add`. As in etcdctl, the password may be empty unless it is typed at a prompt.
 pub async fn add_user(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Result {
     let given = args.new_user_password.clone();
     let given = given.filter(|password| !password.expose_secret().is_empty());
@@ -94,7 +94,7 @@ pub async fn revoke_permission(args: &RevokePermissionArgs, cx: &Context) -> Res
     Ok(permission::revoke(&args, cx).await?)
 }
 
-/// The end of a range that begins with the empty key is ignored.
+/// Validates the range flags with etcdctl's messages. If the start key is empty, the range end is ignored.
 fn checked(keys: &PermissionOptions) -> Result<PermissionOptions> {
     let has_end = keys.range_end.is_some() && !keys.key.is_empty();
     let message = if keys.prefix && has_end {

@@ -1,4 +1,4 @@
-//! `check`: the load has no time limit, and what it leaves behind is no failure.
+//! `check` as in etcdctl: the load has no time limit, and a failed cleanup does not fail the check.
 
 use etcdtool_client::base::error::Error;
 use etcdtool_client::base::golang::quote::quote;
@@ -58,7 +58,7 @@ pub async fn datascale(args: &DatascaleArgs, cx: &Context, printer: &mut Printer
     verdict(scale.passed())
 }
 
-/// Prints etcdctl's message on stdout.
+/// Prints etcdctl's message for an unreadable memory metric on stdout, and returns the failure.
 fn unread(error: Error, when: &str, printer: &mut Printer) -> Failure {
     let message = format!("FAIL: Could not read {MEMORY} {when} the put operations.\n");
     let printed = printer.raw(message.as_bytes());

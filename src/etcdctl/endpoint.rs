@@ -91,7 +91,7 @@ pub async fn hashkv(
     last.map_or(Ok(Outcome::DONE), Err)
 }
 
-/// Queries the endpoints in turn, each within the whole command timeout.
+/// Defragments the endpoints one at a time, each with a full command timeout.
 pub async fn defrag(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Result {
     let mut show = printer.stream::<DefragOutput>()?;
     let mut outcome = Ok(Outcome::DONE);
@@ -121,7 +121,7 @@ pub async fn defrag(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> R
     outcome
 }
 
-/// The client URLs of all members, or --endpoints.
+/// The client URLs of all members if `all` is set, otherwise --endpoints.
 async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
     if !all {
         return Ok(cx.settings().connection.endpoints.clone());
@@ -131,7 +131,7 @@ async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
         failure if failure.has_no_client() => failure.with_code(exit::etcdctl::ERROR),
         failure => failure.about("failed to fetch endpoints from etcd cluster member list"),
     })?;
-    // As in etcdctl, any member may answer at an address.
+    // As in etcdctl, do not check which member answers at an address.
     let map = &cx.settings().connection.endpoint_map;
     let urls = listed.members.iter().flat_map(|it| &it.client_ur_ls);
     Ok(urls
@@ -139,7 +139,7 @@ async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
         .collect::<std::result::Result<_, _>>()?)
 }
 
-/// Prints a line for each endpoint that failed, and returns the last failure. Without a client, there is nothing to print.
+/// Prints a line for each endpoint that failed, and returns the last failure. A failed login aborts at once instead.
 fn report_failures<T>(
     asked: &[(String, etcdtool_client::base::error::Result<T>)],
     subject: &str,

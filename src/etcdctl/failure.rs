@@ -1,4 +1,4 @@
-//! Failures in the words of etcdctl.
+//! Failures with etcdctl's messages and exit codes.
 
 use etcdtool_client::base::error::Error;
 use etcdtool_client::base::{Outcome, Reporter, exit};
@@ -8,7 +8,7 @@ pub type Result<T = Outcome> = std::result::Result<T, Failure>;
 /// What etcdctl prints after `Error: `, and its exit code.
 #[derive(Debug)]
 pub struct Failure {
-    /// None if the output contains the reasons.
+    /// `None` if the output already explains the failure.
     message: Option<String>,
     code: u8,
 }
@@ -21,12 +21,12 @@ impl Failure {
         }
     }
 
-    /// For wrong arguments.
+    /// A failure caused by invalid arguments.
     pub fn usage(message: impl Into<String>) -> Self {
         Self::new(message).with_code(exit::etcdctl::BAD_ARGS)
     }
 
-    /// The output contains the reasons.
+    /// A failure without a message, because the output already explains it.
     pub fn already_reported() -> Self {
         Self {
             message: None,
@@ -44,7 +44,7 @@ impl Failure {
         }
     }
 
-    /// Whether there is no client because the log-in failed. Then etcdctl ends at once.
+    /// Whether the login failed, so that etcdctl could not create its client and would exit at once.
     pub fn has_no_client(&self) -> bool {
         self.code == exit::etcdctl::BAD_CONNECTION
     }

@@ -15,7 +15,7 @@ use crate::commands::lease::timetolive::TimetoliveArgs;
 use crate::output::{Printer, reader_gone};
 use crate::settings::context::Context;
 
-/// The server chooses the ID.
+/// `lease grant`. The server chooses the ID.
 pub async fn grant(args: &GrantArgs, cx: &Context) -> Result<LeaseGrantOutput> {
     let ttl = args.ttl.as_etcdctl_reads_it()?;
     let lease = lease::grant_lease(&cx.connection(), ttl, args.id).await;
@@ -37,7 +37,7 @@ pub async fn revoke(args: &RevokeArgs, cx: &Context) -> Result<LeaseRevokeOutput
     Ok(LeaseRevokeOutput::new(id, &revoked))
 }
 
-/// An expired lease is an answer, too.
+/// `lease timetolive`. An expired lease is a normal result, not an error.
 pub async fn timetolive(args: &TimetoliveArgs, cx: &Context) -> Result<LeaseTimetoliveOutput> {
     let id = args
         .lease_id()
@@ -47,7 +47,7 @@ pub async fn timetolive(args: &TimetoliveArgs, cx: &Context) -> Result<LeaseTime
     Ok(LeaseTimetoliveOutput::new(lease, args.keys))
 }
 
-/// Every end is a success, and a signal ends the program at once.
+/// `lease keep-alive`. Losing the lease still exits with code 0, and a signal ends the program at once.
 pub async fn keep_alive(args: &KeepAliveArgs, cx: &Context, printer: &mut Printer) -> Result {
     if args.once {
         let renewed = async { renew(args.lease_id, cx).await.map_err(bad_connection) };

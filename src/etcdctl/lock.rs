@@ -62,7 +62,7 @@ async fn listen(name: &[u8], cx: &Context, printer: &mut Printer) -> Result {
     outcome
 }
 
-/// A lock or, with a proposal as its value, a leadership.
+/// A claim on a lock, or on leadership if its value is a proposal.
 struct Claim<'a> {
     pub(crate) name: Vec<u8>,
     pub(crate) value: Vec<u8>,
@@ -137,7 +137,7 @@ impl Claim<'_> {
     }
 }
 
-/// SIGHUP ends etcdctl; the other signals are part of its work.
+/// The outcome after a signal. SIGHUP kills etcdctl, while it handles the other signals and exits successfully.
 fn after(signal: Signal) -> Outcome {
     match signal {
         Signal::Hangup => Outcome::exit_code(signal.exit_code()),
@@ -157,7 +157,7 @@ async fn execute(
         (env::LOCK_REV, place.revision.to_string().into()),
     ];
     for (name, value) in variables {
-        // Variables that are set stay.
+        // Do not override a variable that is already set, as by an enclosing lock.
         if cx.environment().of_enclosing_lock(name).is_none() {
             command.env(name, value);
         }

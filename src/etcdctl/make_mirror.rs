@@ -15,7 +15,7 @@ use crate::commands::kv::mirror::output::MirrorOutput;
 use crate::output::Printer;
 use crate::settings::context::Context;
 
-/// Between two outputs.
+/// The interval between progress reports.
 const PERIOD: Duration = Duration::from_secs(30);
 
 pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> Result {

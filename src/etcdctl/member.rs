@@ -1,4 +1,4 @@
-//! `member`: changes are made at once, and only IDs stand for members.
+//! `member` as in etcdctl: changes are made without checks or prompts, and members are given only by ID.
 
 use etcd_client::{ClusterClient, MemberAddOptions};
 use etcdtool_client::base::error::Error;

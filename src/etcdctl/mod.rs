@@ -1,4 +1,4 @@
-//! What only `etcdctl` does: the commands that work differently from etcdtool's, and how failures are reported.
+//! Behaviour under the name `etcdctl`: the commands that differ from etcdtool's, and how failures are reported.
 
 pub mod auth;
 pub mod check;

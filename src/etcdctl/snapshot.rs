@@ -1,4 +1,4 @@
-//! `snapshot save`: needs a single endpoint, and replaces a link instead of the file that it leads to.
+//! `snapshot save`: needs a single endpoint, and replaces a symlink instead of its target.
 
 use std::time::Instant;
 

@@ -1,4 +1,4 @@
-//! `watch`: reports the end of a watch on stderr, and finds its range as cobra's arguments allow.
+//! `watch` as in etcdctl: reports the end of a watch on stderr, and derives the range from the arguments in the same way.
 
 use std::ffi::OsString;
 
@@ -69,7 +69,7 @@ fn report(end: &End, watches: &mut Watches<'_>, cx: &Context) -> Result<()> {
     Ok(())
 }
 
-/// Starts watches by lines on standard input. Only the command of the line itself runs.
+/// `watch -i`: starts a watch for each line on standard input. A watch runs only the command given on its own line.
 async fn run_lines(mut watches: Watches<'_>, cx: &Context) -> Result {
     let mut lines = cx.lines();
     loop {
@@ -106,7 +106,7 @@ enum Line {
 }
 
 enum Mistake {
-    /// It is reported, and the next line is read.
+    /// An error that is printed before the next line is read.
     Ignored(String),
     Fatal(Failure),
 }
@@ -156,7 +156,7 @@ fn read(line: &[u8], cx: &Context) -> std::result::Result<Line, Mistake> {
     let args = parse(words.collect())?;
     match range(&args, true, cx) {
         Ok(range) => Ok(Line::Watch(args.request(range), args.command)),
-        // The number of words is checked first, unless there is a command.
+        // etcdctl checks the argument count first unless there is a command, and that error is fatal.
         Err(failure) if args.command.is_empty() && args.key.is_some() == has_variable => {
             Err(failure.into())
         }
@@ -179,8 +179,8 @@ fn parse(mut words: Vec<OsString>) -> Result<OneWatchArgs> {
 
 /// The range, from the arguments and the environment. `is_line`: these are the arguments of a line of `watch -i`.
 ///
-/// etcdctl searches the command's first word from the end of the line to find where the command begins: if the word appears
-/// again in the command, all words before that count, too. With more than two words, the first one is the key.
+/// etcdctl finds the start of the command by searching for its first word from the end of the line. So if that word occurs again
+/// in the command, the words before it also count as range arguments. With more than two, the first one is the key.
 fn range(args: &OneWatchArgs, is_line: bool, cx: &Context) -> Result<KeyRange> {
     let (variables, command) = (range::variables(cx), &args.command);
     let may_be_both = is_line && !command.is_empty();

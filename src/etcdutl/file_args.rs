@@ -13,7 +13,7 @@ pub(super) struct FileArgs {
 }
 
 impl FileArgs {
-    /// etcdutl checks the number of files itself, with an exit code of its own.
+    /// Returns the only file. The count is checked here and not by clap, because etcdutl has its own exit code for it.
     pub(super) fn only(&self, command: &str) -> Result<&Path> {
         match self.files.as_slice() {
             [file] => Ok(file),

@@ -1,4 +1,4 @@
-//! Log lines in the format and the words of the original: time, level, source, message and fields, separated by tabs.
+//! Log lines in etcdutl's format and wording: time, level, source, message and fields, separated by tabs.
 
 use std::io::{self, Write};
 
@@ -28,7 +28,7 @@ impl Log<'_> {
     }
 
     fn write(&self, level: &str, message: &str, fields: Fields<'_>) {
-        // The original names a line of its source code in the third column.
+        // The real etcdutl prints a source location in the third column.
         let mut line = format!("{}\t{level}\tetcdutl\t{message}", date_and_time(now()));
         if !fields.is_empty() {
             line.push('\t');

@@ -29,7 +29,7 @@ pub(super) struct MigrateArgs {
 }
 
 impl MigrateArgs {
-    /// The version, which is a wrong argument if etcdutl does not know it.
+    /// Parses `--target-version`. A malformed version, or one below 3.5, is a usage error.
     pub(super) fn target(&self) -> Result<StorageVersion> {
         let text = &self.target_version;
         let version = StorageVersion::parse(text).filter(|_| text.matches('.').count() == 1);
@@ -114,7 +114,7 @@ fn log_steps(before: StorageVersion, target: StorageVersion, log: &Log<'_>) {
     }
 }
 
-/// Why the original refuses the versions, which --force overrides.
+/// The real etcdutl's message for a refusal that --force overrides, or `None` for other errors.
 fn refusal(error: &MigrateError, target: StorageVersion) -> Option<String> {
     match error {
         MigrateError::Unsupported(from, to) => {

@@ -45,7 +45,7 @@ pub fn parse(words: &[OsString]) -> std::result::Result<Line, clap::Error> {
     Line::from_arg_matches(&grammar().try_get_matches_from(words)?)
 }
 
-/// The error for a line that clap refuses, in the words of the original.
+/// Converts a clap error to the real etcdutl's wording.
 pub fn wrong_line(error: &clap::Error, words: &[OsString]) -> Error {
     let flag = text(error, ContextKind::InvalidArg);
     let flag = flag.and_then(|flag| Some(flag.strip_prefix("--")?.split(' ').next()?.to_owned()));
@@ -65,7 +65,7 @@ pub fn with_snapshot_commands(parent: clap::Command) -> clap::Command {
 }
 
 impl Line {
-    /// A line with the command of `snapshot` in `matches`.
+    /// Builds a command line from the `snapshot` subcommand in `matches`.
     pub fn snapshot(
         matches: &ArgMatches,
         write_out: &str,
@@ -152,7 +152,7 @@ fn print_help(command: &[&str], printer: &mut Printer) -> Result<Outcome> {
     Ok(Outcome::DONE)
 }
 
-/// Fails in the words of the original if there is no such file.
+/// Fails with the real etcdutl's message if the file does not exist.
 fn check_exists(file: &Path) -> Result<()> {
     let found = file.metadata().map(drop);
     found.map_err(|error| {
@@ -161,7 +161,7 @@ fn check_exists(file: &Path) -> Result<()> {
     })
 }
 
-/// etcdutl has a code of its own only for its arguments, not for the files that they name.
+/// Replaces the usage exit code with the general one, because etcdutl does not treat a bad file as a usage error.
 fn without_bad_args(error: Error) -> Error {
     match error.code_of_etcdctl() {
         etcdctl::BAD_ARGS => error.etcdctl_code(etcdctl::ERROR),
@@ -169,7 +169,7 @@ fn without_bad_args(error: Error) -> Error {
     }
 }
 
-/// Adds a message to an exit code for a damaged file, since etcdutl's output does not contain the reason.
+/// Gives the silent error for a damaged file a message, because etcdutl's output does not contain the reason.
 fn with_reason(error: Error) -> Error {
     if error.is_silent() && error.kind() == Kind::Unhealthy {
         Error::failed("the checksum is wrong: the file is damaged or was changed")

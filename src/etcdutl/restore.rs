@@ -191,7 +191,7 @@ fn unreadable(file: &Path, error: &io::Error) -> Error {
     Error::failed(format!("open {}: {reason}", file.display()))
 }
 
-/// The error, in the words of the original if it has the same.
+/// Converts a restore error, using the real etcdutl's wording where it has the same error.
 fn refusal(error: RestoreError, data_dir: &Path, snapshot: &[u8]) -> Error {
     let message = match &error {
         RestoreError::NoChecksum => "snapshot missing hash but --skip-hash-check=false".to_owned(),

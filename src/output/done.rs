@@ -39,9 +39,9 @@ impl DoneOutput {
         }
     }
 
-    /// Names the change on a terminal, if etcdctl's message does not.
+    /// Sets a sentence that replaces etcdctl's message on a terminal, for messages that do not say what changed.
     #[must_use]
-    pub fn for_people(self, sentence: String) -> Self {
+    pub fn on_terminal(self, sentence: String) -> Self {
         let sentence = Some(sentence);
         Self { sentence, ..self }
     }
@@ -71,7 +71,7 @@ impl Output for DoneOutput {
             WriteOut::Simple => self.plain(out),
             WriteOut::Fields => fields::header(out, self.header),
             _ => {
-                // All messages with only a header are encoded alike.
+                // All responses with only a header are encoded alike, so any such type will do.
                 let header = Some(self.header.into());
                 etcdctl::response(format, out, &PbMoveLeaderResponse { header })
             }

@@ -22,7 +22,8 @@ pub(crate) fn human_duration(seconds: i64) -> String {
     }
 }
 
-/// The sentence with [`human_duration`] for Go's `2h29m58s`, which pipes and JSON keep. Commands and quoted keys stay.
+/// Rewrites Go durations such as `2h29m58s` in a sentence with [`human_duration`], except in commands and quoted keys. Pipes and
+/// JSON keep Go's format.
 pub(crate) fn with_human_durations(sentence: &str) -> String {
     let parts = words(sentence).into_iter().map(|word| {
         let text = word.trim_end_matches([' ', ',', ':', ';', '.', ')']);

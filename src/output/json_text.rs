@@ -71,8 +71,8 @@ fn document(text: &str) -> Option<impl Iterator<Item = &str>> {
     is_valid.then(|| tokens.map(|(_, text)| text))
 }
 
-/// An object or array with a line for each field and item, without a line break at the end. None for other text, and for
-/// JSON that is nested too deeply.
+/// Pretty-prints an object or array, without a final line break. Returns `None` for other text, and for JSON that is nested too
+/// deeply.
 pub fn indented(text: &str) -> Option<String> {
     let mut out = String::new();
     let (mut depth, mut previous) = (0_usize, "");
@@ -95,7 +95,7 @@ pub fn indented(text: &str) -> Option<String> {
     Some(out)
 }
 
-/// A way to write an object or array in one line.
+/// A style of single-line JSON.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OneLine {
     /// A space after each comma and colon, as Python writes by default.
@@ -105,7 +105,7 @@ pub struct OneLine {
 }
 
 impl OneLine {
-    /// The way that reproduces the text byte for byte, if there is one.
+    /// Detects the style that reproduces the text byte for byte, if there is one.
     pub fn of(text: &str) -> Option<Self> {
         let form = Self {
             has_spaces: tokens(text).any(|token| token == (Token::Space, " ")),
@@ -114,7 +114,7 @@ impl OneLine {
         (form.compact(text)? == text).then_some(form)
     }
 
-    /// An object or array in one line. None for other text.
+    /// Writes an object or array on one line in this style. Returns `None` for other text.
     pub fn compact(self, text: &str) -> Option<String> {
         let mut out = String::new();
         for token in document(text)? {

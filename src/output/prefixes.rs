@@ -1,4 +1,4 @@
-//! The table of prefixes of `du`, `space --keys` and `snapshot status`.
+//! The prefix table that `du`, `space --keys` and `snapshot status` share.
 
 use std::fmt::Display;
 use std::io::{self, Write};
@@ -19,7 +19,7 @@ pub(crate) fn heading(third: Option<&str>) -> String {
     columns(["KEYS", "SIZE"].into_iter().chain(third)) + "PREFIX"
 }
 
-/// Writes a row without its line break. A row that is no directory has a note.
+/// Writes a row without its line break. `note` labels a row that is not a directory, such as the total.
 pub(crate) fn write_row(
     out: &mut Text<'_>,
     cells: impl IntoIterator<Item = String>,
@@ -33,7 +33,7 @@ pub(crate) fn write_row(
     out.key(name)
 }
 
-/// The first cell of a row on a terminal: the name, and the note of a row that is no directory.
+/// The first cell of a row on a terminal: the name, followed by the note if there is one.
 pub(crate) fn label(out: &Text<'_>, name: &[u8], note: &str) -> Cell {
     match (out.key_text(name), note) {
         (name, "") => name.into(),
@@ -77,7 +77,7 @@ pub(crate) fn write_table(
     out.table(table)
 }
 
-/// The keys that are below none of these prefixes.
+/// The sizes of the keys outside all of these prefixes.
 fn rest(prefixes: &[Prefix], total: KeySizes) -> KeySizes {
     let is_outermost = |prefix: &&Prefix| {
         let mut shorter = prefixes

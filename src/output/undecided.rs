@@ -1,4 +1,4 @@
-//! Keys whose state a write-ahead log does not decide.
+//! Keys whose state cannot be determined from a write-ahead log.
 
 use std::io;
 
@@ -69,11 +69,11 @@ struct PreviewDocument<'a> {
 }
 
 impl<'a> Preview<'a> {
-    /// `undecided` is in the order of its keys.
+    /// `undecided` must be sorted by key.
     pub fn new(difference: KeyDifference, undecided: Option<&'a [UndecidedKey]>) -> Self {
         let undecided = undecided.unwrap_or_default();
-        let place = undecided.binary_search_by_key(&difference.key(), |it| it.key.bytes());
-        let found = place.ok().and_then(|place| undecided.get(place));
+        let position = undecided.binary_search_by_key(&difference.key(), |it| it.key.bytes());
+        let found = position.ok().and_then(|position| undecided.get(position));
         Self {
             candidates: found.map(|it| &*it.candidates),
             change: DiffOutput {

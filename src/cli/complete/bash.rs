@@ -1,12 +1,12 @@
-//! The words of a line in bash, which passes them with their quotes to a completion function, and inserts the result of
-//! the function as it is.
+//! Splits and quotes words for bash, which passes them to a completion function with their quotes and inserts its result
+//! verbatim.
 
 use std::ffi::OsString;
 
 use clap_complete::engine::CompletionCandidate;
 
-/// Returns the replacements for the end of the line. The arguments are the line up to the cursor, and the end that bash
-/// replaces: the last word, or its part after a colon or an equals sign.
+/// Returns the completions, one per line. The arguments are the line up to the cursor, and the suffix that bash will replace: the
+/// last word, or its part after a colon or an equals sign.
 pub(super) fn answer(
     mut arguments: impl Iterator<Item = OsString>,
     complete: impl FnOnce(Vec<OsString>) -> Vec<CompletionCandidate>,
@@ -24,17 +24,17 @@ pub(super) fn answer(
     Some(candidates.iter().filter_map(replacement).collect())
 }
 
-/// The words without their quotes, and the quote that is open at the end. After a space, the last word is empty.
+/// Splits the line into unquoted words, and returns the quote that is still open. After a trailing space, the last word is empty.
 fn split(line: &str) -> Option<(Vec<String>, &'static str)> {
     ["", "'", "\""].into_iter().find_map(|quote| {
-        // A mark at the end makes the last word exist.
+        // Append a NUL as a sentinel, because shlex would otherwise drop an empty last word.
         let mut words = shlex::split(&format!("{line}\0{quote}"))?;
         words.last_mut()?.pop();
         Some((words, quote))
     })
 }
 
-/// The text as bash expects it after the open quote. A tilde stays, for the home folder.
+/// Escapes the text for use after the open `quote`. A tilde is not escaped, so that it still expands to the home directory.
 fn quoted(text: &str, quote: &str) -> String {
     let mut quoted = String::with_capacity(text.len());
     for c in text.chars() {

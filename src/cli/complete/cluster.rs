@@ -19,12 +19,13 @@ use crate::settings::options::Candidates;
 const PAGE: i64 = 1_000;
 /// With more names than this, the shell gets only some of them.
 const MAX_NAMES: usize = 1_000;
-/// The maximum number of keys among which locks are searched.
+/// How many keys to read when searching for lock names.
 const MAX_LOCK_KEYS: i64 = 10_000;
-/// Lease IDs that a server has chosen are rarely shorter. Other keys may end with a short number.
+/// The minimum length of a lease ID in a lock key. Server-chosen IDs are rarely shorter, while other keys may end in a short
+/// number.
 const MIN_LEASE_DIGITS: usize = 12;
 
-/// The names of those objects. Of keys, only the next level after the typed text.
+/// Fetches the names of the `wanted` objects. For keys, returns only the next path level after the typed text.
 pub(super) async fn names(
     cx: &Context,
     wanted: Candidates,
@@ -41,7 +42,7 @@ pub(super) async fn names(
         ),
         Candidates::Locks => {
             let found = keys(&connection, &KeyRange::prefix(typed), MAX_LOCK_KEYS).await?;
-            // The name of a lock may begin like another one that was not read.
+            // Offer nothing if the list is truncated, because an unread lock name may share the prefix.
             let keys = found.kvs().iter().filter(|_| !found.more());
             distinct(keys.filter_map(|kv| lock(kv.key())))
         }
@@ -51,7 +52,7 @@ pub(super) async fn names(
             ids.map(CompletionCandidate::new).collect()
         }
         Candidates::Members => {
-            // Any member answers this, also without a leader.
+            // Use a serializable read, so that completion also works without a leader.
             let members = list_members(&connection, false).await?.members;
             let has_name = |it: &PbMember| !it.name.is_empty() && it.name.starts_with(typed);
             // etcdctl takes only IDs.
@@ -80,7 +81,7 @@ fn member(member: &PbMember, by_name: bool) -> CompletionCandidate {
     CompletionCandidate::new(value).help(Some((help + role).into()))
 }
 
-/// The keys and directories that follow the typed text, in their order. Directories are skipped, not read.
+/// Returns the keys and directories one level below the typed text, in key order. Skips over the contents of each directory.
 async fn next_level(connection: &Connection, typed: &str) -> Result<Vec<Vec<u8>>> {
     let levels = Levels {
         prefix: typed.into(),
@@ -100,8 +101,8 @@ async fn next_level(connection: &Connection, typed: &str) -> Result<Vec<Vec<u8>>
             return Ok(names);
         };
         let known = if names.len() > MAX_NAMES {
-            // They are too many to be shown, but a shell inserts what all names have in common: the others only matter if
-            // they begin with something else.
+            // There are too many names to show, but the shell still inserts their common prefix. So skip ahead to the names that
+            // do not share that prefix.
             common_prefix(first, last)
         } else {
             last
@@ -136,7 +137,7 @@ async fn keys(connection: &Connection, range: &KeyRange, limit: i64) -> Result<G
     Ok(kv.get(range.key(), Some(request.options())).await?)
 }
 
-/// The name of a lock or an election. Each client that holds it or waits for it has a key `NAME/LEASE`.
+/// Extracts the lock or election name from a key `NAME/LEASE`, which each holder and each waiting client has.
 fn lock(key: &[u8]) -> Option<&[u8]> {
     let slash = key.iter().rposition(|byte| *byte == b'/')?;
     let (name, lease) = (key.get(..slash)?, key.get(slash + 1..)?);

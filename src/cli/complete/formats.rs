@@ -9,7 +9,7 @@ use crate::settings::options::OutputChoice;
 #[rustfmt::skip]
 const STREAMS: &[&str] = &["watch", "export", "diff", "mirror", "make-mirror", "lease keep-alive", "elect", "ping", "top", "kube diff"];
 
-/// Gives `-o` the formats of the command as its candidates.
+/// If the argument is `-o`, makes it complete only the formats that this command accepts.
 pub(super) fn with_formats(argument: Arg, command: &str) -> Arg {
     if argument.get_long() != Some("output") {
         return argument;

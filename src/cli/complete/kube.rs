@@ -11,7 +11,7 @@ use kube_objects::Resource;
 
 use crate::settings::context::Context;
 
-/// What the beginning of a line selects.
+/// The object selection that has been typed so far.
 #[derive(Debug, Default)]
 pub(super) struct ObjectLine {
     words: Vec<String>,
@@ -22,7 +22,7 @@ pub(super) struct ObjectLine {
 }
 
 impl ObjectLine {
-    /// The words after the name of the command may be incomplete or wrong.
+    /// Parses the words after the command name, ignoring errors because the line is unfinished.
     pub(super) fn read(grammar: &Grammar, words: &[OsString]) -> Self {
         let grammar = grammar.clone().ignore_errors(true);
         let Ok(mut matches) = grammar.try_get_matches_from(words) else {
@@ -44,7 +44,8 @@ impl ObjectLine {
         }
     }
 
-    /// The kind whose names are completed, and the text before each name. None if the kind itself is completed.
+    /// Returns the kind whose object names are being completed, and the `KIND/` prefix for each name, if any. Returns `None` if
+    /// the kind itself is being completed.
     fn kind<'a>(&'a self, typed: &'a str) -> Option<(&'a str, &'a str)> {
         if let Some(slash) = typed.find('/') {
             return Some((typed.get(..slash)?, typed.get(..=slash)?));

@@ -22,7 +22,7 @@ pub(super) fn complete(
 ) -> Vec<CompletionCandidate> {
     let current = words.pop().unwrap_or_default();
     if words.get(1).is_some_and(|word| word == "help") {
-        // The names of commands follow.
+        // `help` takes command names, so complete the line as if `help` were not there.
         words.remove(1);
     }
     let (grammar, mut words) = command_in(&words, mode);
@@ -59,8 +59,8 @@ fn is_one_line(value: &OsStr) -> bool {
     value.is_some_and(|value| !value.contains(char::is_control))
 }
 
-/// The grammar of the innermost command in the line, and the words after its name. clap's engine would build all
-/// commands, and does not find abbreviated names and names after flags.
+/// Returns the grammar of the innermost command in the line, and the words after its name. clap's engine cannot do this: it would
+/// build all commands, and it misses abbreviated names and names after flags.
 fn command_in(words: &[OsString], mode: Mode) -> (Grammar, Vec<OsString>) {
     let root = grammar_for(words, mode);
     let words = command_first(&root, words, mode);
@@ -96,7 +96,7 @@ fn with_candidates(argument: Arg, source: &Arc<UnfinishedLine>) -> Arg {
     let (source, is_positional) = (Arc::clone(source), argument.is_positional());
     argument.add(ArgValueCompleter::new(move |typed: &OsStr| {
         let typed = typed.to_str().unwrap_or_default();
-        // The engine also completes a flag as a positional argument.
+        // clap's engine also calls a positional argument's completer for a flag, so ignore words that begin with a dash.
         if is_positional && typed.starts_with('-') {
             Vec::new()
         } else {

@@ -23,7 +23,7 @@ pub(super) fn is_requested(words: &[OsString]) -> bool {
     words.get(1).is_some_and(|word| word == REQUEST)
 }
 
-/// Prints one candidate per line. After an error there are none, and no message.
+/// Prints one candidate per line. On an error, prints nothing at all.
 pub(super) fn run(process: Process, mode: Mode) -> u8 {
     let mut arguments = process.words.into_iter().skip(2);
     let shell = arguments.next().unwrap_or_default();
@@ -39,8 +39,8 @@ pub(super) fn run(process: Process, mode: Mode) -> u8 {
     }
 }
 
-/// The words up to the cursor. The first argument is the number of words before the last one, which PowerShell drops if
-/// it is empty.
+/// Returns the words up to the cursor. The first argument counts the words before the last one, because PowerShell drops the last
+/// word if it is empty.
 fn words(mut arguments: impl Iterator<Item = OsString>) -> Option<Vec<OsString>> {
     let count: usize = arguments.next()?.to_str()?.parse().ok()?;
     let mut words: Vec<_> = arguments.take(count.checked_add(1)?).collect();
@@ -50,7 +50,7 @@ fn words(mut arguments: impl Iterator<Item = OsString>) -> Option<Vec<OsString>>
     Some(words)
 }
 
-/// The candidates with their help after a tab.
+/// Formats each candidate as a line with its value, a tab and its help.
 fn with_help(candidates: &[CompletionCandidate]) -> String {
     let line = |candidate: &CompletionCandidate| {
         let help = candidate.get_help().map(ToString::to_string);

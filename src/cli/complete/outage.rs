@@ -8,14 +8,14 @@ use std::time::Duration;
 use etcdtool_client::base::env::Environment;
 use etcdtool_client::{ConnectionSettings, Endpoint};
 
-/// How long a cluster is not asked again.
+/// How long completion skips an unreachable cluster.
 const DURATION: Duration = Duration::from_secs(30);
 
-/// An empty file for each cluster, named after a hash of its endpoints and the timeout. The time of the last change counts.
+/// An empty marker file per cluster, named after a hash of its endpoints and the timeout. Its mtime is the time of the outage.
 pub(super) struct Outage(PathBuf);
 
 impl Outage {
-    /// `None` if the user has no folder for caches.
+    /// Returns the marker for this cluster, or `None` if the user has no cache directory.
     pub(super) fn of(settings: &ConnectionSettings, environment: &Environment) -> Option<Self> {
         let tokens = environment.token_folders().into_iter().next()?;
         let endpoints: Vec<_> = settings.endpoints.iter().map(Endpoint::as_str).collect();
@@ -36,7 +36,7 @@ impl Outage {
         is_recent
     }
 
-    /// An error is ignored: then the next TAB waits again.
+    /// Writes the marker file. Errors are ignored, because they only make the next TAB wait again.
     pub(super) fn record(&self) {
         let folder = self.0.parent().map(fs::create_dir_all);
         if folder.is_some_and(|made| made.is_ok()) {

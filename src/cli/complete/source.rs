@@ -1,4 +1,4 @@
-//! Reads the names of contexts from the config file, and those of other objects from the cluster of the line.
+//! Finds completion candidates: context names in the config file, and all other names in the cluster that the line selects.
 
 use std::ffi::OsString;
 use std::io;
@@ -21,7 +21,7 @@ use crate::settings::config::ConfigFile;
 use crate::settings::context::{Context, Terminals};
 use crate::settings::options::{Candidates, GlobalOptions, not_negative};
 
-/// The default time for the look-up of hosts, the connection with the log-in, and each request.
+/// The default timeout for each step: the DNS lookup, connecting and logging in, and each request.
 const TIMEOUT: Duration = Duration::from_millis(300);
 
 /// An unfinished line: the grammar of its command, and the words after the name of the command.
@@ -37,7 +37,7 @@ impl UnfinishedLine {
     pub(super) fn find(&self, wanted: Candidates, typed: &str) -> Vec<CompletionCandidate> {
         let found = self.options().and_then(|options| match wanted {
             Candidates::Contexts => self.contexts(&options),
-            // The keys of a cluster would be misleading.
+            // The command reads a file, so the cluster's keys would be misleading.
             Candidates::Keys if self.reads_file() => Ok(Vec::new()),
             _ => self.ask_cluster(&options, wanted, typed),
         });
@@ -63,7 +63,7 @@ impl UnfinishedLine {
         words.any(|word| word == "--from" || word.starts_with("--from="))
     }
 
-    /// The options that all commands have. The rest of the line may be incomplete or wrong.
+    /// Parses only the global options, because the rest of the line may be incomplete or wrong.
     fn options(&self) -> Result<GlobalOptions> {
         let mut words = self.words.iter().take_while(|word| *word != "--");
         let mut given = vec![OsString::from(self.mode.program())];
@@ -99,7 +99,7 @@ impl UnfinishedLine {
         Ok(found.collect())
     }
 
-    /// TAB prints no errors, so an invalid value has no effect.
+    /// The completion timeout from the environment. An invalid value is ignored, because completion cannot print errors.
     fn timeout(&self) -> Duration {
         let given = self.environment.completion_timeout();
         let given = given.and_then(|text| not_negative(text).ok());
@@ -144,10 +144,10 @@ impl UnfinishedLine {
             }
         };
         let found = block_on(async {
-            // A second by default: with many keys, each request takes a while.
+            // Allow more time in total (one second by default), because each request takes a while if there are many keys.
             let whole = timeout.saturating_mul(10) / 3;
             let found = tokio::time::timeout(whole, request).await;
-            // A part of the names could complete the word wrongly.
+            // Offer nothing after a timeout, because a partial list could complete the word wrongly.
             found.unwrap_or_else(|_| Ok(Vec::new()))
         });
         if let (Err(error), Some(outage)) = (&found, outage)

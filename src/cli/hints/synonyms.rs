@@ -1,6 +1,6 @@
 //! Other tools' names for flags, arguments and subcommands. They apply in every command that has one of our names.
 
-/// Typed words, and our names for them: the first name that the command has counts. An argument is in upper case.
+/// Maps typed words to our names; the first name that the command has is suggested. Upper case marks a positional argument.
 #[rustfmt::skip]
 const SYNONYMS: &[(&str, &str)] = &[
     ("--snapshot --db --source", "--from"),
@@ -35,7 +35,7 @@ const SYNONYMS: &[(&str, &str)] = &[
     ("--readonly --read-only --ro", "--read"),
     ("--writeonly --write-only --wo", "--write"),
     ("--rw", "--readwrite"),
-    // The kinds of superfluous arguments.
+    // Categories of extra arguments, as `kind_of` returns them.
     ("VERSION", "--to --target-version"),
     ("NUMBER", "--rev --size"),
     ("ADDRESS", "--peer-urls --endpoints"),
@@ -60,7 +60,7 @@ pub(super) fn synonyms(word: &str) -> impl Iterator<Item = &'static str> {
     rows.flat_map(|(_, names)| names.split(' '))
 }
 
-/// The word of the table for an argument that looks like this one.
+/// Classifies an extra argument by its form, and returns the category's key in `SYNONYMS`.
 pub(super) fn kind_of(argument: &str) -> Option<&'static str> {
     let is_number = |text: &str| text.parse::<u64>().is_ok();
     let version = argument.trim_start_matches('v').split('.');

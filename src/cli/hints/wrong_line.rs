@@ -1,5 +1,5 @@
-//! Hints for a line that the grammar refuses. They repeat no argument that may be a secret, and a rule names another command
-//! only if that one changes nothing, or has the name that was typed.
+//! Hints for a command line that does not parse. A hint never repeats an argument that may be a secret, and suggests another
+//! command only if that command is read-only or has the name that was typed.
 
 use std::ffi::OsString;
 
@@ -12,24 +12,24 @@ use crate::cli::abbreviation::READING;
 use crate::cli::placement::{find, subcommand, takes_value};
 use crate::commands::shared::line::{is_short, may_be_secret, suggestion, switch_with_value, text};
 
-/// The word of the table for a superfluous argument.
+/// The key under which the suggestion table lists advice for an extra argument.
 const SUPERFLUOUS: &str = "...";
 /// Switches whose key or directory may follow as the next word.
 const BEFORE_A_WORD: &[&str] = &["--prefix", "--from-key", "--wal"];
-/// A longer list of commands is no help.
+/// The maximum number of commands that a hint lists; a longer list would not help.
 const MAX_COMMANDS: usize = 3;
 
-/// The command of a refused line.
+/// The command in a line that does not parse.
 struct Typed<'a> {
     program: &'a Grammar,
     command: &'a Grammar,
-    /// Its full names; empty for the program itself.
+    /// The unabbreviated command path; empty for the program itself.
     path: String,
     /// Its own flags, and those of its parents.
     flags: Vec<&'a Arg>,
 }
 
-/// `program` has all commands, and the words begin with the names of the command.
+/// Returns a hint for the parse error. `program` must contain all commands, and the command names must come first in `words`.
 pub(in crate::cli) fn for_wrong_line(
     error: &Error,
     words: &[OsString],
@@ -50,7 +50,7 @@ pub(in crate::cli) fn for_wrong_line(
             Some(typed.for_subcommand(&text(error, ContextKind::InvalidSubcommand)?))
         }
         ErrorKind::InvalidValue => {
-            // kubectl's -w watches.
+            // In kubectl, -w means --watch, so an invalid --write-out may have been meant as a watch.
             let is_format = argument.starts_with("--write-out");
             let flag = argument.split(' ').next().unwrap_or_default();
             let advice = typed.advice("--watch").filter(|_| is_format);
@@ -133,7 +133,7 @@ impl<'a> Typed<'a> {
         ))
     }
 
-    /// An argument that needs a flag here.
+    /// The hint for an extra argument, which may be the value of a flag that was left out.
     fn for_superfluous(&self, word: &str) -> Option<String> {
         let is_choice = |flag: &&&Arg| {
             let mut values = flag.get_possible_values().into_iter();
@@ -161,7 +161,8 @@ impl<'a> Typed<'a> {
             })
     }
 
-    /// For the program itself it may be a command below, as in `member-list`.
+    /// Finds the command with the most similar name. At the top level, subcommands count too, so `member-list` finds `member
+    /// list`.
     fn similar_command(&self, name: &str) -> Option<String> {
         let names = visible(self.command).flat_map(Grammar::get_name_and_visible_aliases);
         let mut names = Vec::from_iter(names.map(str::to_owned));
@@ -171,7 +172,7 @@ impl<'a> Typed<'a> {
         nearest(name, names)
     }
 
-    /// The flag or the argument that has the job of the word here.
+    /// Suggests the flag or argument of this command that does what `word` does in other tools.
     fn synonym(&self, word: &str) -> Option<String> {
         synonyms(word).find_map(|name| match name.strip_prefix("--") {
             Some(long) => {
@@ -182,7 +183,7 @@ impl<'a> Typed<'a> {
         })
     }
 
-    /// The usage with the argument of this name. `id` is a name of LEASE_ID, and `rev` of REVISION.
+    /// Shows the usage if `name` matches a positional argument. Partial names match too: `id` for LEASE_ID, `rev` for REVISION.
     fn as_argument(&self, name: &str) -> Option<String> {
         let name = name.to_uppercase().replace('-', "_");
         let has_name = |argument: &&Arg| {
@@ -192,8 +193,8 @@ impl<'a> Typed<'a> {
         };
         let meant = self.command.get_positionals().find(has_name)?;
         let mut usage = format!("etcdtool {}", self.path);
-        for (place, it) in self.command.get_positionals().enumerate() {
-            if place == 0 || it.is_required_set() || it.get_id() == meant.get_id() {
+        for (index, it) in self.command.get_positionals().enumerate() {
+            if index == 0 || it.is_required_set() || it.get_id() == meant.get_id() {
                 usage += if it.is_last_set() { " -- " } else { " " };
                 usage += value_name(it);
             }
@@ -202,7 +203,7 @@ impl<'a> Typed<'a> {
         Some(format!("{name} needs no flag; usage: {usage}"))
     }
 
-    /// Names the commands that have the flag: those of the same group or name, or else any.
+    /// Lists other commands that have the flag, preferring those with the same parent or the same name.
     fn flag_of_others(&self, flag: &str) -> Option<String> {
         let is_namesake = |other: &Grammar| other.get_name() == self.command.get_name();
         let mut all = commands(self.program);
@@ -214,7 +215,7 @@ impl<'a> Typed<'a> {
         related.retain(|(path, other)| {
             is_namesake(other) || path.split(' ').next() == self.path.split(' ').next()
         });
-        // A letter has another meaning in each command.
+        // Search unrelated commands only for long flags, because a short flag means something else in each command.
         let any = || listed(&all, "and").filter(|_| flag.starts_with("--"));
         let names = listed(&related, "and").or_else(any)?;
         Some(format!("{flag} is a flag of {names}"))
@@ -225,7 +226,7 @@ fn did_you_mean(name: impl AsRef<str>) -> String {
     format!("did you mean {}?", name.as_ref())
 }
 
-/// Proposes a flag with its help, because its name is not the one that was typed.
+/// Suggests a flag together with its help, because its name differs from what was typed.
 fn with_help(flag: &Arg) -> String {
     let mut name = format!("--{}", flag.get_long().unwrap_or_default());
     if takes_value(flag) {
@@ -256,7 +257,7 @@ fn commands(program: &Grammar) -> Vec<(String, &Grammar)> {
     all
 }
 
-/// None for an empty list, and for a long one.
+/// Joins the command names for a hint. Returns `None` if there are none, or more than `MAX_COMMANDS`.
 fn listed(commands: &[(String, &Grammar)], conjunction: &str) -> Option<String> {
     let names = commands
         .iter()

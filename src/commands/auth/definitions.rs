@@ -27,7 +27,7 @@ pub(super) async fn read_definitions(auth: &mut AuthClient) -> Result<Definition
     })
 }
 
-/// Returns none if the role does not exist.
+/// Reads a role's effective permissions. Returns `None` if the role does not exist.
 pub(super) async fn read_permissions(
     role: &str,
     auth: &mut AuthClient,

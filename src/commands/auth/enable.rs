@@ -44,14 +44,14 @@ pub(super) async fn enable(cx: &Context) -> Result<DoneTextOutput> {
     Ok(DoneTextOutput(done))
 }
 
-/// What etcd needs before it turns authentication on, beside granting the role root to the user root.
+/// What must be created before the user root can get the role root, which etcd requires to turn authentication on.
 struct MissingRoot {
     lacks_user: bool,
     lacks_role: bool,
 }
 
 impl MissingRoot {
-    /// Returns none if the user root has the role root.
+    /// Checks what is missing. Returns `None` if the user root already has the role root.
     async fn find(auth: &mut AuthClient) -> Result<Option<Self>> {
         let user = if_found(auth.user_get(ROOT).await)?;
         let mut roles = user.iter().flat_map(|user| user.roles());

@@ -67,7 +67,7 @@ async fn connect(cx: &Context) -> Result<AuthClient> {
     cx.connection().auth().await
 }
 
-/// The response about a user or a role; `None` if that does not exist.
+/// Turns the "not found" error for a user or role into `None`.
 fn if_found<T>(response: std::result::Result<T, etcd_client::Error>) -> Result<Option<T>> {
     match response.map_err(Error::from) {
         Err(error) if error.kind() == Kind::NotFound => Ok(None),
@@ -75,7 +75,7 @@ fn if_found<T>(response: std::result::Result<T, etcd_client::Error>) -> Result<O
     }
 }
 
-/// The users with their roles, without those that were deleted after they were listed.
+/// Fetches each user's roles. Skips users that were deleted after they were listed.
 async fn with_roles(users: &[String], auth: &AuthClient) -> Result<Vec<(String, Vec<String>)>> {
     let requests = users.iter().map(async |user| {
         let found = if_found(auth.clone().user_get(user.as_str()).await)?;

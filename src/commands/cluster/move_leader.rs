@@ -47,7 +47,7 @@ pub async fn run(args: &MoveLeaderArgs, cx: &Context) -> Result<MoveLeaderOutput
         None
     } else {
         let (from, to) = (naming::name(&leader.member), naming::name(&target.member));
-        if let Some(problem) = obstacle(target) {
+        if let Some(problem) = blocker(target) {
             let message = format!("{to} cannot become the leader: {problem}");
             return Err(Error::new(Kind::ConditionNotMet, message));
         }
@@ -69,7 +69,7 @@ pub async fn run(args: &MoveLeaderArgs, cx: &Context) -> Result<MoveLeaderOutput
 fn choose(survey: &Survey) -> Result<&MemberStatus> {
     let leader = survey.leader().map(|it| it.member.id);
     let members = survey.members.iter();
-    let followers = members.filter(|it| Some(it.member.id) != leader && obstacle(it).is_none());
+    let followers = members.filter(|it| Some(it.member.id) != leader && blocker(it).is_none());
     let index = |it: &MemberStatus| it.status().map_or(0, |status| status.raft_index);
     let best = followers.max_by_key(|it| (it.is_healthy(), index(it), Reverse(it.member.id)));
     best.ok_or_else(|| {
@@ -79,11 +79,11 @@ fn choose(survey: &Survey) -> Result<&MemberStatus> {
 }
 
 /// The reason why a member can't lead.
-fn obstacle(it: &MemberStatus) -> Option<String> {
+fn blocker(it: &MemberStatus) -> Option<String> {
     if it.member.is_learner {
         Some("it is a learner".to_owned())
     } else {
-        // The leader stays if the member is down after all.
+        // Try a member whose state is unknown, because the old leader stays if that member turns out to be down.
         it.problem().filter(|_| it.presence != Presence::Unknown)
     }
 }
@@ -106,7 +106,8 @@ fn no_leader(survey: &Survey) -> Error {
     })
 }
 
-/// Sends the request to the leader, and waits until the target reports that it leads, or the old leader does.
+/// Sends the request to the leader, and polls the target (or the old leader, if the target is unreachable) until the target
+/// leads.
 async fn hand_over(
     leader: &MemberStatus,
     target: &MemberStatus,
@@ -171,7 +172,7 @@ pub struct Leader {
 }
 
 impl MoveLeaderOutput {
-    /// There is no response if the member was the leader already.
+    /// `response` is `None` if the member was already the leader.
     pub fn new(from: Leader, to: Leader, response: Option<PbMoveLeaderResponse>) -> Self {
         Self {
             moved: response.is_some(),

@@ -68,7 +68,7 @@ impl UpgradeCommand {
 async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<UpgradeCheckOutput>()?;
     let mut sources = read(&args.flags_from, cx)?;
-    // Rates do not matter here.
+    // Rates do not matter here, so no time is spent on sampling.
     let backups = args.backups.as_ref();
     let backups = backups.map(|it| Location::new(it, &cx.storage()));
     let scope = Scope {
@@ -83,7 +83,7 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
     let upgrade = Upgrade::new(&seen, args.to);
     let mut findings = gates(&seen, upgrade);
     if let Some(upgrade) = upgrade {
-        // Behind a tunnel, a process of this machine with a member's addresses is another one.
+        // Behind a tunnel, ignore local processes: one that has a member's addresses is a different etcd.
         let local = match cx.settings().connection.tunnel {
             Some(_) => Vec::new(),
             None => local_members(&seen),
@@ -105,14 +105,14 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
             let names: Vec<_> = sources.iter().map(|it| it.source.as_str()).collect();
             subject = format!("{subject}; the flags in {}", names.join(", "));
         }
-        // Before the verdict, because its steps follow it.
+        // Report what was checked first, so that it does not end up after the verdict's steps.
         shared::checked::report(&subject, cx, printer);
     }
     let failure = (!checked.allowed).then_some(Kind::ConditionNotMet);
     Outcome::of_verdict(printer.print(&checked), failure)
 }
 
-/// The members that run elsewhere, so that their flags were not searched.
+/// The finding for members on other machines, whose flags could not be checked.
 fn unknown_flags(seen: &Observation, local: &[LocalMember]) -> Option<Finding> {
     let members = seen.members.as_deref().unwrap_or_default().iter();
     let names = members.map(Member::shown_name);
@@ -127,14 +127,14 @@ fn unknown_flags(seen: &Observation, local: &[LocalMember]) -> Option<Finding> {
     })
 }
 
-/// The settings in the files. A file without any is no evidence, and is left out.
+/// Reads the etcd settings in the files. A file without any proves nothing, so it is left out with a warning.
 fn read(files: &[PathBuf], cx: &Context) -> Result<Vec<EtcdSettings>> {
     let mut sources = Vec::new();
     for file in files {
         let saved = SavedFile::open(file)?;
         let name = saved.name();
         let settings = EtcdSettings::of_file(name, &saved.lossy_text());
-        // A copy can have any name, so each further file may be the included one.
+        // Warn of includes only for a single file: a copy can have any name, so any other file may be the included one.
         for included in settings.included_files().filter(|_| files.len() == 1) {
             cx.reporter().warn(&format!(
                 "{name} takes settings from {included}: add that with --flags-from"
@@ -155,7 +155,7 @@ fn read(files: &[PathBuf], cx: &Context) -> Result<Vec<EtcdSettings>> {
     Ok(sources)
 }
 
-/// etcd 3.5 writes log entries about authentication that 3.4 cannot read.
+/// Forbids a rolling upgrade from 3.4 with authentication on, because 3.5 writes auth log entries that 3.4 cannot read.
 async fn authentication(upgrade: Upgrade, cx: &Context) -> Option<Finding> {
     if upgrade.from != Minor::new(3, 4) {
         return None;

@@ -2,7 +2,7 @@
 
 use crate::output::{Cell, human_duration};
 
-/// A pipe gets the form of kubectl.
+/// The AGE cell. In a pipe, it uses kubectl's format.
 pub(super) fn age(seconds: i64) -> Cell {
     Cell::from(kubectl_age(seconds)).on_terminal(human_duration(seconds.max(0)))
 }

@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use crate::output::{List, Output, Table, Text, Tone, table};
 
-/// The longest value that is shown as a whole.
+/// Values with more characters than this are truncated.
 const MAX_SHOWN: usize = 80;
 /// The number of fields that a line of `kube log` names.
 const MAX_FIELDS: usize = 4;
@@ -62,7 +62,7 @@ fn differing_lines(old: &str, new: &str) -> (String, String) {
         .zip(new.iter().rev())
         .take_while(is_equal)
         .count();
-    // One line stays, so that a removed line is not shown as an empty text.
+    // Keep at least one line, so that a removed line is not shown as an empty string.
     let ends = ends.min(old.len() - 1).min(new.len() - 1);
     old.truncate(old.len() - ends);
     new.truncate(new.len() - ends);
@@ -121,7 +121,7 @@ impl From<ObjectName> for ObjectNames {
     }
 }
 
-/// As kubectl takes them: `configmap/colors -n shop`.
+/// Formats the names as kubectl arguments: `configmap/colors -n shop`.
 impl fmt::Display for ObjectNames {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}/{}", self.kind, self.name)?;
@@ -227,7 +227,7 @@ impl LoggedChange {
         }
     }
 
-    /// What a program has written last.
+    /// A row with the fields that a field manager wrote last.
     pub fn set(object: ObjectNames, manager: Manager) -> Self {
         let fields = manager.fields.into_iter().map(|field| ChangedField {
             field,
@@ -246,7 +246,8 @@ impl LoggedChange {
         }
     }
 
-    /// The oldest known version of an object. If it is a write in a log, it has an `entry`, and at least one row.
+    /// The rows for an object's oldest known version. If that version is a WAL write, `entry` is its index and there is at least
+    /// one row.
     pub fn first(object: &ObjectNames, managers: Vec<Manager>, entry: Option<i64>) -> Vec<Self> {
         let set = |manager| Self {
             revision: entry,
@@ -263,9 +264,9 @@ impl LoggedChange {
     }
 
     fn lines(&self) -> Vec<String> {
-        let mark = if self.undecided { "(undecided) " } else { "" };
+        let prefix = if self.undecided { "(undecided) " } else { "" };
         let lines = self.descriptions().into_iter();
-        lines.map(|line| format!("{mark}{line}")).collect()
+        lines.map(|line| format!("{prefix}{line}")).collect()
     }
 
     fn descriptions(&self) -> Vec<String> {

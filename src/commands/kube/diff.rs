@@ -107,7 +107,7 @@ impl KubeDiffArgs {
         Ok((keys, reader))
     }
 
-    /// None if nothing differs that is to be shown.
+    /// Compares two versions of an object. Returns `None` if they differ only in ways that are not shown.
     fn difference(
         &self,
         old: Option<StoredObject>,

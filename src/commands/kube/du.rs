@@ -90,7 +90,7 @@ pub(super) async fn run(args: &KubeDuArgs, cx: &Context) -> Result<KubeDuOutput>
         .await?;
     let mut writers = None;
     if args.by == Group::Manager {
-        // Unlike the objects, the history needs a majority of the members.
+        // Only warn on failure: reading the history needs a quorum, while reading the objects does not.
         let read = Writers::read(&reader).await.unwrap_or_else(|error| {
             let reason = error.reason();
             cx.reporter().warn(&format!(
@@ -128,7 +128,7 @@ pub(super) async fn run(args: &KubeDuArgs, cx: &Context) -> Result<KubeDuOutput>
     Ok(KubeDuOutput { groups })
 }
 
-/// The Helm release that an object belongs to, or whose history it has.
+/// The Helm release that an object belongs to, or whose history it stores.
 fn release(object: &Value) -> Option<String> {
     let annotation = object.pointer("/metadata/annotations/meta.helm.sh~1release-name");
     let is_history = object

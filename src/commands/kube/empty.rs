@@ -5,7 +5,7 @@ use etcdtool_kubernetes::Selected;
 
 use crate::settings::context::Context;
 
-/// None with `-A`, and for kinds that have no namespace.
+/// The hint about `-n` and `-A`. Returns `None` with `-A`, and for cluster-scoped kinds.
 fn namespace_hint(selected: &[Selected]) -> Option<&'static str> {
     let has_namespace = selected.iter().any(|it| it.range.has_namespace());
     has_namespace.then_some("-n selects another namespace, -A all of them")
@@ -16,7 +16,7 @@ pub(super) fn report(selected: &[Selected], cx: &Context) {
     cx.reporter().status(&format!("no such objects{hint}"));
 }
 
-/// The error if the selection must have an object.
+/// The error for an empty selection, for commands that need an object.
 pub(super) fn not_found(message: impl Into<String>, selected: &[Selected]) -> Error {
     let error = Error::new(Kind::NotFound, message);
     namespace_hint(selected)

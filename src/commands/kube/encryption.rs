@@ -53,7 +53,7 @@ impl KubeEncryptionArgs {
     }
 }
 
-/// The kind, the provider with the name of the key, and the ID of the key.
+/// The kind, the provider and key name, and the key ID.
 type GroupName = (String, Option<(String, String)>, Option<String>);
 
 /// The objects of a kind that have the same key.
@@ -95,9 +95,9 @@ impl Current<'_> {
         };
         let is_first = config.is_current(resource, pair.key, pair.value);
         match envelope {
-            // Only the plugin has the current ID.
+            // Only the KMS plugin knows the current key ID, so rely on --current-key.
             Some(envelope) if is_first && envelope.key_id().is_some() => has_name,
-            // Other resources can be plain on purpose.
+            // Resources other than secrets can be unencrypted on purpose, so ignore --current-key for them.
             None if resource != "secrets" => Some(is_first),
             _ => Some(is_first && has_name.unwrap_or(true)),
         }
@@ -158,7 +158,7 @@ pub(super) async fn run(args: &KubeEncryptionArgs, cx: &Context) -> Result<KubeE
     })
 }
 
-/// Fails if the lack of outdated objects proves nothing.
+/// Fails if finding no outdated object proves nothing, because nothing is encrypted or the current key is unknown.
 fn require_proof(groups: &BTreeMap<GroupName, Group>) -> Result<()> {
     if groups.keys().all(|(_, key, _)| key.is_none()) {
         return Err(Error::new(Kind::Unhealthy, "no object is encrypted"));
@@ -170,7 +170,7 @@ fn require_proof(groups: &BTreeMap<GroupName, Group>) -> Result<()> {
     Ok(())
 }
 
-/// The command for the kinds with outdated objects or with several keys.
+/// The kubectl command that re-encrypts the kinds with outdated objects or with several keys.
 fn rewrite(groups: &BTreeMap<GroupName, Group>) -> Option<String> {
     let has_several = |kind| groups.keys().filter(|(it, ..)| it == kind).count() > 1;
     let served = groups.iter().filter(|(_, group)| group.is_served);

@@ -74,7 +74,7 @@ pub(super) async fn run(
     };
     let mut problems = Problems::new(cx.reporter());
     let needs_content = show.has_content() || args.filter.has_labels();
-    // A table has the age besides the name.
+    // Without the content, decode only the creation time, which the AGE column needs.
     let fields = if show.has_content() {
         [""]
     } else {
@@ -114,7 +114,7 @@ pub(super) async fn run(
     Ok(Outcome::DONE)
 }
 
-/// Removes the field that kubectl hides, too: it can be longer than the rest of the object.
+/// Removes `managedFields`, as kubectl does, because it can be longer than the rest of the object.
 fn remove_managed_fields(object: &mut StoredObject) {
     let metadata = object
         .content

@@ -101,7 +101,7 @@ impl Output for Single<'_> {
 pub struct ShowObjects<'a>(Form<'a>);
 
 enum Form<'a> {
-    /// YAML documents that every parser reads alike.
+    /// YAML documents, written so that all parsers interpret them the same way.
     Documents {
         printer: &'a mut Printer,
         has_begun: bool,
@@ -125,7 +125,7 @@ impl KubeGetOutput {
 }
 
 impl<'a> ShowObjects<'a> {
-    /// For one named object: the object itself.
+    /// Prints one named object directly, not wrapped in a list.
     pub fn single(printer: &'a mut Printer) -> Result<Self> {
         match printer.format() {
             Format::Ours(OutputChoice::Json | OutputChoice::Jsonl) => {
@@ -135,7 +135,7 @@ impl<'a> ShowObjects<'a> {
         }
     }
 
-    /// For objects that are read as a whole: YAML by default.
+    /// Prints objects with their full content, as YAML by default.
     pub fn documents(printer: &'a mut Printer) -> Result<Self> {
         match printer.format() {
             Format::Ours(OutputChoice::Auto | OutputChoice::Plain) => Ok(Self(Form::Documents {
@@ -146,7 +146,7 @@ impl<'a> ShowObjects<'a> {
         }
     }
 
-    /// For any number of objects: a table on a terminal, and names in a pipe.
+    /// Prints a list of objects: by default a table on a terminal, and names in a pipe.
     pub fn list(printer: &'a mut Printer) -> Result<Self> {
         if printer.format() == Format::Ours(OutputChoice::Yaml) {
             return Ok(Self(Form::Documents {

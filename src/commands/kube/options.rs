@@ -65,7 +65,7 @@ pub(super) struct ReaderOptions {
 }
 
 impl ReaderOptions {
-    /// The same options, with a prefix for the case that the user names none.
+    /// Returns these options with `prefix` as the fallback if the user has not set one.
     pub(super) fn or_prefix(&self, prefix: Option<&str>, cx: &Context) -> Self {
         let mut options = self.clone();
         if options.prefix.etcd_prefix.is_none() && cx.settings().etcd_prefix.is_none() {
@@ -74,7 +74,7 @@ impl ReaderOptions {
         options
     }
 
-    /// Appends the given options to another command of `kube`.
+    /// Appends the flags that the user gave to a suggested `kube` command.
     pub(super) fn add_to(&self, mut command: Suggestion) -> Suggestion {
         if let Some(file) = &self.encryption_config {
             command = command.words("--encryption-config").arg(file.display());
@@ -94,7 +94,7 @@ impl ReaderOptions {
         self.open_for(None, source, serializable, cx).await
     }
 
-    /// Finds the selected keys. The definition of a custom kind is usually older than a log, so that the cluster is asked, too.
+    /// Resolves the selection in a WAL. A CRD is usually older than the WAL, so this falls back to the cluster.
     pub(super) async fn resolve_in_log(
         &self,
         selection: &Selection,
@@ -114,7 +114,7 @@ impl ReaderOptions {
         Box::pin(resolve).await.map_err(|_| error)
     }
 
-    /// A reader for a single object, if `wanted` is its key.
+    /// Opens a reader. `wanted` is the object's key if only one object will be read.
     pub(super) async fn open_for(
         &self,
         wanted: Option<&str>,
@@ -141,7 +141,7 @@ impl ReaderOptions {
         cx: &Context,
     ) -> Result<ObjectReader> {
         let current = cx.settings();
-        // The prefix in the current context is that of another cluster, but a variable is meant for all.
+        // The current context's prefix belongs to another cluster, so inherit a prefix only from the environment variable.
         let is_variable = |it: &Explained| {
             it.setting == "etcd-prefix" && matches!(it.origin, Origin::Variable(_))
         };
@@ -158,7 +158,7 @@ impl ReaderOptions {
         let has_own_keys = self.encryption_config.is_none() && own.encryption_config.is_some();
         let key_ring = match has_own_keys.then(|| self.key_ring(own, cx)) {
             Some(Ok(key_ring)) => key_ring,
-            // Equal values can be compared without keys.
+            // Only warn, because equal values can be compared without decrypting them.
             Some(Err(error)) => {
                 cx.reporter().warn(&format!(
                     "the encryption keys of the context cannot be used: {error}"

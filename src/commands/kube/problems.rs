@@ -1,19 +1,18 @@
-//! Objects that cannot be decoded. The others are shown.
+//! Collects the objects that cannot be decoded, so that a command can still show the others and fail at the end.
 
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Reporter, counted, printable};
 use etcdtool_kubernetes::StoredObject;
 use kube_objects::Error as DecodeError;
 
-/// Further problems are only counted.
+/// How many problems are described; the rest are only counted.
 const MAX_REPORTED: u64 = 10;
 
-/// The problems of a command.
 pub(super) struct Problems<'a> {
     reporter: &'a Reporter,
     max_reported: u64,
     unreadable: u64,
-    /// Those of the first unreadable objects.
+    /// The decoding errors of the first unreadable objects.
     reasons: Vec<String>,
     encrypted: u64,
     incomplete: u64,
@@ -37,7 +36,7 @@ impl<'a> Problems<'a> {
         self
     }
 
-    /// Notes an object whose content is missing, and warns if it is incomplete.
+    /// Records an object that cannot be decoded, and warns about one that has unknown fields.
     pub(super) fn check(&mut self, object: &StoredObject) {
         let name = object.name.to_string();
         let name = match &object.name.namespace {
@@ -64,7 +63,7 @@ impl<'a> Problems<'a> {
         }
     }
 
-    /// Fails if the content of an object is missing.
+    /// Fails if any object could not be decoded.
     pub(super) fn end(self) -> Result<()> {
         if self.unreadable == 0 {
             return Ok(());

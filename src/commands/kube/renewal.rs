@@ -20,7 +20,7 @@ const PROGRAMS: &[&str] = &["kube-controller-manager", "kube-scheduler"];
 /// The maximum number of leases that a message lists.
 const MAX_LISTED: usize = 5;
 
-/// How the command waits for members: until the timeout.
+/// Retries without a limit of its own, so that only the `--wait` timeout ends the wait.
 const RETRY_POLICY: RetryPolicy = RetryPolicy::Native {
     give_up_after: None,
 };
@@ -33,7 +33,8 @@ enum Holder {
 }
 
 impl Holder {
-    /// The holder of the lease with this key below [`PREFIX`]. Other leases are not renewed all the time.
+    /// The holder of the lease with this key below [`PREFIX`]. Returns `None` for other leases, which are not renewed
+    /// continuously.
     fn of(key: &[u8]) -> Option<Self> {
         let (namespace, name) = str::from_utf8(key).ok()?.split_once('/')?;
         match namespace {
@@ -68,7 +69,7 @@ struct Waiting<'a> {
     cx: &'a Context,
 }
 
-/// Returns when each lease was renewed that existed at the start.
+/// Waits until every lease that existed at the start has been renewed.
 pub(super) async fn wait(
     reader: &ObjectReader,
     timeout: Option<Duration>,
@@ -125,8 +126,8 @@ async fn read(
     };
     let mut scan = Scan::start(cx.endless_connection(), request, options).await?;
     let mut leases = HashMap::new();
-    while let Some(piece) = scan.next().await? {
-        for pair in piece.pairs() {
+    while let Some(chunk) = scan.next().await? {
+        for pair in chunk.pairs() {
             let pair = pair?;
             let key = pair.key.strip_prefix(prefix.as_bytes());
             leases.extend(key.and_then(Holder::of).map(|it| (it, pair.mod_revision)));
@@ -136,8 +137,8 @@ async fn read(
 }
 
 impl Waiting<'_> {
-    /// Follows the leases after this revision until all are renewed, or changes were compacted before they arrived. Returns the
-    /// revision to continue after.
+    /// Watches the leases after `revision` until all are renewed or a compaction interrupts the watch. Returns the revision to
+    /// resume after.
     async fn follow(&mut self, revision: i64) -> Result<i64> {
         let reporter = self.cx.reporter().clone();
         let mut watcher = Watcher::new(self.cx.endless_connection(), reporter, RETRY_POLICY);
@@ -174,7 +175,8 @@ impl Waiting<'_> {
         Ok(revision)
     }
 
-    /// Handles the revision of a lease, or its deletion: Kubernetes deletes the leases of removed nodes.
+    /// Records a lease's new revision, or its deletion (`None`). A deleted node lease counts as done, because Kubernetes deletes
+    /// the leases of removed nodes.
     fn update(&mut self, holder: &Holder, revision: Option<i64>) {
         let is_over = revision.map_or(holder.is_node(), |revision| revision > self.start);
         if !is_over || !self.holders.remove(holder) {

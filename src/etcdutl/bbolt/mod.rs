@@ -110,11 +110,11 @@ Examples:
     },
 }
 
-/// The lines of the output. Nothing follows an error.
+/// The output lines. An error is always the last item.
 type Lines<'a> = Box<dyn Iterator<Item = Result<Vec<u8>>> + 'a>;
 
 /// The number of bytes that are written at a time.
-const PIECE: usize = 1 << 16;
+const CHUNK_SIZE: usize = 1 << 16;
 
 impl BboltCommand {
     pub(super) fn run(&self, timeout: Duration, printer: &mut Printer) -> Result<Outcome> {
@@ -127,7 +127,7 @@ impl BboltCommand {
         let complete = lines.try_for_each(|line| {
             text.extend(line?);
             text.push(b'\n');
-            if text.len() >= PIECE {
+            if text.len() >= CHUNK_SIZE {
                 printer.piece(&text)?;
                 text.clear();
             }

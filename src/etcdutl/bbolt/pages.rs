@@ -8,7 +8,7 @@ pub(super) const HEADER: &str = "\
 ID       TYPE       ITEMS  OVRFLW
 ======== ========== ====== ======";
 
-/// One line for each page, but not for those on which another one continues.
+/// Returns one line per page, skipping overflow pages.
 pub(super) fn list<'a>(
     database: &'a Database<'a>,
 ) -> Result<impl Iterator<Item = Result<Vec<u8>, Damage>> + use<'a>, Damage> {
@@ -50,8 +50,7 @@ fn name(kind: PageKind) -> String {
     }
 }
 
-/// Checks the whole database, and that a page other than 0 belongs to a bucket. Returns the problem in the words of bbolt,
-/// if it has any.
+/// Checks the whole database, and that `page` belongs to a bucket unless it is 0. Errors use bbolt's wording where it has one.
 pub(super) fn check(database: &Database<'_>, page: u64) -> Result<(), String> {
     let in_use = database.check().map_err(|damage| damage.to_string())?;
     let count = database.page_count();

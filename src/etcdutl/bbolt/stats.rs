@@ -1,4 +1,4 @@
-//! Figures about buckets.
+//! Bucket statistics.
 
 use etcd_files::{Bucket, Damage, Database};
 use serde::Serialize;
@@ -17,7 +17,7 @@ struct Stats {
     buckets: u64,
     branches: Pages,
     leaves: Pages,
-    /// Small buckets, which are inside of the page with the list of buckets.
+    /// Small buckets that are stored inline, in the page that lists the buckets.
     inline: Pages,
     keys: u64,
     depth: usize,
@@ -99,7 +99,7 @@ Bucket statistics
     }
 }
 
-/// A number and its percentage, calculated with the precision of the original.
+/// Formats a number with its percentage, using `f32` to match bbolt's rounding.
 fn share(part: u64, all: u64) -> String {
     let percentage = match all {
         0 => 0,
@@ -135,7 +135,7 @@ pub(super) fn inspect(database: &Database<'_>) -> Result<String, Damage> {
     };
     let mut json = Vec::new();
     let format = PrettyFormatter::with_indent(b"    ");
-    // A vector accepts everything, and the names are text.
+    // Serializing cannot fail, because it writes to memory and all names are strings.
     let _ = root.serialize(&mut Serializer::with_formatter(&mut json, format));
     Ok(String::from_utf8_lossy(&json).into_owned())
 }

@@ -106,7 +106,7 @@ impl<'a> DiffDocument<'a> {
     }
 }
 
-/// With both values.
+/// Includes the old and the new value.
 impl<'a> From<&'a KeyDifference> for DiffDocument<'a> {
     fn from(difference: &'a KeyDifference) -> Self {
         Self::new(difference, true)

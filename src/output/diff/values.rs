@@ -17,7 +17,7 @@ use crate::output::{Text, Tone, readable_size};
 const INDENT: &[u8] = b"    ";
 /// The number of equal lines around a change.
 const CONTEXT: usize = 3;
-/// After this time the changes are still correct, but perhaps not the smallest ones.
+/// The time limit for the diff algorithm. After it, the diff is still correct but may not be minimal.
 const TIMEOUT: Duration = Duration::from_millis(200);
 
 /// Writes the lines of a text, or the size of a binary value.
@@ -44,7 +44,7 @@ pub(crate) fn write_values(difference: &KeyDifference, out: &mut Text<'_>) -> io
         let Some(kv) = kv else {
             return Vec::new();
         };
-        // JSON has its own indentation below.
+        // Do not convert JSON to YAML, because `write_lines` indents it.
         let is_json = kv.value.starts_with(b"{");
         let object = (!is_json).then(|| object_as_yaml(&kv.value, kv.mod_revision));
         object
@@ -64,7 +64,7 @@ pub(crate) fn write_values(difference: &KeyDifference, out: &mut Text<'_>) -> io
     }
 }
 
-/// Members of one cluster can have the same value with other metadata.
+/// Writes the metadata that differs between equal values, as can happen between members of one cluster.
 fn write_metadata(old: &PbKeyValue, new: &PbKeyValue, out: &mut Text<'_>) -> io::Result<()> {
     let fields = |kv: &PbKeyValue| {
         [
@@ -74,7 +74,7 @@ fn write_metadata(old: &PbKeyValue, new: &PbKeyValue, out: &mut Text<'_>) -> io:
             ("lease", hex_id(kv.lease)),
         ]
     };
-    // A key that is not written yet has only a lease.
+    // A key that has not been written yet has no revisions or version, so compare only its lease.
     let unknown = if new.mod_revision == 0 { 3 } else { 0 };
     let fields = fields(old).into_iter().zip(fields(new)).skip(unknown);
     for ((name, old), (_, new)) in fields.filter(|(old, new)| old != new) {
@@ -125,8 +125,8 @@ fn write_lines(old: &str, new: &str, out: &mut Text<'_>) -> io::Result<()> {
     Ok(())
 }
 
-/// JSON objects and arrays with a line for each field, so that only changed fields are shown. `None` for other text, and
-/// if only the format differs.
+/// Pretty-prints two JSON objects or arrays, so that the diff shows only changed fields. Returns `None` for other text, and if
+/// only the formatting differs.
 fn indented(old: &str, new: &str) -> Option<(String, String)> {
     let indent = |text: &str| {
         let json = Json::parse(serde_json::from_str(text).ok()?, 0)?;
@@ -148,7 +148,7 @@ enum Json<'a> {
 }
 
 impl<'a> Json<'a> {
-    /// `None` for JSON that is nested too deeply.
+    /// Parses raw JSON. Returns `None` if it is nested too deeply.
     fn parse(raw: &'a RawValue, depth: usize) -> Option<Self> {
         const MAX_DEPTH: usize = 128;
         let (text, nested) = (raw.get(), |raw| Self::parse(raw, depth + 1));

@@ -15,7 +15,7 @@ pub(crate) fn write(out: &mut Text<'_>, value: &impl GoValue) -> io::Result<()> 
     out.write_all(b"\n")
 }
 
-/// The same with the IDs of members and clusters in hex if `--hex` is set, which etcdctl does for members only.
+/// Like `write`, but with member and cluster IDs in hex if `--hex` is set. etcdctl does that only for member responses.
 pub(crate) fn write_members(out: &mut Text<'_>, value: &impl GoValue) -> io::Result<()> {
     part(out, value, out.hex)?;
     out.write_all(b"\n")
@@ -46,7 +46,7 @@ impl<T: GoStruct> GoValue for T {
     }
 
     fn serialize<S: Serializer>(&self, hex: bool, serializer: S) -> Result<S::Ok, S::Error> {
-        // serde_json only distinguishes 0 from other lengths.
+        // The length need not be exact, because serde_json only checks whether it is 0.
         let mut object = serializer.serialize_struct("", 1)?;
         self.fields(hex, &mut object)?;
         object.end()
@@ -165,7 +165,7 @@ impl<T: GoValue> GoValue for Vec<T> {
         self.is_empty()
     }
 
-    /// An empty list is Go's nil.
+    /// Writes an empty list as `null`, as Go does for a nil slice.
     fn serialize<S: Serializer>(&self, hex: bool, serializer: S) -> Result<S::Ok, S::Error> {
         if self.is_empty() {
             serializer.serialize_none()
@@ -205,7 +205,7 @@ impl<T: GoValue> GoValue for EmptyList<'_, T> {
     }
 }
 
-/// Escapes what could end a script element or a JavaScript line, and writes bytes as base64.
+/// Like Go, escapes `<`, `>`, `&`, U+2028 and U+2029, and writes bytes as base64.
 struct GoFormatter;
 
 impl Formatter for GoFormatter {
@@ -214,7 +214,7 @@ impl Formatter for GoFormatter {
         out: &mut W,
         fragment: &str,
     ) -> io::Result<()> {
-        // Most strings are names of fields, which need no look at their characters.
+        // Fast path: most strings are field names, which need no escaping.
         if !fragment
             .bytes()
             .any(|it| matches!(it, b'<' | b'>' | b'&' | 0x80..))

@@ -147,7 +147,7 @@ go_structs! {
     }
 }
 
-/// etcd_client does not export its type for permissions.
+/// A role's permission, defined here because etcd_client does not export its type.
 struct Permission<'a> {
     perm_type: i32,
     key: &'a [u8],

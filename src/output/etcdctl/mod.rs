@@ -33,7 +33,7 @@ pub(crate) const NO_TABLE: &[WriteOut] = &[
 pub(crate) const SIMPLE_JSON_PROTOBUF: &[WriteOut] =
     &[WriteOut::Simple, WriteOut::Json, WriteOut::Protobuf];
 
-/// The formats for answers that combine several messages.
+/// The formats for outputs that combine several protobuf messages.
 pub(crate) const NO_PROTOBUF: &[WriteOut] = &[
     WriteOut::Simple,
     WriteOut::Fields,

@@ -1,4 +1,4 @@
-//! Draws the rows of a table, which may follow one by one: the first ones decide on the columns.
+//! Draws a table whose rows may arrive one by one. The first rows determine the columns.
 
 use std::io;
 
@@ -10,14 +10,14 @@ use unicode_width::UnicodeWidthStr;
 use super::layout::{self, Column};
 use super::{Cell, Sink, Table, Tone};
 
-/// The maximum width of a column without a terminal. Only the row of a longer cell is longer.
+/// The maximum column width without a terminal. A longer cell widens only its own row.
 const MAX_WIDTH: usize = 1000;
 /// The maximum width of a column in comfy-table, which breaks longer words.
 const MAX_DRAWN: usize = u16::MAX as usize - 2;
 
 /// The space between columns without borders.
 const GAP: usize = 3;
-/// The columns of a terminal that the outer borders take.
+/// The width of the two outer borders.
 const OUTER_BORDERS: usize = 4;
 
 /// The style of a row without the heading and the borders around the table.
@@ -26,9 +26,9 @@ const ROW: TableStyle = TableStyle::new().content_lines(UTF8_FULL_CONDENSED.cont
 pub(super) struct Drawing {
     header: Vec<&'static str>,
     color: bool,
-    /// Set in a pipe and as etcdctl.
+    /// True in a pipe and in the drop-in.
     has_borders: bool,
-    /// None if cells do not wrap.
+    /// The terminal width, or `None` if cells do not wrap.
     terminal: Option<usize>,
     /// Empty if the columns do not fit the terminal.
     columns: Vec<Column>,
@@ -111,7 +111,8 @@ impl Drawing {
         }
     }
 
-    /// A row for a terminal. A word that is wider than its column stays whole, and moves the rest of its line.
+    /// Renders a row for a terminal. A word that is wider than its column is not broken, and pushes the rest of its line to the
+    /// right.
     fn without_borders(&self, row: &[Cell]) -> String {
         if self.columns.is_empty() {
             return self.flow(row);
@@ -139,7 +140,7 @@ impl Drawing {
         Vec::from_iter(lines.chain(self.hidden_commands(row))).join("\n")
     }
 
-    /// The lines of the row's commands whose columns do not fit: the reader needs them for the next step.
+    /// Extra lines for the commands in hidden columns, because the user needs them for the next step.
     fn hidden_commands(&self, row: &[Cell]) -> impl Iterator<Item = String> {
         let is_hidden = |index| self.columns.iter().all(|it| it.index != index);
         let cells = row.iter().enumerate();
@@ -149,7 +150,7 @@ impl Drawing {
             .map(|line| format!("  {line}"))
     }
 
-    /// The result of [`Drawing::row`] for a row of one line, many times faster. `None` for other rows.
+    /// A much faster version of [`Drawing::row`] for single-line rows. Returns `None` for other rows.
     fn line(&self, row: &[Cell]) -> Option<String> {
         let mut line = String::with_capacity(self.bottom.len());
         for column in &self.columns {
@@ -223,7 +224,7 @@ fn draw(mut table: comfy_table::Table, widths: impl IntoIterator<Item = usize>) 
         let width = Width::Fixed(width.saturating_add(column.padding_width()));
         column.set_constraint(ColumnConstraint::Absolute(width));
     }
-    // The widths are set: do not query the terminal for each row.
+    // The widths are fixed, so keep comfy-table from querying the terminal for each row.
     table.force_no_tty().to_string()
 }
 

@@ -37,7 +37,7 @@ impl Column {
         }
     }
 
-    /// The column with enough room for each line of these texts.
+    /// Widens the column so that no line of these texts wraps.
     pub(super) fn fitting<'a>(self, texts: impl Iterator<Item = &'a str>) -> Self {
         let widths = texts.flat_map(str::lines).map(str::width);
         let width = widths.fold(self.width, usize::max);
@@ -51,7 +51,8 @@ impl Column {
     }
 }
 
-/// The words and commands of a line, each with the space behind it. Other quotations can be long values, and may be broken.
+/// Splits a line into words and whole commands, each with its trailing space. Other quoted text may be split, because it can be
+/// long.
 pub(super) fn unbreakable(line: &str) -> Vec<&str> {
     let parts = words(line).into_iter();
     parts
@@ -78,7 +79,7 @@ pub(super) fn fit(
     }
 }
 
-/// Gives each column the width that it needs, and the first one at most what the others leave.
+/// Gives each column its full width, but limits the first one to the space that the others leave.
 pub(super) fn fit_first(columns: impl Iterator<Item = Column>, terminal: usize) -> Vec<Column> {
     let mut columns = Vec::from_iter(columns.map(|column| column.whole(usize::MAX)));
     if let [first, others @ ..] = columns.as_mut_slice() {

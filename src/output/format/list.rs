@@ -12,11 +12,11 @@ use super::{Auto, Lines, Printer, Table, Text, json, yaml};
 use crate::settings::Format;
 use crate::settings::options::{OutputChoice, WriteOut};
 
-/// The columns of a table are chosen for this many rows, or for as many as have this many bytes.
+/// A table's columns are chosen after this many rows or `FIRST_BYTES` bytes, whichever comes first.
 const FIRST_ROWS: usize = 1000;
 const FIRST_BYTES: usize = 1 << 20;
 
-/// A list without its items, which are written as they arrive. JSON and YAML show it as one document.
+/// A list output whose items are not stored but written as they arrive. JSON and YAML still show it as one document.
 pub trait List: Serialize {
     /// The meaning of `-o auto`.
     const AUTO: Auto = Auto::Plain;
@@ -61,7 +61,7 @@ pub enum ListPart<T> {
 /// Writes a list.
 pub struct ShowList<'a, L> {
     output: &'a mut Printer,
-    /// Not `auto`.
+    /// The resolved format; never `auto`.
     format: Format,
     items: usize,
     table: Option<LongTable>,
@@ -87,7 +87,7 @@ impl Printer {
 }
 
 impl Printer {
-    /// The same for a table, whatever the format is. With `--hex` it is plain text, since tables have no hex digits.
+    /// Like `list`, but forces a table. With `--hex` the format is left unchanged, because tables cannot show hex.
     pub fn table_list<L: List>(&mut self) -> Result<ShowList<'_, L>> {
         if !self.hex {
             self.format = Format::Ours(OutputChoice::Table);
@@ -95,7 +95,7 @@ impl Printer {
         self.list()
     }
 
-    /// The same for plain text, whatever the format is.
+    /// Like `list`, but forces plain text.
     pub fn plain_list<L: List>(&mut self) -> Result<ShowList<'_, L>> {
         self.format = Format::Ours(OutputChoice::Plain);
         self.list()
@@ -183,7 +183,7 @@ impl<L: List> ShowList<'_, L> {
     }
 }
 
-/// A table whose rows are written as they arrive, after the first ones.
+/// A table that buffers its first rows to choose the columns, and then writes rows as they arrive.
 struct LongTable {
     /// The rows that are not written yet.
     table: Table,

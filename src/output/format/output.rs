@@ -28,7 +28,7 @@ impl<T: Serialize> View for T {
     }
 }
 
-/// The output of a command, as the formats need it.
+/// A command's output, with a method for each format.
 pub trait Output: View {
     /// The meaning of `-o auto`.
     const AUTO: Auto = Auto::Plain;
@@ -59,7 +59,7 @@ pub trait Output: View {
         None
     }
 
-    /// Writes the bytes of etcdctl in one of `WRITE_OUT`: by default the plain text in each of them.
+    /// Writes what etcdctl prints in one of the `WRITE_OUT` formats. Defaults to the plain text.
     fn write_out(&self, _format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
         self.plain(out)
     }

@@ -29,12 +29,12 @@ impl<'a> Text<'a> {
         }
     }
 
-    /// The same writer with colours, if `color`.
+    /// Turns colours on or off.
     pub(super) fn in_color(self, color: bool) -> Self {
         Self { color, ..self }
     }
 
-    /// The same writer for values that are shown as YAML if they are Kubernetes objects, if `decodes`.
+    /// Sets whether values that are Kubernetes objects are shown as YAML.
     pub(super) fn decoding(self, decodes: bool) -> Self {
         Self { decodes, ..self }
     }
@@ -49,13 +49,13 @@ impl<'a> Text<'a> {
         self.out.escapes_controls()
     }
 
-    /// Whether the text goes to a terminal, and need not have the bytes of etcdctl's `-w`.
+    /// Whether the text is human-readable output on a terminal, which need not match etcdctl's `-w` byte for byte.
     pub fn is_for_people(&self) -> bool {
-        // On a terminal, only etcdctl's formats do not decode.
+        // On a terminal, `decodes` is false only for etcdctl's formats, so it excludes them here.
         self.is_terminal() && self.decodes
     }
 
-    /// Writes a sentence and a line break. For people it is wrapped, and has their form of durations.
+    /// Writes a sentence and a line break. On a terminal, wraps it and makes its durations human-readable.
     pub fn sentence(&mut self, text: &str) -> io::Result<()> {
         if !self.is_for_people() {
             return writeln!(self, "{text}");
@@ -64,7 +64,7 @@ impl<'a> Text<'a> {
         writeln!(self, "{text}")
     }
 
-    /// Like [`Text::sentence`] behind a label and a space, for lists whose items begin in one column.
+    /// Like [`Text::sentence`], but after a label and with a hanging indent, so that list items line up.
     pub fn item(&mut self, label: &str, tone: Tone, text: &str) -> io::Result<()> {
         self.in_tone(tone, |out| write!(out, "{label}"))?;
         if !self.is_for_people() {
@@ -102,7 +102,7 @@ impl<'a> Text<'a> {
         writeln!(self)
     }
 
-    /// Writes text in the colour of its meaning. A line break belongs after it: pagers colour each line on its own.
+    /// Writes text in the tone's colour. Keep line breaks outside of it, because pagers colour each line separately.
     pub fn in_tone(
         &mut self,
         tone: Tone,
@@ -116,7 +116,7 @@ impl<'a> Text<'a> {
         self.out.end_tone(tone)
     }
 
-    /// How a sentence names a member: by name on a terminal, if it has one, and else by `id`, which scripts read.
+    /// Returns the member's name on a terminal, if it has one. Otherwise returns `id`, which scripts parse.
     pub fn member(&self, name: &str, id: String) -> String {
         if self.out.escapes_controls() && !name.is_empty() {
             name.to_owned()

@@ -22,9 +22,9 @@ pub struct Printer {
     pub(super) is_terminal: bool,
     /// `--decode`.
     decodes: bool,
-    /// Replaces a format that the output lacks; none if that is an error.
+    /// The format to use if the output does not support the requested one; `None` makes that an error.
     fallback: Option<OutputChoice>,
-    /// Whether a format that the output lacks is refused only after the command.
+    /// Whether an unsupported format is refused only after the command has run.
     checks_late: bool,
 }
 
@@ -48,8 +48,8 @@ impl Printer {
         }
     }
 
-    /// Prints outputs that lack the format in another one. For a format that is not on the command line: a variable is set for
-    /// all commands.
+    /// Sets the format for outputs that do not support the requested one. Use it if the format did not come from a flag, because
+    /// an environment variable applies to all commands.
     #[must_use]
     pub fn or(self, fallback: OutputChoice) -> Self {
         Self {
@@ -58,7 +58,8 @@ impl Printer {
         }
     }
 
-    /// Runs commands also if their output lacks the format, as etcdctl does: scripts ignore the error, and need the change.
+    /// Runs a command even if its output does not support the format, as etcdctl does. Scripts ignore the error and rely on the
+    /// change.
     #[must_use]
     pub fn checking_late(self) -> Self {
         Self {
@@ -71,13 +72,13 @@ impl Printer {
         self.format
     }
 
-    /// The format for output that has only one: that of a variable does not apply.
+    /// The format that a flag requests, for output that has only one format. A format from an environment variable is ignored.
     pub fn requested_format(&mut self) -> Format {
         self.fall_back();
         self.format
     }
 
-    /// Whether another format can replace this one.
+    /// Switches to the fallback format, and returns whether there is one.
     fn fall_back(&mut self) -> bool {
         if let Some(fallback) = self.fallback {
             self.format = Format::Ours(fallback);
@@ -120,7 +121,7 @@ impl Printer {
         self.is_terminal
     }
 
-    /// Whether the output goes to a terminal, and need not have the bytes of etcdctl.
+    /// Whether the output is human-readable text on a terminal, which need not match etcdctl byte for byte.
     pub fn is_for_people(&self) -> bool {
         self.out.escapes_controls()
     }
@@ -147,7 +148,7 @@ impl Printer {
         (self.decodes || self.is_terminal) && matches!(self.format, Format::Ours(_))
     }
 
-    /// Writes everything byte for byte from now on, also on a terminal, which it can control.
+    /// Stops escaping control characters, so that the output can control a terminal.
     pub fn allow_controls(&mut self) {
         self.out.allow_controls();
     }
@@ -221,7 +222,7 @@ impl Printer {
         })
     }
 
-    /// Refuses a format for a text that has only one.
+    /// Refuses `-o` and `-w` for output that has only one format. `text` names that output in the error.
     pub fn refuse_formats(&mut self, text: &str) -> Result<()> {
         if self.fall_back() || self.format == Format::Ours(OutputChoice::Auto) {
             return Ok(());
@@ -258,7 +259,7 @@ impl Printer {
         self.out.write_all(bytes).and_then(|()| self.out.flush())
     }
 
-    /// Refuses Prometheus's format, and a format of etcdctl's that is not among these.
+    /// Refuses `-o metrics`, `-o name`, and any etcdctl format that is not in `formats`, unless there is a fallback.
     pub(super) fn check_write_out(&mut self, formats: &[WriteOut]) -> Result<()> {
         match self.refusal(formats) {
             Err(_) if self.fall_back() => Ok(()),
@@ -306,7 +307,7 @@ fn as_unwritten(error: io::Error) -> Error {
     write_error(error, message)
 }
 
-/// The error for output of which a part could not be written.
+/// The error for output that was only partly written.
 pub(super) fn as_cut_off(error: io::Error) -> Error {
     write_error(error, "writing the output failed: it is incomplete")
 }
@@ -314,14 +315,14 @@ pub(super) fn as_cut_off(error: io::Error) -> Error {
 fn write_error(error: io::Error, message: &str) -> Error {
     match error.kind() {
         io::ErrorKind::BrokenPipe => Error::already_reported(Kind::ClosedPipe),
-        // etcdctl ignores write errors.
+        // etcdctl ignores write errors, so the drop-in still exits with code 0.
         _ => Error::failed(message)
             .local_cause(error.to_string())
             .etcdctl_code(exit::OK),
     }
 }
 
-/// The format of `choice`, which may be `auto`.
+/// Resolves `auto` to a concrete format.
 pub(super) fn decided(choice: OutputChoice, auto: Auto, is_terminal: bool) -> OutputChoice {
     match (choice, auto) {
         (OutputChoice::Auto, Auto::Table) if is_terminal => OutputChoice::Table,
@@ -388,7 +389,7 @@ impl<O: Output> Show<'_, O> {
         self.output.format == Format::Ours(OutputChoice::Json)
     }
 
-    /// Whether the output has this format of etcdctl's.
+    /// Whether the output uses this etcdctl format.
     pub fn is_etcdctls(&self, format: WriteOut) -> bool {
         self.output.format == Format::Etcdctl(format)
     }

@@ -15,11 +15,11 @@ pub struct Style {
     /// Whether errors are JSON objects.
     pub structured: bool,
     pub color: bool,
-    /// The exit code of every error, if the caller gives its own meaning to the usual ones.
+    /// Overrides the exit code of every error, for callers such as Nagios that interpret the usual codes differently.
     pub exit_code: Option<u8>,
 }
 
-/// Whether errors are JSON objects if answers have this format.
+/// Whether this output format makes errors JSON objects.
 pub fn wants_structure(format: Format) -> bool {
     matches!(
         format,
@@ -51,7 +51,7 @@ pub fn requested_color(words: &[String], environment: &Environment) -> Option<bo
     }
 }
 
-/// The value of a flag among unparsed arguments, or that of its environment variable.
+/// A flag's value in the unparsed arguments, or else the value of its environment variable.
 fn requested(
     flag: &[&str],
     variable: Variable,
@@ -62,9 +62,9 @@ fn requested(
 }
 
 fn value_of(flag: &[&str], words: &[String]) -> Option<String> {
-    words.iter().enumerate().rev().find_map(|(place, word)| {
+    words.iter().enumerate().rev().find_map(|(index, word)| {
         match flag.iter().find_map(|flag| word.strip_prefix(flag))? {
-            "" => words.get(place + 1).cloned(),
+            "" => words.get(index + 1).cloned(),
             rest => Some(rest.trim_start_matches('=').to_owned()),
         }
     })
@@ -74,7 +74,7 @@ pub fn report(error: &Error, style: Style, reporter: &Reporter) {
     let flags = reporter.connection_flags();
     let hint = error.hint_message().map(|hint| hint.render(flags));
     if error.is_silent() {
-        // The answer contains the reasons.
+        // The output already explains the failure, so print only the hint.
         if let Some(advice) = hint {
             reporter.status(&format!("hint: {advice}"));
         }
@@ -94,11 +94,11 @@ pub fn report(error: &Error, style: Style, reporter: &Reporter) {
     }
 }
 
-/// Control characters other than line breaks are escaped, since errors may contain untrusted text.
+/// Renders an error as text. Escapes control characters except line breaks, because errors may contain untrusted text.
 fn text(error: &Error, color: bool, reporter: &Reporter) -> String {
     let entry = |indent: &str, label: &str, tone: Tone, text: &str| {
         let line = format!("{indent}{label} {}\n", printable_lines(text));
-        // The codes of colours take no room, so they are added last.
+        // Add the colour codes after wrapping, because they have no width.
         let lines = reporter.wrapped(&without_url_secrets(&line));
         let tone = if color { tone } else { Tone::Plain };
         lines.replacen(label, &tone.paint(label), 1)

@@ -1,4 +1,4 @@
-//! Standard output with a buffer. On a terminal it escapes what could control it: keys, values and names are untrusted.
+//! Buffered standard output. On a terminal it escapes control characters, because keys, values and names are untrusted.
 
 use std::io::{self, BufWriter, Write};
 
@@ -8,7 +8,7 @@ use super::Tone;
 
 const BUFFER_SIZE: usize = 1 << 16;
 
-/// A concrete type, so that small writes are not dynamic calls.
+/// The buffered writer. It is a concrete type, so that small writes avoid dynamic dispatch.
 pub(crate) struct Sink {
     out: BufWriter<Box<dyn Write + Send>>,
     escapes_controls: bool,
@@ -58,7 +58,7 @@ impl Write for Sink {
         Ok(bytes.len())
     }
 
-    /// The bytes must not end within a character.
+    /// `bytes` must not end in the middle of a UTF-8 character.
     fn write_all(&mut self, bytes: &[u8]) -> io::Result<()> {
         if self.escapes_controls {
             self.out.write_all(without_controls(bytes).as_bytes())

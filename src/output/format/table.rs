@@ -1,4 +1,4 @@
-//! Tables for people. On a terminal they have no borders and fit its width; in a pipe they are complete.
+//! Human-readable tables. On a terminal they have no borders and fit its width; in a pipe they are complete.
 
 use std::borrow::Cow;
 
@@ -15,7 +15,7 @@ pub struct Cell {
     pub(super) tone: Tone,
     pub(super) is_command: bool,
     /// Replaces the text on a terminal.
-    for_people: Option<String>,
+    terminal_text: Option<String>,
 }
 
 impl Cell {
@@ -24,7 +24,7 @@ impl Cell {
             text: printable_lines(text.to_string()),
             tone,
             is_command: false,
-            for_people: None,
+            terminal_text: None,
         }
     }
 
@@ -36,11 +36,14 @@ impl Cell {
         }
     }
 
-    /// The cell with another text on a terminal.
+    /// Sets a different text for terminals.
     #[must_use]
     pub fn on_terminal(self, text: impl Into<String>) -> Self {
-        let for_people = Some(printable_lines(text));
-        Self { for_people, ..self }
+        let terminal_text = Some(printable_lines(text));
+        Self {
+            terminal_text,
+            ..self
+        }
     }
 
     /// `yes` or `no` on a terminal, `true` or `false` in a pipe.
@@ -53,7 +56,7 @@ impl Cell {
         Self::from(format!("{seconds}s")).on_terminal(human_duration(seconds))
     }
 
-    /// The cell of a sentence with durations, which have the form for people on a terminal.
+    /// Makes the durations in the cell's text human-readable on a terminal.
     #[must_use]
     pub fn with_durations(self) -> Self {
         let text = with_human_durations(&self.text);
@@ -138,7 +141,7 @@ impl Table {
         self
     }
 
-    /// Sets a column that a pipe does not get.
+    /// Marks a column that is left out in a pipe.
     #[must_use]
     pub fn only_on_terminal(mut self, column: &'static str) -> Self {
         self.only_on_terminal = Some(column);
@@ -155,7 +158,7 @@ impl Table {
     /// Gives each cell its text for a terminal.
     pub(super) fn adapt_to_terminal(&mut self) {
         for cell in self.rows.iter_mut().flatten() {
-            if let Some(text) = cell.for_people.take() {
+            if let Some(text) = cell.terminal_text.take() {
                 cell.text = text;
             }
         }

@@ -26,8 +26,8 @@ type Escapes = (String, String);
 
 /// The escape sequences of the tones that have a style.
 ///
-/// The switch of `colored` is global, whereas each stream of each run decides for itself whether it has colours. So the switch
-/// is on only while this list is made, and then has its earlier value again, for a program that embeds this library.
+/// `colored` has one global switch, but each stream decides on colours for itself. So the switch is on only while this list is
+/// built, and is then restored for any program that embeds this library.
 static ESCAPES: LazyLock<[(Tone, Escapes); 6]> = LazyLock::new(|| {
     const TEXT: &str = "text";
     let styles = [

@@ -1,4 +1,4 @@
-//! Evaluates permissions as etcd does: those of all roles of a user count together.
+//! Evaluates permissions as etcd does, by combining the permissions of all of a user's roles.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,7 @@ use futures_util::{StreamExt, TryStreamExt, stream};
 
 use crate::commands::auth::{CONCURRENT, ROOT, if_found};
 
-/// For how many keys of a range a user has access.
+/// How much of a key range a user can access.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Coverage {
     Nothing,
@@ -58,7 +58,7 @@ impl Grants {
 }
 
 async fn permissions(role: &str, mut auth: AuthClient) -> Result<Vec<(i32, KeyRange)>> {
-    // A user can have this role although it was never added.
+    // Do not look up the role root, because a user can have it even if it was never created.
     if role == ROOT {
         return Ok(vec![(
             PermissionType::Readwrite.into(),
@@ -73,7 +73,7 @@ async fn permissions(role: &str, mut auth: AuthClient) -> Result<Vec<(i32, KeyRa
     Ok(granted.filter(|(_, range)| has_keys(range)).collect())
 }
 
-/// How much of `wanted` the ranges cover together. Each of them has a key in common with it.
+/// How much of `wanted` the ranges cover together. Each range must overlap `wanted`.
 fn coverage(ranges: &[&KeyRange], wanted: &KeyRange) -> Coverage {
     let mut rest = wanted.clone();
     while let Some(range) = ranges.iter().find(|range| range.contains(rest.key())) {

@@ -1,4 +1,4 @@
-//! `auth can-i` and `auth who-can`: what the permissions allow, without trying it.
+//! `auth can-i` and `auth who-can`: evaluate the permissions without attempting the access.
 
 mod grants;
 pub mod output;
@@ -99,7 +99,7 @@ impl Question {
 pub(super) async fn can_i(args: &CanIArgs, cx: &Context) -> Result<CanIOutput> {
     let range = args.question.range(cx)?;
     let auth_enabled = auth::has_authentication(&cx.silent_connection()).await?;
-    // Without authentication, the name in the settings need not be that of a user.
+    // Ignore the configured user name while authentication is off, because that user need not exist.
     let own = || auth::user_name(&cx.settings().connection).filter(|_| auth_enabled);
     let user = args.as_user.clone().or_else(own);
     let (mut is_granted, mut roles) = (false, Vec::new());

@@ -73,7 +73,7 @@ pub struct ApplyArgs {
 }
 
 impl ApplyArgs {
-    /// The grammar requires one of the two forms.
+    /// The file, from the argument or from `-f`. clap ensures that one of them is given.
     fn file(&self) -> &Path {
         let file = self.file.as_deref().or(self.flagged_file.as_deref());
         file.unwrap_or(Path::new(""))
@@ -88,14 +88,14 @@ pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -
         cx.reporter().warn(&warning.to_string());
     }
     let mut output = AuthApplyOutput::new(&changes);
-    // A document is printed once, with the result.
+    // JSON and YAML are printed only once, after the changes, so that they include the result.
     let is_document = matches!(
         printer.format(),
         Format::Ours(OutputChoice::Json | OutputChoice::Jsonl | OutputChoice::Yaml)
     );
     if !is_document {
         match printer.print(&output) {
-            // A closed pipe would end the command as a success, without the changes.
+            // Ignore a closed pipe, because the command would otherwise exit successfully without making the changes.
             Err(error) if error.kind() == Kind::ClosedPipe => {}
             printed => printed?,
         }
@@ -171,7 +171,7 @@ async fn make(changes: &[Change], wanted: &Definitions, prunes: bool, cx: &Conte
     let progress = cx
         .reporter()
         .progress("applying", Some(total as u64), Unit::Items);
-    // The check comes before the new passwords, after which the command may be unable to log in.
+    // Verify the result before setting new passwords, because the command may be unable to log in afterwards.
     let is_password = |change: &Change| matches!(change, Change::SetPassword(..));
     let last_checked = changes.iter().rposition(|change| !is_password(change));
     for (made, change) in changes.iter().enumerate() {
@@ -208,7 +208,7 @@ fn interrupted(error: Error, made: usize, total: usize) -> Error {
         Some(advice) if error.kind() != Kind::OutcomeUnknown => message!("{}; {rest}", advice),
         _ => rest.into(),
     };
-    // The exit code of an unreachable cluster means that nothing was changed, and one change can be several requests.
+    // Do not return `Unreachable`: its exit code promises that nothing was changed, but a change can consist of several requests.
     match error.kind() {
         Kind::Unreachable => Error::failed(error.message()).because(&error).hint(hint),
         _ => error.hint(hint),

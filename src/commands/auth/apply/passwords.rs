@@ -16,13 +16,13 @@ use secrecy::{ExposeSecret, SecretString};
 use super::send::random_password;
 use crate::settings::context::Context;
 
-/// bcrypt ignores further bytes, and newer servers refuse them.
+/// The maximum password length. bcrypt ignores further bytes, and newer servers refuse them.
 const MAX_BYTES: usize = 72;
 
 pub(super) struct Passwords<'a> {
-    /// The folder of the file, to which its paths are relative.
+    /// The directory of the auth file; `password_file` paths are relative to it.
     pub(super) folder: &'a Path,
-    /// Whether existing users get the password of the file.
+    /// Whether to set the passwords of existing users too (`--update-passwords`).
     pub(super) updates: bool,
     pub(super) connection: &'a Connection,
     pub(super) cx: &'a Context,
@@ -39,15 +39,15 @@ impl Passwords<'_> {
         let (mut kept_hashes, mut is_unchecked) = (Vec::new(), false);
         for (name, user) in &wanted.users {
             let shown = printable(name.as_bytes());
-            let place = format!("line {}, user {shown}", user.line);
+            let location = format!("line {}, user {shown}", user.line);
             let is_new = !current.users.contains_key(name);
             let step = password_step(name, user, current, self.updates);
             let source = match step {
                 PasswordStep::Set(source) | PasswordStep::Update(source) => source,
-                PasswordStep::Missing => return Err(no_source().about(&place)),
+                PasswordStep::Missing => return Err(no_source().about(&location)),
                 PasswordStep::StaysRandom => {
                     let reason = "an interrupted run has left it with a random password: name its password in the file";
-                    reporter.warn(&format!("{place}: {reason}"));
+                    reporter.warn(&format!("{location}: {reason}"));
                     continue;
                 }
                 PasswordStep::Keep => {
@@ -56,7 +56,7 @@ impl Passwords<'_> {
                     continue;
                 }
             };
-            let password = self.read(source).map_err(|error| error.about(&place))?;
+            let password = self.read(source).map_err(|error| error.about(&location))?;
             if is_new && name == ROOT && password.is_none() {
                 reporter.warn_always(
                     "the user root gets no password: without a client certificate for the name root, 'auth enable' locks everybody out",
@@ -64,7 +64,7 @@ impl Passwords<'_> {
             }
             let is_set = matches!(step, PasswordStep::Set(_)) || {
                 let differs = self.differs(name, password.as_ref()).await;
-                let differs = differs.map_err(|error| error.about(&place))?;
+                let differs = differs.map_err(|error| error.about(&location))?;
                 is_unchecked |= differs.is_none();
                 differs.unwrap_or(true)
             };
@@ -94,7 +94,7 @@ impl Passwords<'_> {
         Ok(passwords)
     }
 
-    /// Returns none for a user without a password.
+    /// Reads the password from its source. Returns `None` for a user without a password.
     fn read(&self, source: &PasswordSource) -> Result<Option<Password>> {
         let password = match source {
             PasswordSource::NoPassword => return Ok(None),
@@ -104,7 +104,7 @@ impl Passwords<'_> {
                 if let Some(warning) = prompt::exposure(&path) {
                     self.cx.reporter().warn(&warning);
                 }
-                // The path may be a misplaced password.
+                // Keep the path out of the error, because it may be a password in the wrong field.
                 if !path.exists() {
                     return Err(
                         Error::usage("the file of password_file does not exist").hint(
@@ -132,8 +132,8 @@ impl Passwords<'_> {
         }
     }
 
-    /// Whether an existing user may have another password; none while authentication is off, since only a log-in shows that.
-    /// Fails for a difference that etcd cannot remove.
+    /// Whether an existing user's password may differ from `wanted`. This takes a login, so it returns `None` while
+    /// authentication is off. Fails if a password would have to be added or removed, which etcd cannot do.
     async fn differs(&self, user: &str, wanted: Option<&Password>) -> Result<Option<bool>> {
         let tried = match wanted {
             Some(Password::Plain(password)) => password.clone(),

@@ -49,7 +49,7 @@ impl ExportArgs {
         self.from.is_some()
     }
 
-    /// None for standard output.
+    /// The output file, or `None` for standard output.
     fn file(&self) -> Option<&Path> {
         let file = self.file.as_deref();
         file.filter(|file| *file != Path::new("-") && !is_stdout(file))

@@ -112,7 +112,7 @@ impl AuthExportOutput {
         }
     }
 
-    /// The YAML for a file in Git, which must not change with the style of a library.
+    /// Renders the YAML by hand: the file is kept in Git, so its format must not change with a library's style.
     pub(super) fn yaml(&self) -> String {
         let inline = |text: &str| yaml_inline(text.as_bytes());
         let empty = |is_empty, brackets| if is_empty { brackets } else { "" };
@@ -123,8 +123,8 @@ impl AuthExportOutput {
             for (access, list) in lists {
                 lines.push(format!("    {access}:"));
                 let fields = list.iter().flat_map(|it| it.fields.iter().enumerate());
-                lines.extend(fields.map(|(place, (name, value))| {
-                    let dash = if place == 0 { '-' } else { ' ' };
+                lines.extend(fields.map(|(index, (name, value))| {
+                    let dash = if index == 0 { '-' } else { ' ' };
                     match value {
                         KeysValue::Key(key) => format!("      {dash} {name}: {}", inline(key)),
                         KeysValue::All(all) => format!("      {dash} {name}: {all}"),

@@ -17,7 +17,7 @@ use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions};
 
-/// Maximum number of users that are named in a question.
+/// How many users a confirmation prompt names.
 const MAX_NAMED: usize = 10;
 
 /// Add, change and list roles and their permissions
@@ -118,7 +118,10 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
     printer.check::<DoneOutput>()?;
     let mut auth = connect(cx).await?;
     if cx.must_ask(args.guard) {
-        cx.agree(&question(role, &holders(role, &mut auth).await?.users))?;
+        cx.agree(&deletion_prompt(
+            role,
+            &holders(role, &mut auth).await?.users,
+        ))?;
         auth = cx.connection_after_question().auth().await?;
     }
     let response = auth.role_delete(role).await?;
@@ -133,10 +136,10 @@ async fn holders(role: &str, auth: &mut AuthClient) -> Result<PbAuthUserListResp
     super::holders(role, auth).await
 }
 
-fn question(role: &str, users: &[String]) -> String {
+fn deletion_prompt(role: &str, users: &[String]) -> String {
     let named: Vec<_> = users.iter().take(MAX_NAMED).map(String::as_str).collect();
     let named = named.join(", ");
-    let question = match users.len() {
+    let prompt = match users.len() {
         0 => format!("Delete the role {role}, which no user has?"),
         1..=MAX_NAMED => format!("Delete the role {role}, and revoke it from {named}?"),
         all => {
@@ -144,7 +147,7 @@ fn question(role: &str, users: &[String]) -> String {
             format!("Delete the role {role}, and revoke it from {named} and {more} more?")
         }
     };
-    printable(question.as_bytes()).into_owned()
+    printable(prompt.as_bytes()).into_owned()
 }
 
 async fn get(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {

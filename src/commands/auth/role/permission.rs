@@ -17,7 +17,7 @@ use crate::output::DoneOutput;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, bytes_of};
 
-/// The empty key, which can't be stored; as the end of a range, no end.
+/// Stands in for the empty key, which can't be stored. As a range end, it means that the range is unbounded.
 const NUL: &[u8] = b"\0";
 
 /// Grant a role read or write access to a key or a range of keys
@@ -96,7 +96,7 @@ pub(crate) async fn grant(args: &GrantPermissionArgs, cx: &Context) -> Result<Do
     }
     let response = auth.role_grant_permission(role, permission).await?;
     let done = DoneOutput::new(response.0.header, format!("Role {role} updated"));
-    Ok(done.for_people(format!("Role {role} is granted {access} on {keys}")))
+    Ok(done.on_terminal(format!("Role {role} is granted {access} on {keys}")))
 }
 
 /// Describes the effect on the permissions for the same keys, if the role has any. etcd silently replaces only the first
@@ -152,7 +152,7 @@ pub(crate) async fn revoke(args: &RevokePermissionArgs, cx: &Context) -> Result<
     }
 }
 
-/// The commands for the permissions that begin with this key, or that `role get` shows so.
+/// Suggests a revoke command for each permission that starts at the key `written`, or that `role get` displays as `written`.
 async fn revocations(auth: &mut AuthClient, role: &str, written: &[u8]) -> Option<Message> {
     let granted = auth.role_get(role).await.ok()?.permissions();
     let commands = granted.iter().filter_map(|permission| {
@@ -227,7 +227,7 @@ impl PermissionOptions {
         }
     }
 
-    /// The warning for keys that etcd accepts, but that are probably fewer or more than was meant.
+    /// Returns a warning if the range is valid but probably covers fewer or more keys than intended.
     pub(in crate::commands::auth) fn likely_mistake(&self) -> Option<String> {
         let key = bytes_of(&self.key);
         let end = self.range_end.as_ref().map(bytes_of).unwrap_or_default();

@@ -40,7 +40,7 @@ impl AccessOptions {
         self.role.is_empty() && prefixes.iter().all(|given| given.is_empty())
     }
 
-    /// One permission for each prefix: etcd would replace an earlier one for the same keys.
+    /// Builds one merged permission per prefix, because etcd would replace an earlier permission for the same keys.
     pub(super) fn permissions(&self, user: &str, cx: &Context) -> Result<Vec<Permission>> {
         let mut types = BTreeMap::new();
         for (prefixes, wanted) in [
@@ -55,7 +55,7 @@ impl AccessOptions {
                 }
             }
         }
-        // An unset variable in a script must not open all keys.
+        // Reject an empty prefix, so that an unset variable in a script cannot grant access to all keys.
         if types.keys().any(Vec::is_empty) {
             return Err(Error::usage("the prefix is empty").hint(message!(
                 "for all keys, use `{}` with '' --prefix",
@@ -68,7 +68,7 @@ impl AccessOptions {
         }
         let prefixes = self.read.iter().chain(&self.write).chain(&self.readwrite);
         for prefix in BTreeSet::from_iter(prefixes) {
-            // On a terminal, the preview asks.
+            // A warning is enough, because on a terminal the preview asks for confirmation anyway.
             if let Some(warning) = PermissionOptions::of_prefix(prefix).likely_mistake() {
                 cx.reporter().warn(&warning);
             }
@@ -84,7 +84,7 @@ impl AccessOptions {
 /// A user that does not exist yet, with its roles.
 pub(super) struct Account {
     user: String,
-    /// The permissions for the role with the name of the user.
+    /// The permissions for the user's own role, which is named after the user.
     permissions: Vec<Permission>,
     /// All roles of the user, as they will be.
     roles: BTreeMap<String, PbAuthRoleGetResponse>,
@@ -130,7 +130,8 @@ impl Account {
         !self.permissions.is_empty()
     }
 
-    /// A role that an earlier run has left is used again, unless the user or others would get more than was asked for.
+    /// Plans the role named after the user. Reuses a role left by an earlier run, unless that would give anyone unrequested
+    /// access.
     async fn plan_own_role(&mut self, auth: &mut AuthClient) -> Result<()> {
         let role = self.user.as_str();
         let wanted = PbAuthRoleGetResponse {
@@ -154,7 +155,7 @@ impl Account {
     async fn plan_role(&mut self, role: &str, auth: &mut AuthClient) -> Result<()> {
         let found = if_found(auth.role_get(role).await)?;
         if found.is_none() {
-            // Only this role is of use without permissions.
+            // Only the role root is created on demand, because any other role would be useless without permissions.
             if role != ROOT {
                 let message = format!("no such role: {}", printable(role.as_bytes()));
                 return Err(Error::new(Kind::NotFound, message).hint(message!(
@@ -231,7 +232,7 @@ impl Account {
     }
 }
 
-/// The error for a role with the name of the user that is in use for something else.
+/// The error if the role named after the user is already used for something else.
 fn taken(role: &str, reason: &str) -> Error {
     let get = Suggestion::on_cluster("role get").operand(role);
     let role = printable(role.as_bytes());

@@ -136,7 +136,7 @@ impl AddArgs {
         given.filter(|password| !password.expose_secret().is_empty())
     }
 
-    /// The parts of NAME:PASSWORD. With a flag that decides on the password, a colon belongs to the name.
+    /// Splits NAME:PASSWORD. With `--no-password` or `--new-user-password`, a colon is part of the name.
     fn split(&self) -> Option<(&str, &str)> {
         let has_flag = self.no_password || self.given_password().is_some();
         self.name
@@ -153,7 +153,7 @@ impl AddArgs {
         }
     }
 
-    /// Returns none for a user without a password.
+    /// Gets the new user's password from the command line, a file, stdin or a prompt. Returns `None` with `--no-password`.
     fn password(&self, cx: &Context) -> Result<Option<SecretString>> {
         let warn = |flag| cx.reporter().warn_of_visible("password", flag);
         if self.no_password {

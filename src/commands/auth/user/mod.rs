@@ -153,8 +153,8 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
             [] => "no roles".to_owned(),
             roles => format!("the roles {}", roles.join(", ")),
         };
-        let question = format!("Delete the user {name}, who has {roles}?");
-        cx.agree(&printable(question.as_bytes()))?;
+        let prompt = format!("Delete the user {name}, who has {roles}?");
+        cx.agree(&printable(prompt.as_bytes()))?;
         auth = cx.connection_after_question().auth().await?;
     }
     let response = auth.user_delete(name).await?;
@@ -223,7 +223,7 @@ async fn grant_role(args: &GrantRoleArgs, cx: &Context, printer: &mut Printer) -
     printer.check::<DoneOutput>()?;
     let (user, role) = (args.name.as_str(), args.role.as_str());
     let mut auth = connect(cx).await?;
-    // etcd accepts a role that the user has already.
+    // etcd silently accepts a role that the user already has, so point that out here.
     if cx.reporter().shows_status()
         && let Ok(known) = auth.user_get(user).await
         && known.roles().iter().any(|known| known == role)

@@ -66,7 +66,7 @@ pub(in crate::commands::auth) fn ask(name: &str, cx: &Context) -> Result<SecretS
     Err(Error::usage("the two passwords differ"))
 }
 
-/// Logs in with a changed password: etcd reports success also for a user that cannot have one.
+/// Verifies a changed password by logging in, because etcd reports success even for a user that cannot have a password.
 pub(super) async fn check_effect(
     name: &str,
     password: &SecretString,
@@ -79,7 +79,7 @@ pub(super) async fn check_effect(
         ),
         Ok(_) => return Ok(()),
         Err(error) if error.is(ServerError::NoPassword) => {
-            // etcd keeps root while authentication is on.
+            // root cannot be deleted while authentication is on, so it needs different advice.
             let remedy = match name {
                 ROOT => {
                     message!(
@@ -109,7 +109,7 @@ pub(super) async fn check_effect(
     Ok(())
 }
 
-/// With an empty password, everyone who knows the name could log in.
+/// Rejects an empty password, with which anyone who knows the user name could log in.
 pub(super) fn check_not_empty(password: &SecretString) -> Result<()> {
     if !password.expose_secret().is_empty() {
         return Ok(());

@@ -75,7 +75,7 @@ impl From<&MemberStatus> for MemberVersion {
 }
 
 impl DowngradeOutput {
-    /// `members` are those before the action.
+    /// `members` must have been surveyed before the action.
     pub fn new(
         action: DowngradeAction,
         target: Option<&str>,

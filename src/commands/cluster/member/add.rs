@@ -69,7 +69,7 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
     args.change.check_format::<MemberAddOutput>(printer)?;
     let survey = match Survey::before_change(cx.connector(), cx.connector().deadline()).await {
         Ok(survey) => survey,
-        // A voter that was added and has not started can cost the quorum.
+        // An earlier run may have added a voter that has not started, which can cost the quorum. So check the member list.
         Err(error) if error.kind() == Kind::Unreachable => {
             return show_if_listed(args, &urls, error, cx, printer).await;
         }
@@ -111,7 +111,8 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
     Ok(Outcome::DONE)
 }
 
-/// No variables would work: etcd does not start as a second member of one name, nor with URLs that the cluster lacks.
+/// The error if a member has the requested name but other peer URLs. etcd would start neither as a second member with that name,
+/// nor with URLs that the cluster does not list.
 fn has_other_urls(member: &PbMember, args: &AddArgs) -> Error {
     let (name, urls) = (naming::name(member), member.peer_ur_ls.join(","));
     let message = format!("member {name} exists already, at {urls}: nothing was changed");
@@ -129,7 +130,7 @@ fn has_other_urls(member: &PbMember, args: &AddArgs) -> Error {
     ))
 }
 
-/// The member with exactly these peer URLs, as if it had just been added.
+/// Finds the member with exactly these peer URLs, and builds a response as if it had just been added.
 fn find(
     urls: &[String],
     header: Option<PbResponseHeader>,
@@ -143,7 +144,7 @@ fn find(
     })
 }
 
-/// Returns the error, unless --if-absent is given and the list of the connected member has the new one.
+/// With --if-absent, shows the new member if the connected member already lists it. Otherwise returns `error`.
 async fn show_if_listed(
     args: &AddArgs,
     urls: &[String],
@@ -155,7 +156,7 @@ async fn show_if_listed(
         && let Ok(list) = list_members(&cx.connection().with_command_timeout(), false).await
         && let Some(existing) = find(urls, list.header, list.members)
     {
-        // Without a quorum, this can be an old member that has returned after a recovery.
+        // Without a quorum, the list may come from an old member that returned after a recovery, so compare cluster IDs.
         let (connector, ask) = (cx.connector(), async |connection: Connection| {
             status(&connection).await
         });
@@ -209,7 +210,7 @@ fn show_existing(
     Ok(Outcome::DONE)
 }
 
-/// Adds a member. `before` are the IDs of the members before.
+/// Adds a member. `before` has the IDs of the existing members, to recognize the new one if the response is lost.
 pub(super) async fn add(
     urls: &[String],
     is_learner: bool,
@@ -259,7 +260,7 @@ struct Environment {
 }
 
 impl MemberAddOutput {
-    /// `name` and `peer_urls` are those of the command line: etcd does not know the name until the member starts.
+    /// `name` and `peer_urls` come from the command line, because etcd does not know the name until the member starts.
     pub fn new(name: &str, peer_urls: &str, response: PbMemberAddResponse) -> Self {
         let new = response.member.as_ref().map(|member| member.id);
         let members = response.members.iter();
@@ -284,7 +285,7 @@ impl MemberAddOutput {
         }
     }
 
-    /// A message about the new member.
+    /// The status line that reports the new member.
     pub fn sentence(&self) -> String {
         let (member, learner) = self.new_member(" as a learner");
         let name = printable(self.environment.etcd_name.as_bytes());
@@ -292,7 +293,7 @@ impl MemberAddOutput {
         format!("added member {name} ({member:x}) to cluster {cluster}{learner}")
     }
 
-    /// The ID of the new member, and `learner` if it is one.
+    /// Returns the new member's ID, and the text `learner` if it is a learner (otherwise an empty string).
     fn new_member(&self, learner: &'static str) -> (u64, &'static str) {
         let member = self.member.as_ref();
         let is_learner = member.is_some_and(|member| member.is_learner);

@@ -26,18 +26,18 @@ pub(super) struct ChangeOptions {
     force: bool,
 }
 
-/// A change of a member that may be made.
+/// A membership change that has passed the checks and was confirmed.
 pub(super) struct Confirmed {
     pub(super) id: u64,
     /// Empty if the member has never started.
     pub(super) name: String,
-    /// To other members, since this one may stop before it responds.
+    /// A connection to the other members, because the changed member may stop before it responds.
     pub(super) connection: Connection,
     pub(super) waiting: Waiting,
 }
 
 impl ChangeOptions {
-    /// Refuses an output format that can't show the answer or the plan, before anything is sent.
+    /// Refuses an output format that can't show the result or the plan, before any request is sent.
     pub(super) fn check_format<A: Output>(self, printer: &mut Printer) -> Result<()> {
         if self.guard.dry_run {
             printer.check::<PlanOutput<'_>>()
@@ -46,7 +46,7 @@ impl ChangeOptions {
         }
     }
 
-    /// The same options for another step of a change that has been confirmed.
+    /// Returns these options with `--yes`, for a later step of a change that is already confirmed.
     pub(super) fn confirmed(mut self) -> Self {
         self.guard.yes = true;
         self
@@ -124,7 +124,7 @@ impl ChangeOptions {
         }
         for line in lines {
             if asks {
-                // Also with --quiet: the plan explains the question.
+                // Print the plan even with --quiet, because the prompt refers to it.
                 cx.reporter().line(&line)
             } else {
                 cx.reporter().status(&line)
@@ -142,7 +142,7 @@ impl ChangeOptions {
     }
 }
 
-/// Endpoints for a change of a member, which may stop before it responds.
+/// The endpoints of all members except `id`, which may stop before it responds. Falls back to the configured endpoints.
 pub(super) fn endpoints_without(id: u64, survey: &Survey, cx: &Context) -> Vec<Endpoint> {
     let others = survey.others(id);
     if others.is_empty() {
@@ -152,7 +152,7 @@ pub(super) fn endpoints_without(id: u64, survey: &Survey, cx: &Context) -> Vec<E
     }
 }
 
-/// Shows the members after a change. If the response was lost, `is_applied` checks them for the change.
+/// Prints the result of a change. If the response was lost, `is_applied` looks for the change in the member list.
 pub(super) async fn finish(
     change: MemberChange,
     id: u64,
@@ -168,7 +168,7 @@ pub(super) async fn finish(
     Ok(Outcome::DONE)
 }
 
-/// The members after a change. If the response was lost, `is_applied` checks them for the change.
+/// Returns the members after a change. If the response was lost, `is_applied` looks for the change in the member list.
 pub(super) async fn applied(
     answer: Result<PbMemberListResponse>,
     is_applied: impl Fn(&[PbMember]) -> bool,

@@ -84,12 +84,12 @@ async fn show(
             note = Some("the endpoint is etcd's gRPC proxy, which hides the members".into());
             states::unchecked(&listed.members)
         } else {
-            // The time for the list shows how slow the network is.
+            // Scale the survey's timeout by how long the list took, which shows how slow the network is.
             let timeout = cx.command_timeout();
-            let patience = (start.elapsed() * 2).clamp(timeout / 10, timeout / 5);
+            let survey_timeout = (start.elapsed() * 2).clamp(timeout / 10, timeout / 5);
             let lister = connection.endpoint();
-            let survey = Survey::brief(listed, lister.as_deref(), cx.connector(), patience);
-            // The table shows which members are slow.
+            let survey = Survey::brief(listed, lister.as_deref(), cx.connector(), survey_timeout);
+            // Silence messages during the survey, because the table already shows which members are slow.
             cx.reporter().set_silent(cx.settings().output.verbose == 0);
             let survey = Box::pin(survey).await;
             cx.reporter().set_silent(false);

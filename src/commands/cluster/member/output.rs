@@ -150,7 +150,7 @@ fn write_response<'a>(
     header: Header,
     members: impl IntoIterator<Item = &'a Member>,
 ) -> io::Result<()> {
-    // The responses to all requests for members have the fields of this one.
+    // All membership responses have the same fields as the list response, so it can stand in for them.
     let response = PbMemberListResponse {
         header: Some(header.into()),
         members: members.into_iter().map(PbMember::from).collect(),

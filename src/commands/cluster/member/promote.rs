@@ -28,7 +28,7 @@ Examples:
 Exit code 0 if the member is a voter already, 5 if the learner has not caught up or if the cluster
 could lose its quorum.";
 
-/// How long a member of etcd 3.4 may list the cluster as it was before a change.
+/// How long an etcd 3.4 member may still return the old member list after a change.
 const LAG: Duration = Duration::from_secs(10);
 
 /// Promote a learner to a voting member
@@ -139,7 +139,7 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
     loop {
         let survey = Survey::of(cx.connector(), cx.connector().fresh_deadline()).await?;
         let is_started = match survey.find(&args.member) {
-            // Waiting cannot reveal its state. The plan names it as unknown.
+            // Stop waiting, because the learner's state cannot be seen from here. The plan reports it as unknown.
             Ok(it) if it.presence == Presence::Unknown => true,
             Ok(it) => it.is_healthy() || !it.member.is_learner,
             Err(error) if error.kind() == Kind::NotFound => {
@@ -153,14 +153,14 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
         }
         let mut learners = survey.members.iter().filter(|it| it.member.is_learner);
         if learners.any(|it| !it.member.name.is_empty() && it.status().is_none()) {
-            // A learner that has received a snapshot lacks the token, and accepts no log-in.
+            // Log in again, because a learner that has received a snapshot lacks the old token and accepts no login itself.
             cx.connector().renew_log_in();
         }
         if !waiting
             .pause("waiting for the learner to start", &advice, cx)
             .await
         {
-            // Without a name, it can't be found by name.
+            // A learner that never started cannot be found by name. In that case, leave the error to the caller.
             return if waiting.is_on() && survey.find(&args.member).is_ok() {
                 let message = "the learner has not started in time";
                 Err(Error::new(Kind::ConditionNotMet, message).hint(
@@ -189,7 +189,7 @@ async fn promote_when_ready(
     );
     let mut leader = survey.leader().and_then(|it| it.endpoint().ok());
     loop {
-        // The learner may have taken longer to start than the command's time limit.
+        // Use a fresh deadline, because the learner may have taken longer to start than the command timeout.
         let deadline = cx.connector().fresh_deadline();
         let connection = cx.connector().connection_within(deadline);
         let to_leader = leader.map(|it| cx.connector().connection_to([it.clone()], deadline));
@@ -209,7 +209,7 @@ async fn promote_when_ready(
     }
 }
 
-/// Names the leader's endpoint in the error of a request that another member had to forward.
+/// Adds a hint with the leader's endpoint to the error of a request that a follower had to forward.
 fn with_leader_hint(error: Error, survey: &Survey) -> Error {
     let Some(leader) = survey.leader().map(|it| &it.member) else {
         return error;

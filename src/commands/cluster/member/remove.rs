@@ -53,7 +53,7 @@ pub(super) async fn run(args: &RemoveArgs, cx: &Context, printer: &mut Printer) 
         .await?;
     let mut removed =
         MemberChangeOutput::new(MemberChange::Removed, id, response.header, response.members);
-    // The response no longer lists the member.
+    // Take the name from before the change, because the response no longer lists the member.
     removed.name = name;
     printer.print(&removed)?;
     Ok(Outcome::DONE)

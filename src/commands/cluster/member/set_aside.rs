@@ -74,7 +74,7 @@ struct Moved {
     to: String,
 }
 
-/// The ID as etcd shows it.
+/// Parses a member ID, and normalizes it to the form that etcd prints.
 fn parse_id(text: &str) -> Result<String> {
     let id = u64::from_str_radix(hex_digits(text), 16).map_err(|_| {
         Error::usage(format!("{} is no member ID", printable(text.as_bytes()))).hint(message!(
@@ -130,15 +130,16 @@ pub(super) fn exists(path: &Path) -> bool {
     path.symlink_metadata().is_ok()
 }
 
-/// Also prints the way back.
+/// Moves the data aside, after printing the command that moves it back.
 pub(super) fn move_aside(plan: &Plan, files: &MemberFiles, cx: &Context) -> Result<()> {
-    // A supervisor can have started etcd meanwhile.
+    // Check again, because a supervisor may have started etcd meanwhile.
     if MappedFile::open(files.database()).is_ok_and(|database| database.is_in_use()) {
         let message = format!("etcd has started on {}", shown(&files.data_dir));
         let error = Error::new(Kind::ConditionNotMet, message);
         return Err(error.hint("stop it, so that nothing restarts it"));
     }
-    // Before the first rename, since the run after an interruption knows only the rest. An old log alone would break the member.
+    // Print the undo command before the first rename, because a run after an interruption knows only the remaining moves.
+    // Restoring only the old WAL would break the member.
     if plan
         .moves
         .first()
@@ -152,9 +153,9 @@ pub(super) fn move_aside(plan: &Plan, files: &MemberFiles, cx: &Context) -> Resu
     rename_all(plan)
 }
 
-pub(super) fn refusal(obstacle: Obstacle) -> Error {
-    let message = format!("nothing was moved: {}", obstacle.reason);
-    Error::new(Kind::ConditionNotMet, message).hint(obstacle.next)
+pub(super) fn refusal(blocker: Obstacle) -> Error {
+    let message = format!("nothing was moved: {}", blocker.reason);
+    Error::new(Kind::ConditionNotMet, message).hint(blocker.next)
 }
 
 /// Renames all directories or none.

@@ -8,7 +8,7 @@ use etcdtool_cluster::{MemberStatus, Presence, Survey, naming};
 
 use crate::output::{Cell, Id, Table, Tone, table};
 
-/// The table for a server that is not etcd itself, and so has no states of members.
+/// The table for kine or a gRPC proxy, where the members' states cannot be checked.
 pub(super) fn unchecked(members: &[PbMember]) -> Table {
     sorted(members.iter().map(|it| (it, "not checked".into())))
 }
@@ -19,7 +19,7 @@ pub(super) fn surveyed(survey: &Survey) -> Table {
     sorted(members.map(|it| (&it.member, state(it, Some(it.member.id) == leader))))
 }
 
-/// A note that the members without a response need not be down.
+/// A note on the members that could not be reached, which does not mean that they are down.
 pub(super) fn note(survey: &Survey) -> Option<Message> {
     let members = survey.members.iter();
     let silent = members.filter(|it| it.endpoint().is_err() && !it.member.name.is_empty());
@@ -36,7 +36,7 @@ pub(super) fn note(survey: &Survey) -> Option<Message> {
     })
 }
 
-/// Never "down": a short wait at one machine does not show that.
+/// The STATUS cell. It never says "down", because a short wait from one machine cannot prove that.
 fn state(seen: &MemberStatus, leads: bool) -> Cell {
     let role = match () {
         () if seen.member.is_learner => Some("learner"),
@@ -65,7 +65,7 @@ fn state(seen: &MemberStatus, leads: bool) -> Cell {
 fn sorted<'a>(rows: impl Iterator<Item = (&'a PbMember, Cell)>) -> Table {
     let mut rows: Vec<_> = rows.collect();
     rows.sort_by_key(|row| order(row.0));
-    // Commands take a name instead of an ID only if it is unique.
+    // A narrow terminal may hide the IDs only if all names are unique, because commands otherwise need an ID.
     let mut names = HashSet::from([""]);
     let has_unique_names = rows.iter().all(|row| names.insert(row.0.name.as_str()));
     let table = table!(rows, |(member, state)| {

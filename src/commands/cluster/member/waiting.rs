@@ -11,22 +11,22 @@ use tokio::time::{Instant, sleep};
 use crate::settings::context::Context;
 
 const PAUSE: Duration = Duration::from_millis(250);
-/// Longer than the 5 seconds for which etcd wants its members to be connected before a change.
+/// The default wait for a change. It exceeds the 5 seconds for which etcd requires its members to have been connected.
 const SETTLING_TIME: Duration = Duration::from_secs(10);
-/// After this time, a wait is no longer the usual one, so the user gets advice.
+/// After this time a wait is unusually long, so the user gets advice.
 const LONG_WAIT: Duration = Duration::from_secs(15);
 
-/// Waiting with an optional end, from the start of the command.
+/// The state of a polling wait, with an optional deadline counted from the start of the command.
 pub(super) struct Waiting {
     is_on: bool,
     end: Option<Instant>,
     last_message: &'static str,
-    /// When the current wait gets its advice; none once that is printed.
+    /// When to print the advice for the current wait; `None` once it is printed.
     advice_due: Option<Instant>,
 }
 
 impl Waiting {
-    /// The value of `--wait`: `None` doesn't wait at all, `Some(None)` has no end.
+    /// Takes the value of `--wait`: `None` doesn't wait at all, and `Some(None)` waits without a deadline.
     pub(super) fn new(wait: Option<Option<Duration>>) -> Self {
         let end = wait
             .flatten()
@@ -51,8 +51,8 @@ impl Waiting {
         self.is_on
     }
 
-    /// Waits a moment. Prints the message the first time, and what the user can do once the wait lasts. Returns false at once if
-    /// the time is over.
+    /// Sleeps for one polling interval. Prints `message` the first time, and `advice` after `LONG_WAIT`. Returns false at once if
+    /// waiting is off or the deadline has passed.
     pub(super) async fn pause(
         &mut self,
         message: &'static str,
@@ -78,7 +78,7 @@ impl Waiting {
         true
     }
 
-    /// Makes a change, and repeats it as long as its error is temporary.
+    /// Makes a change, and retries it while its error is temporary.
     pub(super) async fn repeat<T>(
         &mut self,
         connection: &Connection,

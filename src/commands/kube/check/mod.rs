@@ -35,7 +35,7 @@ or if objects cannot be checked. An object whose owner is gone gets only a warni
 --wait first waits until the controller manager, the scheduler and all nodes have renewed their
 leases. Exit code 5 if DURATION is over before.";
 
-/// How many objects whose owner is gone are listed on stderr.
+/// How many orphaned objects are listed on stderr.
 const MAX_WARNINGS: usize = 100;
 
 /// Find objects that are damaged, stuck or orphaned
@@ -65,7 +65,7 @@ enum Wait {
     AtMost(Duration),
 }
 
-/// Like a switch, the flag also takes `true` and `false`.
+/// Parses the value of `--wait`: a duration, or `true` or `false` as for a switch.
 fn wait(text: &str) -> std::result::Result<Wait, String> {
     match boolean::parse(text) {
         Some(false) => Ok(Wait::No),
@@ -125,7 +125,7 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
             format!("{resource}: {objects} ignored, because Kubernetes has removed the resource");
         cx.reporter().status(&note);
     }
-    // Only warnings: most deletions are intended.
+    // Orphans are only warnings, because most deletions are intended.
     warn_of_orphans(&report.warnings, cx);
     let findings = [&report.problems, &report.warnings, &report.unchecked];
     let mut has_commands = !report.notes.is_empty() || findings.iter().any(|it| !it.is_empty());
@@ -161,7 +161,7 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
     })
 }
 
-/// Prints the first objects whose owner is gone, each with the command that keeps it.
+/// Prints the first orphaned objects, each with the command that keeps it.
 fn warn_of_orphans(orphans: &[ObjectProblem], cx: &Context) {
     for ObjectProblem {
         object,

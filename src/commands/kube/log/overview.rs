@@ -1,4 +1,5 @@
-//! `kube log` of several objects: the changes that etcd or `backup follow` has, and before them the last write of each program.
+//! `kube log` for several objects: the changes that etcd or `backup follow` still has, preceded by each field manager's last
+//! write.
 
 use std::collections::HashSet;
 
@@ -26,7 +27,7 @@ struct Log {
 }
 
 impl Log {
-    /// Adds the next change. Without a time of its own, it is as old as the one before it.
+    /// Adds the next change. A change without a timestamp is sorted by the latest time seen so far.
     fn add(&mut self, mut change: LoggedChange, receipt: Option<Receipt>) {
         self.times.add(&mut change, receipt);
         self.latest = self.latest.take().max(change.time.clone());
@@ -34,7 +35,7 @@ impl Log {
         self.changes.push((time, change));
     }
 
-    /// Adds what programs have written last. `receipt` is that of the object's creation.
+    /// Adds each field manager's last write. `receipt` is when the object's creation was received.
     fn add_writes(
         &mut self,
         object: &ObjectNames,
@@ -66,7 +67,7 @@ impl Log {
     }
 }
 
-/// The saved changes of `--backups`, and a reader of the objects from before them.
+/// Returns the changes saved in `--backups`, and a reader for the state before those changes.
 async fn saved_changes(
     args: &KubeLogArgs,
     saved: Option<&Saved>,

@@ -13,12 +13,12 @@ use crate::settings::context::Context;
 
 pub(super) struct Saved {
     pub chosen: ChosenHistory,
-    /// The snapshots that can be of this history, also those of other programs.
+    /// The snapshots that may belong to this history, including those that other programs saved.
     snapshots: Vec<Address>,
 }
 
 impl Saved {
-    /// Warns of the snapshots that are left out.
+    /// Selects the history and its snapshots, and warns about the snapshots that are left out.
     pub(super) async fn find(backups: &Backups, at: Option<i64>, cx: &Context) -> Result<Self> {
         let start = Start {
             at,
@@ -56,7 +56,7 @@ impl Saved {
         Ok(Self { chosen, snapshots })
     }
 
-    /// The cluster, or else the last saved state.
+    /// The source of the newest state: the cluster if this is its current history, otherwise the last saved state.
     pub(super) fn latest(&self, cx: &Context) -> Result<KeySource> {
         if self.chosen.is_live {
             return Ok(cx.endless_connection().into());
@@ -74,7 +74,7 @@ impl Saved {
                     .transpose()
             }) {
                 Ok(Some(built)) => return Ok(KeyFile::new(built, Purpose::History).into()),
-                // A gap is named when the changes are read.
+                // Ignore a gap here, because it is reported when the changes are read.
                 Err(error) if !matches!(error.kind(), Kind::NotFound | Kind::Unhealthy) => {
                     return Err(error);
                 }
@@ -93,7 +93,8 @@ impl Saved {
             .file(newest.ok_or_else(missing)?, Purpose::History))
     }
 
-    /// The snapshots with the versions since the start. With complete files of changes, the last one before it is enough.
+    /// The snapshots needed for the versions since the start. If the change files are complete, the last snapshot before the
+    /// start is enough.
     pub(super) fn snapshots(&self, is_whole: bool, has_damage: bool) -> Vec<&Address> {
         let base = self.chosen.base().filter(|_| !is_whole).map(|it| it.name);
         let is_complete = base.is_some() && !has_damage && self.chosen.is_complete(0);

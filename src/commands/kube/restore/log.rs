@@ -17,7 +17,7 @@ use kube_objects::ObjectName;
 use super::{Earlier, KubeRestoreArgs};
 use crate::settings::context::Context;
 
-/// `end` is the index of the state, or else the end of the search for the deletions.
+/// Reads the earlier objects from a WAL. `end` is the entry that the user chose, or else the last entry to search for deletions.
 pub(super) async fn earlier(
     args: &KubeRestoreArgs,
     log: &Arc<LoggedHistory>,
@@ -70,7 +70,7 @@ pub(super) async fn earlier(
             derived += 1;
             continue;
         }
-        // Each namespace gets this account again, and few users change it.
+        // The default service account is not counted as missing, because each namespace recreates it and few users change it.
         let is_account = name.kind == "serviceaccount" && name.name == "default";
         lacking += usize::from(undecided.chosen == Chosen::Lacking && !is_account);
         let message = format!("{} {}", arguments(&name), describe(undecided));
@@ -113,7 +113,7 @@ pub(super) async fn earlier(
             log.log().describe()
         ));
     }
-    // A namespace without a value still has its objects.
+    // If the WAL lacks the namespace object itself, still restore the objects in that namespace.
     let mut selected = selected;
     for (key, range) in contents {
         selected.retain(|it| it.range.key != key);
@@ -127,8 +127,8 @@ pub(super) async fn earlier(
     })
 }
 
-/// As with `--rev`, an object is read from before its deletion if the entry has removed it, or if it is a namespace or a
-/// definition that is being deleted. `reader` has the state at `end`.
+/// The entry to read an object from. As with `--rev`, that is the entry before the deletion if `end` removed the object, or if it
+/// is a namespace or CRD that is being deleted. `reader` has the state at `end`.
 async fn chosen_entry(
     log: &LoggedHistory,
     reader: &ObjectReader,
@@ -145,7 +145,7 @@ async fn chosen_entry(
     if !is_late {
         return Ok(end);
     }
-    // The deletion can be older than the log.
+    // Fall back to `end`, because the deletion can be older than the WAL.
     Ok(before_deletion(log, reader, part, end).unwrap_or(end))
 }
 
@@ -170,7 +170,7 @@ fn remedy(args: &KubeRestoreArgs) -> &'static str {
     }
 }
 
-/// A log can have the deletions of many hours.
+/// Warns about objects that are left out because they were deleted earlier. A WAL can span many hours, so the list is capped.
 fn warn_of_earlier_deletions(deleted: &[(u64, ObjectName)], cx: &Context) {
     const MAX_NAMED: usize = 100;
     let warn = |message: String| cx.reporter().warn_always(&printable(message.as_bytes()));

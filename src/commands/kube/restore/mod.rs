@@ -79,7 +79,7 @@ pub(super) async fn run(
     let selection = args.filter.selection(&args.objects)?;
     let when = args.wal.given(&args.when, &cx.storage())?;
     let is_log = matches!(when, Some(When::Wal { .. }));
-    // A later deletion matters only if the last one is searched for.
+    // Deletions after the end of the WAL matter only if the user has not chosen an entry, so that the last deletion is wanted.
     let log_end = match &when {
         Some(When::Wal { index, .. }) if !args.wal.has_end(&args.when) => Some(*index),
         _ => None,
@@ -154,7 +154,7 @@ struct Earlier {
     selected: Vec<Selected>,
     /// Number of selected objects that are known to have existed, but that the reader lacks.
     lacking: usize,
-    /// The objects of which the reader has a later version than the requested one.
+    /// The objects for which the reader has only a later version than the requested one.
     later: Vec<ObjectName>,
 }
 
@@ -178,7 +178,7 @@ async fn earlier(
     })
 }
 
-/// The conflicts with the current cluster, which may be the one that is lost.
+/// Finds conflicts with the current cluster. That cluster may be lost, so a failure is only a warning.
 async fn conflicts(
     args: &KubeRestoreArgs,
     plan: &mut Plan,

@@ -26,13 +26,13 @@ pub(super) struct Report<'a> {
     pub(super) conflicts: &'a Conflicts,
     pub(super) kubectl: KubectlPlan,
     pub(super) with_resources: bool,
-    /// `kube undelete` with the flags of the reader.
+    /// The suggested `kube undelete` command, with this run's prefix and encryption flags.
     pub(super) undelete: Suggestion,
     pub(super) reporter: &'a Reporter,
 }
 
 impl Report<'_> {
-    /// A line break in a name could look like a further command.
+    /// Prints an escaped status line, because a line break in a name could make the rest look like another command.
     fn status(&self, message: &str) {
         self.reporter.status(&printable(message.as_bytes()));
     }
@@ -41,7 +41,8 @@ impl Report<'_> {
         self.reporter.labelled(label, &printable(text.as_bytes()));
     }
 
-    /// Precedes the manifest, and so the errors of a kubectl that reads it from a pipe.
+    /// Prints the warnings. They come before the manifest, and therefore before any errors from a kubectl that reads it from a
+    /// pipe.
     pub(super) fn warn(&self) {
         let warn = |message: &str| self.reporter.warn_always(&printable(message.as_bytes()));
         for warning in self.plan.warnings.iter().chain(&self.conflicts.warnings) {
@@ -150,7 +151,7 @@ impl Report<'_> {
             return self.reporter.status_verbatim("all of them exist");
         };
         let file = output_file().unwrap_or_else(|| "-".to_owned());
-        // A manager replaces and removes its own fields without a conflict, so that each restore needs a new one.
+        // Use a new field manager for each restore, because a manager can replace and remove its own fields without a conflict.
         let apply = format!("{APPLY}-{:08x}", fastrand::u32(..));
         let command = |verb| match verb {
             Verb::Create => format!("kubectl create -f {file}"),
@@ -191,7 +192,7 @@ impl Report<'_> {
         }
     }
 
-    /// An apply does not remove the fields of other managers.
+    /// Lists the fields that were added later. They stay, because an apply does not remove other managers' fields.
     fn list_added_fields(&self) {
         for (name, fields) in &self.conflicts.added_fields {
             self.labelled(

@@ -97,7 +97,7 @@ pub(super) async fn run(
         }
     }
     let now = &after.as_ref().unwrap_or(&before).facts;
-    // After the writes, which must not wait for the history.
+    // Look up the deleted objects only now, so that reading the history does not delay the writes.
     let restore = args.reader.add_to(Suggestion::on_cluster("kube restore"));
     for warning in Box::pin(list_gone(&mut reader, &mut plan, (&before, now), &restore)).await {
         cx.reporter().warn_always(&warning);
@@ -112,7 +112,7 @@ pub(super) async fn run(
     if let Some(after) = &after {
         mention_effects(&plan, after, cx);
     }
-    // Errors, warnings and the way back to a reclaim policy have kubectl commands.
+    // Errors, warnings and the advice on restoring a reclaim policy contain kubectl commands, so they need the context warning.
     let has_advice =
         |it: &Entry| it.error.is_some() || it.replaced_policy.is_some() && after.is_some();
     if plan.entries.values().any(has_advice) || cx.reporter().warnings().len() > earlier_warnings {
@@ -127,7 +127,8 @@ async fn open(args: &KubeUndeleteArgs, cx: &Context) -> Result<ObjectReader> {
     reader.at_current_revision().await
 }
 
-/// Asks, saves, writes and verifies. Returns the file with the old values, and the facts of the verification.
+/// Prompts, saves the old values, writes, and verifies. Returns the file with the old values, and the state read for
+/// verification.
 async fn write(
     args: &KubeUndeleteArgs,
     writer: &Writer<'_>,
@@ -154,7 +155,7 @@ async fn write(
         shell_word(&file.to_string_lossy())
     ));
     let skipped = writer.write(&connection, before, &plan.steps).await?;
-    // These disks cannot wait for the verification.
+    // Warn about endangered disks now, because the warning is too urgent to wait for the verification.
     let warned = plan.disk_warnings(&before.facts);
     for warning in warned.values() {
         cx.reporter().warn_always(warning);
@@ -180,7 +181,7 @@ async fn write(
     Ok((file, after))
 }
 
-/// Also with `--quiet` and `-o json`: the question refers to these lines.
+/// Prints the planned steps, even with `--quiet` and `-o json`, because the prompt refers to them.
 fn show_steps(plan: &Plan, cx: &Context) {
     let line = |text: String| cx.reporter().line(&printable(text.as_bytes()));
     for step in &plan.steps {
@@ -209,7 +210,8 @@ fn show_steps(plan: &Plan, cx: &Context) {
     }
 }
 
-/// The policy is not set back: a deletion that was not detected would then destroy the disk.
+/// Reports the side effects of the writes. The old reclaim policy is not restored automatically, because an undetected deletion
+/// would then destroy the disk.
 fn mention_effects(plan: &Plan, after: &Reading, cx: &Context) {
     let mut remaining = plan
         .entries
@@ -224,7 +226,8 @@ fn mention_effects(plan: &Plan, after: &Reading, cx: &Context) {
                 .status_verbatim(&format!("{name} has the finalizer kubernetes again"));
         }
         if let Some(policy) = &entry.replaced_policy {
-            // The command would also accept a volume whose claim is still being deleted.
+            // Suggest the command only if the claim is safe, because it would also accept a volume whose claim is still being
+            // deleted.
             let advice = if is_ok && !after.facts.has_lost_claim(key) {
                 let command = policy_command_if_bound(&entry.name.name, policy);
                 format!("to set {policy} again, once its PVC is safe: {command}")

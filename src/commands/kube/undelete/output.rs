@@ -85,7 +85,8 @@ impl KubeUndeleteOutput {
         for owner in object.dropped_owners.iter().filter(|_| is_written) {
             result += &format!("; the reference to its deleted owner {owner} {verb} removed");
         }
-        // After the writes, stderr has the policy, together with the command that sets it back.
+        // After a successful run, leave the policy out here, because stderr reports it together with the command that restores
+        // it.
         if object.replaced_policy.is_some() && (self.dry_run || !self.ok) {
             result += &format!("; its reclaim policy {verb} set to Retain");
         }

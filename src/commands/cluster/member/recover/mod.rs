@@ -1,4 +1,4 @@
-//! `member recover`: continues a cluster that has lost its majority from one stopped member.
+//! `member recover`: rebuilds a cluster that has lost its majority from one stopped, surviving member.
 
 pub mod output;
 mod write;
@@ -128,7 +128,7 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
     let files = SurvivorFiles::read(data_dir, old.wal_dir, reporter)?;
     let mut output = compare([vec![files.survivor.clone()], others].concat(), reporter)?;
     check_old_cluster(args, &files, cx).await?;
-    // A dry run shows a damaged or a worse survivor, too.
+    // Return before the checks below, so that a dry run also shows a survivor that is damaged or not the best.
     if is_dry_run && args.until_index.is_none() {
         return Ok(output);
     }
@@ -186,7 +186,7 @@ fn compare(survivors: Vec<Survivor>, reporter: &Reporter) -> Result<MemberRecove
     Ok(output)
 }
 
-/// A data directory, or the JSON of a dry run.
+/// Reads the survivors in `path`, which is a data directory or the JSON report of a dry run.
 fn read_other(path: &Path, reporter: &Reporter) -> Result<Vec<Survivor>> {
     if path.is_dir() {
         return Ok(vec![SurvivorFiles::read(path, None, reporter)?.survivor]);
@@ -224,7 +224,7 @@ fn check_best(survivors: &[Survivor]) -> Result<()> {
     Err(Error::new(Kind::ConditionNotMet, message).hint(hint))
 }
 
-/// Refuses to make a second cluster beside one that works.
+/// Fails if the old cluster may still be running, because a recovery would create a second cluster beside it.
 async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Context) -> Result<()> {
     let mut explained = cx.settings().explained.iter();
     let is_given = explained.any(|it| {
@@ -249,7 +249,7 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
             Sighting::Quorum(endpoint) => {
                 cx.reporter().warn_always(&format!("the cluster at {endpoint} has a quorum"));
             }
-            // Without the credentials, a member with a quorum looks the same.
+            // Refuse any running member, because without credentials it is impossible to see whether it has a quorum.
             Sighting::Member(endpoint, reason) if !args.ignore_endpoints.contains(&endpoint) && !args.guard.dry_run => {
                 let message = format!("the member at {endpoint} is running; nothing was changed");
                 let error = Error::new(Kind::ConditionNotMet, message).local_cause(reason);
@@ -282,7 +282,7 @@ fn new_cluster(args: &RecoverArgs, files: &SurvivorFiles) -> Result<NewCluster> 
             "the member was removed, or had not caught up, so that it can lack many writes; --name and --peer-urls continue from it anyway",
         ));
     };
-    // Two recoveries from one survivor must not join each other.
+    // Use a random token, so that two clusters recovered from the same survivor cannot join each other.
     let token = format!("recovered-{:016x}", fastrand::u64(..));
     NewCluster::new([member], &token).ok_or_else(|| Error::usage("a peer URL is listed twice"))
 }

@@ -11,7 +11,7 @@ use serde::Serialize;
 use crate::commands::maintenance::snapshot::restore::output::OldDataView;
 use crate::output::{Cell, Id, Output, Table, Text, table};
 
-/// Plain text lists this many writes of a survivor.
+/// How many of a survivor's uncommitted writes the plain output lists.
 const MAX_LISTED: usize = 20;
 const NOT_KNOWN: &str = "this command cannot check that the other members are stopped: keep them stopped, because clients could use the old cluster beside the new one";
 const NOT_COMPARED: &str = "if another member still has its files, and you have not compared them with --dry-run, they can have later writes";
@@ -173,10 +173,10 @@ impl MemberRecoverOutput {
 
 impl Output for MemberRecoverOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let mark = if self.dry_run { "" } else { "# " };
-        for (place, survivor) in self.survivors.iter().enumerate() {
-            for line in self.describe(survivor, self.until_index.filter(|_| place == 0)) {
-                writeln!(out, "{mark}{}", printable(line.as_bytes()))?;
+        let prefix = if self.dry_run { "" } else { "# " };
+        for (position, survivor) in self.survivors.iter().enumerate() {
+            for line in self.describe(survivor, self.until_index.filter(|_| position == 0)) {
+                writeln!(out, "{prefix}{}", printable(line.as_bytes()))?;
             }
         }
         let Some(recovered) = &self.recovered else {

@@ -34,7 +34,8 @@ pub(super) enum Target {
     New(PathBuf),
 }
 
-/// The etcd program, if the database lacks a write up to the entry `end`. Only etcd can decide conditions and permissions.
+/// Returns the etcd binary if the log has writes up to entry `end` that the database lacks. Only etcd can apply them, because it
+/// has to evaluate their conditions and permissions.
 pub(super) async fn etcd_if_needed<'a>(
     files: &SurvivorFiles,
     end: u64,
@@ -164,7 +165,7 @@ pub(super) async fn run(
     })
 }
 
-/// The database with all writes.
+/// A summary of the database after all writes have been applied.
 struct Content {
     keys: u64,
     revision: i64,

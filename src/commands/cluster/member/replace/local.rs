@@ -1,7 +1,7 @@
 //! `member replace --data-dir`: the member joins again on its own machine.
 //!
-//! The settings change first, so that a start at any moment cannot found an empty cluster. The files and the members show how far
-//! an earlier run has come.
+//! The settings are changed first, so that etcd cannot bootstrap an empty cluster no matter when it starts. An interrupted run is
+//! resumed from the state of the files and the member list.
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -134,7 +134,7 @@ pub(super) async fn run(
             Some(new) => new,
             None => replace(old.as_ref(), &others, &urls, &connection, &mut waiting, cx).await?,
         };
-        // Another member can have joined meanwhile, and etcd demands the exact list.
+        // List the members again, because another one may have joined meanwhile and etcd requires the exact list.
         let mut others = list_members(&connection.with_command_timeout(), true)
             .await?
             .members;
@@ -162,7 +162,8 @@ pub(super) async fn run(
     }
 }
 
-/// etcd runs on the files of the member, as after an earlier run. That is a success only if the member works.
+/// Handles an etcd that already runs on the member's files, as after an earlier run. Succeeds only if the member is a learner or
+/// a healthy voter in a cluster of several members.
 fn check_running(member: &PbMember, survey: &Survey, data_dir: &Path) -> Result<()> {
     if survey.members.len() == 1 {
         let message = format!(
@@ -186,7 +187,7 @@ fn check_running(member: &PbMember, survey: &Survey, data_dir: &Path) -> Result<
     Err(running(data_dir))
 }
 
-/// etcd accepts one learner at a time by default.
+/// Fails if another member is still a learner, because etcd accepts only one learner at a time by default.
 fn check_no_learner(others: &[PbMember]) -> Result<()> {
     let Some(learner) = others.iter().find(|it| it.is_learner) else {
         return Ok(());
@@ -202,13 +203,13 @@ fn check_no_learner(others: &[PbMember]) -> Result<()> {
     )))
 }
 
-/// The directory of the write-ahead log, if that is a separate one. Fails if the directories are not those of the settings.
+/// Checks that the given directories match the settings, and returns the WAL directory if it is a separate one.
 fn check_directories(
     data_dir: &Path,
     wal_dir: Option<&Path>,
     file: &SettingsFile,
 ) -> Result<Option<PathBuf>> {
-    // The paths in a manifest are those of its container, unless the data is found there.
+    // A manifest's paths are inside its container, so compare them only if this machine has the data there.
     let has_data = |path: &Path| exists(&path.join("member"));
     let is_local = |path: &Path| file.is_editable() || has_data(path) && !has_data(data_dir);
     let configured = |flag| {
@@ -250,7 +251,7 @@ fn check_directories(
     }
 }
 
-/// None if the directories are known to have no data.
+/// Reads the member's files. Returns `None` if the directories are known to contain no data.
 fn read_files(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Option<MemberFiles>> {
     if let Some(error) = member_below(data_dir) {
         return Err(error);
@@ -259,7 +260,7 @@ fn read_files(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Option<MemberFi
     let wal_dir = wal_dir.filter(|it| !is_missing(it));
     let has_log =
         wal_dir.is_some_and(|it| it.read_dir().map_or(true, |mut it| it.next().is_some()));
-    // etcd creates the last directory of the path.
+    // A missing data directory is fine if its parent exists, because etcd creates the last path component.
     let has_parent =
         std::path::absolute(data_dir).is_ok_and(|it| it.parent().is_some_and(Path::is_dir));
     if is_missing(data_dir) && has_parent && !has_log {
@@ -276,7 +277,7 @@ fn read_files(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Option<MemberFi
     Ok((!is_empty).then_some(files))
 }
 
-/// The given ones, or else those that the cluster or the old files have for the name.
+/// Returns the given peer URLs, or else the ones that the cluster or the old files list for this name.
 fn peer_urls(
     name: &str,
     given: Option<Vec<String>>,
@@ -303,7 +304,7 @@ fn peer_urls(
     }
 }
 
-/// None if the files stay.
+/// Plans how to move the old files aside. Returns `None` if they stay in place.
 async fn plan_moves(
     args: &ReplaceArgs,
     files: &mut MemberFiles,
@@ -343,7 +344,7 @@ async fn plan_moves(
     Ok(Some(plan))
 }
 
-/// One question for the `steps` on this machine and the change of the cluster, if that is still due. False for a dry run.
+/// Shows one prompt for both the local `steps` and the membership change, if that is still pending. Returns false for a dry run.
 fn confirm(
     args: &ReplaceArgs,
     plan: Option<&Plan>,

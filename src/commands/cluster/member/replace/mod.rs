@@ -1,8 +1,8 @@
 //! `member replace`: removes a dead member and adds a new one, which gets a vote once it has caught up.
 //!
-//! Each run continues from the state of the cluster. Between the removal and the addition, the cluster has neither member:
-//! then the environment file shows that the old one was removed by an earlier run. On the member's own machine, `local.rs` needs
-//! no such file.
+//! Each run resumes from the cluster's state. Between the removal and the addition, the cluster has neither member, so the
+//! environment file is the evidence that an earlier run removed the old one. `local.rs`, which runs on the member's own machine,
+//! needs no environment file.
 
 mod local;
 mod settings_file;
@@ -94,7 +94,7 @@ pub struct ReplaceArgs {
 }
 
 impl ReplaceArgs {
-    /// The member, and the command that starts it. A name that looks like a flag stands alone after `--`.
+    /// Returns the member and its start command. A single word after `--` can also be a member name that looks like a flag.
     fn operands(&self) -> Result<(&str, &[OsString])> {
         let missing = || Error::usage("the member is missing").hint("name it before --");
         match (&self.member, self.start.as_slice()) {
@@ -114,7 +114,7 @@ impl ReplaceArgs {
         Waiting::new(Some(self.wait.flatten()))
     }
 
-    /// The plan for the change of the cluster. `old` is none if an earlier run has removed it, or if the name is a new one.
+    /// Plans the membership change. `old` is `None` if an earlier run has removed the member, or if the name is new.
     fn plan(&self, survey: Survey, old: Option<&PbMember>, name: &str, urls: &[String]) -> Plan {
         match old {
             Some(old) => Plan::replace(survey, old.clone(), urls),
@@ -155,11 +155,11 @@ impl ReplaceArgs {
     }
 }
 
-/// The two members, as far as they are in the cluster.
+/// The old and the new member, each only if the cluster currently lists it.
 struct Progress {
     old: Option<PbMember>,
     new: Option<PbMember>,
-    /// All except these two.
+    /// All other members.
     others: Vec<PbMember>,
 }
 
@@ -176,7 +176,7 @@ pub(super) async fn run(
     args.change.check_format::<MemberChangeOutput>(printer)?;
     let (member, start) = args.operands()?;
     if member.contains("://") {
-        // The argument also names the new member and its file.
+        // A URL cannot be used, because the argument also names the new member and its environment file.
         let error = Error::usage("the member to replace cannot be given by its peer URL");
         return Err(error.hint(message!(
             "use its name or ID, which `{}` shows",
@@ -206,7 +206,7 @@ pub(super) async fn run(
         );
         return Err(Error::usage(message).hint("--env FILE names another file"));
     }
-    // Fails before any change if the file cannot be written.
+    // Open the file now, so that an unwritable path fails before any change.
     let file = (!is_dry_run).then(|| Draft::beside(&path)).transpose()?;
 
     let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
@@ -283,7 +283,7 @@ pub(super) async fn run(
     args.promote(&new, None, cx, printer).await
 }
 
-/// The member in the file of an earlier run, unless that run was in another cluster.
+/// Returns the member from an earlier run's environment file. Warns and returns `None` if that run was in another cluster.
 fn member_in(
     file: EnvironmentFile,
     path: &Path,
@@ -301,7 +301,7 @@ fn member_in(
     None
 }
 
-/// The new member. At the peer URLs of the old one, it also has the old one's client URLs.
+/// Describes the new member. If it keeps the old member's peer URLs, it also inherits the client URLs.
 fn successor(
     old: Option<&PbMember>,
     others: &[PbMember],
@@ -319,7 +319,7 @@ fn successor(
     new
 }
 
-/// The peer URLs of the member or, once an earlier run has removed it, those of that run.
+/// The old member's peer URLs or, if an earlier run has removed the member, the URLs which that run used.
 fn default_urls(
     survey: &Survey,
     member: &str,
@@ -416,8 +416,7 @@ async fn replace(
     Ok(new)
 }
 
-/// Whether etcd may add the member later. Right after the removal of another one, etcd 3.7 can answer that the member was not
-/// found.
+/// Whether adding the member is worth retrying. Right after a removal, etcd 3.7 can answer that the member was not found.
 fn is_refused_for_now(error: &Error) -> bool {
     error.kind() == Kind::NotFound || is_unsettled(error)
 }

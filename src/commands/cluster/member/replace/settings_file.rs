@@ -1,4 +1,4 @@
-//! The file of `--settings`.
+//! Reads and edits the etcd settings file that `--settings` names.
 
 use std::path::{Path, PathBuf};
 
@@ -11,15 +11,15 @@ use etcdtool_cluster::set_aside::free_name;
 use super::super::set_aside::{exists, shown};
 use crate::settings::context::Context;
 
-/// The way forward if this command cannot use the file.
+/// The advice if this command cannot use the file.
 pub(super) const WITHOUT_SETTINGS: &str =
     "leave out --settings and the start command: the command then prints the settings to change";
 
-/// Without the flag, it has no path and no settings.
+/// The member's settings file. Without `--settings`, it has no path and no settings.
 #[derive(Default)]
 pub(super) struct SettingsFile {
     path: Option<PathBuf>,
-    /// The content, if this command can change it: not in another encoding than plain UTF-8.
+    /// The content, if this command can edit it. That requires an editable format in plain UTF-8.
     editable: Option<String>,
     pub settings: Settings,
     has_copy: bool,
@@ -52,7 +52,8 @@ impl SettingsFile {
         Some(format!("change {} in {}", names.join(", "), shown(path)))
     }
 
-    /// Returns the changes that are left to a person. The first write keeps a copy, and prints the way back.
+    /// Writes the changes, or returns them if the user has to make them by hand. The first write saves a copy of the file and
+    /// prints the command that restores it.
     pub(super) fn apply(&mut self, changes: Vec<Change>, cx: &Context) -> Result<Vec<Change>> {
         let (Some(path), Some(old), false) = (&self.path, &self.editable, changes.is_empty())
         else {
@@ -94,7 +95,8 @@ impl SettingsFile {
         Ok(Vec::new())
     }
 
-    /// Fails if a person has to change the file. Until then, a start without the old data could found an empty cluster.
+    /// Fails if the user has to edit the file first. Otherwise etcd could start without its old data and bootstrap an empty
+    /// cluster.
     pub(super) fn check_changed(&self, changes: &[Change], cx: &Context) -> Result<()> {
         let Some(path) = self
             .path
@@ -116,8 +118,8 @@ impl SettingsFile {
         )))
     }
 
-    /// The words for the step between an edit of the file and the next step; empty unless the file is a unit. systemd would start
-    /// etcd with the old settings otherwise.
+    /// The instruction to reload systemd after an edit, or an empty string if the file is not a unit. Without a reload, systemd
+    /// would start etcd with the old settings.
     pub(super) fn reload_step(&self) -> &'static str {
         if self.settings.is_unit() {
             "run `systemctl daemon-reload`, and "
@@ -126,14 +128,14 @@ impl SettingsFile {
         }
     }
 
-    /// Also with --quiet: nothing continues without these changes.
+    /// Prints the changes that the user has to make, even with --quiet, because the replacement cannot continue without them.
     pub(super) fn instruct(&self, changes: &[Change], then: &str, cx: &Context) {
-        let place = self
+        let location = self
             .path
             .as_deref()
             .map_or("its settings".to_owned(), shown);
         cx.reporter()
-            .line(&format!("make these changes in {place}{then}:"));
+            .line(&format!("make these changes in {location}{then}:"));
         for change in changes {
             cx.reporter()
                 .verbatim(&format!("  {}", self.settings.instruction(change)));

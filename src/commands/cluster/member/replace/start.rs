@@ -21,19 +21,20 @@ use super::super::set_aside::shown;
 use super::CONTINUE;
 use crate::settings::context::Context;
 
-/// etcd creates its log before it serves its peers, so these pauses only allow for a slow file system.
+/// The polling interval of `other_member`. etcd creates its WAL before it serves peers, so retries only allow for a slow file
+/// system.
 const PAUSE: Duration = Duration::from_secs(1);
-const STRIKES: usize = 3;
-/// A start can take longer, as for the download of an image.
+const MAX_FAILED_CHECKS: usize = 3;
+/// How long etcd usually needs to start. It can take longer, as when an image is downloaded, so exceeding this is only a warning.
 const USUAL_START: Duration = Duration::from_secs(10);
 
-/// Runs the command, if there is one, and returns only if it fails. It can be etcd itself, so it is never killed.
+/// Runs the start command, if any, and returns only if it fails. The command can be etcd itself, so it is never killed.
 pub(super) async fn failure_of(start: &[OsString], new: &PbMember, cx: &Context) -> Error {
     let Some((program, arguments)) = start.split_first() else {
         return pending().await;
     };
     let mut command = process::command(program, arguments);
-    // Standard output has the result of this command.
+    // Send the child's output to stderr, because stdout is reserved for this command's result.
     command
         .kill_on_drop(false)
         .stdin(Stdio::null())
@@ -55,16 +56,17 @@ pub(super) async fn failure_of(start: &[OsString], new: &PbMember, cx: &Context)
     ))
 }
 
-/// Returns only if there is an etcd at the member's peer URL that does not write the log of that member in `wal`.
+/// Detects an etcd that responds at the new member's peer URL but does not write that member's log in `wal`. Otherwise never
+/// returns.
 pub(super) async fn other_member(new: &PbMember, wal: &Path, cx: &Context) -> Error {
-    let mut strikes = 0;
-    while strikes < STRIKES {
+    let mut failed_checks = 0;
+    while failed_checks < MAX_FAILED_CHECKS {
         sleep(PAUSE).await;
         if read_ids(wal).is_some_and(|ids| ids.member == new.id) {
             return pending().await;
         }
-        strikes = if peer_port(new, cx).await == PeerPort::Responds {
-            strikes + 1
+        failed_checks = if peer_port(new, cx).await == PeerPort::Responds {
+            failed_checks + 1
         } else {
             0
         };
